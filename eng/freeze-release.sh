@@ -1,14 +1,17 @@
 #!/usr/bin/env bash
 # Freezes a release: everything that later versions must read, and the public API that they must keep.
-#   eng/freeze-release.sh 0.2.0
-# Packs this checkout under that version. With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.2.0.
+#   eng/freeze-release.sh 0.3.0 [PACKAGES]
+# Packs this checkout under that version. PACKAGES is a folder with packages that were already made of this commit: they are not packed again.
+# With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.3.0, and a page fills IndexedDB.
 # Then the public API, the analyzers' rules and the program's wire contract move from "unshipped" to "shipped" (docs/compatibility.md).
+# Needs nats-server and Chromium, as ./test.sh does.
 set -euo pipefail
+packages="${2:+$(cd "$2" && pwd)}"
 cd "$(dirname "$0")/.."
 
 version="${1:-}"
-if [[ $# -ne 1 || ! "$version" =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]]; then
-  echo "Usage: eng/freeze-release.sh VERSION, for example 0.2.0." >&2
+if [[ $# -gt 2 || ! "$version" =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]]; then
+  echo "Usage: eng/freeze-release.sh VERSION [PACKAGES], for example 0.3.0." >&2
   exit 2
 fi
 
@@ -19,26 +22,40 @@ if [ -e "$released" ]; then
   exit 1
 fi
 
+PATH="$PATH:/usr/sbin"
+if ! command -v nats-server >/dev/null; then
+  echo "nats-server is not installed. ./test.sh installs it." >&2
+  exit 1
+fi
+
 temporary="$(mktemp -d)"
-trap 'rm -rf "$temporary"' EXIT
-export CI=true MSBUILDDISABLENODEREUSE=1
+nats=
+trap '[ -z "$nats" ] || { kill "$nats" && wait "$nats"; } || true; rm -rf "$temporary"' EXIT
+export MSBUILDDISABLENODEREUSE=1
 
 # The suite has proved the merges of the CRDTs; that takes minutes, and changes no package.
 export AnalyzeMerges=false
 
 echo "Packing $version"
+mkdir "$temporary/feed"
 for project in $(grep -l '<IsPackable>true' src/*/*.csproj); do
-  dotnet pack "$project" --configuration Release -p:Version="$version" --nologo --verbosity quiet \
+  package="$(basename "$project" .csproj).$version.nupkg"
+  if [[ -n "$packages" && -e "$packages/$package" ]]; then
+    cp "$packages/$package" "$temporary/feed"
+    continue
+  fi
+  CI=true dotnet pack "$project" --configuration Release -p:Version="$version" --nologo --verbosity quiet \
     --output "$temporary/feed" --artifacts-path "$temporary/artifacts"
 done
 
 echo "Shipping the program's wire contract"
-dotnet build "$tests/Program/ReleaseProgram.csproj" -t:ShipWireContract --nologo --verbosity quiet
+dotnet build "$tests/Program/ReleaseProgram.csproj" -t:ShipWireContract --configuration Release --nologo --verbosity quiet
 
 # Away from the repository, as an application is: with these packages, from a cache that has seen no others.
 echo "Writing $released"
-mkdir "$temporary/program"
+mkdir -p "$temporary/program/Older" "$temporary/files" "$temporary/nats"
 cp "$tests"/Program/*.* "$temporary/program"
+cp "$tests"/Program/Older/*.* "$temporary/program/Older"
 cat >"$temporary/program/nuget.config" <<CONFIG
 <configuration>
   <packageSources>
@@ -50,19 +67,33 @@ CONFIG
   cd "$temporary/program"
   export NUGET_PACKAGES="$temporary/packages" ScuttlegenVersion="$version"
   dotnet build ReleaseProgram.csproj --configuration Release --output "$temporary/bin" --nologo --verbosity quiet
+  dotnet tool install Scuttlegen.Tool --version "$version" --source "$temporary/feed" --tool-path "$temporary/tool" >/dev/null
 )
-dotnet "$temporary/bin/ReleaseProgram.dll" "$temporary/files"
+
+# The server chooses a free port, and writes it into a file.
+nats-server --addr 127.0.0.1 --port -1 --jetstream --store_dir "$temporary/nats" --ports_file_dir "$temporary/nats" --log "$temporary/nats/log" &
+nats=$!
+until address="$(grep -oh 'nats://[0-9.:]*' "$temporary"/nats/*.ports 2>/dev/null)"; do
+  kill -0 "$nats" 2>/dev/null || { cat "$temporary/nats/log" >&2; exit 1; }
+  sleep 0.1
+done
 cp "$tests/Program/WireContract.Shipped.txt" "$temporary/files"
+SCUTTLEGEN_TOOL="$temporary/tool/scuttlegen" SCUTTLEGEN_NATS="$address" dotnet "$temporary/bin/ReleaseProgram.dll" "$temporary/files"
+
+echo "Filling IndexedDB in Chromium"
+SCUTTLEGEN_RELEASE_FOLDER="$temporary/files" dotnet run --project tests/Scuttlegen.Browser.Tests --configuration Release -- \
+  --filter-class '*ReleasedDatabaseTests' --filter-method '*_put_back' --fail-skips on
 
 # Later versions run this release's own peer beside theirs.
 mkdir "$temporary/files/peer"
-cp "$temporary"/bin/{ReleaseProgram,Scuttlegen.Runtime,Scuttlegen.Crdt,Scuttlegen.Ed25519,Scuttlegen.Sqlite}.dll "$temporary/files/peer"
+cp "$temporary"/bin/{ReleaseProgram,OlderApplication,Scuttlegen.{Runtime,Crdt,Ed25519,Encryption,Nats,Sqlite,Streams}}.dll "$temporary/files/peer"
 mv "$temporary/files" "$released"
 
 # From now on the sources that wrote these files are frozen as well. Only their index grows.
 (
   cd "$tests"
-  find "Released/$version" "Released/$version/peer" Program -maxdepth 1 -type f \( -path 'Released/*' -o -name '*.cs' ! -name ReleaseFiles.cs \) |
+  find "Released/$version" "Released/$version/peer" Program Program/Older -maxdepth 1 -type f \
+    \( -path 'Released/*' -o -name '*.cs' ! -name ReleaseFiles.cs \) |
     LC_ALL=C sort | xargs sha256sum >"$temporary/frozen"
 )
 mv "$temporary/frozen" "$released/frozen.sha256"

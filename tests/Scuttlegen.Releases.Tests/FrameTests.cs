@@ -11,6 +11,8 @@ public sealed class FrameTests
 
     public static TheoryData<string, string> TcpConversations => Release.With([(StreamConversation.FileName, StreamConversation.FileName)]);
 
+    public static TheoryData<string> CutConversations => [.. Release.Having(CutConversation.FileName)];
+
     [Theory]
     [MemberData(nameof(Conversations))]
     public async Task A_peer_that_hears_a_conversation_ends_in_its_state(string version, string name)
@@ -28,6 +30,11 @@ public sealed class FrameTests
         Assert.Equal(lines[0], await StreamConversation.RepeatAsync(lines));
     }
 
+    [Theory]
+    [MemberData(nameof(CutConversations))]
+    public Task A_peer_that_hears_how_a_release_cut_its_log_ends_in_its_state(string version) =>
+        CheckCutAsync(new Release(version).Read(CutConversation.FileName));
+
     /// <summary>This version reads in each frame what an independent reader of CBOR finds there.</summary>
     [Theory]
     [MemberData(nameof(Conversations))]
@@ -38,8 +45,18 @@ public sealed class FrameTests
         Assert.Equal<uint>([1, 2, 3, 5, 7, 8, 9, 10], types);
     }
 
+    /// <summary>Checks that this version reads all frames of a conversation with a cut, and follows it.</summary>
+    internal static async Task CheckCutAsync(IReadOnlyList<string> lines)
+    {
+        var types = Conversation.FramesOf(lines).Select(CheckFrame).ToHashSet();
+        Assert.Superset(new HashSet<uint> { MessageType.Cut, MessageType.ChunkRequest, MessageType.Chunks }, types);
+
+        // The peer listens for as long as its state differs.
+        Assert.Equal(lines.Take(2), await Task.Run(() => CutConversation.RepeatAsync(lines)).WaitAsync(TimeSpan.FromMinutes(1)));
+    }
+
     /// <summary>Checks that this version reads a frame in full. Returns the type of its message.</summary>
-    internal static uint CheckFrame(byte[] frame)
+    private static uint CheckFrame(byte[] frame)
     {
         var reader = new CborReader(frame);
         Assert.Equal(5, reader.ReadArrayHeader());

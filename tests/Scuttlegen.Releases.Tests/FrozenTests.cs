@@ -23,5 +23,5 @@ public sealed class FrozenTests
     [MemberData(nameof(Versions))]
     public void The_wire_contract_keeps_what_a_release_shipped(string version) => Assert.Subset(
         File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Program", "WireContract.Shipped.txt")).ToHashSet(),
-        new Release(version).Read("WireContract.Shipped.txt").ToHashSet());
+        new Release(version).Read("WireContract.Shipped.txt").Where(static line => !line.StartsWith('#')).ToHashSet());
 }

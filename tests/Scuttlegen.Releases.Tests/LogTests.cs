@@ -20,6 +20,9 @@ public sealed class LogTests : IDisposable
     {
         var (release, log) = (new Release(version), ReleaseFiles.Logs.Single(log => log.Name == name));
         var path = Copy(release, log.FileName);
+
+        // A saved state or a beginning lies beside the log.
+        foreach (var beside in Directory.GetFiles(release.PathOf(""), log.FileName + "-*")) Copy(release, Path.GetFileName(beside));
         var expected = WithoutRemarks(release.Read(log.TextName));
         Assert.Equal(expected, WithoutRemarks(await log.DescribeAsync(path)));
 

@@ -1,13 +1,22 @@
+using System.Collections.Concurrent;
+
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>What one release left: the files in its folder.</summary>
 internal sealed class Release(string version)
 {
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "Released");
+    private static readonly ConcurrentDictionary<string, ReleasedAssemblies> Loaded = [];
 
     /// <summary>All releases, by their versions.</summary>
     public static IEnumerable<string> Versions { get; } =
         [.. new DirectoryInfo(Folder).EnumerateDirectories().Select(static folder => folder.Name).OrderBy(Version.Parse)];
+
+    /// <summary>The release's own code. All tests share it, so it is compiled once.</summary>
+    public ReleasedAssemblies Assemblies => Loaded.GetOrAdd(version, _ => new ReleasedAssemblies(this));
+
+    /// <summary>The releases that have a file.</summary>
+    public static IEnumerable<string> Having(string file) => Versions.Where(version => File.Exists(Path.Combine(Folder, version, file)));
 
     /// <summary>Each release with each of the names whose file it has: a later release has more of them.</summary>
     public static TheoryData<string, string> With(IEnumerable<(string Name, string File)> files) =>

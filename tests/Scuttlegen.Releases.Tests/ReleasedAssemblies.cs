@@ -8,11 +8,10 @@ internal sealed class ReleasedAssemblies(Release release) : AssemblyLoadContext
 {
     private readonly string _folder = release.PathOf("peer");
 
-    /// <summary>The release program.</summary>
-    public Assembly Program => LoadFromAssemblyPath(Path.Combine(_folder, "ReleaseProgram.dll"));
-
     /// <summary>The type that the release has in place of one of this version.</summary>
-    public Type TypeOf(Type present) => LoadFromAssemblyName(present.Assembly.GetName()).GetType(present.FullName!, throwOnError: true)!;
+    public Type TypeOf(Type present) => present.IsConstructedGenericType
+        ? TypeOf(present.GetGenericTypeDefinition()).MakeGenericType([.. present.GenericTypeArguments.Select(TypeOf)])
+        : LoadFromAssemblyName(new AssemblyName(present.Assembly.GetName().Name!)).GetType(present.FullName!, throwOnError: true)!;
 
     protected override Assembly? Load(AssemblyName assemblyName)
     {

@@ -3,20 +3,23 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Releases.Tests;
 
-/// <summary>Peers of a release that knows no cuts, beside peers that cut the log. The released peers run their own code.</summary>
+/// <summary>Peers of a release beside peers of this version. The released peers run their own code.</summary>
 public sealed class ReleasedPeerTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-peers-");
 
     public static TheoryData<string, string> Releases => Release.With([("peer", Path.Combine("peer", "ReleaseProgram.dll"))]);
 
+    /// <summary>Releases that know neither cuts nor probes of states. <see cref="ReleasedCutTests"/> has the later ones.</summary>
+    public static TheoryData<string> ReleasesWithoutCuts => [.. Release.Versions.Except(Release.Having(CutConversation.FileName))];
+
     public static TheoryData<string, string> Conversations => FrameTests.Conversations;
 
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
-    [MemberData(nameof(Releases))]
-    public async Task A_released_peer_says_that_the_log_was_cut_and_has_everything_after_its_upgrade(string version, string _)
+    [MemberData(nameof(ReleasesWithoutCuts))]
+    public async Task A_released_peer_says_that_the_log_was_cut_and_has_everything_after_its_upgrade(string version)
     {
         var (release, room) = (new Release(version), new VersionedPeer.Room());
         var (owner, other) = (await OpenAsync(1), await OpenAsync(2));
@@ -60,8 +63,8 @@ public sealed class ReleasedPeerTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Releases))]
-    public async Task A_released_peer_ignores_probes_of_states(string version, string _)
+    [MemberData(nameof(ReleasesWithoutCuts))]
+    public async Task A_released_peer_ignores_probes_of_states(string version)
     {
         var room = new VersionedPeer.Room();
         var owner = await VersionedPeer.OpenAsync(room, null, 1, Path.Combine(_folder.FullName, "1.sqlite"));
@@ -148,16 +151,10 @@ public sealed class ReleasedPeerTests : IDisposable
         }
     }
 
-    /// <summary>The next release writes this conversation down. Until then this test hears it.</summary>
+    /// <summary>The conversation that the next release will write down.</summary>
     [Fact]
-    public async Task A_peer_that_hears_how_a_log_is_cut_ends_in_the_same_state()
-    {
-        var lines = await CutConversation.RecordAsync();
-        Assert.Equal(lines.Take(2), await CutConversation.RepeatAsync(lines));
-        SortedSet<uint> types = [];
-        foreach (var frame in Conversation.FramesOf(lines)) types.Add(FrameTests.CheckFrame(frame));
-        Assert.Superset(new HashSet<uint> { MessageType.Cut, MessageType.ChunkRequest, MessageType.Chunks }, types);
-    }
+    public async Task A_peer_that_hears_how_a_log_is_cut_ends_in_the_same_state() =>
+        await FrameTests.CheckCutAsync(await CutConversation.RecordAsync());
 
     private static string Letters(VersionedPeer peer) => string.Concat(peer.Text.Order());
 

@@ -32,14 +32,14 @@ public sealed class ReleasedTextTests : IDisposable
 
         var present = await Log.OfBoard("texts", static _ => Task.CompletedTask, Log.Unsigned).DescribeAsync(path);
         Assert.Contains(present, static line => line.StartsWith("hash ", StringComparison.Ordinal) && line.Length > 60);
-        Assert.Equal(WithoutRemarks(present), WithoutRemarks(await DescribeByAsync(new ReleasedAssemblies(new Release(version)), path)));
+        Assert.Equal(WithoutRemarks(present), WithoutRemarks(await DescribeByAsync(new Release(version).Assemblies, path)));
     }
 
     [Theory]
     [MemberData(nameof(Releases))]
     public void Values_are_read_and_written_again(string version, string _)
     {
-        var assemblies = new ReleasedAssemblies(new Release(version));
+        var assemblies = new Release(version).Assemblies;
         var random = new Random(2);
         var text = ReplicatedText.Empty;
         for (ulong edit = 1; edit <= 300; edit++)

@@ -9,6 +9,8 @@ public sealed class SampleTests
 
     public static TheoryData<string, string> Texts => Release.With(ReleaseFiles.Texts.Keys.Select(static file => (file, file)));
 
+    public static TheoryData<string, string> Facts => Release.With(ReleaseFiles.Facts.Keys.Select(static file => (file, file)));
+
     [Theory]
     [MemberData(nameof(Files))]
     public void Values_are_written_as_that_release_wrote_them(string version, string file) =>
@@ -24,6 +26,12 @@ public sealed class SampleTests
     [MemberData(nameof(Texts))]
     public async Task The_program_says_what_it_said_with_that_release(string version, string file) =>
         Assert.Equal(new Release(version).Read(file), await ReleaseFiles.Texts[file]());
+
+    /// <summary>Metrics and routes. This version may have more.</summary>
+    [Theory]
+    [MemberData(nameof(Facts))]
+    public async Task What_other_programs_use_is_still_there(string version, string file) =>
+        Assert.Equal("", string.Join('\n', new Release(version).Read(file).Except(await ReleaseFiles.Facts[file]())));
 
     private static void AssertSame(string version, string file, Func<Sample, string, string> write)
     {

@@ -28,9 +28,7 @@ internal sealed class VersionedPeer
     /// <param name="log">The path of its log.</param>
     public static async Task<VersionedPeer> OpenAsync(Room room, Release? release, int number, string log)
     {
-        var type = release is null
-            ? typeof(Peer)
-            : new ReleasedAssemblies(release).Program.GetType(typeof(Peer).FullName!, throwOnError: true)!;
+        var type = release?.Assemblies.TypeOf(typeof(Peer)) ?? typeof(Peer);
         var seat = new Seat();
         Action<byte[]?, byte[]> send = (to, frame) => room.Pass(seat, to, frame);
         var opening = (Task)type.GetMethod(nameof(Peer.OpenAsync))!.Invoke(null, [number, log, send])!;

@@ -14,6 +14,7 @@ public static class ReleaseFiles
         ["actions.txt"] = WireSamples.All,
         ["crdts.txt"] = CrdtSamples.All,
         ["identities.txt"] = Identities.All,
+        ["texts.txt"] = TextSamples.All,
     };
 
     /// <summary>Files whose every line this build must write again.</summary>
@@ -25,6 +26,14 @@ public static class ReleaseFiles
             ["tour.txt"] = Tour.TakeAsync,
         };
 
+    /// <summary>Files whose every line this build must write again, among lines of its own.</summary>
+    public static IReadOnlyDictionary<string, Func<Task<IReadOnlyList<string>>>> Facts { get; } =
+        new Dictionary<string, Func<Task<IReadOnlyList<string>>>>
+        {
+            ["metrics.txt"] = HostingTour.ListMetricsAsync,
+            ["routes.txt"] = HostingTour.ListRoutesAsync,
+        };
+
     /// <summary>Logs in SQLite, each with a text that says what is in it.</summary>
     public static IReadOnlyList<Log> Logs { get; } =
     [
@@ -34,6 +43,8 @@ public static class ReleaseFiles
         Log.OfBoard("forked", static path => ForkedLog.WriteAsync(path, isAuthor: true), Log.Signed),
         Log.OfBoard("witness", static path => ForkedLog.WriteAsync(path, isAuthor: false), Log.SignedBySecond),
         Log.OfNotebook("roles", RolesLog.WriteAsync),
+        .. WorkshopLogs.All,
+        .. CutLogs.All,
     ];
 
     public static IReadOnlyList<Conversation> Conversations { get; } =
@@ -43,12 +54,18 @@ public static class ReleaseFiles
         new("encrypted", static (number, options) => options.UseEd25519(Identities.KeyOf(number)).UseRoomKey(Identities.RoomKey())),
     ];
 
-    /// <summary>Writes all of them to a folder.</summary>
+    public static IReadOnlyList<NatsArchiveDump> Archives { get; } = [new("signed", false), new("encrypted", true)];
+
+    /// <summary>
+    /// Writes all of them to a folder, which holds the wire contract already. <c>SCUTTLEGEN_TOOL</c> names the release's tool, and
+    /// <c>SCUTTLEGEN_NATS</c> the address of a new NATS server with JetStream.
+    /// </summary>
     public static async Task WriteAsync(string folder)
     {
+        var (tool, nats) = (ToolProcess.At(Variable("SCUTTLEGEN_TOOL")), Variable("SCUTTLEGEN_NATS"));
         foreach (var (name, samples) in Samples)
             await WriteLinesAsync(name, samples.Select(static sample => $"{sample.Name}: {sample.Text}"));
-        foreach (var (name, write) in Texts) await WriteLinesAsync(name, await write());
+        foreach (var (name, write) in Texts.Concat(Facts)) await WriteLinesAsync(name, await write());
         foreach (var conversation in Conversations) await WriteLinesAsync(conversation.FileName, await conversation.RecordAsync());
         await WriteLinesAsync(StreamConversation.FileName, await StreamConversation.RecordAsync());
         await WriteLinesAsync(CutConversation.FileName, await CutConversation.RecordAsync());
@@ -62,10 +79,21 @@ public static class ReleaseFiles
 
         using var key = Identities.KeyOf(1);
         new FileKeyStore(Path.Combine(folder, KeyFile)).Save(key);
+        foreach (var archive in Archives) await WriteLinesAsync(archive.FileName, await archive.RecordAsync(nats));
+
+        // The tool works on the files above, and reads its own export.
+        await WriteLinesAsync(ServeTour.FileName, [ServeTour.Configuration]);
+        using var first = new ToolTour(folder, tool);
+        await WriteLinesAsync(ToolTour.ExportFileName, [(await first.RunAsync(ToolTour.ExportCommand)).Output.TrimEnd()]);
+        using var tour = new ToolTour(folder, tool);
+        await WriteLinesAsync(ToolTour.FileName, await tour.TakeAsync(nats));
 
         Task WriteLinesAsync(string name, IEnumerable<string> lines) =>
             File.WriteAllTextAsync(Path.Combine(folder, name), string.Concat(lines.Select(static line => line + "\n")));
     }
+
+    private static string Variable(string name) => Environment.GetEnvironmentVariable(name)
+        ?? throw new InvalidOperationException($"{name} is not set. Run eng/freeze-release.sh, which sets it.");
 
     private static async Task<IReadOnlyList<string>> DrawAsync()
     {
