@@ -7,13 +7,16 @@ namespace Scuttlegen.Crdt;
 public sealed partial class LWWMap<TKey, TValue>
 {
     private const int ItemCount = 2;
+    private const int ItemCountIfErased = 4;
     private const int ItemsPerEntry = 4;
+
+    private bool IsErased => _erased.Time != 0;
 
     /// <inheritdoc/>
     public static int GetMaxSize(LWWMap<TKey, TValue> value)
     {
         ArgumentNullException.ThrowIfNull(value);
-        var size = checked(1 + value.Sources().GetMaxSize() + 5);
+        var size = checked(1 + value.Sources().GetMaxSize() + 5 + (value.IsErased ? 9 + 5 : 0));
         foreach (var entry in value._entries.InNoOrder)
         {
             size = checked(size + ValueCodec<TKey>.Default.GetMaxSize(entry.Key) + 9 + 5
@@ -25,13 +28,14 @@ public sealed partial class LWWMap<TKey, TValue>
 
     /// <summary>
     /// Writes <c>[[source*], [(key, logical time, source, value or null)*]]</c>: sources ascending, keys in their codec's order, each write's source as its index among the sources, <c>null</c> for a removal.
+    /// If keys were erased, the logical time and the source of their last removal follow as two more items.
     /// </summary>
     /// <inheritdoc/>
     public static void Write(ref CborWriter writer, LWWMap<TKey, TValue> value)
     {
         ArgumentNullException.ThrowIfNull(value);
         var sources = value.Sources();
-        writer.WriteArrayHeader(ItemCount);
+        writer.WriteArrayHeader(value.IsErased ? ItemCountIfErased : ItemCount);
         sources.Write(ref writer);
         writer.WriteArrayHeader(checked(ItemsPerEntry * value._entries.Count));
         foreach (var entry in value._entries.ToSortedArray())
@@ -41,22 +45,30 @@ public sealed partial class LWWMap<TKey, TValue>
             if (entry.Value.IsRemoval) writer.WriteNull();
             else ValueCodec<TValue>.Default.Write(ref writer, entry.Value.Value);
         }
+
+        if (value.IsErased) sources.WriteStamp(ref writer, value._erased);
     }
 
     /// <inheritdoc/>
     public static LWWMap<TKey, TValue> Read(ref CborReader reader)
     {
-        reader.ReadArrayHeader(ItemCount);
+        var start = reader.Position;
+        var count = reader.ReadArrayHeader();
+        if (count is not (ItemCount or ItemCountIfErased))
+            Refuse.OutOfRange(start, $"A map has {ItemCount} items, or {ItemCountIfErased} if keys were erased, not {count}");
         reader.Enter();
         var sources = NamedSources.Read(ref reader);
+        start = reader.Position;
         var entries = ReadEntries(ref reader, sources);
+        var erased = count == ItemCountIfErased ? sources.ReadStamp(ref reader) : default;
         reader.Leave();
-        return Empty.With(HashTrie<TKey, Written, ElementOrder<TKey>>.FromDistinct(CollectionsMarshal.AsSpan(entries)));
+        sources.EnsureAllUsed(start);
+        if (entries.Exists(entry => entry.Value.IsRemovalAt(erased))) Refuse.NotCanonical(start, "An erased removal is left out");
+        return Empty.With(HashTrie<TKey, Written, ElementOrder<TKey>>.FromDistinct(CollectionsMarshal.AsSpan(entries)), erased);
     }
 
     private static List<(TKey Key, Written Value)> ReadEntries(ref CborReader reader, NamedSources sources)
     {
-        var arrayStart = reader.Position;
         var count = reader.ReadGroupsHeader(ItemsPerEntry);
         reader.Enter();
         var entries = new List<(TKey Key, Written Value)>();
@@ -72,13 +84,13 @@ public sealed partial class LWWMap<TKey, TValue>
         }
 
         reader.Leave();
-        sources.EnsureAllUsed(arrayStart);
         return entries;
     }
 
     private NamedSources Sources()
     {
         var sources = new HashSet<Source>();
+        if (IsErased) sources.Add(_erased.Source);
         foreach (var entry in _entries.InNoOrder) sources.Add(entry.Value.Stamp.Source);
         return NamedSources.Of(sources);
     }

@@ -22,7 +22,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for n keys: look-up, set, remove O(log n); merge O(m log(n/m + 1)) with m keys on the smaller side, minus the subtrees that both share; <see cref="Count"/> O(n) when it is first asked for. A removed key and its
-/// stamp are kept for good.
+/// stamp are kept until <see cref="EraseHidden"/> drops them.
 /// </para>
 /// <para>Shapiro et al. 2011 (LWW-Register, LWW-element-Set); P. Johnson, R. Thomas, "The Maintenance of Duplicate Databases", RFC 677, 1975, whose records are these.</para>
 /// </remarks>
@@ -34,12 +34,15 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     where TValue : notnull
 {
     private readonly HashTrie<TKey, Written, ElementOrder<TKey>> _entries;
+
+    // Every key without an entry counts as removed at this stamp, so no entry is such a removal. Its time is 0 until keys are erased.
+    private readonly Stamp _erased;
     private int _count = -1;
 
-    private LWWMap(HashTrie<TKey, Written, ElementOrder<TKey>> entries) => _entries = entries;
+    private LWWMap(HashTrie<TKey, Written, ElementOrder<TKey>> entries, Stamp erased) => (_entries, _erased) = (entries, erased);
 
     /// <summary>The map to which nothing was written.</summary>
-    public static LWWMap<TKey, TValue> Empty { get; } = new(default);
+    public static LWWMap<TKey, TValue> Empty { get; } = new(default, default);
 
     /// <summary>How many keys have a value.</summary>
     public int Count
@@ -62,7 +65,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     {
         get
         {
-            var latest = default(Stamp);
+            var latest = _erased;
             foreach (var entry in _entries.InNoOrder)
             {
                 if (entry.Value.Stamp.CompareTo(latest) > 0) latest = entry.Value.Stamp;
@@ -120,11 +123,40 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         return Put(key, stamp, isRemoval: true, default!);
     }
 
+    /// <summary>Erases the removed keys, which the map otherwise keeps. Nothing visible changes. O(n log n).</summary>
+    /// <remarks>
+    /// <para>
+    /// The map keeps only the stamp of the last removal. Every key that is not in the map then counts as removed at this stamp. So an
+    /// earlier write of an erased key does not bring it back. But <b>an earlier write of any other key that is not in the map loses,
+    /// too</b>, if it arrives after the erasure. In a store, that happens only to updates that follow a cut
+    /// (<see cref="ReplayContext.FollowsCut"/>). An <see cref="ORMap{TKey, TValue}"/> of <see cref="MVRegister{T}"/>s keeps no removed
+    /// keys, and does not have this cost.
+    /// </para>
+    /// <para>
+    /// A later write or removal of an erased key writes it again. If two replicas erase concurrently, a key that only one of them has
+    /// removed may stay in the bytes until the next erasure.
+    /// </para>
+    /// <para>Releases before 0.3.0 refuse to read a map in which keys were erased.</para>
+    /// </remarks>
+    /// <returns>The new value. If keys were erased, the delta is the whole map.</returns>
+    public Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> EraseHidden()
+    {
+        var (entries, erased) = (_entries, _erased);
+        foreach (var (key, written) in _entries.InNoOrder)
+        {
+            if (written.IsRemoval) (entries, erased) = (entries.Remove(key), Max(erased, written.Stamp));
+        }
+
+        if (entries.Count == _entries.Count) return new(this, Empty);
+        var value = new LWWMap<TKey, TValue>(entries, erased);
+        return new(value, value);
+    }
+
     /// <inheritdoc/>
     public LWWMap<TKey, TValue> Merge(LWWMap<TKey, TValue> other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        return With(_entries.Merge(other._entries, default(UnionRule<TKey, Written, Later>)));
+        return With(_entries.Merge(other._entries, new LaterRule(_erased, other._erased)), Max(_erased, other._erased));
     }
 
     /// <inheritdoc/>
@@ -138,13 +170,14 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     public bool IsSubsumedBy(LWWMap<TKey, TValue> other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        return _entries.Count <= other._entries.Count && other.Merge(this).Equals(other);
+        return other.Merge(this).Equals(other);
     }
 
     /// <summary>Whether both hold the same writes: stamps, values and removals.</summary>
     /// <remarks>To compare keys and values alone, use <see cref="Enumerable.SequenceEqual{T}(IEnumerable{T}, IEnumerable{T})"/>.</remarks>
     public bool Equals([NotNullWhen(true)] LWWMap<TKey, TValue>? other) =>
-        other is not null && HashTrie<TKey, Written, ElementOrder<TKey>>.AreEqual(_entries, other._entries, default(Later));
+        other is not null && _erased == other._erased
+        && HashTrie<TKey, Written, ElementOrder<TKey>>.AreEqual(_entries, other._entries, default(SameWrite));
 
     /// <inheritdoc/>
     public override bool Equals([NotNullWhen(true)] object? obj) => Equals(obj as LWWMap<TKey, TValue>);
@@ -175,13 +208,15 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         // Here and not where keys are first compared, or bytes first asked for.
         _ = (ValueCodec<TKey>.Default, ValueCodec<TValue>.Default);
         var written = new Written(stamp, isRemoval, value);
-        var writing = new Writing(written);
-        var with = With(_entries.Change(key, ref writing));
-        return new(with, ReferenceEquals(with, this) ? Empty : Empty.With(Empty._entries.Set(key, written)));
+        var writing = new Writing(written, _erased);
+        var with = With(_entries.Change(key, ref writing), _erased);
+        return new(with, ReferenceEquals(with, this) ? Empty : Empty.With(Empty._entries.Set(key, written), default));
     }
 
-    private LWWMap<TKey, TValue> With(HashTrie<TKey, Written, ElementOrder<TKey>> entries) =>
-        HashTrie<TKey, Written, ElementOrder<TKey>>.AreSame(entries, _entries) ? this : new LWWMap<TKey, TValue>(entries);
+    private LWWMap<TKey, TValue> With(HashTrie<TKey, Written, ElementOrder<TKey>> entries, Stamp erased) =>
+        erased == _erased && HashTrie<TKey, Written, ElementOrder<TKey>>.AreSame(entries, _entries) ? this : new(entries, erased);
+
+    private static Stamp Max(Stamp left, Stamp right) => left >= right ? left : right;
 
     private sealed class Written(Stamp stamp, bool isRemoval, TValue value)
     {
@@ -190,6 +225,8 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         public bool IsRemoval { get; } = isRemoval;
 
         public TValue Value { get; } = value;
+
+        public bool IsRemovalAt(Stamp erased) => IsRemoval && Stamp == erased;
 
         public int CompareTo(Written other)
         {
@@ -201,19 +238,41 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         }
     }
 
-    private readonly struct Writing(Written written) : IChange<Written>
+    private readonly struct Writing(Written written, Stamp erased) : IChange<Written>
     {
         public bool TryChange(bool isFound, Written? old, [MaybeNullWhen(false)] out Written value)
         {
             value = old is not null && old.CompareTo(written) >= 0 && !GroupWrites.Replaces(written.Stamp, old.Stamp) ? old : written;
-            return true;
+            return (isFound || written.Stamp >= erased) && !value.IsRemovalAt(erased);
         }
     }
 
-    private readonly struct Later : IJoin<Written>, IValueEquality<Written>
+    /// <summary>Keeps the greater write of each key. A map without an entry for the key has removed it at its stamp of erasure.</summary>
+    private readonly struct LaterRule(Stamp leftErased, Stamp rightErased) : IMergeRule<TKey, Written>
     {
-        public Written Join(Written left, Written right) => left.CompareTo(right) >= 0 ? left : right;
+        public bool KeepsLeft => rightErased.Time == 0;
 
+        public bool KeepsRight => leftErased.Time == 0;
+
+        public bool TryLeft(TKey key, Written value, out Written kept) => TryAlone(value, rightErased, out kept);
+
+        public bool TryRight(TKey key, Written value, out Written kept) => TryAlone(value, leftErased, out kept);
+
+        public bool TryBoth(TKey key, Written left, Written right, out Written merged)
+        {
+            merged = left.CompareTo(right) >= 0 ? left : right;
+            return !merged.IsRemovalAt(Max(leftErased, rightErased));
+        }
+
+        private bool TryAlone(Written value, Stamp removed, out Written kept)
+        {
+            kept = value.Stamp >= removed ? value : new Written(removed, isRemoval: true, default!);
+            return !kept.IsRemovalAt(Max(leftErased, rightErased));
+        }
+    }
+
+    private readonly struct SameWrite : IValueEquality<Written>
+    {
         public bool AreEqual(Written left, Written right) => left.CompareTo(right) == 0;
     }
 }

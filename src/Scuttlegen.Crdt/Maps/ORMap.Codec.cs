@@ -8,7 +8,6 @@ namespace Scuttlegen.Crdt;
 public sealed partial class ORMap<TKey, TValue>
 {
     private const int ItemCount = 2;
-    private const int ItemsPerEntry = 2;
 
     /// <inheritdoc/>
     public static int GetMaxSize(ORMap<TKey, TValue> value)
@@ -19,6 +18,7 @@ public sealed partial class ORMap<TKey, TValue>
 
     /// <summary>
     /// Writes <c>[context, [(key, value)*]]</c>: keys in their codec's order, values without their contexts, each dot's source as its index among the context's sources.
+    /// After an erasure, <c>[generation, (key, other generation)*]</c> comes before the first key.
     /// </summary>
     /// <inheritdoc/>
     public static void Write(ref CborWriter writer, ORMap<TKey, TValue> value)
@@ -35,21 +35,21 @@ public sealed partial class ORMap<TKey, TValue>
         reader.ReadArrayHeader(ItemCount);
         reader.Enter();
         var context = DotContextCodec.Read(ref reader, out var sources);
-        var entries = ReadStore(ref reader, context, sources);
+        var entries = ReadStore(ref reader, context, sources, out var generations);
         reader.Leave();
-        return new ORMap<TKey, TValue>(entries, context);
+        return new ORMap<TKey, TValue>(entries, generations, context);
     }
 
     private int GetMaxStoreSize()
     {
-        var size = 5;
+        var size = checked(5 + _generations.GetMaxSize());
         foreach (var entry in _entries.InNoOrder) size = checked(size + ValueCodec<TKey>.Default.GetMaxSize(entry.Key) + entry.Value.GetMaxStoreSize());
         return size;
     }
 
     private void WriteStore(ref CborWriter writer, Source[] sources)
     {
-        writer.WriteArrayHeader(checked(ItemsPerEntry * _entries.Count));
+        _generations.WriteEntriesHeader(ref writer, _entries.Count);
         foreach (var entry in _entries.ToSortedArray())
         {
             ValueCodec<TKey>.Default.Write(ref writer, entry.Key);
@@ -57,10 +57,10 @@ public sealed partial class ORMap<TKey, TValue>
         }
     }
 
-    private static HashTrie<TKey, TValue, ElementOrder<TKey>> ReadStore(ref CborReader reader, DotContext context, Source[] sources)
+    private static HashTrie<TKey, TValue, ElementOrder<TKey>> ReadStore(
+        ref CborReader reader, DotContext context, Source[] sources, out Generations<TKey> generations)
     {
-        var count = reader.ReadGroupsHeader(ItemsPerEntry);
-        reader.Enter();
+        generations = Generations<TKey>.ReadEntriesHeader(ref reader, TValue.LeavesTraces, out var count);
         var entries = new List<(TKey Key, TValue Value)>();
         for (var index = 0; index < count; index++)
         {
@@ -102,21 +102,21 @@ public sealed partial class ORMap<TKey, TValue>
             reader.ReadArrayHeader(ItemCount);
             reader.Enter();
             var context = DotContextCodec.Read(ref reader, out var sources);
-            var entries = ReadStore(ref reader, context, sources);
+            var entries = ReadStore(ref reader, context, sources, out var generations);
             reader.Leave();
-            return new Delta(entries, context);
+            return new Delta(entries, generations, context);
         }
 
         private int GetMaxStoreSize()
         {
-            var size = 5;
+            var size = checked(5 + Generations.GetMaxSize());
             foreach (var entry in Entries) size = checked(size + ValueCodec<TKey>.Default.GetMaxSize(entry.Key) + entry.Value.GetMaxStoreSize());
             return size;
         }
 
         private void WriteStore(ref CborWriter writer, Source[] sources)
         {
-            writer.WriteArrayHeader(checked(ItemsPerEntry * Entries.Count));
+            Generations.WriteEntriesHeader(ref writer, Entries.Count);
             foreach (var entry in Entries)
             {
                 ValueCodec<TKey>.Default.Write(ref writer, entry.Key);
@@ -124,10 +124,10 @@ public sealed partial class ORMap<TKey, TValue>
             }
         }
 
-        private static SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>> ReadStore(ref CborReader reader, DotContext context, Source[] sources)
+        private static SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>> ReadStore(
+            ref CborReader reader, DotContext context, Source[] sources, out Generations<TKey> generations)
         {
-            var count = reader.ReadGroupsHeader(ItemsPerEntry);
-            reader.Enter();
+            generations = Generations<TKey>.ReadEntriesHeader(ref reader, TValue.LeavesTraces, out var count);
             var entries = new List<(TKey Key, INestedDelta<TValue> Value)>();
             for (var index = 0; index < count; index++)
             {

@@ -15,15 +15,19 @@ public sealed partial class ORMap<TKey, TValue>
     [DebuggerDisplay("{Entries.Count} keys changed")]
     public sealed partial class Delta : ICrdt<Delta>, ICborCodec<Delta>
     {
-        private Delta(SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>> entries, DotContext context) => (Entries, Context) = (entries, context);
+        private Delta(
+            SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>> entries, Generations<TKey> generations, DotContext context) =>
+            (Entries, Generations, Context) = (entries, generations, context);
 
         /// <summary>The delta that changes nothing.</summary>
-        public static Delta Empty { get; } = new(default, default);
+        public static Delta Empty { get; } = new(default, default, default);
 
         /// <summary>Whether this delta changes nothing.</summary>
-        public bool IsEmpty => Entries.IsEmpty && Context.IsEmpty;
+        public bool IsEmpty => Entries.IsEmpty && Generations.IsEmpty && Context.IsEmpty;
 
         internal SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>> Entries { get; }
+
+        internal Generations<TKey> Generations { get; }
 
         /// <summary>Every dot that the entries tell of, and the positions where their sources made none. A dot of it belongs to a key that is named.</summary>
         internal DotContext Context { get; }
@@ -33,7 +37,7 @@ public sealed partial class ORMap<TKey, TValue>
         {
             ArgumentNullException.ThrowIfNull(other);
             if (ReferenceEquals(this, other)) return this;
-            return With(Join(Context, other, other.Context), Context.Merge(other.Context));
+            return Join(Context, other, other.Context, Context.Merge(other.Context));
         }
 
         /// <inheritdoc/>
@@ -59,20 +63,31 @@ public sealed partial class ORMap<TKey, TValue>
         /// <summary>Whether they differ.</summary>
         public static bool operator !=(Delta? left, Delta? right) => !(left == right);
 
-        internal static Delta Of(TKey key, INestedDelta<TValue> change)
+        internal static Delta Of(DotContext seen) => seen.IsEmpty ? Empty : new Delta(default, default, seen);
+
+        internal static Delta Of(Generations<TKey> generations) => new(default, generations, default);
+
+        /// <summary>The change of one key, in the generation that <paramref name="generations"/> give it.</summary>
+        internal static Delta Of(TKey key, INestedDelta<TValue> change, Generations<TKey> generations) =>
+            Of(change.Seen).With(key, change, generations);
+
+        /// <summary>This delta with the change of another key. The context stays as it is.</summary>
+        internal Delta With(TKey key, INestedDelta<TValue> change, Generations<TKey> generations) => change.SaysNothing
+            ? this
+            : new Delta(Entries.Set(key, change.Within(default)), Generations.Merge(generations.Only(key)), Context);
+
+        private Delta Join(DotContext seen, Delta other, DotContext otherSeen, DotContext context)
         {
-            if (change.SaysNothing) return change.Seen.IsEmpty ? Empty : new Delta(default, change.Seen);
-            return new Delta(default(SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>>).Set(key, change.Within(default)), change.Seen);
+            var entries = NotOutdatedBy(other.Generations).Merge(other.NotOutdatedBy(Generations), new ChangeRule(seen, otherSeen));
+            var generations = Generations.Merge(other.Generations);
+            var isSame = SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>>.AreSame(entries, Entries)
+                && generations.IsSameAs(Generations) && context.IsSubsetOf(Context);
+            return isSame ? this : new Delta(entries, generations, context);
         }
 
-        private Delta With(SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>> entries, DotContext context) =>
-            SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>>.AreSame(entries, Entries) && context.IsSubsetOf(Context) ? this : new Delta(entries, context);
-
-        private SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>> Join(DotContext seen, Delta other, DotContext otherSeen) =>
-            Entries.Merge(other.Entries, new ChangeRule(seen, otherSeen));
-
         private bool HasSameStore(Delta other) =>
-            SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>>.AreEqual(Entries, other.Entries, default(ChangeEquality));
+            Generations.IsEqualTo(other.Generations)
+            && SortedMap<TKey, INestedDelta<TValue>, ElementOrder<TKey>>.AreEqual(Entries, other.Entries, default(ChangeEquality));
 
         private readonly struct ChangeEquality : IValueEquality<INestedDelta<TValue>>
         {

@@ -8,20 +8,21 @@ public sealed partial class ORMap<TKey, TValue> : INestedCrdt<ORMap<TKey, TValue
 {
     static bool INestedCrdt<ORMap<TKey, TValue>>.LeavesTraces => TValue.LeavesTraces;
 
-    bool INestedCrdt<ORMap<TKey, TValue>>.IsBottom => _entries.IsEmpty;
+    bool INestedCrdt<ORMap<TKey, TValue>>.IsBottom => _entries.IsEmpty && _generations.IsEmpty;
 
     bool INestedCrdt<ORMap<TKey, TValue>>.IsAbsent => Count == 0;
 
-    ORMap<TKey, TValue> INestedCrdt<ORMap<TKey, TValue>>.Within(DotContext context) => new(_entries, context);
+    ORMap<TKey, TValue> INestedCrdt<ORMap<TKey, TValue>>.Within(DotContext context) => new(_entries, _generations, context);
 
-    ORMap<TKey, TValue> INestedCrdt<ORMap<TKey, TValue>>.Join(DotContext seen, ORMap<TKey, TValue> other, DotContext otherSeen) => WithStore(Join(seen, other, otherSeen));
+    ORMap<TKey, TValue> INestedCrdt<ORMap<TKey, TValue>>.Join(DotContext seen, ORMap<TKey, TValue> other, DotContext otherSeen) =>
+        WithStore(Join(seen, other, otherSeen), other._generations);
 
     bool INestedCrdt<ORMap<TKey, TValue>>.HasSameStore(ORMap<TKey, TValue> other) => HasSameStore(other);
 
     INestedDelta<ORMap<TKey, TValue>> INestedCrdt<ORMap<TKey, TValue>>.Reset()
     {
         var delta = Delta.Empty;
-        foreach (var entry in _entries.InNoOrder) delta = delta.Merge(Delta.Of(entry.Key, entry.Value.Reset()));
+        foreach (var entry in _entries.InNoOrder) delta = delta.Merge(Delta.Of(entry.Key, entry.Value.Reset(), default));
         return delta;
     }
 
@@ -30,27 +31,31 @@ public sealed partial class ORMap<TKey, TValue> : INestedCrdt<ORMap<TKey, TValue
     void INestedCrdt<ORMap<TKey, TValue>>.WriteStore(ref CborWriter writer, Source[] sources) => WriteStore(ref writer, sources);
 
     static ORMap<TKey, TValue> INestedCrdt<ORMap<TKey, TValue>>.ReadStore(ref CborReader reader, DotContext context, Source[] sources) =>
-        new(ReadStore(ref reader, context, sources), default);
+        new(ReadStore(ref reader, context, sources, out var generations), generations, default);
 
     static INestedDelta<ORMap<TKey, TValue>> INestedCrdt<ORMap<TKey, TValue>>.ReadDelta(ref CborReader reader, DotContext context, Source[] sources) =>
         Delta.ReadNested(ref reader, context, sources);
 
-    private ORMap<TKey, TValue> WithStore(HashTrie<TKey, TValue, ElementOrder<TKey>> entries) =>
-        HashTrie<TKey, TValue, ElementOrder<TKey>>.AreSame(entries, _entries) ? this : new ORMap<TKey, TValue>(entries, default);
+    private ORMap<TKey, TValue> WithStore(HashTrie<TKey, TValue, ElementOrder<TKey>> entries, Generations<TKey> merged)
+    {
+        var generations = _generations.Merge(merged);
+        return HasStore(entries, generations) ? this : new ORMap<TKey, TValue>(entries, generations, default);
+    }
 
     public sealed partial class Delta : INestedDelta<ORMap<TKey, TValue>>
     {
         DotContext INestedDelta<ORMap<TKey, TValue>>.Seen => Context;
 
-        bool INestedDelta<ORMap<TKey, TValue>>.SaysNothing => Entries.IsEmpty;
+        bool INestedDelta<ORMap<TKey, TValue>>.SaysNothing => Entries.IsEmpty && Generations.IsEmpty;
 
-        INestedDelta<ORMap<TKey, TValue>> INestedDelta<ORMap<TKey, TValue>>.Within(DotContext context) => new Delta(Entries, context);
+        INestedDelta<ORMap<TKey, TValue>> INestedDelta<ORMap<TKey, TValue>>.Within(DotContext context) =>
+            new Delta(Entries, Generations, context);
 
         ORMap<TKey, TValue> INestedDelta<ORMap<TKey, TValue>>.ApplyTo(ORMap<TKey, TValue> store, DotContext seen, DotContext deltaSeen) =>
-            store.WithStore(store.Apply(this, seen, deltaSeen));
+            store.WithStore(store.Apply(this, seen, deltaSeen), Generations);
 
         INestedDelta<ORMap<TKey, TValue>> INestedDelta<ORMap<TKey, TValue>>.Join(DotContext seen, INestedDelta<ORMap<TKey, TValue>> other, DotContext otherSeen) =>
-            With(Join(seen, (Delta)other, otherSeen), default);
+            Join(seen, (Delta)other, otherSeen, default);
 
         bool INestedDelta<ORMap<TKey, TValue>>.HasSameStore(INestedDelta<ORMap<TKey, TValue>> other) => HasSameStore((Delta)other);
 
@@ -61,9 +66,9 @@ public sealed partial class ORMap<TKey, TValue> : INestedCrdt<ORMap<TKey, TValue
         internal static Delta ReadNested(ref CborReader reader, DotContext context, Source[] sources)
         {
             var start = reader.Position;
-            var entries = ReadStore(ref reader, context, sources);
-            if (entries.IsEmpty) Refuse.NotCanonical(start, "A delta without changes is left out");
-            return new Delta(entries, default);
+            var entries = ReadStore(ref reader, context, sources, out var generations);
+            if (entries.IsEmpty && generations.IsEmpty) Refuse.NotCanonical(start, "A delta without changes is left out");
+            return new Delta(entries, generations, default);
         }
     }
 }

@@ -81,6 +81,6 @@ public sealed partial class ORMap<TKey, TValue>
         /// <summary>Whether they remove different content, or of different keys.</summary>
         public static bool operator !=(Removal? left, Removal? right) => !(left == right);
 
-        internal Delta ToDelta() => Delta.Of(Key, _reset);
+        internal Delta ToDelta() => Delta.Of(Key, _reset, default);
     }
 }

@@ -34,6 +34,7 @@ namespace Scuttlegen.Crdt;
 /// <para>
 /// <b>Complexity,</b> for n keys: look-up O(log n); an update, and merging one delta, O(log n) and the value's own; a removal that of the content it takes back. Merging two maps is O(m log(n/m + 1)) where they share no source,
 /// and O(n) merges of values otherwise, minus the subtrees they share. Where the values are counters, which must keep how much was reset, so does a removed key, and <see cref="Count"/> is O(n) when it is first asked for.
+/// <see cref="EraseHidden"/> drops such keys.
 /// </para>
 /// <para>
 /// Almeida, Shoker and Baquero 2018, §8 (a map of causal CRDTs: DotMap); C. Baquero, P. S. Almeida, A. Cunha, C. Ferreira, "Composition in State-based Replicated Data Types", Bull. EATCS 123, 2017.
@@ -47,14 +48,15 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
     where TValue : INestedCrdt<TValue>
 {
     private readonly HashTrie<TKey, TValue, ElementOrder<TKey>> _entries;
+    private readonly Generations<TKey> _generations;
     private readonly DotContext _context;
     private int _count;
 
-    private ORMap(HashTrie<TKey, TValue, ElementOrder<TKey>> entries, DotContext context) =>
-        (_entries, _context, _count) = (entries, context, TValue.LeavesTraces ? -1 : entries.Count);
+    private ORMap(HashTrie<TKey, TValue, ElementOrder<TKey>> entries, Generations<TKey> generations, DotContext context) =>
+        (_entries, _generations, _context, _count) = (entries, generations, context, TValue.LeavesTraces ? -1 : entries.Count);
 
     /// <summary>The map that has seen nothing.</summary>
-    public static ORMap<TKey, TValue> Empty { get; } = new(default, default);
+    public static ORMap<TKey, TValue> Empty { get; } = new(default, default, default);
 
     /// <summary>How many keys are in the map.</summary>
     public int Count
@@ -116,7 +118,7 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
         ArgumentNullException.ThrowIfNull(change);
         // Here and not where keys are first compared, or bytes first asked for.
         _ = ValueCodec<TKey>.Default;
-        return With(Delta.Of(key, change(this[key]).Delta));
+        return With(Delta.Of(key, change(this[key]).Delta, _generations));
     }
 
     /// <summary>What a removal of <paramref name="key"/> would take away now: the content that this value has observed. Put it into the action.</summary>
@@ -133,7 +135,7 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
     public Mutation<ORMap<TKey, TValue>, Delta> Remove(Removal removal)
     {
         ArgumentNullException.ThrowIfNull(removal);
-        return With(removal.ToDelta());
+        return With(InPresentGenerations(removal.ToDelta()));
     }
 
     /// <summary>Takes away all content of <paramref name="key"/> that this value has observed.</summary>
@@ -148,14 +150,14 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
     {
         ArgumentNullException.ThrowIfNull(other);
         if (ReferenceEquals(this, other)) return this;
-        return With(Join(_context, other, other._context), other._context);
+        return With(Join(_context, other, other._context), other._generations, other._context);
     }
 
     /// <inheritdoc/>
     public ORMap<TKey, TValue> MergeDelta(Delta delta)
     {
         ArgumentNullException.ThrowIfNull(delta);
-        return With(Apply(delta, _context, delta.Context), delta.Context);
+        return With(Apply(delta, _context, delta.Context), delta.Generations, delta.Context);
     }
 
     /// <inheritdoc/>
@@ -196,22 +198,26 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
 
     private Mutation<ORMap<TKey, TValue>, Delta> With(Delta delta) => new(MergeDelta(delta), delta);
 
-    private ORMap<TKey, TValue> With(HashTrie<TKey, TValue, ElementOrder<TKey>> entries, DotContext seen)
+    private ORMap<TKey, TValue> With(HashTrie<TKey, TValue, ElementOrder<TKey>> entries, Generations<TKey> merged, DotContext seen)
     {
+        var generations = _generations.Merge(merged);
         var isKnown = seen.IsSubsetOf(_context);
-        if (isKnown && HashTrie<TKey, TValue, ElementOrder<TKey>>.AreSame(entries, _entries)) return this;
-        return new ORMap<TKey, TValue>(entries, isKnown ? _context : _context.Merge(seen));
+        if (isKnown && HasStore(entries, generations)) return this;
+        return new ORMap<TKey, TValue>(entries, generations, isKnown ? _context : _context.Merge(seen));
     }
 
+    private bool HasStore(HashTrie<TKey, TValue, ElementOrder<TKey>> entries, Generations<TKey> generations) =>
+        HashTrie<TKey, TValue, ElementOrder<TKey>>.AreSame(entries, _entries) && generations.IsSameAs(_generations);
+
     private HashTrie<TKey, TValue, ElementOrder<TKey>> Join(DotContext seen, ORMap<TKey, TValue> other, DotContext otherSeen) =>
-        _entries.Merge(other._entries, new StoreRule(seen, otherSeen));
+        NotOutdatedBy(other._generations).Merge(other.NotOutdatedBy(_generations), new StoreRule(seen, otherSeen));
 
     private HashTrie<TKey, TValue, ElementOrder<TKey>> Apply(Delta delta, DotContext seen, DotContext deltaSeen)
     {
-        var entries = _entries;
-        foreach (var entry in delta.Entries)
+        var entries = NotOutdatedBy(delta.Generations);
+        foreach (var entry in delta.NotOutdatedBy(_generations))
         {
-            var store = entry.Value.ApplyTo(StoreOf(entry.Key), seen, deltaSeen);
+            var store = entry.Value.ApplyTo(entries.TryGetValue(entry.Key, out var held) ? held : TValue.Empty, seen, deltaSeen);
             entries = store.IsBottom ? entries.Remove(entry.Key) : entries.Set(entry.Key, store);
         }
 
@@ -219,7 +225,8 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
     }
 
     private bool HasSameStore(ORMap<TKey, TValue> other) =>
-        HashTrie<TKey, TValue, ElementOrder<TKey>>.AreEqual(_entries, other._entries, default(StoreEquality));
+        _generations.IsEqualTo(other._generations)
+        && HashTrie<TKey, TValue, ElementOrder<TKey>>.AreEqual(_entries, other._entries, default(StoreEquality));
 
     private readonly struct StoreEquality : IValueEquality<TValue>
     {

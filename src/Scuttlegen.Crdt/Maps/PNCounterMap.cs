@@ -19,8 +19,11 @@ namespace Scuttlegen.Crdt;
 /// <b>Only a source itself may count under its name,</b> on a value that holds all it counted before: its own replica, or a reducer, where the source is <see cref="ReplayContext.Source"/>. Anyone may remove.
 /// </para>
 /// <para>
-/// <b>Complexity,</b> for n keys and s sources: look-up O(log n), count O(log n + log s), remove O(log n + s), merge O(m log(n/m + 1)) merges of counters. A removed key keeps how much of it was taken back, per source, for good: else a count that
+/// <b>Complexity,</b> for n keys and s sources: look-up O(log n), count O(log n + log s), remove O(log n + s),
+/// merge O(m log(n/m + 1)) merges of counters.
+/// A removed key keeps how much of it was taken back, per source: else a count that
 /// arrives later would bring back what came before it. <see cref="Count"/> is O(n) when it is first asked for.
+/// <see cref="EraseHidden"/> drops removed keys.
 /// </para>
 /// <para>C. Baquero, P. S. Almeida, C. Lerche, "The Problem with Embedded CRDT Counters and a Solution", PaPoC 2016, on the anomalies that this avoids.</para>
 /// </remarks>
@@ -89,6 +92,10 @@ public sealed partial class PNCounterMap<TKey> : IDeltaCrdt<PNCounterMap<TKey>, 
     /// <remarks>For a replica of your own. Not for reducers: there the value holds counts that the action's author had not seen. Use <see cref="Observe"/> and <see cref="Remove(ORMap{TKey, ResettableCounter}.Removal)"/>.</remarks>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     public Mutation<PNCounterMap<TKey>, ORMap<TKey, ResettableCounter>.Delta> Remove(TKey key) => With(_counters.Remove(key));
+
+    /// <summary>Erases the removed keys, which the map otherwise keeps. Nothing visible changes. O(n log n).</summary>
+    /// <inheritdoc cref="ORMap{TKey, TValue}.EraseHidden" path="/remarks|/returns"/>
+    public Mutation<PNCounterMap<TKey>, ORMap<TKey, ResettableCounter>.Delta> EraseHidden() => With(_counters.EraseHidden());
 
     /// <inheritdoc/>
     public PNCounterMap<TKey> Merge(PNCounterMap<TKey> other)

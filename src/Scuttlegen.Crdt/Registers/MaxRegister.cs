@@ -4,7 +4,10 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Crdt;
 
-/// <summary>A register that holds the greatest value ever written to it: a high score, a latest version, a deadline that only moves out.</summary>
+/// <summary>
+/// A register that holds the greatest value ever written to it: a high score, a latest version, a deadline that only moves out.
+/// Only a greater value replaces it, so it cannot be erased: keep personal data in an <see cref="LWWRegister{T}"/>.
+/// </summary>
 /// <remarks>
 /// <para>
 /// <b>Merge:</b> the greater value, in the order of its <see cref="ValueCodec{T}"/>: numbers by value, text ordinal, times by instant, types of one's own by their bytes. The order is total, and values are tied

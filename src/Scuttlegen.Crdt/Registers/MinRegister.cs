@@ -4,7 +4,10 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Crdt;
 
-/// <summary>A register that holds the least value ever written to it: a best time, a lowest bid, a first sighting.</summary>
+/// <summary>
+/// A register that holds the least value ever written to it: a best time, a lowest bid, a first sighting.
+/// Only a lesser value replaces it, so it cannot be erased: keep personal data in an <see cref="LWWRegister{T}"/>.
+/// </summary>
 /// <remarks>
 /// <para>
 /// <b>Merge:</b> the lesser value, in the order of its <see cref="ValueCodec{T}"/>: numbers by value, text ordinal, times by instant, types of one's own by their bytes. The order is total, and values are tied

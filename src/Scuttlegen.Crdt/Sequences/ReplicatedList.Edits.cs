@@ -91,6 +91,20 @@ public sealed partial class ReplicatedList<T>
         return With(deletions).With(runs);
     }
 
+    /// <summary>
+    /// Erases the items that wait for an edit which has not arrived (<see cref="IsWaiting"/>). Nothing visible changes.
+    /// Removed and rejected items need no erasure: they keep only their place. O(w log n) for w waiting runs.
+    /// </summary>
+    /// <remarks>
+    /// The waiting items are removed. So they do not appear if the missing edit arrives after all, and a replica that already shows
+    /// them loses them when it merges the erasure.
+    /// </remarks>
+    public Mutation<ReplicatedList<T>, Delta> EraseHidden()
+    {
+        var deletions = _sequence.Waiting.DeletionsOfContent();
+        return new(With(deletions), new Delta(Pieces<ListSlice<T>>.Of(deletions)));
+    }
+
     /// <summary>Inserts an item.</summary>
     /// <remarks>For a replica of your own. Not for reducers: there <paramref name="index"/> is a place in another list than its author saw. Use <see cref="PrepareInsert"/> and <see cref="Apply"/>.</remarks>
     /// <param name="index">From 0 to <see cref="Count"/>.</param>

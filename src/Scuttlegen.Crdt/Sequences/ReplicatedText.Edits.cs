@@ -106,6 +106,20 @@ public sealed partial class ReplicatedText
         return With(deletions).With(runs);
     }
 
+    /// <summary>
+    /// Erases the characters that wait for an edit which has not arrived (<see cref="IsWaiting"/>). Nothing visible changes.
+    /// Deleted and rejected characters need no erasure: they keep only their place. O(w log n) for w waiting runs.
+    /// </summary>
+    /// <remarks>
+    /// The waiting characters are deleted. So they do not appear if the missing edit arrives after all, and a replica that already shows
+    /// them loses them when it merges the erasure.
+    /// </remarks>
+    public Mutation<ReplicatedText, Delta> EraseHidden()
+    {
+        var deletions = _sequence.Waiting.DeletionsOfContent();
+        return new(With(deletions), new Delta(Pieces<TextSlice>.Of(deletions)));
+    }
+
     /// <summary>Inserts <paramref name="text"/>.</summary>
     /// <remarks>For a replica of your own. Not for reducers: there <paramref name="index"/> is a place in another text than its author saw. Use <see cref="PrepareInsert"/> and <see cref="Apply"/>.</remarks>
     /// <inheritdoc cref="Replace"/>

@@ -65,6 +65,18 @@ internal readonly struct WaitingPieces<TSlice>
         return new(pieces, waits);
     }
 
+    /// <summary>Deletions of all that hold content. Moves of a list's items hold none.</summary>
+    public Piece<TSlice>[] DeletionsOfContent()
+    {
+        var deletions = new List<Piece<TSlice>>();
+        foreach (var (_, piece) in _pieces)
+        {
+            if (piece.IsAlive && piece.Content.Requires.IsNone) deletions.Add(Piece<TSlice>.Deletion(piece.First, piece.Count));
+        }
+
+        return [.. deletions];
+    }
+
     /// <summary>All of them, joined where they continue each other: the same wherever the same is waiting.</summary>
     public Pieces<TSlice> Joined()
     {

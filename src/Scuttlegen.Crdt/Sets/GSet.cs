@@ -7,7 +7,9 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Crdt;
 
-/// <summary>A set that only grows: what was added stays.</summary>
+/// <summary>
+/// A set that only grows: what was added stays. Nothing can be erased, so keep personal data in an <see cref="ORSet{T}"/>.
+/// </summary>
 /// <remarks>
 /// <para><b>Merge:</b> union. There are no ties, and no dots: to add twice is to add once.</para>
 /// <para><b>Deltas</b> are sets of what was new.</para>

@@ -29,7 +29,7 @@ namespace Scuttlegen.Crdt;
 /// <para><b>Whose dots:</b> as for <see cref="ORSet{T}.Add"/>, the value must have seen every earlier dot of the dot's source, and dots ascend. A source's own replica, and every reducer, sees to that.</para>
 /// <para>
 /// <b>Complexity:</b> that of two <see cref="ORSet{T}"/>s; <see cref="Count"/> is O(r log n) with r removed elements when it is first asked for. A removed element keeps, until it is added again, one dot per source that removed
-/// it: a removal that is to win over adds it has not seen must stay.
+/// it: a removal that is to win over adds it has not seen must stay. <see cref="EraseHidden"/> gives that up, and drops the element.
 /// </para>
 /// <para>Almeida, Shoker and Baquero 2018 (RWSet); A. Bieniusa et al., INRIA RR-8083, 2012 (remove-wins).</para>
 /// </remarks>
@@ -107,6 +107,23 @@ public sealed partial class RWSet<T> : IDeltaCrdt<RWSet<T>, RWSet<T>.Delta>, ICb
     {
         var (removals, removing) = _removals.Add(element, dot);
         return new(With(_adds, removals), new Delta(ORSet<T>.Delta.Empty, removing));
+    }
+
+    /// <summary>
+    /// Erases the removed elements, which the set otherwise keeps. Nothing visible changes. O(r log n) for r removed elements.
+    /// </summary>
+    /// <remarks>
+    /// The adds and removals that this value has seen never come back, also not from a stale replica. But <b>an erased removal no longer
+    /// wins over an add that this value has not seen</b>: such an add puts the element into the set. Where that matters, erase only when
+    /// all peers have seen the removal.
+    /// </remarks>
+    /// <returns>The new value, and a delta that names the erased elements: do not keep it after it was delivered.</returns>
+    public Mutation<RWSet<T>, Delta> EraseHidden()
+    {
+        var delta = Delta.Empty;
+        foreach (var element in _removals)
+            delta = delta.Merge(new Delta(_adds.Remove(element).Delta, _removals.Remove(element).Delta));
+        return new(MergeDelta(delta), delta);
     }
 
     /// <inheritdoc/>

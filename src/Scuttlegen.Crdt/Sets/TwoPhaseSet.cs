@@ -5,7 +5,10 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Crdt;
 
-/// <summary>A set whose elements can be added and then removed, once and for good: a removed element never comes back. Fit for identities that are used once.</summary>
+/// <summary>
+/// A set whose elements can be added and then removed, once and for good: a removed element never comes back. Fit for identities that are
+/// used once. The set must remember a removed element, so it cannot be erased: keep personal data in an <see cref="ORSet{T}"/>.
+/// </summary>
 /// <remarks>
 /// <para><b>Semantics:</b> a removal wins over every add of the element, earlier, concurrent or later, seen or not. So it does not matter what its author had observed, and it may come before the add.</para>
 /// <para><b>Merge:</b> the removed elements of both, and the elements of both that neither has removed. There are no ties, and no dots.</para>

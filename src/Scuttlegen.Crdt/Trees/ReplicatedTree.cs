@@ -19,6 +19,7 @@ namespace Scuttlegen.Crdt;
 /// <para>
 /// <b>Removal</b> puts a node below <see cref="TreeNodeId.Trash"/>, with all that is or comes to be below it: what was concurrently created in, or moved into, a removed node is removed with it. What was concurrently moved out of it stays. Of a
 /// node's removal and its move the later wins. A move out of the trash restores.
+/// So removed nodes keep their values, until <see cref="EraseHidden"/> overwrites them.
 /// </para>
 /// <para>
 /// <b>Merge:</b> the union of the moves, and per node the greater write, by logical time, then source, then value. There are no other ties: the tree is a function of the set of moves. <b>Deltas</b> are trees that hold the changed moves and values
@@ -121,6 +122,36 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
         return new(
             new ReplicatedTree<T>(_moves, _values.Set(node, written), _timeline),
             new ReplicatedTree<T>(default, Empty._values.Set(node, written), Timeline.Start));
+    }
+
+    /// <summary>
+    /// Erases the values of all nodes that are not below the root: removed nodes, the nodes below them, and nodes whose creation has had
+    /// no effect so far. Nothing below the root changes. O(n log n).
+    /// </summary>
+    /// <remarks>
+    /// The values are overwritten, so neither a stale replica nor an earlier write brings them back. A later write does. The nodes and
+    /// their moves stay, and hold only ids and stamps. A node that is restored, also concurrently, holds <paramref name="blank"/>.
+    /// </remarks>
+    /// <param name="blank">What the nodes hold from now on, such as an empty string.</param>
+    /// <param name="stamp">
+    /// The erasure's place in the order, as for <see cref="Create"/>. A value that was written at or after it is overwritten, too, at the
+    /// next logical time.
+    /// </param>
+    /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
+    /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>
+    public Mutation<ReplicatedTree<T>, ReplicatedTree<T>> EraseHidden(T blank, Stamp stamp)
+    {
+        var erased = LWWRegister<T>.Empty.Set(blank, stamp).Value;
+        var shown = new HashSet<TreeNodeId>(NamesBelow(TreeNodeId.Root));
+        var values = Empty._values;
+        foreach (var (node, held) in _values)
+        {
+            if (shown.Contains(node)) continue;
+            values = values.Set(node, held.Stamp < stamp ? erased : held.Set(blank, stamp with { Time = checked(held.Stamp.Time + 1) }));
+        }
+
+        var delta = new ReplicatedTree<T>(default, values, Timeline.Start);
+        return new(Merge(delta), delta);
     }
 
     /// <inheritdoc/>
