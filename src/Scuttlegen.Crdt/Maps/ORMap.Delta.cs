@@ -68,8 +68,9 @@ public sealed partial class ORMap<TKey, TValue>
         internal static Delta Of(Generations<TKey> generations) => new(default, generations, default);
 
         /// <summary>The change of one key, in the generation that <paramref name="generations"/> give it.</summary>
-        internal static Delta Of(TKey key, INestedDelta<TValue> change, Generations<TKey> generations) =>
-            Of(change.Seen).With(key, change, generations);
+        internal static Delta Of(TKey key, INestedDelta<TValue> change, Generations<TKey> generations) => change.SaysNothing
+            ? Of(change.Seen)
+            : new Delta(Empty.Entries.Set(key, change.Within(default)), generations.Only(key), change.Seen);
 
         /// <summary>This delta with the change of another key. The context stays as it is.</summary>
         internal Delta With(TKey key, INestedDelta<TValue> change, Generations<TKey> generations) => change.SaysNothing
