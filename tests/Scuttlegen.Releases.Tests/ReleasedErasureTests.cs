@@ -20,7 +20,7 @@ public sealed class ReleasedErasureTests
     [MemberData(nameof(EarlierVersions))]
     public void Maps_are_read_until_keys_are_erased_and_then_refused(string version)
     {
-        var release = new ReleasedAssemblies(new Release(version));
+        var release = new Release(version).Assemblies;
         var settings = LWWMap<string, int>.Empty.Set("kept", 1, At(1)).Value.Remove("gone", At(2)).Value;
         AssertRead(release, settings);
         AssertRefused(release, settings.EraseHidden().Value);
@@ -48,7 +48,7 @@ public sealed class ReleasedErasureTests
     [MemberData(nameof(Versions))]
     public void Erasures_of_sets_trees_texts_and_lists_merge_as_they_do_here(string version)
     {
-        var release = new ReleasedAssemblies(new Release(version));
+        var release = new Release(version).Assemblies;
         var set = RWSet<string>.Empty.Add("gone", DotAt(1)).Value.Remove("gone", DotAt(2)).Value;
         AssertMerges(release, set, set.EraseHidden());
 
@@ -67,15 +67,8 @@ public sealed class ReleasedErasureTests
 
     private static Dot DotAt(ulong sequence) => new(Author, sequence, 0);
 
-    private static Type TypeIn(ReleasedAssemblies release, Type type) => type switch
-    {
-        { IsConstructedGenericType: true } => TypeIn(release, type.GetGenericTypeDefinition())
-            .MakeGenericType([.. type.GenericTypeArguments.Select(argument => TypeIn(release, argument))]),
-        _ => type.Assembly == typeof(Dot).Assembly ? release.TypeOf(type) : type,
-    };
-
     private static object ReadBy<T>(ReleasedAssemblies release, T value) =>
-        JsonSerializer.Deserialize(JsonSerializer.Serialize(value), TypeIn(release, typeof(T)))!;
+        JsonSerializer.Deserialize(JsonSerializer.Serialize(value), release.TypeOf(typeof(T)))!;
 
     private static void AssertRead<T>(ReleasedAssemblies release, T value) =>
         Assert.Equal(JsonSerializer.Serialize(value), JsonSerializer.Serialize(ReadBy(release, value)));
@@ -86,7 +79,7 @@ public sealed class ReleasedErasureTests
     private static void AssertMerges<T, TDelta>(ReleasedAssemblies release, T stale, Mutation<T, TDelta> erasure)
         where TDelta : ICrdt<TDelta>
     {
-        var (type, expected) = (TypeIn(release, typeof(T)), JsonSerializer.Serialize(erasure.Value));
+        var (type, expected) = (release.TypeOf(typeof(T)), JsonSerializer.Serialize(erasure.Value));
         Assert.NotEqual(expected, JsonSerializer.Serialize(stale));
         Assert.Equal(expected, Merged("Merge", ReadBy(release, erasure.Value)));
         Assert.Equal(expected, Merged("MergeDelta", ReadBy(release, erasure.Delta)));
