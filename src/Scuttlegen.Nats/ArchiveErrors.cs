@@ -9,7 +9,7 @@ namespace Scuttlegen.Nats;
 internal static class ArchiveErrors
 {
     // Error codes of the NATS server (server/errors.json).
-    public const int StreamNotFound = 10059, StreamNameInUse = 10058, WrongLastSequence = 10071;
+    public const int StreamNotFound = 10059, StreamNameInUse = 10058;
 
     /// <summary>The description of <see cref="WrongLastSequence"/> if the server knows no message of the subject.</summary>
     public const string SubjectIsEmpty = "wrong last sequence: 0";
@@ -21,6 +21,21 @@ internal static class ArchiveErrors
     private const int StorageExceeded = 10047, MemoryExceeded = 10028, AccountResourcesExceeded = 10002, MaximumBytes = 10077;
     private const int MessageTooLarge = 10054, MaximumStreams = 10027, TemporarilyUnavailable = 10008;
     private const int NoMessageFound = 10037, SequenceNotFound = 10043, DeleteFailed = 10057;
+    private const int WrongLastSequence = 10071, SubjectNotReady = 10163, SubjectInProcess = 10164;
+    private const int MaxBytesRequired = 10113, MaxBytesTooLarge = 10122, NoTier = 10120, Sealed = 10109, MaximumConsumers = 10026;
+
+    private const string Options = nameof(NatsArchiveOptions);
+
+    /// <summary>
+    /// Whether a message was refused because another one came first in its subject. Since version 2.11, a cluster has a code of its own if
+    /// it is still storing the other message.
+    /// </summary>
+    public static bool IsLostRace(ApiError error) => error.ErrCode is WrongLastSequence or SubjectInProcess;
+
+    /// <summary>Says what is wrong if two streams hear the subjects of an archive, and what to do.</summary>
+    public static string SecondStream(ArchiveSubjects subjects) =>
+        $"a second stream hears the subjects {subjects.All}, probably in another JetStream domain. Give all peers the same "
+        + $"{Options}.{nameof(NatsArchiveOptions.Domain)}, and delete the streams of this store in the other domains.";
 
     /// <summary>Whether a message could not be read or deleted because it is gone.</summary>
     public static bool IsGone(ApiError error) =>
@@ -52,10 +67,16 @@ internal static class ArchiveErrors
             NatsJSApiException api => Explain(api.Error.ErrCode, api.Error.Description ?? "", subjects, options),
             _ when session?.FindRefusal("$JS.", subjects.All[..^1]) is { } refusal => (
                 ArchiveProblem.NotPermitted, refusal, "The peer's permissions must allow the subjects that docs/nats-archive.md lists"),
+            _ when session?.FindRefusal($"Subscription to \"{session.InboxPrefix}.") is { } refusal => (
+                ArchiveProblem.NotPermitted,
+                refusal,
+                $"The peer's permissions must allow it to subscribe to {session.InboxPrefix}.>, or {nameof(NatsOpts.InboxPrefix)} in "
+                    + $"{nameof(NatsTransportOptions.ConfigureClient)} must name an inbox that they allow"),
             NatsNoRespondersException => (
                 ArchiveProblem.NotEnabled,
                 "JetStream does not answer",
-                "Switch it on in the server's configuration (jetstream), or wait until the cluster has a leader"),
+                "Switch it on in the server's configuration (jetstream), or wait until the cluster has a leader. To use the JetStream of "
+                    + $"a hub from a leaf node, name its domain in {Options}.{nameof(NatsArchiveOptions.Domain)}"),
             NatsPayloadTooLargeException => (
                 ArchiveProblem.EntryTooLarge, exception.Message, "Raise the server's max_payload"),
             NatsJSPublishNoResponseException or NatsJSApiNoResponseException or NatsNoReplyException => (
@@ -74,6 +95,13 @@ internal static class ArchiveErrors
     {
         NotEnabled or NotEnabledForAccount => (
             ArchiveProblem.NotEnabled, description, "Switch JetStream on in the server's configuration, also for this peer's account"),
+        MaxBytesRequired => (ArchiveProblem.WrongSettings, description, $"Set {Options}.{nameof(NatsArchiveOptions.Capacity)}"),
+        MaxBytesTooLarge => (ArchiveProblem.WrongSettings, description, $"Lower {Options}.{nameof(NatsArchiveOptions.Capacity)}"),
+        NoTier => (
+            ArchiveProblem.WrongSettings, description, $"Set {Options}.{nameof(NatsArchiveOptions.Replicas)} to a tier of the account"),
+        Sealed => (ArchiveProblem.WrongSettings, description, $"Delete the stream {subjects.Stream}. The peers write it again"),
+        MaximumConsumers => (
+            ArchiveProblem.Full, description, "Raise max_consumers of the account or the stream: each peer needs one while it reads"),
         ReplicasNotSupported or NoSuitablePeers => (
             ArchiveProblem.WrongSettings,
             description,
@@ -85,10 +113,13 @@ internal static class ArchiveErrors
         MaximumBytes => (
             ArchiveProblem.Full, description, $"Raise the stream's limit: nats stream edit {subjects.Stream} --max-bytes=…, or cut the log"),
         StorageExceeded or MemoryExceeded or AccountResourcesExceeded or InsufficientResources or MaximumStreams => (
-            ArchiveProblem.Full, description, "Raise the limits of JetStream for the server or the account, or delete streams"),
+            ArchiveProblem.Full,
+            description,
+            "Raise the limits of JetStream for the server or the account, or delete streams"
+                + (options.Capacity is null ? "" : $". A new stream reserves {Options}.{nameof(NatsArchiveOptions.Capacity)}")),
         MessageTooLarge => (
             ArchiveProblem.EntryTooLarge, description, $"Raise the stream's limit: nats stream edit {subjects.Stream} --max-msg-size=-1"),
-        TemporarilyUnavailable => (ArchiveProblem.Unreachable, description, TriedAgain),
+        TemporarilyUnavailable or SubjectNotReady => (ArchiveProblem.Unreachable, description, TriedAgain),
         _ => (
             ArchiveProblem.Refused, string.Create(CultureInfo.InvariantCulture, $"{description} (error {code})"), TriedAgain),
     };

@@ -8,6 +8,9 @@ namespace Scuttlegen.Nats;
 /// <summary>A message of an archive. The data is <see langword="null"/> if only headers were asked for.</summary>
 internal readonly record struct ArchivedMessage(string Subject, NatsHeaders? Headers, ulong Position, byte[]? Data)
 {
+    /// <summary>When the server stored it, in whole milliseconds.</summary>
+    public DateTimeOffset Time { get; init; }
+
     /// <summary>The size of the data, in bytes. The server adds it as a header if only headers were asked for.</summary>
     public int Size => Data?.Length
         ?? (Headers?.TryGetLastValue("Nats-Msg-Size", out var text) == true
@@ -73,7 +76,9 @@ internal sealed class ArchiveReader
             NumReplicas = 1,
         };
         var consumer = await CreateAsync(stream, config, timeout, cancellationToken).ConfigureAwait(false);
-        return new ArchiveReader(stream, consumer, hasData, timeout);
+        var reader = new ArchiveReader(stream, consumer, hasData, timeout);
+        if (reader._isAtEnd) await stream.DeleteConsumerAsync(consumer.Info.Name, cancellationToken).ConfigureAwait(false);
+        return reader;
     }
 
     /// <summary>Reads the next messages.</summary>
@@ -151,6 +156,9 @@ internal sealed class ArchiveReader
         }
 
         _isAtEnd |= metadata.NumPending == 0 || metadata.Sequence.Stream >= _last;
-        return new ArchivedMessage(message.Subject, message.Headers, metadata.Sequence.Stream, _hasData ? message.Data ?? [] : null);
+        return new ArchivedMessage(message.Subject, message.Headers, metadata.Sequence.Stream, _hasData ? message.Data ?? [] : null)
+        {
+            Time = metadata.Timestamp,
+        };
     }
 }

@@ -17,11 +17,17 @@ internal sealed class ArchiveSubjects(string prefix, StoreId store)
     /// <summary>The name of the stream. It may have only some of the characters that a subject may have.</summary>
     public string Stream { get; } = $"{string.Concat(prefix.Select(static c => char.IsAsciiLetterOrDigit(c) ? c : '_'))}_{store}";
 
+    /// <summary>The prefix of the subjects at which JetStream answers a connection that serves only this store.</summary>
+    public string Inbox => $"_INBOX.{Stream}";
+
     /// <summary>All subjects of the archive.</summary>
     public string All => _prefix + ">";
 
     /// <summary>The subject of the cut with which the archived log begins.</summary>
     public string Cut => _prefix + "cut";
+
+    /// <summary>The subject of a message that no stream stores (<see cref="SecondStreamProbe"/>).</summary>
+    public string Probe => _prefix + "probe";
 
     /// <summary>The subjects of the parts of all uploads (<see cref="CutUpload"/>).</summary>
     public string Uploads => _prefix + "*.*.*";

@@ -17,6 +17,9 @@ internal sealed record CutMessage(ulong Position, Guid Upload, int RecordParts, 
     /// <summary>This header says that all entries which the cut covers are deleted, and all former snapshots.</summary>
     private const string RemovedHeader = "Scuttlegen-Removed";
 
+    /// <summary>The header with <see cref="Deletions"/>. Peers of 0.2.0 do not write it.</summary>
+    private const string DeletionsHeader = "Scuttlegen-Deletions";
+
     /// <summary>Stands for the message in a stream that has none. It names no upload.</summary>
     public static CutMessage None { get; } = new(0, Guid.Empty, 0, 0, HoldsCovered: false);
 
@@ -26,6 +29,12 @@ internal sealed record CutMessage(ulong Position, Guid Upload, int RecordParts, 
     /// <summary>Whether the stream has all parts of the record and the snapshot.</summary>
     public bool HasSnapshot { get; init; }
 
+    /// <summary>Whether the stream has parts of other uploads that no peer can complete.</summary>
+    public bool HasStrayParts { get; init; }
+
+    /// <summary>How many messages had been deleted from the stream when the covered entries were gone; 0 if that is not known.</summary>
+    public ulong Deletions { get; init; }
+
     /// <summary>Reads the headers of a message. Anybody may write to the subject, so they may be anything.</summary>
     public static CutMessage Read(ArchivedMessage message) =>
         message.Headers?.TryGetValue(UploadHeader, out var values) == true
@@ -34,6 +43,10 @@ internal sealed record CutMessage(ulong Position, Guid Upload, int RecordParts, 
         && int.TryParse(record, NumberStyles.None, CultureInfo.InvariantCulture, out var recordParts)
         && int.TryParse(snapshot, NumberStyles.None, CultureInfo.InvariantCulture, out var snapshotParts)
             ? new CutMessage(message.Position, upload, recordParts, snapshotParts, !message.Headers.ContainsKey(RemovedHeader))
+            {
+                Deletions = message.Headers.TryGetLastValue(DeletionsHeader, out var text)
+                    && ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var deletions) ? deletions : 0,
+            }
             : None with { Position = message.Position };
 
     public NatsHeaders ToHeaders()
@@ -43,6 +56,7 @@ internal sealed record CutMessage(ulong Position, Guid Upload, int RecordParts, 
             [UploadHeader] = string.Create(CultureInfo.InvariantCulture, $"{Upload:n}-{RecordParts}-{SnapshotParts}"),
         };
         if (!HoldsCovered) headers[RemovedHeader] = "true";
+        if (Deletions > 0) headers[DeletionsHeader] = Deletions.ToString(CultureInfo.InvariantCulture);
         return headers;
     }
 }

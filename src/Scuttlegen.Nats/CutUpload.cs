@@ -15,11 +15,13 @@ internal sealed class CutUpload
     /// <param name="record">The record. It determines the snapshot.</param>
     /// <param name="snapshot">The snapshot.</param>
     /// <param name="partBytes">The largest size of a part.</param>
-    /// <param name="generation">Uploads of different generations share no parts.</param>
-    public CutUpload(ArchiveSubjects subjects, ReadOnlyMemory<byte> record, ReadOnlyMemory<byte> snapshot, int partBytes, ulong generation)
+    /// <param name="replaced">
+    /// The position of the cut message that the upload is to replace. Uploads that differ in it share no parts. <see langword="null"/> if
+    /// the stream keeps its history.
+    /// </param>
+    public CutUpload(ArchiveSubjects subjects, ReadOnlyMemory<byte> record, ReadOnlyMemory<byte> snapshot, int partBytes, ulong? replaced)
     {
-        var prefix = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{generation}-{partBytes}-"));
-        var id = new Guid(SHA256.HashData([.. prefix, .. record.Span]).AsSpan(0, 16));
+        var id = IdOf(record.Span, partBytes, replaced ?? 0, reserves: replaced is not null);
         Message = new CutMessage(0, id, Add(record, subjects.OfRecord), Add(snapshot, subjects.OfSnapshot), HoldsCovered: true);
 
         int Add(ReadOnlyMemory<byte> bytes, Func<Guid, int, string> subjectOf)
@@ -42,4 +44,20 @@ internal sealed class CutUpload
 
     /// <summary>The message that makes this upload the cut of the archive.</summary>
     public CutMessage Message { get; }
+
+    /// <summary>Whether an id is that of an upload which is to replace the cut message at a position.</summary>
+    public static bool Replaces(Guid id, ReadOnlySpan<byte> record, int partBytes, ulong position) =>
+        id == IdOf(record, partBytes, position, reserves: true) || id == IdOf(record, partBytes, position, reserves: false);
+
+    /// <summary>The parts whose subjects are empty, or only reserved.</summary>
+    /// <param name="ends">The last message of each subject.</param>
+    public List<(string Subject, ReadOnlyMemory<byte> Data)> FindMissing(Dictionary<string, ArchivedMessage> ends) =>
+        Parts.FindAll(part => ends.GetValueOrDefault(part.Subject).Size == 0);
+
+    // Peers of 0.2.0 would take a reservation for a part. So they must not share an upload with peers that reserve subjects.
+    private static Guid IdOf(ReadOnlySpan<byte> record, int partBytes, ulong replaced, bool reserves)
+    {
+        var prefix = string.Create(CultureInfo.InvariantCulture, $"{(reserves ? "reserved-" : "")}{replaced}-{partBytes}-");
+        return new Guid(SHA256.HashData([.. Encoding.ASCII.GetBytes(prefix), .. record]).AsSpan(0, 16));
+    }
 }

@@ -17,29 +17,55 @@ internal sealed partial class NatsArchive
         AskAsync<ReadOnlyMemory<byte>>("read the snapshot of", async (_, jetStream, cancel) =>
         {
             if (_cut is not { HasSnapshot: true } cut) return default;
-            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var (stream, parts) = await ListPartsAsync(jetStream, _subjects.OfUpload(cut.Upload), cancel).ConfigureAwait(false);
 
-            // If several peers have written the parts, they may be in any order.
-            var parts = new Dictionary<string, byte[]?>(StringComparer.Ordinal);
+            // If several peers have written the parts, they may be in any order. Their sizes say where each one belongs.
+            var (ends, places, length) = (EndsOf(parts), new Dictionary<ulong, int>(), 0);
+            for (var i = 0; i < cut.SnapshotParts; i++)
+            {
+                if (!ends.TryGetValue(_subjects.OfSnapshot(cut.Upload, i), out var part)) return default;
+                (places[part.Position], length) = (length, checked(length + part.Size));
+            }
+
+            var snapshot = new byte[length];
             await foreach (var part in ReadAsync(stream, _subjects.OfUpload(cut.Upload), first: 1, hasData: true, cancel)
                 .ConfigureAwait(false))
             {
-                parts.TryAdd(part.Subject, part.Data);
+                if (places.TryGetValue(part.Position, out var place)) part.Data?.CopyTo(snapshot, place);
             }
 
-            var snapshot = new ArrayBufferWriter<byte>(1 + parts.Values.Sum(static part => part?.Length ?? 0));
-            for (var i = 0; i < cut.SnapshotParts; i++) snapshot.Write(parts.GetValueOrDefault(_subjects.OfSnapshot(cut.Upload, i)));
-            return snapshot.WrittenMemory;
+            return snapshot;
         }, cancellationToken);
 
     public async ValueTask EndRemovalAsync(CancellationToken cancellationToken = default) =>
         await AskAsync("delete former snapshots from", async (_, jetStream, cancel) =>
         {
-            if (_cut.Position == 0) return false;
-            var parts = await ListPartsAsync(jetStream, _subjects.Uploads, cancel).ConfigureAwait(false);
-            await EraseAsync(jetStream, parts.Where(IsOutdated).Select(static part => part.Position), cancel).ConfigureAwait(false);
-            return await PublishAsync(jetStream, _cut with { HoldsCovered = false }, cancel).ConfigureAwait(false);
+            if (_cut.Position == 0 || !await EraseStrayPartsAsync(jetStream, cancel).ConfigureAwait(false)) return false;
+            _cut = _cut with { HasStrayParts = false };
+            if (!_cut.HoldsCovered) return true;
+            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var removed = _cut with { HoldsCovered = false, Deletions = LastLook.DeletionsOf(stream.Info) };
+            return await PublishAsync(jetStream, removed, cancel).ConfigureAwait(false);
         }, cancellationToken).ConfigureAwait(false);
+
+    /// <summary>Finds the cut message among the last messages of all subjects, and checks what the stream has of the cut.</summary>
+    private async ValueTask<CutMessage> ReadCutAsync(NatsJSContext jetStream, ICollection<ArchivedMessage> ends, CancellationToken cancel)
+    {
+        var cut = ends.Where(end => end.Subject == _subjects.Cut).Select(CutMessage.Read).FirstOrDefault(CutMessage.None);
+        if (cut.RecordParts == 0) return cut;
+        var (stream, complete) = await CompleteAsync(jetStream, cut, cancel).ConfigureAwait(false);
+        return complete with
+        {
+            HasSnapshot = complete.HasSnapshot && !ends.Any(end => end.Size == 0 && _subjects.UploadOf(end.Subject) == cut.Upload),
+            HasStrayParts = !_keepsHistory && (await FindStrayPartsAsync(stream, ends, cut, cancel).ConfigureAwait(false)).Count > 0,
+        };
+    }
+
+    /// <summary>Whether more messages are deleted than the last cut has deleted, although no peer is writing a cut.</summary>
+    private bool HasUnexplainedDeletions(INatsJSStream stream, ICollection<ArchivedMessage> ends) =>
+        LastLook.DeletionsOf(stream.Info) != _cut.Deletions
+        && !_cut.HoldsCovered
+        && ends.All(end => _subjects.UploadOf(end.Subject) is not { } upload || upload == _cut.Upload);
 
     /// <summary>Replaces the cut message.</summary>
     /// <returns>Whether it was replaced. It was not if another peer has replaced it since the last look.</returns>
@@ -51,38 +77,38 @@ internal sealed partial class NatsArchive
     }
 
     /// <summary>Reads the record of a cut, and checks that its snapshot is there. Asks the leader: a replica may be behind.</summary>
-    private async ValueTask<CutMessage> CompleteAsync(NatsJSContext jetStream, CutMessage cut, CancellationToken cancel)
+    private async ValueTask<(INatsJSStream Stream, CutMessage Cut)> CompleteAsync(
+        NatsJSContext jetStream, CutMessage cut, CancellationToken cancel)
     {
-        var (stream, stored) = await FindPartsAsync(jetStream, cut.Upload, cancel).ConfigureAwait(false);
-        if (!HasAll(cut.RecordParts, _subjects.OfRecord)) return cut with { Record = default, HasSnapshot = false };
+        var request = new StreamInfoRequest { SubjectsFilter = _subjects.OfUpload(cut.Upload) };
+        var stream = await jetStream.GetStreamAsync(_subjects.Stream, request, cancel).ConfigureAwait(false);
+        var record = await ReadRecordAsync(stream, cut.Upload, cut.RecordParts, cancel).ConfigureAwait(false);
+        var hasSnapshot = !record.IsEmpty
+            && cut.SnapshotParts > 0
+            && stream.Info.State.Subjects is { } stored
+            && Enumerable.Range(0, cut.SnapshotParts).All(part => stored.ContainsKey(_subjects.OfSnapshot(cut.Upload, part)));
+        return (stream, cut with { Record = record, HasSnapshot = hasSnapshot });
+    }
+
+    /// <summary>Reads the record of an upload. It is empty if the stream lacks one of its parts.</summary>
+    private async ValueTask<ReadOnlyMemory<byte>> ReadRecordAsync(INatsJSStream stream, Guid upload, int parts, CancellationToken cancel)
+    {
         var record = new ArrayBufferWriter<byte>();
-        for (var i = 0; i < cut.RecordParts; i++)
+        for (var i = 0; i < parts; i++)
         {
-            var request = new StreamMsgGetRequest { Seq = stream.Info.State.FirstSeq, NextBySubj = _subjects.OfRecord(cut.Upload, i) };
-            record.Write((await stream.GetAsync(request, cancel).ConfigureAwait(false)).Message.Data.Span);
+            var request = new StreamMsgGetRequest { Seq = 1, NextBySubj = _subjects.OfRecord(upload, i) };
+            if (await GetAsync(stream, request, cancel).ConfigureAwait(false) is not { } part) return default;
+            record.Write(part.Data.Span);
         }
 
-        return cut with { Record = record.WrittenMemory, HasSnapshot = HasAll(cut.SnapshotParts, _subjects.OfSnapshot) };
-
-        bool HasAll(int parts, Func<Guid, int, string> subjectOf) =>
-            parts > 0 && Enumerable.Range(0, parts).All(part => stored.ContainsKey(subjectOf(cut.Upload, part)));
+        return record.WrittenMemory;
     }
 
-    /// <summary>Asks the leader for the state of the stream, and for the subjects of the parts that it has of an upload.</summary>
-    private async ValueTask<(INatsJSStream Stream, IDictionary<string, long> Subjects)> FindPartsAsync(
-        NatsJSContext jetStream, Guid upload, CancellationToken cancel)
-    {
-        var request = new StreamInfoRequest { SubjectsFilter = _subjects.OfUpload(upload) };
-        var stream = await jetStream.GetStreamAsync(_subjects.Stream, request, cancel).ConfigureAwait(false);
-        return (stream, stream.Info.State.Subjects ?? new Dictionary<string, long>());
-    }
-
-    /// <summary>Reads the headers of the parts of uploads.</summary>
-    private async ValueTask<List<ArchivedMessage>> ListPartsAsync(NatsJSContext jetStream, string subjects, CancellationToken cancel)
+    /// <summary>Asks for the state of the stream, and then reads the headers of the parts of uploads.</summary>
+    private async ValueTask<(INatsJSStream Stream, List<ArchivedMessage> Parts)> ListPartsAsync(
+        NatsJSContext jetStream, string subjects, CancellationToken cancel)
     {
         var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
-        var parts = new List<ArchivedMessage>();
-        await foreach (var part in ReadAsync(stream, subjects, first: 1, hasData: false, cancel).ConfigureAwait(false)) parts.Add(part);
-        return parts;
+        return (stream, await ListAsync(stream, subjects, first: 1, cancel).ConfigureAwait(false));
     }
 }

@@ -5,7 +5,7 @@ namespace Scuttlegen.Nats;
 /// <content>The room that is left in a stream with a limit (<see cref="NatsArchiveOptions.Capacity"/>), and in its account.</content>
 internal sealed partial class NatsArchive
 {
-    // The most bytes that a message takes in the stream beside its data: headers, subject, and the server's own record.
+    // The most bytes that a message takes in the stream beside its data: headers, subject, the server's own record, and a reservation.
     private const int MessageOverhead = 1024;
 
     // The limit of the stream in bytes; 0 or less if it has none.
@@ -79,14 +79,14 @@ internal sealed partial class NatsArchive
         {
             // If messages were deleted since the last look, another peer may be making the same room.
             await stream.RefreshAsync(cancel).ConfigureAwait(false);
-            return DeletionsOf(stream) != _seen ? false : throw shortage.Error;
+            return _lastLook?.HasSameDeletions(stream.Info) == true ? throw shortage.Error : false;
         }
 
         await EraseAsync(jetStream, replaced, cancel).ConfigureAwait(false);
         if (missing <= 0) return true;
 
         // Another peer may still be writing the unfinished uploads. They have to be outdated first, and this upload is outdated with them.
-        if (await OutdateUploadsAsync(jetStream, unfinished[^1].Position, cancel).ConfigureAwait(false))
+        if (await OutdateUploadsAsync(jetStream, unfinished, cancel).ConfigureAwait(false))
             await EraseAsync(jetStream, unfinished.Select(static part => part.Position), cancel).ConfigureAwait(false);
         return false;
 

@@ -1,12 +1,14 @@
 using NATS.Client.JetStream;
+using NATS.Client.JetStream.Models;
 
 namespace Scuttlegen.Nats;
 
 /// <content>
-/// Writes uploads (<see cref="CutUpload"/>), and deletes those that have failed.
-/// An upload can replace only the cut message that was the last one when the upload began. After another message has replaced that one,
-/// the upload is <i>outdated</i>. No peer can complete it any more, so any peer may delete it. To delete an upload that is not outdated, a
-/// peer first repeats the cut message (<see cref="OutdateUploadsAsync"/>).
+/// Writes uploads (<see cref="CutUpload"/>).
+/// A slow peer must not add a part of its snapshot after a newer cut, which may have erased data. But JetStream 2.9 lets a message depend
+/// only on its own subject. So the peer first <i>reserves</i> the subject of each part with an empty message, then checks that the cut
+/// message is still the same, and then adds each part on condition that its reservation is there. The writer of a newer cut deletes the
+/// reservations. After that, the server refuses the parts.
 /// </content>
 internal sealed partial class NatsArchive
 {
@@ -19,7 +21,7 @@ internal sealed partial class NatsArchive
         {
             // If the stream keeps its history, no peer deletes an upload. So a later try can always continue it.
             var replaced = _cut.Position;
-            var upload = new CutUpload(_subjects, cut, snapshot, _maxFrameBytes, generation: _keepsHistory ? 0 : replaced);
+            var upload = new CutUpload(_subjects, cut, snapshot, _maxFrameBytes, _keepsHistory ? null : replaced);
             try
             {
                 if (await UploadAsync(jetStream, upload, covered, cancel).ConfigureAwait(false)) return true;
@@ -28,8 +30,8 @@ internal sealed partial class NatsArchive
             {
                 // The upload was refused, and its parts would take the room of updates. If the server did not answer at all, they stay for
                 // the next try.
-                var parts = await ListPartsAsync(jetStream, _subjects.OfUpload(upload.Id), cancel).ConfigureAwait(false);
-                if (parts.Count > 0) await OutdateUploadsAsync(jetStream, parts[^1].Position, cancel).ConfigureAwait(false);
+                var (_, parts) = await ListPartsAsync(jetStream, _subjects.OfUpload(upload.Id), cancel).ConfigureAwait(false);
+                if (parts.Count > 0) await OutdateUploadsAsync(jetStream, parts, cancel).ConfigureAwait(false);
                 await EraseIfOutdatedAsync(jetStream, upload, replaced, cancel).ConfigureAwait(false);
                 throw;
             }
@@ -37,10 +39,6 @@ internal sealed partial class NatsArchive
             if (!_keepsHistory) await EraseIfOutdatedAsync(jetStream, upload, replaced, cancel).ConfigureAwait(false);
             return false;
         }, cancellationToken);
-
-    /// <summary>Whether a message is a part of an outdated upload, or of a former cut.</summary>
-    private bool IsOutdated(ArchivedMessage message) =>
-        message.Position < _cut.Position && _subjects.UploadOf(message.Subject) is { } upload && upload != _cut.Upload;
 
     /// <summary>Writes the parts that the stream lacks, and then the cut message that names them.</summary>
     /// <returns>Whether the stream has the whole cut now. If not, the stream has changed since the last look.</returns>
@@ -52,8 +50,8 @@ internal sealed partial class NatsArchive
         {
             // Ask the account first. Otherwise the parts that another peer adds meanwhile would count twice: as missing, and as stored.
             var roomInAccount = await FindRoomInAccountAsync(jetStream, cancel).ConfigureAwait(false);
-            var (stream, stored) = await FindPartsAsync(jetStream, upload.Id, cancel).ConfigureAwait(false);
-            var missing = upload.Parts.FindAll(part => !stored.ContainsKey(part.Subject));
+            var (stream, stored) = await ListPartsAsync(jetStream, _subjects.OfUpload(upload.Id), cancel).ConfigureAwait(false);
+            var missing = upload.FindMissing(EndsOf(stored));
 
             // The cut message is written twice: now, and when the covered entries are deleted.
             var bytes = missing.Sum(static part => (long)part.Data.Length + MessageOverhead) + (2 * MessageOverhead);
@@ -64,10 +62,9 @@ internal sealed partial class NatsArchive
                 return false;
             try
             {
-                // If another peer has added a part meanwhile, the server does not take it again.
                 _size += bytes;
-                foreach (var (subject, data) in missing)
-                    await PublishAsync(jetStream, subject, data, headers: null, previous: 0, cancel).ConfigureAwait(false);
+                await BeginPartsAsync(jetStream, missing, cancel).ConfigureAwait(false);
+                if (!_keepsHistory && !await FillReservationsAsync(jetStream, upload, cancel).ConfigureAwait(false)) return false;
                 if (!await PublishAsync(jetStream, upload.Message, cancel).ConfigureAwait(false)) return false;
                 break;
             }
@@ -78,52 +75,52 @@ internal sealed partial class NatsArchive
         }
 
         // The caller deletes the covered entries next. So make sure that nobody has deleted a part during the upload.
-        _cut = await CompleteAsync(jetStream, _cut, cancel).ConfigureAwait(false);
+        (_, _cut) = await CompleteAsync(jetStream, _cut, cancel).ConfigureAwait(false);
         return _cut.HasSnapshot;
     }
 
-    /// <summary>Repeats the cut message, so that all uploads that have begun are outdated.</summary>
-    /// <param name="jetStream">The connection.</param>
-    /// <param name="sparePart">The position of a part to delete first if the stream has no room for the message.</param>
-    /// <param name="cancel">Cancels the call.</param>
-    /// <returns>Whether it was repeated. It was not if another peer has replaced it since the last look.</returns>
-    private async ValueTask<bool> OutdateUploadsAsync(NatsJSContext jetStream, ulong sparePart, CancellationToken cancel)
+    /// <summary>Writes the record, and reserves the subjects of the snapshot. If the stream keeps its history, writes all parts.</summary>
+    private async ValueTask BeginPartsAsync(
+        NatsJSContext jetStream, IEnumerable<(string Subject, ReadOnlyMemory<byte> Data)> parts, CancellationToken cancel)
     {
-        var former = _cut.Position;
-        try
+        // If another peer has added a message meanwhile, the server does not take this one.
+        foreach (var (subject, data) in parts)
         {
-            await CheckRoomAsync(jetStream, MessageOverhead, cancel).ConfigureAwait(false);
-            if (!await PublishAsync(jetStream, _cut, cancel).ConfigureAwait(false)) return false;
+            var isReserved = !_keepsHistory && _subjects.IsSnapshot(subject);
+            await PublishAsync(jetStream, subject, isReserved ? default : data, headers: null, previous: 0, cancel).ConfigureAwait(false);
         }
-        catch (NatsJSApiException full) when (ArchiveErrors.IsFull(full.Error))
+    }
+
+    /// <summary>Replaces the reservations of an upload by its parts.</summary>
+    /// <returns>Whether the stream has all parts now.</returns>
+    private async ValueTask<bool> FillReservationsAsync(NatsJSContext jetStream, CutUpload upload, CancellationToken cancel)
+    {
+        var (stream, messages) = await ListPartsAsync(jetStream, _subjects.OfUpload(upload.Id), cancel).ConfigureAwait(false);
+        if (await IsCutReplacedAsync().ConfigureAwait(false)) return false;
+        var ends = EndsOf(messages);
+        foreach (var (subject, data) in upload.Parts)
         {
-            // A peer that is uploading has no room for its cut message either. If it finds room later, it notices the missing part. But the
-            // last room may have gone to its cut message.
-            if (await ReadNewCutAsync(jetStream, former, cancel).ConfigureAwait(false) is not null) return false;
-            await EraseAsync(jetStream, [sparePart], cancel).ConfigureAwait(false);
-            if (!await PublishAsync(jetStream, _cut, cancel).ConfigureAwait(false)) return false;
+            if (!ends.TryGetValue(subject, out var end)) return false;
+            if (end.Size > 0) continue;
+
+            // If the part is refused, another peer has either written it or deleted the reservation.
+            if (await PublishAsync(jetStream, subject, data, headers: null, end.Position, cancel).ConfigureAwait(false) == 0
+                && await IsCutReplacedAsync().ConfigureAwait(false)) return false;
         }
 
-        // An upload that never fits is tried again and again. Its tries must not fill the stream with cut messages.
-        if (former > 0) await EraseAsync(jetStream, [former], cancel).ConfigureAwait(false);
+        (_, messages) = await ListPartsAsync(jetStream, _subjects.OfUpload(upload.Id), cancel).ConfigureAwait(false);
+        ends = EndsOf(messages);
+        if (upload.FindMissing(ends).Count > 0) return false;
+
+        // Peers of 0.2.0 read the first message of each subject.
+        var reservations = messages.Where(message => message.Position < ends[message.Subject].Position);
+        await EraseAsync(jetStream, reservations.Select(static message => message.Position), cancel).ConfigureAwait(false);
         return true;
-    }
 
-    /// <summary>Deletes an upload if the cut message at <paramref name="replaced"/> was replaced by one that does not name it.</summary>
-    private async ValueTask EraseIfOutdatedAsync(NatsJSContext jetStream, CutUpload upload, ulong replaced, CancellationToken cancel)
-    {
-        if (await ReadNewCutAsync(jetStream, replaced, cancel).ConfigureAwait(false) is not { } cut || cut.Upload == upload.Id) return;
-        var parts = await ListPartsAsync(jetStream, _subjects.OfUpload(upload.Id), cancel).ConfigureAwait(false);
-        await EraseAsync(jetStream, parts.Select(static part => part.Position), cancel).ConfigureAwait(false);
-    }
-
-    /// <summary>Reads the last cut message, if it is after a position.</summary>
-    private async ValueTask<CutMessage?> ReadNewCutAsync(NatsJSContext jetStream, ulong after, CancellationToken cancel)
-    {
-        var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
-        CutMessage? last = null;
-        await foreach (var message in ReadAsync(stream, _subjects.Cut, after + 1, hasData: false, cancel).ConfigureAwait(false))
-            last = CutMessage.Read(message);
-        return last;
+        async ValueTask<bool> IsCutReplacedAsync()
+        {
+            var request = new StreamMsgGetRequest { Seq = _cut.Position + 1, NextBySubj = _subjects.Cut };
+            return await GetAsync(stream, request, cancel).ConfigureAwait(false) is not null;
+        }
     }
 }

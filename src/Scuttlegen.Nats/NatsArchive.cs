@@ -20,55 +20,51 @@ internal sealed partial class NatsArchive : IArchive
     private readonly NatsTransport _transport;
     private readonly NatsArchiveOptions _options;
     private readonly ArchiveSubjects _subjects;
+    private readonly SecondStreamProbe _secondStream;
     private readonly string _place;
 
     // What the stream allowed at the last look.
     private bool _keepsHistory;
     private int _maxFrameBytes;
 
-    // When the stream was created, and how many of its messages were deleted, at the last look.
-    private (DateTimeOffset Created, ulong Deleted) _seen;
+    private LastLook? _lastLook;
 
     public NatsArchive(NatsTransport transport, string prefix, StoreId store, NatsArchiveOptions options, string addresses)
     {
         (_transport, _options) = (transport, options);
         _subjects = new ArchiveSubjects(prefix, store);
-        _place = $"the JetStream stream {_subjects.Stream} of NATS at {addresses}";
+        _secondStream = new SecondStreamProbe(_subjects, options.Timeout);
+        var domain = options.Domain is null ? "" : $" in the domain {options.Domain}";
+        _place = $"the JetStream stream {_subjects.Stream}{domain} of NATS at {addresses}";
     }
 
     public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken = default) =>
         AskAsync("read", async (session, jetStream, cancel) =>
         {
             var stream = await OpenAsync(jetStream, cancel).ConfigureAwait(false);
-            var (config, state) = (stream.Info.Config, stream.Info.State);
+            var config = stream.Info.Config;
             NoteSize(stream);
+            _keepsHistory = config.DenyDelete || config.DenyPurge;
+            _maxFrameBytes = MaxFrameBytes(session, config);
+            var hasSecondStream = _secondStream.HasFound;
+            if (_secondStream.HasStarted) _secondStream.Start(jetStream.Connection);
+            var risk = hasSecondStream ? ArchiveErrors.SecondStream(_subjects) : ArchiveStream.FindRisk(config, _subjects);
 
-            // The new messages do not tell everything if messages were deleted, or if this is another stream of the same name.
-            var seen = DeletionsOf(stream);
-            var isComplete = after == 0 || after > state.LastSeq || seen != _seen;
-            var (feeds, position) = (new Dictionary<Source, ArchiveEntryInfo>(), state.LastSeq);
-            var (cut, mayHaveChanged) = (isComplete ? CutMessage.None : _cut, false);
-            if (state.Messages > 0 && (isComplete || state.LastSeq > after))
+            var news = hasSecondStream ? null : await ReadNewEndsAsync(stream, after, cancel).ConfigureAwait(false);
+            var ends = news ?? await ReadEndsAsync(stream, cancel).ConfigureAwait(false);
+            if (news is null) _cut = await ReadCutAsync(jetStream, ends, cancel).ConfigureAwait(false);
+            _lastLook = new LastLook(stream.Info);
+            var position = ends.Select(static end => end.Position).Append(stream.Info.State.LastSeq).Max();
+            return new ArchiveContent(position, [.. ends.Select(_subjects.Read).OfType<ArchiveEntryInfo>()])
             {
-                foreach (var message in await ReadEndsAsync(stream, isComplete ? 0 : after, cancel).ConfigureAwait(false))
-                {
-                    position = Math.Max(position, message.Position);
-                    if (_subjects.Read(message) is { } feed) feeds[feed.Source] = feed;
-                    else mayHaveChanged = true;
-                    if (message.Subject == _subjects.Cut) cut = CutMessage.Read(message);
-                }
-            }
-
-            if (cut.RecordParts > 0 && mayHaveChanged) cut = await CompleteAsync(jetStream, cut, cancel).ConfigureAwait(false);
-            (_cut, _seen, _keepsHistory) = (cut, seen, config.DenyDelete || config.DenyPurge);
-            return new ArchiveContent(position, [.. feeds.Values])
-            {
-                IsComplete = isComplete,
+                IsComplete = news is null,
                 KeepsHistory = _keepsHistory,
-                MaxFrameBytes = _maxFrameBytes = MaxFrameBytes(session, config),
-                Cut = cut.Record,
-                LacksSnapshot = cut is { Record.IsEmpty: false, HasSnapshot: false },
-                HoldsCovered = cut.HoldsCovered,
+                MaxFrameBytes = _maxFrameBytes,
+                Cut = _cut.Record,
+                LacksSnapshot = _cut is { Record.IsEmpty: false, HasSnapshot: false },
+                HoldsCovered = _cut.HoldsCovered || _cut.HasStrayParts,
+                MayHaveGaps = hasSecondStream || (news is null && HasUnexplainedDeletions(stream, ends)),
+                WrongSetting = risk is null ? null : $"The archive in {_place} may lose updates: {risk}",
             };
         }, cancellationToken);
 
@@ -161,7 +157,7 @@ internal sealed partial class NatsArchive : IArchive
         {
             session = await _transport.GetSessionAsync(_options.Timeout, cancellationToken).ConfigureAwait(false);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, session.ClosedToken);
-            return await call(session, session.GetJetStream(_options.Timeout), either.Token).ConfigureAwait(false);
+            return await call(session, session.GetJetStream(_options.Domain, _options.Timeout), either.Token).ConfigureAwait(false);
         }
         catch (Exception exception) when (exception is not ArchiveException && !cancellationToken.IsCancellationRequested)
         {
@@ -199,10 +195,6 @@ internal sealed partial class NatsArchive : IArchive
                 }
             });
 
-    /// <summary>When a stream was created, and how many of its messages were deleted.</summary>
-    private static (DateTimeOffset Created, ulong Deleted) DeletionsOf(INatsJSStream stream) =>
-        (stream.Info.Created, stream.Info.State.LastSeq - (ulong)stream.Info.State.Messages);
-
     private static int MaxFrameBytes(NatsSession session, StreamConfig config)
     {
         var most = Math.Min(MostFrameBytes, session.MaxFrameBytes);
@@ -222,20 +214,7 @@ internal sealed partial class NatsArchive : IArchive
 
         try
         {
-            return await jetStream.CreateStreamAsync(
-                new StreamConfig(_subjects.Stream, [_subjects.All])
-                {
-                    Description = "Updates of a Scuttlegen store",
-                    NumReplicas = _options.Replicas,
-                    MaxBytes = _options.Capacity ?? -1,
-                    DenyDelete = _options.KeepsHistory,
-                    DenyPurge = _options.KeepsHistory,
-                    AllowDirect = true,
-
-                    // A full stream refuses new entries. If it deleted old ones instead, the feeds would begin with a gap.
-                    Discard = StreamConfigDiscard.New,
-                },
-                cancellationToken).ConfigureAwait(false);
+            return await jetStream.CreateStreamAsync(ArchiveStream.Describe(_subjects, _options), cancellationToken).ConfigureAwait(false);
         }
         catch (NatsJSApiException exists) when (exists.Error.ErrCode == ArchiveErrors.StreamNameInUse)
         {
@@ -245,18 +224,7 @@ internal sealed partial class NatsArchive : IArchive
     }
 
     /// <summary>Checks a stream that this peer has not created itself.</summary>
-    private INatsJSStream Check(INatsJSStream stream)
-    {
-        var config = stream.Info.Config;
-        var fault = config.Subjects?.Contains(_subjects.All) != true ? $"does not take the subject {_subjects.All}"
-            : config.NumReplicas < _options.Replicas
-                ? $"has {config.NumReplicas} replicas, but {nameof(NatsArchiveOptions.Replicas)} asks for {_options.Replicas}"
-            : !config.AllowDirect ? "does not allow direct gets (allow_direct)"
-            : config.Discard != StreamConfigDiscard.New || config.MaxAge > TimeSpan.Zero || config.MaxMsgsPerSubject > 0
-                ? "deletes old messages by itself (its discard policy must be new, without max_age and max_msgs_per_subject)"
-            : null;
-        return fault is null ? stream : throw new ArchiveException(
-            ArchiveProblem.WrongSettings,
-            $"The archive in {_place} cannot be used: the stream {fault}. Change it with: nats stream edit {_subjects.Stream}");
-    }
+    private INatsJSStream Check(INatsJSStream stream) => ArchiveStream.FindFault(stream.Info.Config, _subjects, _options) is { } fault
+        ? throw new ArchiveException(ArchiveProblem.WrongSettings, $"The archive in {_place} cannot be used: {fault}")
+        : stream;
 }

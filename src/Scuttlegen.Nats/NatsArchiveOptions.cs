@@ -17,7 +17,7 @@ public sealed record NatsArchiveOptions
     /// <summary>
     /// The largest size of one store's stream, in bytes. If it is full, the store raises <see cref="ArchiveFailed"/>, and its updates reach
     /// other peers only directly. Nothing in the archive is deleted to make room. Default <see langword="null"/>: as much as the server
-    /// allows; at least 1,048,576.
+    /// allows; at least 1,048,576. An account with <c>max_bytes_required</c> needs a value.
     /// </summary>
     public long? Capacity { get; init; }
 
@@ -26,6 +26,12 @@ public sealed record NatsArchiveOptions
     /// Default <see langword="false"/>: the peers delete them.
     /// </summary>
     public bool KeepsHistory { get; init; }
+
+    /// <summary>
+    /// The JetStream domain that keeps the stream. If servers are linked as leaf nodes, all peers of a store must use the same domain,
+    /// usually that of the hub. Default <see langword="null"/>: the JetStream of the server to which the peer is connected.
+    /// </summary>
+    public string? Domain { get; init; }
 
     /// <summary>
     /// How long to wait for an answer of JetStream, such as the confirmation that updates are stored. Default 5 s; 100 ms to 1 min.
@@ -40,6 +46,11 @@ public sealed record NatsArchiveOptions
     {
         Check(Replicas is >= 1 and <= 5, nameof(Replicas), "takes a number from 1 to 5", Replicas);
         Check(Capacity is null or >= 1024 * 1024, nameof(Capacity), "takes at least 1,048,576 bytes, or null", Capacity);
+        Check(
+            Domain is null || (Domain.Length > 0 && !Domain.Any(static c => c is '.' or '*' or '>' or <= ' ' || char.IsWhiteSpace(c))),
+            nameof(Domain),
+            "takes a name without white space, dots, * and >, or null",
+            $"\"{Domain}\"");
         Check(
             Timeout >= TimeSpan.FromMilliseconds(100) && Timeout <= TimeSpan.FromMinutes(1),
             nameof(Timeout),

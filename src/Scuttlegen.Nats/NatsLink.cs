@@ -249,7 +249,7 @@ internal sealed class NatsLink : ITransportLink
     /// Whether the client threw because the connection broke, was closed or takes nothing any more. The frame is lost then, and gossip
     /// repairs that.
     /// </summary>
-    private static bool IsLoss(Exception exception) =>
+    public static bool IsLoss(Exception exception) =>
         exception is NatsException or OperationCanceledException or ObjectDisposedException or InvalidOperationException or IOException;
 
     private ValueTask Lose(Exception exception)

@@ -92,8 +92,13 @@ internal sealed class NatsSession : IAsyncDisposable
         Math.Min(_connection.ServerInfo?.MaxPayload ?? DefaultMaxFrameBytes, _connection.Opts.MaxPayloadHardCap) - FrameSerializer.Overhead;
 
     /// <summary>Whatever JetStream is asked over this connection.</summary>
+    /// <param name="domain">The domain of JetStream; <see langword="null"/> for that of the server.</param>
     /// <param name="timeout">How long to wait for an answer.</param>
-    public NatsJSContext GetJetStream(TimeSpan timeout) => new(_connection, new NatsJSOpts(_connection.Opts, requestTimeout: timeout));
+    public NatsJSContext GetJetStream(string? domain, TimeSpan timeout) =>
+        new(_connection, new NatsJSOpts(_connection.Opts, domain: domain, requestTimeout: timeout));
+
+    /// <summary>The beginning of the subjects at which this connection gets answers.</summary>
+    public string InboxPrefix => _connection.Opts.InboxPrefix;
 
     /// <summary>Where it connects to.</summary>
     public ServerAddress Server { get; }

@@ -33,7 +33,10 @@ public static class NatsStoreOptionsExtensions
         // Checked here, where the mistake is, and not when the store opens.
         _ = nats.ToClientOptions();
         return options.UseTransport(store =>
-            new NatsTransport(nats.LoggerFactory == NullLoggerFactory.Instance ? nats with { LoggerFactory = store.LoggerFactory } : nats));
+            new NatsTransport(nats.LoggerFactory == NullLoggerFactory.Instance ? nats with { LoggerFactory = store.LoggerFactory } : nats)
+            {
+                ServesOneStore = true,
+            });
     }
 
     /// <summary>

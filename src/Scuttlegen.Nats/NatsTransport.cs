@@ -33,6 +33,9 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
     private string? _downReason;
     private long _errorsRepeated;
 
+    // Set before the first connection, if the transport has an inbox for its one store.
+    private string? _inboxPrefix;
+
     /// <summary>Creates a transport that connects when the first store joins.</summary>
     /// <param name="options">Where and how to connect. Default: a server on this machine.</param>
     /// <exception cref="ArgumentException">
@@ -52,6 +55,12 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
                 + $"{_options.ReconnectDelayMax.TotalSeconds:0.###} s.");
     }
 
+    /// <summary>
+    /// Whether only one store will join. The answers of JetStream then go to an inbox of that store, so that permissions can keep them
+    /// from the peers of other rooms.
+    /// </summary>
+    internal bool ServesOneStore { get; init; }
+
     /// <summary>The message while there is no connection and no reason is known.</summary>
     internal string NoConnection => $"There is no connection to NATS at {_addresses} at the moment. {_retry}";
 
@@ -70,6 +79,8 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
             IntroduceSiblings(store);
             if (_session is { } session) link.Attaching = AttachAsync(link, session);
             else if (_downReason is { } reason) link.GoDown(reason);
+            if (ServesOneStore && _client.InboxPrefix == NatsOpts.Default.InboxPrefix)
+                _inboxPrefix ??= new ArchiveSubjects(_options.SubjectPrefix, store).Inbox;
             _run ??= Task.Run(RunAsync, CancellationToken.None);
             return ValueTask.FromResult<ITransportLink>(link);
         }
@@ -203,7 +214,8 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         var reasons = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var server in _servers.NextRound())
         {
-            var session = new NatsSession(_servers.OptionsFor(server), server, _logger, OnServerError);
+            var client = _servers.OptionsFor(server) with { InboxPrefix = _inboxPrefix ?? _client.InboxPrefix };
+            var session = new NatsSession(client, server, _logger, OnServerError);
             try
             {
                 await session.ConnectAsync(_stop.Token).ConfigureAwait(false);

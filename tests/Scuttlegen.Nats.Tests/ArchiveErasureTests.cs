@@ -1,3 +1,7 @@
+using System.Buffers.Binary;
+using NATS.Client.Core;
+using NATS.Client.JetStream;
+
 namespace Scuttlegen.Nats.Tests;
 
 /// <summary>Data that a cut has erased stays out of the archive, although a peer that missed the cut still has it.</summary>
@@ -68,6 +72,35 @@ public sealed class ArchiveErasureTests
 
         await using (await OpenAsync(server, disk))
             await NatsServer.UntilAsync(async () => (await archive.ListAsync(Cancel)).Count == 1);
+
+        Assert.False(Archives.IsInFiles(server, Secret));
+        await using var reader = await Archives.OpenAsync(server.Url);
+        await Eventually.Holds(() => reader.State.Notes.Count == 1);
+    }
+
+    /// <summary>A peer of 0.2.0 reserves no subjects. It may write after the cut, and never come back.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Parts_of_an_older_snapshot_that_were_added_after_the_cut_are_deleted(bool hasRecord)
+    {
+        await using var server = await Archives.StartAsync();
+        await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
+        var (jetStream, disk) = (new NatsJSContext(connection), new InMemoryFeedStorage());
+        await using (var cutter = await OpenAsync(server, disk))
+        {
+            cutter.Dispatch(new Noted("kept"));
+            await cutter.CutAsync(Archives.Everything, Cancel);
+            await Archives.ConfirmAsync(cutter);
+        }
+
+        var (prefix, upload, part) = ($"scuttlegen.{Archives.Store}.archive", "0123456789abcdef0123456789abcdef", new byte[8]);
+        BinaryPrimitives.WriteInt64BigEndian(part, Secret);
+        if (hasRecord) await jetStream.PublishAsync($"{prefix}.record.{upload}.0", "older", cancellationToken: Cancel);
+        await jetStream.PublishAsync($"{prefix}.snapshot.{upload}.{(hasRecord ? 0 : 2)}", part, cancellationToken: Cancel);
+        await Eventually.Holds(() => Archives.IsInFiles(server, Secret));
+
+        await using (var cutter = await OpenAsync(server, disk)) await Archives.ConfirmAsync(cutter);
 
         Assert.False(Archives.IsInFiles(server, Secret));
         await using var reader = await Archives.OpenAsync(server.Url);

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using NATS.Client.Core;
 using NATS.Client.JetStream;
+using NATS.Client.JetStream.Models;
 
 namespace Scuttlegen.Nats.Tests;
 
@@ -50,36 +51,85 @@ public sealed class ArchiveLimitTests
             nats => nats with { Authentication = new NatsAuthOpts { Username = "ada", Password = "a" } });
     }
 
-    [Fact]
-    public async Task The_permissions_of_the_guide_are_enough()
+    [Theory]
+    [InlineData("retention")]
+    [InlineData("workqueue")]
+    [InlineData("max_age")]
+    [InlineData("no_ack")]
+    public async Task The_stream_exists_with_a_wrong_setting(string setting)
     {
-        var store = StoreId.Create("Ledger", "");
-        var guide = await File.ReadAllTextAsync("nats-archive.md", TestContext.Current.CancellationToken);
-        var publish = guide.Split('\n').Single(static line => line.StartsWith("| publish |", StringComparison.Ordinal)).Split('`')
-            .Where(static (_, i) => i % 2 == 1)
-            .Select(subject => $"\"{subject.Replace("<stream>", $"scuttlegen_{store}", StringComparison.Ordinal)
-                .Replace("<prefix>", "scuttlegen", StringComparison.Ordinal).Replace("<store id>", store.ToString(), StringComparison.Ordinal)}\"");
-        await using var server = await Archives.StartAsync($$"""
-            authorization { users: [
-              { user: ada, password: a, permissions: {
-                publish: [ "scuttlegen.{{store}}.all", "scuttlegen.{{store}}.to.*.*", {{string.Join(", ", publish)}} ],
-                subscribe: [ "scuttlegen.{{store}}.all", "scuttlegen.{{store}}.to.*.*", "_INBOX.>" ] } } ] }
-            """);
-        var log = new LogRecorder();
-        for (var i = 1; i <= 2; i++)
+        await using var server = await Archives.StartAsync();
+        await CreateStreamAsync(server, config => setting switch
         {
-            await using var peer = await Archives.OpenAsync(server.Url, log: log, connect: static nats => nats with
-            {
-                Authentication = new NatsAuthOpts { Username = "ada", Password = "a" },
-            });
-            await Eventually.Holds(() => peer.State.Notes.Count == i - 1, () => string.Join('\n', log.Warnings));
-            peer.Dispatch(new Noted("with permission"));
-            await Archives.ConfirmAsync(peer);
-            await peer.CutAsync(Archives.Everything, TestContext.Current.CancellationToken);
-            await Archives.ConfirmAsync(peer);
-        }
+            "retention" => config with { Retention = StreamConfigRetention.Interest },
+            "workqueue" => config with { Retention = StreamConfigRetention.Workqueue },
+            "max_age" => config with { MaxAge = TimeSpan.FromDays(1) },
+            _ => config with { NoAck = true },
+        });
 
-        Assert.Equal(0, log.Count(Microsoft.Extensions.Logging.LogLevel.Warning, "Violation"));
+        await TellsAsync(server, new(), ArchiveProblem.WrongSettings, $"({(setting == "workqueue" ? "retention" : setting)}: ");
+    }
+
+    [Fact]
+    public async Task A_stream_in_memory_is_used_and_reported()
+    {
+        await using var server = await Archives.StartAsync();
+        await CreateStreamAsync(server, static config => config with { Storage = StreamConfigStorage.Memory });
+        await using var author = await Archives.OpenAsync(server.Url);
+        author.Dispatch(new Added(1));
+
+        await Archives.ConfirmAsync(author);
+
+        await Eventually.Holds(() => author.Health.ArchiveFailure?.Reason.Contains("(storage: file)", StringComparison.Ordinal) == true);
+    }
+
+    [Fact]
+    public async Task The_account_requires_a_capacity()
+    {
+        await using var server = await Archives.StartAsync("""
+            accounts { A: { jetstream: { max_bytes_required: true }, users: [ { user: ada, password: a } ] } }
+            no_auth_user: ada
+            """);
+        await TellsAsync(server, new(), ArchiveProblem.WrongSettings, "Set NatsArchiveOptions.Capacity");
+
+        await using var author = await Archives.OpenAsync(server.Url, new() { Capacity = 1024 * 1024 });
+        author.Dispatch(new Added(1));
+        await Archives.ConfirmAsync(author);
+    }
+
+    /// <summary>The test answers in the place of the stream, as a cluster of version 2.11 or later does.</summary>
+    [Theory]
+    [InlineData(10071, "wrong last sequence: 7")]
+    [InlineData(10164, "wrong last sequence")]
+    public async Task A_lost_race_is_no_failure(int code, string description)
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        await using var server = await Archives.StartAsync();
+        await using var client = await Archives.Client.ConnectAsync(server);
+        await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
+        await new NatsJSContext(connection).DeleteStreamAsync(Archives.Stream, cancel);
+        await using var entries = await connection
+            .SubscribeCoreAsync<byte[]>($"scuttlegen.{Archives.Store}.archive.*.*", cancellationToken: cancel);
+        await connection.PingAsync(cancel);
+
+        var adding = client.Archive.AppendAsync(new(new(new Source(PeerId.NewRandom(), 1), 1, 1, 0, 0), new byte[1]), cancel);
+        var answer = $$"""{"error":{"code":400,"err_code":{{code}},"description":"{{description}}"},"stream":"s","seq":0}""";
+        await (await entries.Msgs.ReadAsync(cancel)).ReplyAsync(answer, cancellationToken: cancel);
+
+        Assert.Equal(0UL, await adding);
+    }
+
+    [Fact]
+    public async Task A_read_that_finds_nothing_leaves_no_consumer()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        await using var server = await Archives.StartAsync();
+        await using var client = await Archives.Client.ConnectAsync(server);
+        await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
+
+        Assert.Empty(await client.Archive.ListAsync(cancel));
+
+        Assert.Equal(0, (await new NatsJSContext(connection).GetStreamAsync(Archives.Stream, null, cancel)).Info.State.ConsumerCount);
     }
 
     [Fact]
@@ -132,10 +182,24 @@ public sealed class ArchiveLimitTests
         Assert.Equal("Replicas", Refuse(new() { Replicas = 0 }));
         Assert.Equal("Replicas", Refuse(new() { Replicas = 6 }));
         Assert.Equal("Capacity", Refuse(new() { Capacity = 1000 }));
+        Assert.Equal("Domain", Refuse(new() { Domain = "" }));
+        Assert.Equal("Domain", Refuse(new() { Domain = "a.b" }));
         Assert.Equal("Timeout", Refuse(new() { Timeout = TimeSpan.Zero }));
 
         static string? Refuse(NatsArchiveOptions archive) =>
             Assert.Throws<ArgumentException>(() => new StoreOptions().UseNats("nats://127.0.0.1:4222", archive)).ParamName;
+    }
+
+    /// <summary>Creates the stream as an operator would.</summary>
+    private static async Task CreateStreamAsync(NatsServer server, Func<StreamConfig, StreamConfig> change)
+    {
+        await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
+        var config = new StreamConfig(Archives.Stream, [$"scuttlegen.{Archives.Store}.archive.>"])
+        {
+            AllowDirect = true,
+            Discard = StreamConfigDiscard.New,
+        };
+        await new NatsJSContext(connection).CreateStreamAsync(change(config), TestContext.Current.CancellationToken);
     }
 
     private static async Task TellsAsync(

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Buffers.Binary;
 
 namespace Scuttlegen.Nats.Tests;
 
@@ -116,6 +117,66 @@ public sealed class ArchiveUploadTests
         Assert.False(await writing);
     }
 
+    /// <summary>The first peer goes on after the newer cut is finished, and dies one part later.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public async Task A_slow_upload_leaves_nothing_after_a_newer_cut(int afterParts)
+    {
+        await using var server = await Archives.StartAsync();
+        await using var slow = await Archives.Client.ConnectAsync(server);
+        await using var cutter = await Archives.Client.ConnectAsync(server);
+        using var older = new PausedSnapshot(seed: 1, afterParts) { BreaksOff = true };
+        var writing = WriteAsync(slow, 1, older.Paused);
+        await older.WhenPaused;
+        Assert.True(await WriteAsync(cutter, 2, new byte[100]));
+        await cutter.Archive.EndRemovalAsync(Cancel);
+
+        older.Resume();
+        await Task.WhenAny(writing);
+
+        Assert.Equal(1, await Archives.CountSnapshotPartsAsync(server));
+        Assert.All(older.Samples, sample => Assert.False(Archives.IsInFiles(server, sample)));
+        await AssertHoldsAsync(server, 2, new byte[100]);
+    }
+
+    [Fact]
+    public async Task An_upload_that_begins_after_a_newer_cut_sends_no_part()
+    {
+        await using var server = await Archives.StartAsync();
+        await using var slow = await Archives.Client.ConnectAsync(server);
+        await using var cutter = await Archives.Client.ConnectAsync(server);
+        Assert.True(await WriteAsync(cutter, 2, new byte[100]));
+        await cutter.Archive.EndRemovalAsync(Cancel);
+        using var older = new PausedSnapshot(seed: 1, afterParts: 0) { BreaksOff = true };
+        older.Resume();
+
+        Assert.False(await WriteAsync(slow, 1, older.Paused));
+
+        Assert.Equal((0, 1), (older.PartsSent, await Archives.CountSnapshotPartsAsync(server)));
+    }
+
+    [Fact]
+    public async Task The_upload_of_the_next_cut_does_not_count_as_left_over()
+    {
+        await using var server = await Archives.StartAsync();
+        await using var cutter = await Archives.Client.ConnectAsync(server);
+        await using var other = await Archives.Client.ConnectAsync(server);
+        Assert.True(await WriteAsync(cutter, 1, new byte[100]));
+        await cutter.Archive.EndRemovalAsync(Cancel);
+        using var next = new PausedSnapshot(seed: 1, afterParts: 2);
+        var writing = WriteAsync(cutter, 2, next.Paused);
+        await next.WhenPaused;
+
+        Assert.False((await other.Archive.LookAsync(0, Cancel)).HoldsCovered);
+        await other.Archive.EndRemovalAsync(Cancel);
+
+        next.Resume();
+        Assert.True(await writing);
+        await cutter.Archive.EndRemovalAsync(Cancel);
+        Assert.False((await other.Archive.LookAsync(0, Cancel)).MayHaveGaps);
+    }
+
     /// <summary>The record names each feed that the cut covers, and there may be many thousands.</summary>
     [Fact]
     public async Task The_record_of_a_cut_may_be_larger_than_a_message()
@@ -154,6 +215,15 @@ public sealed class ArchiveUploadTests
 
         public byte[] Bytes { get; } = RandomBytes(seed, SnapshotBytes);
 
+        /// <summary>Whether the upload ends with an exception at the part after the pause, so that it cleans nothing up.</summary>
+        public bool BreaksOff { get; init; }
+
+        public int PartsSent => _parts;
+
+        /// <summary>Eight bytes of each part.</summary>
+        public IEnumerable<long> Samples =>
+            Enumerable.Range(0, Parts).Select(part => BinaryPrimitives.ReadInt64BigEndian(Bytes.AsSpan(part * 270_000)));
+
         public ReadOnlyMemory<byte> Paused => CreateMemory(Bytes.Length);
 
         public Task WhenPaused => _paused.Task.WaitAsync(TimeSpan.FromSeconds(30), Cancel);
@@ -162,6 +232,7 @@ public sealed class ArchiveUploadTests
 
         public override Span<byte> GetSpan()
         {
+            if (BreaksOff && _parts > afterParts) throw new IOException("The peer has died.");
             if (_parts++ != afterParts) return Bytes;
             _paused.SetResult();
             _resumed.Task.Wait();

@@ -16,6 +16,9 @@ internal static class Archives
     /// <summary>The id of the stores that <see cref="OpenAsync"/> opens.</summary>
     public static StoreId Store { get; } = StoreId.Create("Ledger", "");
 
+    /// <summary>The name of their stream.</summary>
+    public static string Stream { get; } = $"scuttlegen_{Store}";
+
     /// <summary>For a cut that erases all updates.</summary>
     public static CutOptions Everything { get; } = new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero };
 

@@ -7,6 +7,17 @@ internal sealed partial class Archiver
     // close the transport.
     private const double ShareOfCloseTimeout = 0.8;
 
+    // How often the transport has connected or lost its connection: until now, and when the last successful look began.
+    private int _connectionChanges;
+    private volatile int _connectionChangesAtLook;
+    private volatile bool _isDisconnected;
+
+    /// <summary>
+    /// Whether this peer has looked at the archive since the connection changed. If not, nothing counts as confirmed: the archive's server
+    /// may have lost its last entries in a power cut, or may have been restored from a backup.
+    /// </summary>
+    private bool HasLookedSinceConnecting => _connectionChangesAtLook == Volatile.Read(ref _connectionChanges);
+
     /// <summary>Completes when the archive has this peer's cut, and all batches of this peer that were durable before this call.</summary>
     /// <exception cref="ArchiveException">The archive does not accept the batches or the cut at the moment.</exception>
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
@@ -14,6 +25,7 @@ internal sealed partial class Archiver
         var round = _rounds;
         var (self, last) = _store.Use(static peer => (peer.Self, peer.LastDurable));
         Failure? answered = null;
+        var isOutageAnswered = false;
         while (true)
         {
             var changed = Task.WhenAny(_changed.Task, _store.NextProgress);
@@ -28,10 +40,12 @@ internal sealed partial class Archiver
             if (failure?.Round > round) throw new ArchiveException(failure.Exception.Problem, failure.Exception.Message, failure.Exception);
             if (_loop.IsCompleted) throw new ObjectDisposedException(null, "The store was disposed before the archive had its updates.");
 
-            // Make the loop look at the archive now instead of after its pause: once for each missing cut, and once for each failure.
+            // Make the loop look at the archive now instead of after its pause: once for each missing cut, once for each failure, and if
+            // the connection is lost.
             var isNewCut = missingCut is not null && Interlocked.Exchange(ref _cutAwaited, missingCut) != missingCut;
-            if (isNewCut || (failure is not null && failure != answered)) _retry.TrySetResult();
-            answered = failure;
+            var isNewOutage = _isDisconnected && !isOutageAnswered;
+            if (isNewCut || isNewOutage || (failure is not null && failure != answered)) _retry.TrySetResult();
+            (answered, isOutageAnswered) = (failure, isOutageAnswered || isNewOutage);
             await changed.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
@@ -74,6 +88,8 @@ internal sealed partial class Archiver
     /// </summary>
     private async ValueTask<ArchiveException?> TryWriteRestAsync(CancellationToken cancellationToken)
     {
+        // Do not wait for a connection only to check again what the archive has confirmed. The next opening checks it.
+        if (_isDisconnected) _connectionChangesAtLook = Volatile.Read(ref _connectionChanges);
         if (IsConfirmed()) return null;
 
         // Do not delay closing if the archive was unreachable or denied access at the last try. But try anyway if this peer has made a cut
@@ -89,7 +105,7 @@ internal sealed partial class Archiver
             if (IsConfirmed()) return null;
             if (failure is not null) return failure;
         }
-        while (_mustLook);
+        while (_mustLook || !HasLookedSinceConnecting);
 
         return new ArchiveException(
             ArchiveProblem.Refused,
@@ -104,5 +120,11 @@ internal sealed partial class Archiver
     /// not wait for that.
     /// </summary>
     private bool HasBatches(ArchiveComparison peer, Source self, ulong last) =>
-        peer.Self != self || peer.Reaches(EndWithSnapshot(peer, self), self, last);
+        peer.Self != self || peer.Reaches(HasLookedSinceConnecting ? EndWithSnapshot(peer, self) : default, self, last);
+
+    private void NoteConnection(bool isConnected)
+    {
+        Interlocked.Increment(ref _connectionChanges);
+        _isDisconnected = !isConnected;
+    }
 }

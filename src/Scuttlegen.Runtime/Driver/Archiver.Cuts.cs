@@ -80,7 +80,7 @@ internal sealed partial class Archiver
     private CutChain? FindUnconfirmedCut(ArchiveComparison peer)
     {
         if (peer.Cut?.Chain is not { } chain) return null;
-        if (!IsWritten(chain)) return chain;
+        if (!HasLookedSinceConnecting || !IsWritten(chain)) return chain;
         return chain == _cutToFinish && _archivedCut is { HoldsCovered: true } archived && archived.Chain.Hash == chain.Hash ? chain : null;
     }
 

@@ -77,6 +77,7 @@ internal sealed partial class Archiver
         // The store may refuse some of the batches, or take them only later. The next look shows whether it still lacks them.
         _notTaken = [.. FindLacking()];
         if (_notTaken.Count == 0) _readUpTo = _content.Position;
+        await SuspectGapsAsync(cancellationToken).ConfigureAwait(false);
     }
 
     private List<ArchiveEntryInfo> FindLacking()

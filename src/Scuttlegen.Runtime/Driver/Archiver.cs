@@ -43,7 +43,10 @@ internal sealed partial class Archiver : IAsyncDisposable
     // Why the archive does not work, and in which round that was last seen.
     private volatile Failure? _failure;
 
-    // FlushAsync waits for this. It completes and is replaced when this peer has written an entry or a cut, or Succeeded or Failed ran.
+    // The ArchiveContent.WrongSetting that the application was last told.
+    private string? _wrongSettingTold;
+
+    // FlushAsync waits for this. It completes and is replaced after a look, an entry or a cut, and when Succeeded or Failed ran.
     private volatile TaskCompletionSource _changed = NewSignal();
 
     // Complete this to make the loop look at the archive at once.
@@ -63,7 +66,14 @@ internal sealed partial class Archiver : IAsyncDisposable
     private TimeSpan Now => _time.GetElapsedTime(_startedAt);
 
     /// <summary>Call this when the transport has connected: the archive may have changed, or may be reachable again.</summary>
-    public void Connected() => _retry.TrySetResult();
+    public void Connected()
+    {
+        NoteConnection(isConnected: true);
+        _retry.TrySetResult();
+    }
+
+    /// <summary>Call this when the transport has lost its connection: the archive may come back with less than it has confirmed.</summary>
+    public void Disconnected() => NoteConnection(isConnected: false);
 
     public async ValueTask DisposeAsync()
     {
@@ -115,7 +125,7 @@ internal sealed partial class Archiver : IAsyncDisposable
         var writing = await TryWriteAsync(IsCutDue(), cancellationToken).ConfigureAwait(false);
         var helping = await TryAsync(WriteOthersAsync, cancellationToken).ConfigureAwait(false);
         var finding = await TryAsync(FindCoveredAsync, cancellationToken).ConfigureAwait(false);
-        if ((writing ?? readingCut ?? reading ?? helping ?? finding) is { } failure) Failed(failure);
+        if ((writing ?? readingCut ?? reading ?? helping ?? finding ?? FindOpenGap()) is { } failure) Failed(failure);
         else Succeeded();
     }
 
@@ -137,11 +147,13 @@ internal sealed partial class Archiver : IAsyncDisposable
     private async ValueTask LookAsync(CancellationToken cancellationToken)
     {
         _mustLook = true;
+        var connectionChanges = Volatile.Read(ref _connectionChanges);
         var looking = _archive.LookAsync(_content.Position, cancellationToken).AsTask();
         await WaitAsync(looking, Patience).ConfigureAwait(false);
         if (!looking.IsCompleted) _store.SetReading(false);
         var content = await looking.ConfigureAwait(false);
         NoteCut(content);
+        if (MustFindGaps(content)) content = await LookForGapsAsync(cancellationToken).ConfigureAwait(false);
         lock (_archived)
         {
             if (content.IsComplete) _archived.Clear();
@@ -151,7 +163,8 @@ internal sealed partial class Archiver : IAsyncDisposable
         // If the answer lists all feeds, forget up to which position the entries were read. The archive may be a new one, whose positions
         // begin again.
         if (content.IsComplete) _readUpTo = 0;
-        (_content, _mustLook) = (content, false);
+        (_content, _mustLook, _connectionChangesAtLook) = (content, false, connectionChanges);
+        Signal();
     }
 
     /// <summary>Call this if the archive is not as it was at the last look. The next look is soon, and covers all feeds.</summary>
@@ -199,10 +212,13 @@ internal sealed partial class Archiver : IAsyncDisposable
         await ended.CancelAsync().ConfigureAwait(false);
     }
 
-    /// <summary>Tells the application that the archive can be used again, if it could not.</summary>
+    /// <summary>Tells the application that the archive can be used again, if it could not, or that it has a wrong setting.</summary>
     private void Succeeded()
     {
-        if (_failure is not null) _store.Tell(new ArchiveReached());
+        var wrong = _content.WrongSetting;
+        if (_failure is not null || wrong != _wrongSettingTold)
+            _store.Tell(wrong is null ? new ArchiveReached() : new ArchiveFailed(ArchiveProblem.WrongSettings, wrong));
+        _wrongSettingTold = wrong;
         _problemsTold.Clear();
         (_failure, _retryDelay) = (null, FirstRetry);
         Signal();

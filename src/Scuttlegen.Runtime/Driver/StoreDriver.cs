@@ -299,6 +299,7 @@ internal sealed partial class StoreDriver<TState> : ITransportReceiver, IAsyncDi
     void ITransportReceiver.OnDisconnected(string reason)
     {
         _reports.Disconnected(new TransportDisconnected(reason));
+        _archiver?.Disconnected();
         _wakeup.Set();
     }
 

@@ -26,7 +26,7 @@ public interface IArchive : IAsyncDisposable
     /// <summary>Returns the last entry of each feed in the archive. The first call creates the archive if there is none.</summary>
     /// <param name="after">
     /// Leaves out the feeds whose last entry is at this position or before it; 0 for all feeds. The archive may return more feeds than
-    /// asked for.
+    /// asked for. It must return all feeds if it has lost entries since the last call.
     /// </param>
     /// <param name="cancellationToken">Cancels the call.</param>
     ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken = default);
@@ -107,11 +107,23 @@ public sealed record ArchiveContent(ulong Position, ImmutableArray<ArchiveEntryI
     /// <summary>Whether the snapshot of the cut is missing, or a part of it. A store that has the snapshot writes it again.</summary>
     public bool LacksSnapshot { get; init; }
 
-    /// <summary>Whether the archive may still hold entries that the cut covers, because no peer has finished deleting them.</summary>
+    /// <summary>Whether the archive may still hold entries that the cut covers, or parts of former snapshots.</summary>
     public bool HoldsCovered { get; init; }
 
     /// <summary>Whether the archive keeps the updates that a cut covers. Stores then delete nothing from it.</summary>
     public bool KeepsHistory { get; init; }
+
+    /// <summary>
+    /// Whether a feed may lack entries before its last one, for example because somebody has deleted them. The store then lists all
+    /// entries, and adds the missing batches again.
+    /// </summary>
+    public bool MayHaveGaps { get; init; }
+
+    /// <summary>
+    /// Names a setting with which the archive works but may lose updates, and says what to do; <see langword="null"/> if there is none. The
+    /// store goes on using the archive, and reports <see cref="ArchiveProblem.WrongSettings"/>.
+    /// </summary>
+    public string? WrongSetting { get; init; }
 
     /// <summary>The largest frame that an entry may hold, in bytes.</summary>
     public int MaxFrameBytes { get; init; } = 256 * 1024;

@@ -1,0 +1,76 @@
+namespace Scuttlegen;
+
+/// <content>
+/// Finds feeds that lack entries before their last one. A look shows only the last entries, so this takes a list of all. Such a feed then
+/// counts as ending before its gap. So its author adds the rest again at once, and other peers do so if the author does not.
+/// </content>
+internal sealed partial class Archiver
+{
+    // The feeds that had a gap when all entries were last listed, with their last entries.
+    private readonly Dictionary<Source, ArchiveEntryInfo> _gaps = [];
+
+    // The feeds in which this peer has met a gap while reading. Each of them makes it list all entries only once.
+    private readonly HashSet<Source> _suspected = [];
+
+    private bool _mustFindGaps;
+
+    /// <summary>Whether to list all entries: if there may be new gaps, or if a feed with a gap has changed.</summary>
+    private bool MustFindGaps(ArchiveContent content) => _mustFindGaps |= content.MayHaveGaps
+        || (content.IsComplete ? _gaps.Count > 0 : content.Feeds.Any(feed => _gaps.ContainsKey(feed.Source)));
+
+    /// <summary>Looks at the whole archive. In the answer, each feed with a gap ends before that, but has its real last position.</summary>
+    private async ValueTask<ArchiveContent> LookForGapsAsync(CancellationToken cancellationToken)
+    {
+        // Look after listing. Otherwise the entries that a new cut has deleted meanwhile would count as a gap, and be added again.
+        var entries = await _archive.ListAsync(cancellationToken).ConfigureAwait(false);
+        var content = await _archive.LookAsync(0, cancellationToken).ConfigureAwait(false);
+        NoteCut(content);
+
+        var ends = content.Feeds.ToDictionary(static feed => feed.Source);
+        var covered = _store.Use(static peer => peer.GetCovered());
+        _mustFindGaps = false;
+        _gaps.Clear();
+        foreach (var feed in entries.GroupBy(static entry => entry.Source).Where(feed => ends.ContainsKey(feed.Key)))
+        {
+            var (last, end) = (feed.Last(), feed.First() with { Sequence = 0, Hash = 0 });
+            var reached = Math.Max(covered.GetValueOrDefault(feed.Key).Sequence, CoveredInArchive(feed.Key));
+            foreach (var entry in feed)
+            {
+                if (entry.FirstSequence <= reached + 1 && entry.Sequence > reached) (end, reached) = (entry, entry.Sequence);
+            }
+
+            if (last.FirstSequence <= reached + 1) continue;
+
+            // If the feed has grown since the list, another peer may have filled the gap.
+            _mustFindGaps |= ends[feed.Key].Position != last.Position;
+            (_gaps[feed.Key], ends[feed.Key]) = (last, end with { Position = last.Position });
+        }
+
+        return content with { Feeds = [.. ends.Values] };
+    }
+
+    /// <summary>Asks for a list of all entries if the store has not taken a feed because its next entry is missing.</summary>
+    private async ValueTask SuspectGapsAsync(CancellationToken cancellationToken)
+    {
+        foreach (var feed in _notTaken.Where(feed => !_suspected.Contains(feed.Source)).Take(FirstEntriesPerLook))
+        {
+            var held = Math.Max(_store.Use(peer => peer.LastSequenceOf(feed.Source)), CoveredInArchive(feed.Source));
+            var next = await _archive.FindAsync(feed, held, cancellationToken).ConfigureAwait(false);
+            if (next is null || next.Value.FirstSequence <= held + 1) continue;
+            _suspected.Add(feed.Source);
+            _mustFindGaps = true;
+            LookAgain();
+        }
+    }
+
+    /// <summary>The failure to report if the store lacks updates because of a gap; otherwise <see langword="null"/>.</summary>
+    private ArchiveException? FindOpenGap() => _gaps.Values
+        .Where(last => !_skipped.Contains(last.Source) && _store.Use(peer => peer.Lacks(last)))
+        .Select(static last => new ArchiveException(
+            ArchiveProblem.Refused,
+            $"The archive lacks updates of {last.Source}, so this peer cannot use the later ones either. Connect a peer that has them. "
+            + "They are then added to the archive again."))
+        .FirstOrDefault();
+
+    private ulong CoveredInArchive(Source source) => _archivedCut?.Covered.GetValueOrDefault(source).Sequence ?? 0;
+}
