@@ -154,8 +154,44 @@ public class ArchiveTests
         await Eventually.Holds(() => archive.Feeds.Length == 2);
     }
 
-    private static StoreOptions Use(StoreOptions options, IArchive archive) =>
-        options.AllowUnsigned().UseTransport(new ArchivingTransport(new InMemoryNetwork().Connect(), archive));
+    [Fact]
+    public async Task After_a_reconnection_flushing_waits_until_the_archive_was_checked()
+    {
+        var (cancel, connection) = (TestContext.Current.CancellationToken, new InMemoryNetwork().Connect());
+        var (archive, mayLook) = (new EmptyArchive { Appending = () => Task.CompletedTask }, new TaskCompletionSource());
+        await using var author = await LedgerStore.OpenAsync(o => Use(o, archive, connection));
+        author.Dispatch(new Noted("confirmed and lost"));
+        await author.FlushAsync(cancel);
+
+        connection.Disconnect();
+        var looks = archive.Looks;
+        (archive.Feeds, archive.Looking) = ([], mayLook.Task);
+        connection.Reconnect();
+        await Eventually.Holds(() => archive.Looks > looks);
+        var flushing = author.FlushAsync(cancel).AsTask();
+        var isEarly = flushing.IsCompleted;
+        mayLook.SetResult();
+        await flushing;
+
+        Assert.Equal((false, 1), (isEarly, archive.Feeds.Length));
+    }
+
+    [Fact]
+    public async Task Closing_during_an_outage_does_not_wait_for_what_the_archive_has_confirmed()
+    {
+        var (connection, archive) = (new InMemoryNetwork().Connect(), new EmptyArchive { Appending = () => Task.CompletedTask });
+        await using (var author = await LedgerStore.OpenAsync(o => Use(o, archive, connection)))
+        {
+            author.Dispatch(new Noted("confirmed"));
+            await author.FlushAsync(TestContext.Current.CancellationToken);
+            connection.Disconnect();
+        }
+
+        Assert.Equal(1, archive.Looks);
+    }
+
+    private static StoreOptions Use(StoreOptions options, IArchive archive, ITransport? connection = null) =>
+        options.AllowUnsigned().UseTransport(new ArchivingTransport(connection ?? new InMemoryNetwork().Connect(), archive));
 
     /// <summary>Measures a second where four have passed.</summary>
     private sealed class SlowTime : TimeProvider
@@ -205,11 +241,15 @@ public class ArchiveTests
 
         public ConcurrentQueue<string> Calls { get; } = [];
 
-        public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken = default)
+        /// <summary>Each look waits for this.</summary>
+        public Task Looking { get; set; } = Task.CompletedTask;
+
+        public async ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken = default)
         {
             var content = new ArchiveContent((ulong)Feeds.Length, Feeds) { Cut = _cut };
             Interlocked.Increment(ref _looks);
-            return ValueTask.FromResult(content);
+            await Looking.WaitAsync(cancellationToken);
+            return content;
         }
 
         public ValueTask<ArchiveEntryInfo?> FindAsync(ArchiveEntryInfo feed, ulong sequence, CancellationToken cancellationToken) =>
