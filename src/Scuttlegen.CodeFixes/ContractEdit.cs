@@ -4,7 +4,7 @@ namespace Scuttlegen.CodeFixes;
 
 /// <summary>One line to be set in a contract file, or taken out of it.</summary>
 /// <param name="Kind">
-/// The kind in quotation marks, as the file spells it; or a whole line of draws; or what a line of a state says before the layout.
+/// The kind in quotation marks, as the file spells it; or a whole line of draws; or what a line of a state or type says before the layout.
 /// </param>
 /// <param name="Line">The line, or <see langword="null"/> to take out the one that is there.</param>
 internal sealed record ContractEdit(string Kind, string? Line)
@@ -13,6 +13,8 @@ internal sealed record ContractEdit(string Kind, string? Line)
     private const string Removed = "*REMOVED*";
     private const string Drawn = "*DRAWS*";
     private const string State = "*STATE*";
+    private const string Store = "*STORE*";
+    private const string Detail = "*TYPE*";
 
     /// <summary>The text with the line in its place, in ordinal order of kinds; comments, line ends and whether the last line has one stay.</summary>
     public SourceText ApplyTo(SourceText text)
@@ -20,7 +22,7 @@ internal sealed record ContractEdit(string Kind, string? Line)
         var newline = NewlineOf(text);
         if (text.ToString().Trim().Length == 0) text = text.WithChanges(new TextChange(new TextSpan(0, text.Length), Header + newline));
 
-        var records = text.Lines.Select(line => (Line: line, Kind: KindOf(line.ToString()))).Where(static record => record.Kind is not null).ToList();
+        var records = text.Lines.Select(line => (Line: line, Kind: KindOf(line.ToString().TrimStart(' ', '\t')))).Where(static record => record.Kind is not null).ToList();
         var own = records.FindIndex(record => record.Kind == Kind);
         if (own >= 0)
         {
@@ -64,11 +66,14 @@ internal sealed record ContractEdit(string Kind, string? Line)
 
     private static string? KindOf(string line)
     {
-        if (line.StartsWith(Drawn, StringComparison.Ordinal)) return line.TrimEnd();
-        if (line.StartsWith(State, StringComparison.Ordinal))
+        if (line.StartsWith(Drawn, StringComparison.Ordinal) || line.StartsWith(Store, StringComparison.Ordinal)) return line.TrimEnd();
+        if (new[] { State, Detail }.FirstOrDefault(word => line.StartsWith(word, StringComparison.Ordinal)) is { } prefix)
         {
-            if (KindOf(line.Substring(State.Length)) is not { } store) return null;
-            var end = State.Length + store.Length + 1;
+            if (KindOf(line.Substring(prefix.Length)) is not { } name) return null;
+
+            // The key of a state ends with the version, and that of a type with the place.
+            var end = prefix.Length + name.Length;
+            end = prefix == State ? end + 1 : Math.Max(end, line.IndexOf('@', end));
             while (end < line.Length && line[end] != ' ') end++;
             return line.Substring(0, Math.Min(end, line.Length));
         }

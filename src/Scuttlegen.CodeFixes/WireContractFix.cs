@@ -17,7 +17,9 @@ namespace Scuttlegen.CodeFixes;
 public sealed class WireContractFix : CodeFixProvider
 {
     private const string UnrecordedKind = "SCUT3010";
+    private const string IncompatibleLayout = "SCUT3011";
     private const string UndeclaredKind = "SCUT3012";
+    private const string AppendedWithoutDefault = "SCUT3013";
     private const string OutdatedRecord = "SCUT3014";
     private const string RenamedDraws = "SCUT3022";
     private const string UnreadableSnapshots = "SCUT3024";
@@ -26,7 +28,7 @@ public sealed class WireContractFix : CodeFixProvider
 
     /// <inheritdoc/>
     public override ImmutableArray<string> FixableDiagnosticIds { get; } =
-        [UnrecordedKind, UndeclaredKind, OutdatedRecord, RenamedDraws, UnreadableSnapshots];
+        [UnrecordedKind, IncompatibleLayout, UndeclaredKind, AppendedWithoutDefault, OutdatedRecord, RenamedDraws, UnreadableSnapshots];
 
     /// <inheritdoc/>
     public override FixAllProvider GetFixAllProvider() => AllAtOnce.Instance;
@@ -37,17 +39,19 @@ public sealed class WireContractFix : CodeFixProvider
         var project = context.TextDocument.Project;
         foreach (var diagnostic in context.Diagnostics)
         {
-            if (EditFor(diagnostic) is not { } edit) continue;
-            var (title, key) = Offer(diagnostic.Id, edit);
+            if (EditsFor(diagnostic) is not [var first, ..] edits) continue;
+            var (title, key) = Offer(diagnostic, first);
             var file = FileOf(diagnostic);
-            context.RegisterCodeFix(CodeAction.Create(title, cancellation => ApplyAsync(project, file, [edit], cancellation), key), diagnostic);
+            context.RegisterCodeFix(CodeAction.Create(title, cancellation => ApplyAsync(project, file, edits, cancellation), key), diagnostic);
         }
 
         return Task.CompletedTask;
     }
 
-    private static (string Title, string Key) Offer(string id, ContractEdit edit) => id switch
+    private static (string Title, string Key) Offer(Diagnostic diagnostic, ContractEdit edit) => diagnostic.Id switch
     {
+        // Each of these is a decision of its own. So "fix all" repeats only this one, in all kinds and states.
+        IncompatibleLayout or AppendedWithoutDefault => (diagnostic.Properties["Title"]!, diagnostic.Properties["Title"]!),
         RenamedDraws => ($"Remove this line from {ShippedName}", "RemoveDrawsFromWireContract"),
         UnreadableSnapshots => ($"Remove {edit.Kind} from {ShippedName}", "RemoveStateFromWireContract"),
         UndeclaredKind => ($"Record that {edit.Kind} is removed", "RemoveFromWireContract"),
@@ -55,10 +59,13 @@ public sealed class WireContractFix : CodeFixProvider
         _ => ($"Record {edit.Kind} in {UnshippedName}", "RecordInWireContract"),
     };
 
-    private static ContractEdit? EditFor(Diagnostic diagnostic) =>
-        diagnostic.Properties.TryGetValue("Kind", out var kind) && kind is not null
-            ? new ContractEdit(kind, diagnostic.Properties.TryGetValue("Line", out var line) ? line : null)
-            : null;
+    /// <summary>The properties hold one line for each edit.</summary>
+    private static List<ContractEdit> EditsFor(Diagnostic diagnostic)
+    {
+        if (!diagnostic.Properties.TryGetValue("Kind", out var kinds) || kinds is null) return [];
+        var lines = diagnostic.Properties.TryGetValue("Line", out var text) ? text?.Split('\n') : null;
+        return [.. kinds.Split('\n').Select((kind, index) => new ContractEdit(kind, lines?[index]))];
+    }
 
     private static string FileOf(Diagnostic diagnostic) =>
         diagnostic.Properties.TryGetValue("File", out var file) && file is not null ? file : UnshippedName;
@@ -96,9 +103,9 @@ public sealed class WireContractFix : CodeFixProvider
                     ? await context.GetDocumentDiagnosticsAsync(document).ConfigureAwait(false)
                     : await context.GetAllDiagnosticsAsync(project).ConfigureAwait(false);
                 var edits = found
-                    .Select(static diagnostic => (diagnostic.Id, File: FileOf(diagnostic), Edit: EditFor(diagnostic)))
-                    .Where(offered => offered.Edit is not null && Offer(offered.Id, offered.Edit).Key == context.CodeActionEquivalenceKey)
-                    .GroupBy(static offered => offered.File, static offered => offered.Edit!, StringComparer.Ordinal)
+                    .SelectMany(static diagnostic => EditsFor(diagnostic).Select(edit => (Diagnostic: diagnostic, Edit: edit)))
+                    .Where(offered => Offer(offered.Diagnostic, offered.Edit).Key == context.CodeActionEquivalenceKey)
+                    .GroupBy(static offered => FileOf(offered.Diagnostic), static offered => offered.Edit, StringComparer.Ordinal)
                     .ToList();
                 foreach (var file in edits)
                     solution = await ApplyAsync(solution.GetProject(project.Id)!, file.Key, file.Distinct(), cancellation).ConfigureAwait(false);

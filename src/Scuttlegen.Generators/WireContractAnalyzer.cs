@@ -11,18 +11,11 @@ namespace Scuttlegen.Generators;
 
 /// <summary>
 /// Compares the declared actions, what reducers and guards draw, and the states of stores with the contract files, if the project has any:
-/// the rules SCUT3010 to SCUT3015 and SCUT3022 to SCUT3024. What is about a declaration is reported while that is analyzed, what is about a line while its file is.
+/// the rules SCUT3010 to SCUT3015 and SCUT3022 to SCUT3025. What is about a declaration is reported while that is analyzed, what is about a line while its file is.
 /// </summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class WireContractAnalyzer : DiagnosticAnalyzer
 {
-    /// <summary>The kind, in quotation marks, whose line a code fix sets, and the line; without it the fix removes the one that is there.</summary>
-    private const string KindProperty = "Kind";
-    private const string LineProperty = "Line";
-
-    /// <summary>The file whose line it is, if it is not the unshipped one.</summary>
-    private const string FileProperty = "File";
-
     /// <inheritdoc/>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
     [
@@ -32,6 +25,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         ContractDescriptors.AppendedWithoutDefault,
         ContractDescriptors.OutdatedRecord,
         ContractDescriptors.MalformedContract,
+        ContractDescriptors.RenamedStore,
         Descriptors.RenamedDraws,
         Descriptors.SharedKind,
         Descriptors.UnreadableSnapshots,
@@ -54,7 +48,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             if (contract.Shipped is { States.Count: > 0 } released)
             {
                 var states = new Lazy<ReleasedStates>(() =>
-                    ReleasedStates.Compare(released, Findings.For(start.Compilation), actions.Value));
+                    ReleasedStates.Compare(contract, released, Findings.For(start.Compilation), actions.Value));
                 start.RegisterSymbolAction(
                     symbol =>
                     {
@@ -78,7 +72,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         if (Attributes.Find(type, Attributes.Action) is null || !actions.Value.ByType.TryGetValue(TypeNames.InText(type), out var action)) return;
 
         var kind = action.Facts.Kind;
-        var declared = actions.Value.LayoutOf(action);
+        var declared = actions.Value.LayoutOf(action, contract.HasOldFormat);
         var shipped = contract.Shipped?.Find(kind);
         var unshipped = contract.Unshipped?.Find(kind);
         if (actions.Value.OwnerOfLine(action, unshipped ?? shipped) is { } owner)
@@ -91,7 +85,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         if (shipped is null)
         {
             if (!contract.TracksChanges) return;
-            var line = ContractFile.Print(kind, declared with { Layout = declared.AsRecorded() });
+            var line = ContractLines.PrintKind(kind, declared with { Layout = declared.AsRecorded() });
             if (unshipped is null)
             {
                 // A line that cannot be read may be the one.
@@ -106,10 +100,8 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         var changes = LayoutComparison.Between(shipped.Layout, declared);
         foreach (var change in changes)
         {
-            var place = Locations.Of(type, change.Path);
-            context.ReportDiagnostic(change.Consequence is null
-                ? Diagnostic.Create(ContractDescriptors.AppendedWithoutDefault, place, change.Path, kind, change.Change, change.WayOut)
-                : Diagnostic.Create(ContractDescriptors.IncompatibleLayout, place, change.Path, kind, change.Change, change.Consequence, change.WayOut));
+            context.ReportDiagnostic(change.ToDiagnostic(Locations.Of(type, change.Path), kind, shipped.Layout.Named, layout =>
+                ContractLines.OfKind(kind, shipped.Layout with { Layout = (RecordNode)layout with { Word = "" } }, shipped.IsRemoved)));
         }
 
         // Only what is compatible can be recorded.
@@ -122,7 +114,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         var target = declared.AsRecordedAfter(shipped.Layout);
         var current = unshipped ?? shipped;
         var place = Locations.Of(type);
-        var line = ContractFile.Print(kind, declared with { Layout = target });
+        var line = ContractLines.PrintKind(kind, declared with { Layout = target });
         if (IsSame(shipped.Layout.Layout, target) && !shipped.IsRemoved)
         {
             if (unshipped is not null && (unshipped.IsRemoved || !IsSame(unshipped.Layout.Layout, target)))
@@ -139,16 +131,17 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         if (contract.Shipped is { } shipped && shipped.Path == context.AdditionalFile.Path)
         {
             ReportErrors(context, shipped);
+            if (shipped.Stores.Count > 0) AnalyzeStores(context, shipped);
             foreach (var line in shipped.Lines)
             {
                 if (line.IsRemoved || actions.Value.Declare(line.Kind) || contract.Unshipped?.Find(line.Kind) is { IsRemoved: true }) continue;
-                var text = ContractFile.Print(line.Kind, line.Layout);
+                var text = ContractLines.PrintKind(line.Kind, line.Layout);
                 var (file, removal) = contract.TracksChanges
-                    ? (WireContract.UnshippedName, $"add the line {ContractFile.Removed}{text} to {WireContract.UnshippedName}")
-                    : (WireContract.ShippedName, $"write {ContractFile.Removed} in front of this line");
+                    ? (WireContract.UnshippedName, $"add the line {ContractLines.Removed}{text} to {WireContract.UnshippedName}")
+                    : (WireContract.ShippedName, $"write {ContractLines.Removed} in front of this line");
                 context.ReportDiagnostic(Diagnostic.Create(
                     ContractDescriptors.UndeclaredKind, shipped.LocationOf(line.Span),
-                    Properties(line.Kind, ContractFile.Removed + text).Add(FileProperty, file),
+                    Properties(line.Kind, ContractLines.Removed + text).Add(FixProperties.File, file),
                     line.Kind, WayBack(line, contract, actions.Value), removal));
             }
         }
@@ -165,6 +158,17 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
                     context, ContractDescriptors.OutdatedRecord, unshipped.LocationOf(line.Span), line.Kind, null,
                     line.Kind, "is not declared and was never shipped", "remove its line from");
             }
+        }
+    }
+
+    private static void AnalyzeStores(AdditionalFileAnalysisContext context, ContractFile shipped)
+    {
+        var findings = Findings.For(context.Compilation);
+        if (!findings.AreStoresSound) return;
+        foreach (var line in shipped.Stores.Where(line => !findings.Stores.Contains(line.Store)))
+        {
+            context.ReportDiagnostic(Diagnostic.Create(
+                ContractDescriptors.RenamedStore, shipped.LocationOf(line.Span), line.Store, ContractText.Quote(line.Store)));
         }
     }
 
@@ -214,7 +218,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         foreach (var (line, what, wayOut) in draws.Value.Lost)
         {
             var properties = ImmutableDictionary<string, string?>.Empty
-                .Add(KindProperty, ContractFile.Print(line.Store, line.Name)).Add(FileProperty, WireContract.ShippedName);
+                .Add(FixProperties.Kind, ContractLines.PrintDraws(line.Store, line.Name)).Add(FixProperties.File, WireContract.ShippedName);
             var place = shipped.LocationOf(line.Span);
             context.ReportDiagnostic(Diagnostic.Create(Descriptors.RenamedDraws, place, properties, what, line.Name, wayOut));
         }
@@ -251,7 +255,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
 
     private static ImmutableDictionary<string, string?> Properties(string kind, string? line)
     {
-        var properties = ImmutableDictionary<string, string?>.Empty.Add(KindProperty, ContractText.Quote(kind));
-        return line is null ? properties : properties.Add(LineProperty, line);
+        var properties = ImmutableDictionary<string, string?>.Empty.Add(FixProperties.Kind, ContractText.Quote(kind));
+        return line is null ? properties : properties.Add(FixProperties.Line, line);
     }
 }

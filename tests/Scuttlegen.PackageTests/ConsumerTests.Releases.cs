@@ -3,13 +3,15 @@ namespace Scuttlegen.PackageTests;
 /// <content>The first release of a project that never heard of contract files, and what they hold it to afterwards.</content>
 public sealed partial class ConsumerTests
 {
-    private const string Contract = "# wire contract 2\n\"CardAdded\" Released.CardAdded [Text:text]\n*DRAWS*\"BoardStore\" \"Released.BoardReducers.Add(CardAdded)\"\n";
+    private const string Contract =
+        "# wire contract 3\n\"CardAdded\" Released.CardAdded [Text:text]\n"
+        + "*DRAWS*\"BoardStore\" \"Released.BoardReducers.Add(CardAdded)\"\n*STORE*\"BoardStore\"\n";
 
     [Fact]
     public async Task One_command_at_a_release_protects_kinds_and_ids()
     {
         Assert.Empty(consumers.Diagnostics("Released"));
-        foreach (var said in new[] { "Shipped 2 line(s)", "nothing to ship" })
+        foreach (var said in new[] { "Shipped 3 line(s)", "nothing to ship" })
         {
             var shipping = await consumers.BuildAsync("Released", "-t:ShipWireContract");
             Assert.True(shipping.ExitCode == 0, shipping.Output);

@@ -38,7 +38,7 @@ public sealed partial class ConsumerTests
         var shipping = await consumers.BuildAsync("Upgraded", "-t:ShipWireContract");
         Assert.True(shipping.ExitCode == 0, shipping.Output);
         Assert.Equal(
-            "# wire contract 2\n\"CardAdded\" Upgraded.CardAdded [Text:text]\n" + states,
+            "# wire contract 3\n\"CardAdded\" Upgraded.CardAdded [Text:text]\n" + states + "*STORE*\"BoardStore\"\n",
             await consumers.ReadAsync("Upgraded", "WireContract.Shipped.txt"));
     }
 

@@ -84,7 +84,7 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
         var shipping = await consumers.BuildAsync("Tracking", "-t:ShipWireContract");
         Assert.True(shipping.ExitCode == 0, shipping.Output);
         Assert.Equal(
-            "# wire contract 1\n# The first release.\n\"cart.added\" Tracking.CartAdded [Product:text, Count:int32]\n"
+            "# wire contract 3\n# The first release.\n\"cart.added\" Tracking.CartAdded [Product:text, Count:int32]\n"
             + "# Empties it.\n\"cart.emptied\" Tracking.CartEmptied []\n\"cart.paid\" Tracking.CartPaid [Total:decimal]\n*REMOVED*\"wish.made\" Tracking.WishMade []\n",
             await consumers.ReadAsync("Tracking", "WireContract.Shipped.txt"));
         Assert.Equal("# wire contract 1\n", await consumers.ReadAsync("Tracking", "WireContract.Unshipped.txt"));
@@ -100,7 +100,7 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
             var shipping = await consumers.BuildAsync("Spaced Out", "-t:ShipWireContract");
             Assert.True(shipping.ExitCode == 0, shipping.Output);
             Assert.Contains(said, shipping.Output, StringComparison.Ordinal);
-            Assert.Equal("# wire contract 1\r\n\"moved\" Spaced.Moved [By:int32]\r\n", await consumers.ReadAsync("Spaced Out", "WireContract.Shipped.txt"));
+            Assert.Equal("# wire contract 3\r\n\"moved\" Spaced.Moved [By:int32]\r\n", await consumers.ReadAsync("Spaced Out", "WireContract.Shipped.txt"));
             Assert.Equal("# wire contract 1\r\n", await consumers.ReadAsync("Spaced Out", "WireContract.Unshipped.txt"));
         }
     }

@@ -8,6 +8,7 @@ namespace Scuttlegen.Generators.Binding;
 /// <param name="Store">The store's name, which seeds the draws as well.</param>
 /// <param name="Method">The method as messages show it.</param>
 /// <param name="Symbol">The method, if this compilation declares it.</param>
+/// <param name="Assembly">The name of the assembly that declares the method.</param>
 /// <param name="Versions">The versions of the application whose updates it serves.</param>
 internal sealed record DeclaredDraws(
     string StoreType,
@@ -18,6 +19,7 @@ internal sealed record DeclaredDraws(
     bool IsGuard,
     string Method,
     IMethodSymbol? Symbol,
+    string Assembly,
     VersionRange Versions)
 {
     /// <summary>Those of the store's gossiped kinds: draws of local actions are gone when the store closes.</summary>
@@ -37,7 +39,8 @@ internal sealed record DeclaredDraws(
                 if (!reducer.TakesContext) continue;
                 var name = DrawNames.Of(reducer, action, slice);
                 yield return new DeclaredDraws(
-                    type, store, action.Kind, slice, name, IsGuard: false, reducer.DisplayName, symbolOf(reducer), reducer.Versions);
+                    type, store, action.Kind, slice, name, IsGuard: false, reducer.DisplayName, symbolOf(reducer),
+                    reducer.DeclaringType.Assembly.Name, reducer.Versions);
             }
 
             foreach (var bound in kind.Hooks.Guards)
@@ -46,7 +49,8 @@ internal sealed record DeclaredDraws(
                 if (!guard.TakesContext) continue;
                 var name = DrawNames.Of(bound, action);
                 yield return new DeclaredDraws(
-                    type, store, action.Kind, bound.Slice?.Name, name, IsGuard: true, guard.DisplayName, symbolOf(guard), guard.Versions);
+                    type, store, action.Kind, bound.Slice?.Name, name, IsGuard: true, guard.DisplayName, symbolOf(guard),
+                    guard.DeclaringType.Assembly.Name, guard.Versions);
             }
         }
     }

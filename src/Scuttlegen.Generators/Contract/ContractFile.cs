@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
+using static Scuttlegen.Generators.Contract.ContractLines;
 
 namespace Scuttlegen.Generators.Contract;
 
@@ -12,29 +14,32 @@ internal sealed record ContractLine(string Kind, LayoutRoot Layout, bool IsRemov
 /// <summary>One line of draws: a name under which a released store drew.</summary>
 internal sealed record DrawLine(string Store, string Name, TextSpan Span);
 
+/// <summary>The name of a released store.</summary>
+internal sealed record StoreLine(string Store, TextSpan Span);
+
 /// <summary>The layout of a store's state in one version.</summary>
 internal sealed record StateLine(string Store, int Version, LayoutNode Layout, TextSpan Span)
 {
     /// <summary>What no other line begins with.</summary>
-    public string Key => ContractFile.KeyOfState(Store, Version);
+    public string Key => ContractLines.KeyOfState(Store, Version);
 }
 
 /// <summary>
-/// A contract file: a header, then one line per kind, one per name of draws, one per version of a store's state, comments, and empty lines.
+/// A contract file: a header, comments, empty lines, and one line for each kind, name of draws, version of a state, store, and detail of a
+/// layout. The layouts of kinds and states include their details.
 /// </summary>
 internal sealed class ContractFile
 {
-    public const string Header = "# wire contract 1";
-    public const string Removed = "*REMOVED*";
+    private const string HeaderStart = "# wire contract ";
+    private const string Header = HeaderStart + "1";
 
-    /// <summary>The format that also has lines of draws and states. A release writes all of such a file.</summary>
-    public const string HeaderOfReleases = "# wire contract 2";
-    public const string Drawn = "*DRAWS*";
-    public const string State = "*STATE*";
+    private static readonly Regex VersionAndPlace =
+        new(@"\G (?:(?<version>[0-9]{1,9}) )?@(?:(?<place>[0-9]{1,9})(?:\.(?<place>[0-9]{1,9}))*)? ", RegexOptions.CultureInvariant);
 
-    private readonly List<ContractLine> _lines = [];
+    private readonly Dictionary<string, ContractLine> _lines = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Store, int Version), StateLine> _states = [];
     private readonly List<DrawLine> _draws = [];
-    private readonly List<StateLine> _states = [];
+    private readonly List<StoreLine> _stores = [];
     private readonly List<(TextSpan Span, string Message)> _errors = [];
 
     public ContractFile(string path, SourceText text)
@@ -42,61 +47,115 @@ internal sealed class ContractFile
         Path = path;
         Text = text;
         var hasHeader = false;
+        var details = new List<(string Line, int Start)>();
         foreach (var line in text.Lines)
         {
-            var content = line.ToString();
-            if (content.Trim().Length == 0) continue;
+            // A byte order mark stays in the text if files were joined, or if an editor has written two.
+            var indented = line.ToString().TrimEnd();
+            var content = indented.TrimStart('\uFEFF', ' ', '\t');
+            var start = line.Start + indented.Length - content.Length;
+            if (content.Length == 0) continue;
             if (!hasHeader)
             {
                 hasHeader = true;
-                IsWrittenByReleases = content.TrimEnd() == HeaderOfReleases;
-                if (IsWrittenByReleases || content.TrimEnd() == Header) continue;
-                _errors.Add((line.Span, HeaderFault(content)));
+                if (content is Header or HeaderStart + "2" or HeaderStart + "3") Format = content[content.Length - 1] - '0';
+                else _errors.Add((line.Span, HeaderFault(content)));
             }
 
-            if (content.StartsWith(Drawn, StringComparison.Ordinal)) ReadDraws(content.TrimEnd(), line.Start);
-            else if (content.StartsWith(State, StringComparison.Ordinal)) ReadState(content.TrimEnd(), line.Start);
-            else if (content[0] != '#') ReadLine(content.TrimEnd(), line.Start);
+            if (content.StartsWith(Drawn, StringComparison.Ordinal)) ReadDraws(content, start);
+            else if (content.StartsWith(State, StringComparison.Ordinal)) ReadState(content, start);
+            else if (content.StartsWith(Store, StringComparison.Ordinal)) ReadStore(content, start);
+            else if (content.StartsWith(Detail, StringComparison.Ordinal)) details.Add((content, start));
+            else if (content[0] != '#') ReadLine(content, start);
         }
+
+        foreach (var (line, start) in details) ReadDetail(line, start);
+        Lines = [.. _lines.Values.OrderBy(static line => line.Span.Start)];
+        States = [.. _states.Values.OrderBy(static line => line.Span.Start)];
     }
 
     public string Path { get; }
 
     public SourceText Text { get; }
 
-    /// <summary>Whether the file has the second format.</summary>
-    public bool IsWrittenByReleases { get; }
+    /// <summary>
+    /// The number in the header. From 2 on, a release writes all of the file. Before 3, it has no stores and no details, says less about
+    /// defaults, and lists the names of methods that cannot draw.
+    /// </summary>
+    public int Format { get; } = 1;
 
     /// <summary>In the order of the file, each kind once.</summary>
-    public IReadOnlyList<ContractLine> Lines => _lines;
+    public IReadOnlyList<ContractLine> Lines { get; }
 
     /// <summary>The names under which released stores drew, in the order of the file.</summary>
     public IReadOnlyList<DrawLine> Draws => _draws;
 
     /// <summary>The versions of states that were released, in the order of the file.</summary>
-    public IReadOnlyList<StateLine> States => _states;
+    public IReadOnlyList<StateLine> States { get; }
+
+    /// <summary>The stores that were released, in the order of the file.</summary>
+    public IReadOnlyList<StoreLine> Stores => _stores;
 
     /// <summary>What cannot be read, and why.</summary>
     public IReadOnlyList<(TextSpan Span, string Message)> Errors => _errors;
 
     public Location LocationOf(TextSpan span) => Location.Create(Path, span, Text.Lines.GetLinePositionSpan(span));
 
-    public ContractLine? Find(string kind) => _lines.Find(l => l.Kind == kind);
+    public ContractLine? Find(string kind) => _lines.TryGetValue(kind, out var line) ? line : null;
 
-    public static string Print(string kind, LayoutRoot layout) => $"{Binding.ContractText.Quote(kind)} {layout.Type} {layout.Layout.Print()}";
+    public StateLine? Find(string store, int version) => _states.TryGetValue((store, version), out var line) ? line : null;
 
-    public static string Print(string store, string draws) =>
-        $"{Drawn}{Binding.ContractText.Quote(store)} {Binding.ContractText.Quote(draws)}";
+    public bool HasStore(string name) => _stores.Exists(line => line.Store == name);
 
-    public static string KeyOfState(string store, int version) =>
-        $"{State}{Binding.ContractText.Quote(store)} {version.ToString(CultureInfo.InvariantCulture)}";
-
-    public static string PrintState(string store, int version, LayoutNode layout) => $"{KeyOfState(store, version)} {layout.Print()}";
-
-    private static string HeaderFault(string line) => line.StartsWith("# wire contract ", StringComparison.Ordinal)
+    private static string HeaderFault(string line) => line.StartsWith(HeaderStart, StringComparison.Ordinal)
         ? "this version of Scuttlegen does not know the format that the first line names; "
             + $"update Scuttlegen, or correct the line to '{Header}'"
         : $"the first line of the file must be '{Header}'; insert it";
+
+    private void ReadStore(string line, int start)
+    {
+        var position = Store.Length;
+        var span = new TextSpan(start, line.Length);
+        if (Unquote(line, ref position) is { } store && position == line.Length) _stores.Add(new StoreLine(store, span));
+        else _errors.Add((span, $"a line of a store has the form {Store}\"name\""));
+    }
+
+    private void ReadDetail(string line, int start)
+    {
+        var position = Detail.Length;
+        var span = new TextSpan(start, line.Length);
+        if (Unquote(line, ref position) is not { } owner || VersionAndPlace.Match(line, position) is not { Success: true } match)
+        {
+            _errors.Add((span, $"a line of a type has the form {Detail}\"kind\" @0.1 type, or {Detail}\"store\" version @0.1 type"));
+            return;
+        }
+
+        if (LayoutParser.Parse(line, match.Index + match.Length, out var error) is not { } detail)
+        {
+            _errors.Add((TextSpan.FromBounds(start + Math.Min(error.Position, line.Length), span.End), error.Message));
+            return;
+        }
+
+        // A line whose kind or state is not in the file has no effect, and the next release removes it.
+        var place = match.Groups["place"].Captures.Cast<Capture>().Select(Number).ToList();
+        if (!match.Groups["version"].Success)
+        {
+            if (Find(owner) is { } kind && Attach(kind.Layout.Layout) is RecordNode layout)
+                _lines[owner] = kind with { Layout = kind.Layout with { Layout = layout } };
+        }
+        else if (Find(owner, Number(match.Groups["version"])) is { } state && Attach(state.Layout) is { } layout)
+            _states[(owner, state.Version)] = state with { Layout = layout };
+
+        static int Number(Capture digits) => int.Parse(digits.Value, CultureInfo.InvariantCulture);
+
+        LayoutNode? Attach(LayoutNode plain)
+        {
+            var attached = LayoutDetails.Attach(plain, place, detail);
+            if (attached is null)
+                _errors.Add((span, "the layout has no such type at this place, or another line describes it already; correct or remove the line"));
+            return attached;
+        }
+    }
 
     private void ReadDraws(string line, int start)
     {
@@ -123,9 +182,9 @@ internal sealed class ContractFile
         }
         else if (LayoutParser.Parse(line, space + 1, out var error) is not { } layout)
             _errors.Add((TextSpan.FromBounds(start + Math.Min(error.Position, line.Length), span.End), error.Message));
-        else if (_states.Exists(other => other.Store == store && other.Version == version))
+        else if (_states.ContainsKey((store, version)))
             _errors.Add((span, $"{KeyOfState(store, version)} has a line already; keep one of the two"));
-        else _states.Add(new StateLine(store, version, layout, span));
+        else _states.Add((store, version), new StateLine(store, version, layout, span));
     }
 
     private void ReadLine(string line, int start)
@@ -136,7 +195,9 @@ internal sealed class ContractFile
         var position = isRemoved ? Removed.Length : 0;
         if (Unquote(line, ref position) is not { } kind)
         {
-            Fail(0, "a line begins with the kind in quotation marks, or with '#' if it is a comment");
+            Fail(0, isRemoved
+                ? $"{Removed} stands in front of the whole line of a kind: {Removed}\"kind\" Namespace.Type [Member:type, …]"
+                : "a line begins with the kind in quotation marks, or with '#' if it is a comment");
             return;
         }
 
@@ -171,7 +232,7 @@ internal sealed class ContractFile
             return;
         }
 
-        _lines.Add(new ContractLine(kind, new LayoutRoot(type, layout), isRemoved, new TextSpan(start, line.Length)));
+        _lines.Add(kind, new ContractLine(kind, new LayoutRoot(type, layout), isRemoved, new TextSpan(start, line.Length)));
     }
 
     /// <summary>The quoted text at <paramref name="position"/>, which is moved behind it; the opposite of <see cref="Binding.ContractText.Quote"/>.</summary>

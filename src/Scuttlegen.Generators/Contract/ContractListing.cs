@@ -9,6 +9,9 @@ internal static class ContractListing
     /// <summary>Before a kind, a line of draws or a state that the build would break: what was shipped stays.</summary>
     public const string Broken = "*BROKEN*";
 
+    /// <summary>Before a shipped line of draws that protects nothing: the release removes it.</summary>
+    public const string Dropped = "*DROPPED*";
+
     /// <summary>The only line, if a contract file cannot be read.</summary>
     public const string Unreadable = "*UNREADABLE*";
 
@@ -17,45 +20,54 @@ internal static class ContractListing
         if (contract.HasErrors) return [Unreadable];
         var actions = DeclaredActions.Of(compilation, cancellation);
         var findings = Findings.For(compilation);
-        return Kinds(contract, actions).Concat(Draws(contract, findings, actions)).Concat(States(contract, findings, actions));
+        var stores = findings.DeclaredStores.Select(static store => ContractLines.PrintStore(store.Model.StoreName))
+            .Distinct(StringComparer.Ordinal).OrderBy(static line => line, StringComparer.Ordinal);
+        return Kinds(contract, actions).Concat(Draws(contract, findings, actions)).Concat(stores).Concat(States(contract, findings, actions));
     }
 
     private static IEnumerable<string> States(WireContract contract, Findings findings, DeclaredActions actions)
     {
-        var tracked = findings.DeclaredStores.Select(store => store.Model).Where(store => store.StateVersion > 0)
-            .OrderBy(store => store.StoreName, StringComparer.Ordinal).ThenBy(store => store.Type, StringComparer.Ordinal);
-        foreach (var store in tracked)
+        var tracked = findings.DeclaredStores.Where(static store => store.Model.StateVersion > 0)
+            .OrderBy(static store => store.Model.StoreName, StringComparer.Ordinal)
+            .ThenBy(static store => store.Model.Type, StringComparer.Ordinal);
+        return tracked.SelectMany(store =>
         {
-            var (name, version) = (store.StoreName, store.StateVersion);
-            var declared = DeclaredLayout.Of(store.StateCodec!, actions.ByType);
-            var shipped = contract.Shipped?.States.FirstOrDefault(line => line.Store == name && line.Version == version);
-            if (shipped is null) yield return ContractFile.PrintState(name, version, LayoutRoot.AsRecorded(declared));
-            else if (LayoutComparison.Between(shipped.Layout, declared, "").Count > 0) yield return Broken + shipped.Key;
-            else yield return ContractFile.PrintState(name, version, LayoutRoot.AsRecordedAfter(shipped.Layout, declared));
-        }
+            var (name, version) = (store.Model.StoreName, store.Model.StateVersion);
+            LayoutNode Declared(bool forOldFormat) =>
+                DeclaredLayout.Of(store.Model.StateCodec!, ReleasedStates.StateOf(store.Symbol), store.Symbol, actions, forOldFormat);
+
+            var shipped = contract.Shipped?.Find(name, version);
+            if (shipped is not null && LayoutComparison.Between(shipped.Layout, Declared(contract.HasOldFormat), "").Count > 0)
+                return [Broken + shipped.Key];
+            var declared = Declared(forOldFormat: false);
+            var recorded = shipped is null ? LayoutRoot.AsRecorded(declared) : LayoutRoot.AsRecordedAfter(shipped.Layout, declared);
+            return ContractLines.OfState(name, version, recorded).Select(static line => line.Line);
+        });
     }
 
     private static IEnumerable<string> Kinds(WireContract contract, DeclaredActions actions)
     {
         var ordered = actions.ByType.Values
             .OrderBy(action => action.Facts.Kind, StringComparer.Ordinal).ThenBy(action => action.Facts.Type, StringComparer.Ordinal);
-        foreach (var action in ordered)
+        return ordered.SelectMany(action =>
         {
             var kind = action.Facts.Kind;
             var shipped = contract.Shipped?.Find(kind);
-            if (actions.OwnerOfLine(action, shipped) is not null) continue;
+            if (actions.OwnerOfLine(action, contract.Unshipped?.Find(kind) ?? shipped) is not null) return [];
+            if (shipped is not null && LayoutComparison.Between(shipped.Layout, actions.LayoutOf(action, contract.HasOldFormat)).Count > 0)
+                return [Broken + ContractText.Quote(kind)];
             var declared = actions.LayoutOf(action);
-            if (shipped is null) yield return ContractFile.Print(kind, declared with { Layout = declared.AsRecorded() });
-            else if (LayoutComparison.Between(shipped.Layout, declared).Count > 0) yield return Broken + ContractText.Quote(kind);
-            else yield return ContractFile.Print(kind, declared with { Layout = declared.AsRecordedAfter(shipped.Layout) });
-        }
+            var recorded = shipped is null ? declared.AsRecorded() : declared.AsRecordedAfter(shipped.Layout);
+            return ContractLines.OfKind(kind, declared with { Layout = recorded }).Select(static line => line.Line);
+        });
     }
 
     private static IEnumerable<string> Draws(WireContract contract, Findings findings, DeclaredActions actions)
     {
-        var renamed = contract.Shipped is { } shipped ? ReleasedDraws.Compare(contract, shipped, findings, actions).Renamed : [];
-        return findings.Draws
-            .Select(draw => (renamed.Any(r => r.Now == draw) ? Broken : "") + ContractFile.Print(draw.Store, draw.Name))
+        var released = contract.Shipped is { } shipped ? ReleasedDraws.Compare(contract, shipped, findings, actions) : new([], [], []);
+        return findings.Draws.Where(new DrawUses(actions.Compilation).CanDraw)
+            .Select(draw => (released.Renamed.Any(r => r.Now == draw) ? Broken : "") + ContractLines.PrintDraws(draw.Store, draw.Name))
+            .Concat(released.Superfluous.Select(static line => Dropped + ContractLines.PrintDraws(line.Store, line.Name)))
             .Distinct(StringComparer.Ordinal).OrderBy(line => line, StringComparer.Ordinal);
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
@@ -9,18 +10,20 @@ internal sealed class DeclaredActions
 {
     private readonly Dictionary<string, ActionModel> _byType = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<ActionModel>> _byKind = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, INamedTypeSymbol> _symbols = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<(string Type, bool ForOldFormat), LayoutRoot> _layouts = new();
     private readonly HashSet<string> _kinds = new(StringComparer.Ordinal);
 
-    private DeclaredActions()
-    {
-    }
+    private DeclaredActions(Compilation compilation) => Compilation = compilation;
+
+    public Compilation Compilation { get; }
 
     /// <summary>By the name of their type; those that have no codec are not among them.</summary>
     public IReadOnlyDictionary<string, ActionModel> ByType => _byType;
 
     public static DeclaredActions Of(Compilation compilation, CancellationToken cancellation)
     {
-        var actions = new DeclaredActions();
+        var actions = new DeclaredActions(compilation);
         actions.Visit(compilation.Assembly.GlobalNamespace, compilation, cancellation);
         return actions;
     }
@@ -36,17 +39,23 @@ internal sealed class DeclaredActions
     {
         var same = _byKind[action.Facts.Kind];
         if (same.Count == 1) return null;
-        var layouts = same.Select(model => LayoutOf(model).AsRecorded().Print(withTypeNames: false));
+        var layouts = same.Select(model => LayoutOf(model).AsRecorded()).Select(static layout => layout.Print(withTypeNames: false)
+            + string.Concat(LayoutDetails.Of(layout).Select(static part => part.Place + part.Detail.Print(withTypeNames: false))));
         if (layouts.Distinct(StringComparer.Ordinal).Count() == 1) return null;
         var owner = same.Find(model => TypeNames.InContract(model.Facts.Type) == line?.Layout.Type)
             ?? same.OrderBy(model => model.Facts.Type, StringComparer.Ordinal).First();
         return owner == action ? null : owner;
     }
 
-    public LayoutRoot LayoutOf(ActionModel action) => new(TypeNames.InContract(action.Facts.Type), DeclaredLayout.Of(action, _byType));
+    /// <param name="action">The action.</param>
+    /// <param name="forOldFormat">Whether the layout is compared with a file of format 1 or 2.</param>
+    public LayoutRoot LayoutOf(ActionModel action, bool forOldFormat = false) => _layouts.GetOrAdd(
+        (action.Facts.Type, forOldFormat),
+        key => new LayoutRoot(TypeNames.InContract(key.Type), DeclaredLayout.Of(action, _symbols[key.Type], this, forOldFormat)));
 
-    private void Add(ActionModel model)
+    private void Add(ActionModel model, INamedTypeSymbol type)
     {
+        _symbols[model.Facts.Type] = type;
         _byType[TypeNames.InContract(model.Facts.Type)] = model;
         if (!_byKind.TryGetValue(model.Facts.Kind, out var same)) _byKind.Add(model.Facts.Kind, same = []);
         same.Add(model);
@@ -60,7 +69,7 @@ internal sealed class DeclaredActions
             if (member is INamedTypeSymbol type && Attributes.Find(type, Attributes.Action) is not null)
             {
                 if (ActionExtractor.KindOf(type, Problems.Ignored) is { } kind) _kinds.Add(kind);
-                if (ActionExtractor.Extract(type, compilation, Problems.Ignored) is { } model) Add(model);
+                if (ActionExtractor.Extract(type, compilation, Problems.Ignored) is { } model) Add(model, type);
             }
 
             if (member is INamespaceOrTypeSymbol inner) Visit(inner, compilation, cancellation);

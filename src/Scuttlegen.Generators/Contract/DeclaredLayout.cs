@@ -1,79 +1,145 @@
+using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Contract;
 
-/// <summary>The layout of a declared action or state, with what each member is read as if bytes end before it.</summary>
-internal static class DeclaredLayout
+/// <summary>The layout of a declared action or state, with its details, and with what each member is read as if bytes end before it.</summary>
+internal sealed class DeclaredLayout
 {
-    /// <param name="action">The action.</param>
-    /// <param name="actions">
-    /// All actions of the compilation by the name of their type: they may be members of this one. What is declared elsewhere is watched over where it is declared.
-    /// </param>
-    public static RecordNode Of(ActionModel action, IReadOnlyDictionary<string, ActionModel> actions) =>
-        (RecordNode)Of(action.Facts.Layout, action.Root, action.Objects, actions);
+    /// <summary>The default of a member of the root state whose value in the initial state the build cannot work out.</summary>
+    private const string AsInitial = "'initial'";
 
-    /// <summary>The layout of a state, which may be no record.</summary>
-    public static LayoutNode Of(StateCodecModel state, IReadOnlyDictionary<string, ActionModel> actions) =>
-        Of(state.Layout, root: null, state.Objects, actions);
+    private readonly Dictionary<string, ObjectModel> _objects = new(StringComparer.Ordinal);
+    private readonly DeclaredActions _actions;
+    private readonly bool _forOldFormat;
 
-    private static LayoutNode Of(
-        string text, ObjectModel? root, IEnumerable<ObjectModel> known, IReadOnlyDictionary<string, ActionModel> actions)
+    private DeclaredLayout(IEnumerable<ObjectModel> objects, DeclaredActions actions, bool forOldFormat)
     {
-        var objects = new Dictionary<string, ObjectModel>(StringComparer.Ordinal);
-        foreach (var model in known) objects[TypeNames.InContract(model.Type)] = model;
-
-        ObjectModel? Find(string type)
-        {
-            if (objects.TryGetValue(type, out var model)) return model;
-            if (!actions.TryGetValue(type, out var nested)) return null;
-            foreach (var inner in nested.Objects) objects[TypeNames.InContract(inner.Type)] = inner;
-            return objects[type] = nested.Root;
-        }
-
-        var layout = LayoutParser.Parse(text, 0, out var error)
-            ?? throw new InvalidOperationException($"The layout '{text}' is not one: {error.Message}.");
-        return Annotate(layout, root, Find);
+        foreach (var model in objects) _objects[TypeNames.InContract(model.Type)] = model;
+        _actions = actions;
+        _forOldFormat = forOldFormat;
     }
 
-    private static LayoutNode Annotate(LayoutNode node, ObjectModel? model, Func<string, ObjectModel?> find) => node switch
-    {
-        NullableNode nullable => new NullableNode(Annotate(nullable.Inner, null, find)),
-        GroupNode group => group with { Items = [.. group.Items.Select(i => i with { Type = Annotate(i.Type, null, find) })] },
-        RecordNode { IsUnion: true } union => union with { Members = [.. union.Members.Select(m => m with { Type = Annotate(m.Type, null, find) })] },
-        RecordNode record => record with { Members = [.. Members(record, model ?? find(record.Word), find)] },
-        _ => node,
-    };
+    private Compilation Compilation => _actions.Compilation;
 
-    private static IEnumerable<LayoutMember> Members(RecordNode record, ObjectModel? model, Func<string, ObjectModel?> find)
+    /// <param name="action">The action.</param>
+    /// <param name="type">Its type.</param>
+    /// <param name="actions">
+    /// All actions of the compilation: they may be members of this one. What is declared elsewhere is watched over where it is declared.
+    /// </param>
+    /// <param name="forOldFormat">Whether it is compared with a file of format 1 or 2, which says less about defaults.</param>
+    public static RecordNode Of(ActionModel action, INamedTypeSymbol type, DeclaredActions actions, bool forOldFormat) =>
+        new DeclaredLayout(action.Objects, actions, forOldFormat).Annotate((RecordNode)Parse(action.Facts.Layout), type, type, action.Root);
+
+    /// <summary>The layout of a state, which may be no record.</summary>
+    public static LayoutNode Of(StateCodecModel codec, ITypeSymbol state, INamedTypeSymbol store, DeclaredActions actions, bool forOldFormat) =>
+        new DeclaredLayout(codec.Objects, actions, forOldFormat).Annotate(Parse(codec.Layout), state, store);
+
+    private static LayoutNode Parse(string text) => LayoutParser.Parse(text, 0, out var error)
+        ?? throw new InvalidOperationException($"The layout '{text}' is not one: {error.Message}.");
+
+    private ObjectModel? Find(string type)
     {
+        if (_objects.TryGetValue(type, out var model)) return model;
+        if (!_actions.ByType.TryGetValue(type, out var nested)) return null;
+        foreach (var inner in nested.Objects)
+        {
+            var name = TypeNames.InContract(inner.Type);
+            if (!_objects.ContainsKey(name)) _objects.Add(name, inner);
+        }
+
+        return _objects[type] = nested.Root;
+    }
+
+    /// <param name="node">The layout of the type.</param>
+    /// <param name="type">The type.</param>
+    /// <param name="within">The action or store that holds the codec.</param>
+    private LayoutNode Annotate(LayoutNode node, ITypeSymbol type, INamedTypeSymbol within)
+    {
+        if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } wrapper) type = wrapper.TypeArguments[0];
+        switch (node, type)
+        {
+            case (NullableNode nullable, _):
+                return new NullableNode(Annotate(nullable.Inner, type, within));
+            case (AtomNode, INamedTypeSymbol { TypeKind: TypeKind.Enum }) or (GroupNode { Word: LayoutDetails.Codec }, INamedTypeSymbol):
+                return DeclaredDetails.Of((INamedTypeSymbol)type, Compilation) is { } detail ? new DetailedNode(node, detail) : node;
+            case (GroupNode group, IArrayTypeSymbol array):
+                return group with { Items = Annotate(group.Items, [array.ElementType], within) };
+            case (GroupNode group, INamedTypeSymbol collection):
+                return group with { Items = Annotate(group.Items, collection.TypeArguments, within) };
+            case (RecordNode { IsUnion: true } union, INamedTypeSymbol named):
+                return union with { Members = Annotate(union.Members, UnionShape.Of(named, within, Compilation)!.Cases, within) };
+            case (RecordNode record, INamedTypeSymbol named):
+                return Annotate(record, named, Attributes.Find(named, Attributes.Action) is null ? within : named, Find(record.Word));
+            default:
+                return node;
+        }
+    }
+
+    private List<LayoutMember> Annotate(IReadOnlyList<LayoutMember> parts, IReadOnlyList<ITypeSymbol> types, INamedTypeSymbol within) =>
+        [.. parts.Select((part, index) => part with { Type = Annotate(part.Type, types[index], within) })];
+
+    private RecordNode Annotate(RecordNode record, INamedTypeSymbol type, INamedTypeSymbol within, ObjectModel? model)
+    {
+        var types = LayoutExtractor.IsPair(type)
+            ? [("Key", type.TypeArguments[0]), ("Value", type.TypeArguments[1])]
+            : new ObjectShape(type, within, Compilation).Members.Select(static member => (member.Symbol.Name, member.Type)).ToList();
         var encoded = model?.Encoded ?? [];
-        return record.Members.Select((member, index) => new LayoutMember(
-            member.Name,
-            Annotate(member.Type, null, find),
-            index >= encoded.Count ? DefaultOf(member.Type) : DefaultText(encoded[index].Missing)));
+        return record with
+        {
+            Members =
+            [
+                .. record.Members.Select((member, index) =>
+                {
+                    var memberType = types.First(known => known.Item1 == member.Name).Item2;
+                    var annotated = member with { Type = Annotate(member.Type, memberType, within), Default = DefaultOf(member.Type) };
+                    return index < encoded.Count ? WithDefault(annotated, encoded[index], memberType, type, within) : annotated;
+                }),
+            ],
+        };
     }
 
     /// <summary>Of a member that no model here knows, in a tuple for one: only what its type says, and a reference type may have none.</summary>
     private static string? DefaultOf(LayoutNode type) => type is NullableNode or AtomNode { Text: not ("text" or "bytes") } ? "" : null;
 
-    /// <summary>The default as the contract spells it: without the C# around it.</summary>
-    private static string? DefaultText(string? missing)
+    private LayoutMember WithDefault(LayoutMember member, MemberModel model, ITypeSymbol type, INamedTypeSymbol owner, INamedTypeSymbol within)
     {
-        if (missing is null) return null;
-        if (missing.Length > 0 && missing[0] is '"' or '\'') return missing == "'\\0'" ? "" : missing;
+        var doubt = _forOldFormat && model.Initializer == UnusedInitializer.OfOtherAssembly ? null : Explain(model.Initializer);
+        if (model.Missing is not { } missing) return member with { Default = null, Doubt = doubt };
 
-        // unchecked((type)(value))
-        var value = missing.StartsWith("unchecked(", StringComparison.Ordinal) ? missing.Substring(missing.LastIndexOf('(') + 1).TrimEnd(')') : missing;
-        if (value == "true") return value;
-        foreach (var type in new[] { "double.", "float." })
+        var isNullable = model.Type is NullableType;
+        var declared = FixedValues.InContract(missing.Text, isNullable);
+        var (text, origin) = (declared, missing.IsInitializer ? "its initializer" : null);
+        if (model.BeginsAsInitial)
         {
-            if (value.StartsWith(type, StringComparison.Ordinal)) return value.Substring(type.Length);
+            var initial = InitialValue(owner, model.Name, type, missing, within);
+            text = initial is not null ? FixedValues.InContract(initial, isNullable) : _forOldFormat ? declared : AsInitial;
+            if (text != declared) origin = "the initial state";
         }
 
-        var isNumber = value.Length > 0 && (char.IsDigit(value[0]) || (value[0] == '-' && value.Length > 1 && char.IsDigit(value[1])));
-        if (!isNumber) return "";
-        value = value.TrimEnd('D', 'F', 'M');
-        return value == "0" ? "" : value;
+        // Those formats wrote the zero of a nullable parameter as they wrote null.
+        if (_forOldFormat && origin is null && FixedValues.IsZero(text)) text = "";
+        return member with { Default = text, Origin = origin, Doubt = doubt };
     }
+
+    /// <summary>The text of a member's value in the initial state; <see langword="null"/> if the build cannot work it out.</summary>
+    private string? InitialValue(INamedTypeSymbol state, string name, ITypeSymbol type, MemberDefault declared, INamedTypeSymbol store)
+    {
+        var values = new FixedValues(Compilation, readsBodies: true);
+        if (InitialStates.FindStatic(state, store, Compilation) is { } initial) return values.SpellMemberOf(initial, name);
+
+        // The state is created with no arguments, or with the initial value of each parameter that has no default.
+        var member = new ObjectShape(state, store, Compilation).Members.First(member => member.Symbol.Name == name);
+        if (member.Parameter is { HasExplicitDefaultValue: false } && type.IsValueType
+            && InitialStates.FindStatic(type, store, Compilation) is { } own) return values.SpellStatic(own);
+        return declared.Text;
+    }
+
+    private static string? Explain(UnusedInitializer initializer) => initializer switch
+    {
+        UnusedInitializer.NotFixed => "has an initializer that the build cannot show to have the same value on every peer",
+        UnusedInitializer.OfOtherAssembly => "is declared in another assembly, where the build cannot see its initializer",
+        _ => null,
+    };
 }

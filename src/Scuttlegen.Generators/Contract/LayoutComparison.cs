@@ -1,17 +1,13 @@
 namespace Scuttlegen.Generators.Contract;
 
-/// <summary>One thing that is not as it was shipped.</summary>
-/// <param name="Path">The member, reached from the action: <c>Line.Price</c>.</param>
-/// <param name="Change">What became of it, as the middle of a sentence.</param>
-/// <param name="Consequence">What that does to whom; <see langword="null"/> if a default is all that is missing.</param>
-/// <param name="WayOut">What to do about it.</param>
-internal sealed record LayoutChange(string Path, string Change, string? Consequence, string WayOut);
-
 /// <summary>What deployed peers and this build could not read of each other.</summary>
 internal sealed class LayoutComparison
 {
     private const string NeitherReads = "deployed peers cannot read what this build writes, nor this build what they wrote";
     private const string Misplaced = "members are read by position, so from here on deployed peers misread what this build writes, and this build what they wrote";
+
+    private const string Unreadable = "this build cannot read what deployed peers write and logs hold";
+    private const string CorrectIt = $"correct it in {WireContract.ShippedName}";
 
     private static readonly Dictionary<string, (decimal Least, decimal Greatest)> Integers = new(StringComparer.Ordinal)
     {
@@ -28,7 +24,8 @@ internal sealed class LayoutComparison
     private readonly List<LayoutChange> _changes = [];
     private readonly Dictionary<string, RecordNode> _shipped;
     private readonly Dictionary<string, RecordNode> _declared;
-    private readonly HashSet<(string Shipped, string Declared)> _compared = [];
+    private readonly HashSet<(RecordNode Shipped, RecordNode Declared)> _compared = [];
+    private readonly HashSet<(string Shipped, string Declared)> _reported = [];
 
     // What else can be done about a state.
     private readonly string? _migration;
@@ -50,7 +47,7 @@ internal sealed class LayoutComparison
     public static IReadOnlyList<LayoutChange> Between(LayoutRoot shipped, LayoutRoot declared)
     {
         var comparison = new LayoutComparison(shipped.Records(), declared.Records());
-        comparison.CompareRecords(shipped.Layout with { Word = shipped.Type }, declared.Layout with { Word = declared.Type }, "");
+        comparison.CompareRecords(shipped.Named, declared.Named, "");
         return comparison._changes;
     }
 
@@ -80,6 +77,29 @@ internal sealed class LayoutComparison
             case (_, NullableNode b) when b.Inner.Describe() == shipped.Describe():
                 Retyped(path, shipped, declared, "this build reads what deployed peers wrote, but they cannot read its null");
                 break;
+            case (DetailedNode a, DetailedNode b):
+                Compare(a.Detail, b.Detail, path);
+                break;
+            case (DetailedNode { Detail: EnumNode values } a, AtomNode b) when a.Plain == b:
+                Retyped(path, values, declared, "nothing would keep the meaning of the stored numbers");
+                break;
+            case (DetailedNode a, _):
+                Compare(a.Plain, declared, path);
+                break;
+
+            // An integer becomes an enum, or the release did not record details yet.
+            case (_, DetailedNode b):
+                Compare(shipped, b.Plain, path);
+                break;
+            case (EnumNode a, EnumNode b) when a.Underlying != b.Underlying:
+                Compare(new AtomNode(a.Underlying), new AtomNode(b.Underlying), path);
+                break;
+            case (EnumNode a, EnumNode b):
+                if (EnumComparison.Between(a, b, path) is { } change && _reported.Add((a.Type, b.Type))) _changes.Add(change);
+                break;
+            case (GroupNode { Word: LayoutDetails.Codec } a, GroupNode { Word: LayoutDetails.Codec } b) when NameOfCodec(a) != NameOfCodec(b):
+                OtherCodec(a, b, path);
+                break;
             case (RecordNode a, RecordNode b) when a.IsUnion == b.IsUnion:
                 CompareRecords(a, b, path);
                 break;
@@ -99,9 +119,16 @@ internal sealed class LayoutComparison
 
     private void CompareRecords(RecordNode shipped, RecordNode declared, string path)
     {
-        // A record that contains itself comes by again.
-        if (shipped.Word.Length > 0 && !_compared.Add((shipped.Word, declared.Word))) return;
+        // A record that contains itself comes by again. One that is used in several places is reported once.
+        var names = (shipped.Word, declared.Word);
+        if (!_compared.Add((shipped, declared)) || _reported.Contains(names)) return;
+        var known = _changes.Count;
+        CompareMembers(shipped, declared, path);
+        if (_changes.Count > known && shipped.Word.Length > 0) _reported.Add(names);
+    }
 
+    private void CompareMembers(RecordNode shipped, RecordNode declared, string path)
+    {
         for (var i = 0; i < shipped.Members.Count; i++)
         {
             var before = shipped.Members[i];
@@ -112,7 +139,7 @@ internal sealed class LayoutComparison
             }
 
             var now = declared.Members[i];
-            var isMoved = before.Key != now.Key && (!shipped.IsUnion || Has(declared, before) || Has(shipped, now));
+            var isMoved = shipped.IsUnion ? IsCaseMoved(shipped, declared, i) : before.Key != now.Key;
             if (isMoved)
             {
                 Moved(shipped, declared, i, path);
@@ -120,29 +147,96 @@ internal sealed class LayoutComparison
             }
 
             var below = Join(path, shipped, now);
-            CompareDefaults(before, now, below);
+            CompareDefaults(shipped, before, now, below);
             Compare(before.Type, now.Type, below);
         }
 
-        foreach (var appended in declared.Members.Skip(shipped.Members.Count))
-        {
-            if (shipped.IsUnion || appended.Default is not null) continue;
-            _changes.Add(new LayoutChange(Join(path, declared, appended), "is appended to what was shipped and has no default", null, DefaultFor(appended)));
-        }
+        if (shipped.IsUnion) return;
+        for (var i = shipped.Members.Count; i < declared.Members.Count; i++) Appended(shipped, declared, i, path);
     }
 
-    private void CompareDefaults(LayoutMember before, LayoutMember now, string path)
+    /// <summary>A case may get another name. But not the name of another case, even if its namespace or outer type changes too.</summary>
+    private static bool IsCaseMoved(RecordNode shipped, RecordNode declared, int index)
+    {
+        var (before, now) = (shipped.Members[index], declared.Members[index]);
+        if (before.Key == now.Key) return false;
+        return CaseName(before) == CaseName(now)
+            ? declared.Members.Any(other => other.Key == before.Key) || shipped.Members.Any(other => other.Key == now.Key)
+            : Has(declared, before) || Has(shipped, now);
+    }
+
+    private void Appended(RecordNode shipped, RecordNode declared, int index, string path)
+    {
+        var member = declared.Members[index];
+        if (member is { Default: not null, Doubt: null }) return;
+        var change = new LayoutChange(
+            Join(path, declared, member), "is appended to what was shipped and " + (member.Doubt ?? "has no default"), Unreadable,
+            DefaultFor(member)) { NeedsDefault = true };
+        if (member.Default is null)
+        {
+            _changes.Add(change);
+            return;
+        }
+
+        var added = declared.Members.Take(index + 1).Skip(shipped.Members.Count)
+            .Select(static other => other with { Type = LayoutRoot.AsRecorded(other.Type) }).ToList();
+        _changes.Add(change with
+        {
+            Consequence = "older bytes would get the default of its type instead",
+            WayOut = $"make '{member.Name}' a positional parameter with a default value, or, if the default of its type is right, "
+                + $"append it with '=' in {WireContract.ShippedName}",
+            Amendment = added.Exists(static other => other.Default is null) ? null : new Amendment(
+                $"Record that older bytes get the default of the type of '{member.Name}'",
+                node => node is RecordNode record && IsSameType(record, shipped) ? record with { Members = [.. record.Members, .. added] } : node),
+        });
+    }
+
+    private void CompareDefaults(RecordNode shipped, LayoutMember before, LayoutMember now, string path)
     {
         if (before.Default is null || before.Default == now.Default) return;
         if (now.Default is null)
         {
-            _changes.Add(new LayoutChange(path, "was appended with a default and has none any more", null, DefaultFor(now)));
+            var lost = "was appended with a default and " + (now.Doubt ?? "has none any more");
+            _changes.Add(new LayoutChange(path, lost, Unreadable, DefaultFor(now)) { NeedsDefault = true });
             return;
         }
 
-        _changes.Add(new LayoutChange(
-            path, $"was shipped with {Spell(before.Default, "the default ")} and has {Spell(now.Default, "the default ")} now",
-            "from what was written before the member was appended, this build reads another value than deployed peers", Restore));
+        var change = new LayoutChange(
+            path,
+            $"was shipped with {Spell(before.Default, "the default ")} and has {Spell(now.Default, "the default ")} now"
+                + (now.Origin is { } origin ? $", from {origin}" : ""),
+            "from what was written before the member was appended, this build reads another value than deployed peers", Restore);
+        var amendment = new Amendment(
+            $"Record that older bytes now mean {Spell(now.Default)} for '{now.Name}'",
+            ReplaceMember(shipped, before, member => member with { Default = now.Default }));
+        if (now.Origin is not null)
+        {
+            // Scuttlegen 0.2.0 used neither initializers nor the initial state. So the author may have changed nothing.
+            var wayOut = $"to keep what those bytes mean, let {now.Origin} give it {Spell(before.Default)}, "
+                + $"and set other values where you need them; or, if they shall mean {Spell(now.Default)} from now on, {CorrectIt}";
+            change = change with { WayOut = wayOut, Amendment = amendment };
+        }
+        else if (IsExpression(before.Default) || IsExpression(now.Default))
+            change = change with { WayOut = $"restore it, or, if both have the same value, {CorrectIt}", Amendment = amendment };
+
+        _changes.Add(change);
+    }
+
+    private void OtherCodec(GroupNode shipped, GroupNode declared, string path)
+    {
+        var change = new LayoutChange(path, $"was shipped as {shipped.Describe()} and is {declared.Describe()} now", NeitherReads, Restore);
+        var (arguments, name) = (ArgumentsOfCodec(shipped), NameOfCodec(shipped));
+        var isOfScuttlegen = name.StartsWith("Scuttlegen.", StringComparison.Ordinal);
+        _changes.Add(isOfScuttlegen || arguments.Count != ArgumentsOfCodec(declared).Count ? change : change with
+        {
+            Consequence = "the build cannot see whether the two codecs write the same bytes",
+            WayOut = $"restore it, or, if they do, {CorrectIt}",
+            Amendment = new Amendment(
+                "Record that the new codec writes the same bytes",
+                node => node is GroupNode { Word: LayoutDetails.Codec } codec && NameOfCodec(codec) == name
+                    ? codec with { Items = [declared.Items[0], .. ArgumentsOfCodec(codec), .. declared.Items.Where(IsDeclaredCodec)] }
+                    : node),
+        });
     }
 
     private void Gone(RecordNode shipped, int index, string path)
@@ -170,17 +264,51 @@ internal sealed class LayoutComparison
             case (true, false):
                 _changes.Add(new LayoutChange(Join(path, declared, now), $"is inserted before '{before.Key}', which was shipped", misplaced, shipped.IsUnion ? "append it after all that was shipped" : "append it, with a default, after all that was shipped"));
                 break;
-            case (false, false) when before.Type.Print(withTypeNames: false) == now.Type.Print(withTypeNames: false):
+            case (false, false) when HasSameType(before, now):
                 _changes.Add(new LayoutChange(
                     Join(path, declared, now), $"has the place of '{before.Key}', which was shipped",
                     $"deployed peers read as '{before.Key}' what this build writes as '{now.Key}'",
-                    $"restore the name, or, if both mean the same, correct it in {WireContract.ShippedName}"));
+                    $"restore the name, or, if both mean the same, {CorrectIt}")
+                {
+                    Amendment = new Amendment(
+                        $"Record that '{before.Key}' is now called '{now.Key}'",
+                        ReplaceMember(shipped, before, member => member with { Name = now.Name })),
+                });
                 break;
             default:
                 _changes.Add(new LayoutChange(Join(path, shipped, before), "was shipped and is gone", misplaced, Restore));
                 break;
         }
     }
+
+    /// <summary>Whether the types are compatible, or would be after other names inside them were recorded.</summary>
+    private bool HasSameType(LayoutMember before, LayoutMember now)
+    {
+        var trial = new LayoutComparison(_shipped, _declared);
+        trial._compared.UnionWith(_compared);
+        trial.Compare(before.Type, now.Type, "");
+        return trial._changes.TrueForAll(static change => change.Amendment is not null);
+    }
+
+    /// <summary>Changes a member wherever the layout spells out its record.</summary>
+    private static Func<LayoutNode, LayoutNode> ReplaceMember(RecordNode owner, LayoutMember old, Func<LayoutMember, LayoutMember> replace) =>
+        node => node is RecordNode record && IsSameType(record, owner)
+            ? record with { Members = [.. record.Members.Select(member => member.Name == old.Name ? replace(member) : member)] }
+            : node;
+
+    // Tuples have no names.
+    private static bool IsSameType(RecordNode one, RecordNode other) =>
+        one.Word == other.Word && (one.Word.Length > 0 || one.Print() == other.Print());
+
+    /// <summary>Whether a default is the text of an expression, which stands in single quotes as a character does.</summary>
+    private static bool IsExpression(string value) => value.Length > "'x'".Length && value[0] == '\'' && value[1] != '\\';
+
+    private static bool IsDeclaredCodec(LayoutMember item) => item.Name == LayoutDetails.DeclaredBy;
+
+    private static string NameOfCodec(GroupNode codec) =>
+        string.Join(" ", codec.Items.Where(static (item, index) => index == 0 || IsDeclaredCodec(item)).Select(static item => item.Type.Print()));
+
+    private static List<LayoutMember> ArgumentsOfCodec(GroupNode codec) => [.. codec.Items.Skip(1).Where(static item => !IsDeclaredCodec(item))];
 
     private void Retyped(string path, LayoutNode shipped, LayoutNode declared, string consequence) =>
         _changes.Add(new LayoutChange(path, $"was shipped as {shipped.Describe()} and is {declared.Describe()} now", consequence, Restore));
@@ -193,12 +321,22 @@ internal sealed class LayoutComparison
         && Integers.TryGetValue(before, out var from) && Integers.TryGetValue(now, out var to)
         && to.Least <= from.Least && from.Greatest <= to.Greatest;
 
-    private static string DefaultFor(LayoutMember member) =>
-        $"make '{member.Name}' nullable, or a positional parameter with a default value";
+    private static string DefaultFor(LayoutMember member) => member.Doubt is null
+        ? $"make '{member.Name}' nullable, or a positional parameter with a default value, or give it a constant initializer"
+        : $"make '{member.Name}' a positional parameter that is nullable or has a default value";
 
     private static string Spell(string value, string noun = "") => value.Length == 0 ? "the default of its type" : noun + value;
 
-    private static bool Has(RecordNode record, LayoutMember member) => record.Members.Any(m => m.Key == member.Key);
+    private static bool Has(RecordNode record, LayoutMember member) =>
+        record.Members.Any(other => record.IsUnion ? CaseName(other) == CaseName(member) : other.Key == member.Key);
+
+    /// <summary>The name of a case's type without its namespace and the types around it.</summary>
+    private static string CaseName(LayoutMember member)
+    {
+        var name = member.Key;
+        var end = name.IndexOfAny(['<', '(', '[']);
+        return end == 0 ? name : name.Substring(name.LastIndexOf('.', (end < 0 ? name.Length : end) - 1) + 1);
+    }
 
     private static string Join(string path, RecordNode record, LayoutMember member) =>
         record.IsUnion ? $"{path}({member.Key})" : path.Length == 0 ? member.Key : path + "." + member.Key;

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 
 namespace Scuttlegen.Generators.Contract;
@@ -39,6 +40,12 @@ internal abstract record LayoutNode
 /// </param>
 internal sealed record LayoutMember(string? Name, LayoutNode Type, string? Default = null)
 {
+    /// <summary>Of a declared member, where its default comes from, unless that is its parameter or its type.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>Of a declared member, why its default may differ from what a new instance has, as the middle of a sentence.</summary>
+    public string? Doubt { get; init; }
+
     /// <summary>What tells it from its neighbours: its label, or the type of a case.</summary>
     public string Key => Name ?? Type switch
     {
@@ -91,6 +98,23 @@ internal sealed record RecordNode(string Word, bool IsUnion, IReadOnlyList<Layou
         text.Append(IsUnion ? ')' : ']');
     }
 }
+
+/// <summary>An enum with its values: <c>enum Shop.Size:int32(Small=0, Large=1)</c>.</summary>
+internal sealed record EnumNode(string Type, string Underlying, IReadOnlyList<EnumValue> Values) : LayoutNode
+{
+    public const string Word = "enum";
+
+    public override string Describe() => Type;
+
+    public string PrintValues() =>
+        string.Join(", ", Values.Select(static value => value.Name + "=" + value.Number.ToString(CultureInfo.InvariantCulture)));
+
+    protected internal override void Print(StringBuilder text, bool withTypeNames) =>
+        text.Append(Word).Append(' ').Append(withTypeNames ? Type : "").Append(':').Append(Underlying)
+            .Append('(').Append(PrintValues()).Append(')');
+}
+
+internal sealed record EnumValue(string Name, decimal Number);
 
 /// <summary>A fixed number of parts between brackets: <c>[item]</c>, <c>set[item]</c>, <c>map{key:value}</c>, <c>(first, second)</c>.</summary>
 internal sealed record GroupNode(string Word, char Open, IReadOnlyList<LayoutMember> Items) : LayoutNode

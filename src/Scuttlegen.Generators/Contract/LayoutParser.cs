@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Scuttlegen.Generators.Contract;
 
 /// <summary>
@@ -38,8 +40,9 @@ internal sealed class LayoutParser
     {
         if (++_depth > MaxDepth) Fail("it is nested too deep");
         var type = _error is null ? ReadNotNull() : new AtomNode("");
-        while (_error is null && Current == '?')
+        for (var marks = 0; _error is null && Current == '?'; marks++)
         {
+            if (marks == MaxDepth) Fail("it is nested too deep");
             _position++;
             type = new NullableNode(type);
         }
@@ -65,6 +68,8 @@ internal sealed class LayoutParser
                 if (Current == '(') return new RecordNode(name, IsUnion: true, ReadItems(')', '|'));
                 Fail("'(' is missing here");
                 return new AtomNode("");
+            case ' ' when word == EnumNode.Word:
+                return ReadEnum();
             case '[':
                 var items = ReadItems(']');
                 var isRecord = items.Count == 0 || items.Any(static i => i.Name is not null);
@@ -78,6 +83,31 @@ internal sealed class LayoutParser
             default:
                 return new AtomNode(word);
         }
+    }
+
+    private EnumNode ReadEnum()
+    {
+        _position++;
+        var type = ReadRequiredWord();
+        Expect(':');
+        var underlying = ReadRequiredWord();
+        if (Current != '(') Fail("'(' is missing here");
+        var start = _position;
+        var values = new List<EnumValue>();
+        foreach (var item in _error is null ? ReadItems(')') : [])
+        {
+            if (item is { Name: null, Type: AtomNode name }
+                && decimal.TryParse(item.Default, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+            {
+                values.Add(new EnumValue(name.Text, number));
+                continue;
+            }
+
+            _position = start;
+            Fail("each value of an enum has a name and a number: (Small=0, Large=1)");
+        }
+
+        return new EnumNode(type, underlying, values);
     }
 
     private GroupNode ReadMap()

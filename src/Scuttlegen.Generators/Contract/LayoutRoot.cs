@@ -3,6 +3,9 @@ namespace Scuttlegen.Generators.Contract;
 /// <summary>A whole layout and the type that it is of.</summary>
 internal sealed record LayoutRoot(string Type, RecordNode Layout)
 {
+    /// <summary>The layout with the name of its type, as it stands inside other layouts.</summary>
+    public RecordNode Named => Layout with { Word = Type };
+
     /// <summary>The layout as a kind is recorded that no peer has ever written: no bytes end early.</summary>
     public RecordNode AsRecorded() => (RecordNode)WithoutDefaults(Layout);
 
@@ -29,7 +32,7 @@ internal sealed record LayoutRoot(string Type, RecordNode Layout)
     /// <summary>The records that are spelled out in it, by type.</summary>
     public Dictionary<string, RecordNode> Records()
     {
-        var records = new Dictionary<string, RecordNode>(StringComparer.Ordinal) { [Type] = Layout with { Word = Type } };
+        var records = new Dictionary<string, RecordNode>(StringComparer.Ordinal) { [Type] = Named };
         Gather(Layout, records);
         return records;
     }
@@ -41,6 +44,9 @@ internal sealed record LayoutRoot(string Type, RecordNode Layout)
             case NullableNode nullable:
                 Gather(nullable.Inner, records);
                 break;
+            case DetailedNode detailed:
+                Gather(detailed.Detail, records);
+                break;
             case GroupNode group:
                 foreach (var item in group.Items) Gather(item.Type, records);
                 break;
@@ -51,13 +57,9 @@ internal sealed record LayoutRoot(string Type, RecordNode Layout)
         }
     }
 
-    private static LayoutNode WithoutDefaults(LayoutNode node) => node switch
-    {
-        NullableNode nullable => new NullableNode(WithoutDefaults(nullable.Inner)),
-        GroupNode group => group with { Items = [.. group.Items.Select(static i => i with { Type = WithoutDefaults(i.Type) })] },
-        RecordNode record => record with { Members = [.. record.Members.Select(static m => new LayoutMember(m.Name, WithoutDefaults(m.Type)))] },
-        _ => node,
-    };
+    private static LayoutNode WithoutDefaults(LayoutNode layout) => LayoutDetails.Rewrite(layout, static node => node is RecordNode record
+        ? record with { Members = [.. record.Members.Select(static member => new LayoutMember(member.Name, member.Type))] }
+        : node);
 
     private sealed class Merge(Dictionary<string, RecordNode> shippedRecords)
     {
@@ -83,7 +85,7 @@ internal sealed record LayoutRoot(string Type, RecordNode Layout)
                 (NullableNode a, NullableNode b) => new NullableNode(Of(a.Inner, b.Inner)),
                 (GroupNode a, GroupNode b) => b with { Items = [.. b.Items.Select((item, i) => item with { Type = Of(a.Items[i].Type, item.Type) })] },
                 (RecordNode a, RecordNode b) => Of(a, b),
-                _ => declared,
+                _ => WithoutDefaults(declared),
             };
         }
     }

@@ -27,17 +27,24 @@ internal sealed record RenamedDraws(DrawLine Line, DeclaredDraws Now, string? Sl
 /// <summary>The released names under which nothing draws any more.</summary>
 /// <param name="Renamed">Those whose place a method of this compilation has taken, by all that can be seen.</param>
 /// <param name="Lost">The others: what became of them, and the way out.</param>
-internal sealed record ReleasedDraws(IReadOnlyList<RenamedDraws> Renamed, IReadOnlyList<(DrawLine Line, string What, string WayOut)> Lost)
+/// <param name="Superfluous">
+/// The lines that protect nothing. Format 2 lists each method that takes a <c>ReplayContext</c>, so a line there counts only if its method,
+/// or the method that took its place, can draw.
+/// </param>
+internal sealed record ReleasedDraws(
+    IReadOnlyList<RenamedDraws> Renamed, IReadOnlyList<(DrawLine Line, string What, string WayOut)> Lost, IReadOnlyList<DrawLine> Superfluous)
 {
     public static ReleasedDraws Compare(WireContract contract, ContractFile shipped, Findings findings, DeclaredActions actions)
     {
         var renamed = new List<RenamedDraws>();
         var lost = new List<(DrawLine, string, string)>();
+        var superfluous = new List<DrawLine>();
+        var uses = new DrawUses(actions.Compilation);
         foreach (var store in shipped.Draws.GroupBy(line => line.Store, StringComparer.Ordinal))
         {
             if (findings.Stores.Contains(store.Key))
                 CompareStore(store.ToList(), findings.Draws.Where(draw => draw.Store == store.Key).ToList());
-            else if (findings.AreStoresSound)
+            else if (findings.AreStoresSound && !shipped.HasStore(store.Key))
             {
                 lost.Add((
                     store.First(), $"The store \"{store.Key}\" is not declared any more, and its name seeds all draws",
@@ -46,7 +53,7 @@ internal sealed record ReleasedDraws(IReadOnlyList<RenamedDraws> Renamed, IReadO
             }
         }
 
-        return new ReleasedDraws(renamed, lost);
+        return new ReleasedDraws(renamed, lost, superfluous);
 
         void CompareStore(List<DrawLine> released, List<DeclaredDraws> declared)
         {
@@ -57,15 +64,31 @@ internal sealed record ReleasedDraws(IReadOnlyList<RenamedDraws> Renamed, IReadO
                 var heirs = free.FindAll(draw => draw.Kind == KeptDraws.KindOf(line.Name) && draw.IsGuard == IsGuard(line.Name));
                 if (holders.Count > 0)
                 {
+                    if (contract.HasOldFormat && !holders.Exists(uses.CanDraw))
+                    {
+                        superfluous.Add(line);
+                        continue;
+                    }
+
                     // Methods that take turns from version to version share the name: else an update would have other draws on peers of
                     // another version.
-                    foreach (var draw in heirs.Where(draw => holders.TrueForAll(other => TakeTurns(draw, other)))) Rename(line, draw);
+                    foreach (var draw in heirs.Where(draw => uses.CanDraw(draw) && holders.TrueForAll(other => TakeTurns(draw, other))))
+                        Rename(line, draw);
                     continue;
                 }
 
                 var successor = heirs
-                    .OrderByDescending(draw => Likeness(draw, line.Name)).ThenBy(draw => draw.Name, StringComparer.Ordinal)
+                    .Where(draw => contract.HasOldFormat || uses.CanDraw(draw))
+                    .OrderByDescending(draw => Likeness(draw, line.Name)).ThenByDescending(uses.CanDraw)
+                    .ThenBy(draw => draw.Name, StringComparer.Ordinal)
                     .FirstOrDefault();
+                if (contract.HasOldFormat && (successor is null || !uses.CanDraw(successor)))
+                {
+                    if (successor is not null) free.Remove(successor);
+                    superfluous.Add(line);
+                    continue;
+                }
+
                 if (successor is not null)
                 {
                     Rename(line, successor);

@@ -14,20 +14,21 @@ internal sealed class ReleasedStates
     private readonly List<(ISymbol Owner, Diagnostic Found)> _found = [];
     private readonly List<StateLine> _lost = [];
     private readonly DeclaredActions _actions;
+    private readonly bool _hasOldFormat;
 
-    private ReleasedStates(DeclaredActions actions) => _actions = actions;
+    private ReleasedStates(DeclaredActions actions, bool hasOldFormat) => (_actions, _hasOldFormat) = (actions, hasOldFormat);
 
     /// <summary>The lines whose store is not declared any more.</summary>
     public IReadOnlyList<StateLine> Lost => _lost;
 
-    public static ReleasedStates Compare(ContractFile shipped, Findings findings, DeclaredActions actions)
+    public static ReleasedStates Compare(WireContract contract, ContractFile shipped, Findings findings, DeclaredActions actions)
     {
-        var states = new ReleasedStates(actions);
+        var states = new ReleasedStates(actions, contract.HasOldFormat);
         foreach (var line in shipped.States)
         {
             var stores = findings.DeclaredStores.Where(store => store.Model.StoreName == line.Store).ToList();
             foreach (var (model, symbol) in stores) states.Compare(line, model, symbol);
-            if (stores.Count == 0 && findings.AreStoresSound) states._lost.Add(line);
+            if (stores.Count == 0 && findings.AreStoresSound && !shipped.HasStore(line.Store)) states._lost.Add(line);
         }
 
         return states;
@@ -39,7 +40,10 @@ internal sealed class ReleasedStates
 
     /// <summary>What a code fix needs to remove the line.</summary>
     public static ImmutableDictionary<string, string?> Properties(StateLine line) =>
-        ImmutableDictionary<string, string?>.Empty.Add("Kind", line.Key).Add("File", WireContract.ShippedName);
+        ImmutableDictionary<string, string?>.Empty.Add(FixProperties.Kind, line.Key).Add(FixProperties.File, WireContract.ShippedName);
+
+    public static ITypeSymbol StateOf(INamedTypeSymbol store) =>
+        (ITypeSymbol)Attributes.Find(store, Attributes.Store)!.ConstructorArguments[0].Value!;
 
     private void Compare(StateLine line, StoreModel model, INamedTypeSymbol store)
     {
@@ -48,9 +52,9 @@ internal sealed class ReleasedStates
         {
             var next = Text(line.Version + 1);
             var migration = $"raise StateVersion to {next} and write a migration: [StateMigration(From = {version})]";
-            var state = (ITypeSymbol)Attributes.Find(store, Attributes.Store)!.ConstructorArguments[0].Value!;
-            foreach (var change in LayoutComparison.Between(line.Layout, DeclaredLayout.Of(model.StateCodec!, _actions.ByType), migration))
-                Report(line, store, state, change);
+            var state = StateOf(store);
+            var declared = DeclaredLayout.Of(model.StateCodec!, state, store, _actions, _hasOldFormat);
+            foreach (var change in LayoutComparison.Between(line.Layout, declared, migration)) Report(line, store, state, change);
             return;
         }
 
@@ -72,9 +76,12 @@ internal sealed class ReleasedStates
 
         var old = MigrationExtractor.Declared(store).First(declared => declared.From == line.Version).Method.Parameters[0].Type;
         var consequence = $"'{migrated.State.ShortName}' has to read the snapshots of version {version}";
-        var layout = DeclaredLayout.Of(migrated.Codec ?? model.StateCodec!, _actions.ByType);
+        var layout = DeclaredLayout.Of(migrated.Codec ?? model.StateCodec!, old, store, _actions, _hasOldFormat);
         foreach (var change in LayoutComparison.Between(line.Layout, layout, migration: ""))
-            Report(line, store, old, change with { Consequence = consequence, WayOut = "declare it as the state was in that version" });
+        {
+            var wayOut = change.Amendment is null ? "declare it as the state was in that version" : change.WayOut;
+            Report(line, store, old, change with { Consequence = consequence, WayOut = wayOut, NeedsDefault = false });
+        }
     }
 
     private void Report(StateLine line, INamedTypeSymbol store, ITypeSymbol state, LayoutChange change)
@@ -82,11 +89,9 @@ internal sealed class ReleasedStates
         // What is reported about a type stands there, so that editors show it.
         var owner = state is INamedTypeSymbol { DeclaringSyntaxReferences.Length: > 0 } declared ? declared.OriginalDefinition : store;
         var place = Locations.Of(owner, change.Path);
-        var path = change.Path.Length > 0 ? change.Path : TypeNames.Short(state);
-        var (what, wayOut) = (change.Change, change.WayOut);
-        _found.Add((owner, change.Consequence is { } consequence
-            ? Diagnostic.Create(ContractDescriptors.IncompatibleLayout, place, path, line.Store, what, consequence, wayOut)
-            : Diagnostic.Create(ContractDescriptors.AppendedWithoutDefault, place, path, line.Store, what, wayOut)));
+        if (change.Path.Length == 0) change = change with { Path = TypeNames.Short(state) };
+        _found.Add((owner, change.ToDiagnostic(
+            place, line.Store, line.Layout, layout => ContractLines.OfState(line.Store, line.Version, layout))));
     }
 
     private void Report(StateLine line, INamedTypeSymbol store, string reason) => _found.Add((store, Diagnostic.Create(

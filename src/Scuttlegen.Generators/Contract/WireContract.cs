@@ -12,7 +12,10 @@ internal sealed record WireContract(ContractFile? Shipped, ContractFile? Unshipp
     public const string UnshippedName = "WireContract.Unshipped.txt";
 
     /// <summary>Whether new and changed kinds are recorded by hand, before their release. Else a release writes what is declared then.</summary>
-    public bool TracksChanges => Unshipped is not null || Shipped is { IsWrittenByReleases: false };
+    public bool TracksChanges => Unshipped is not null || Shipped is { Format: 1 };
+
+    /// <summary>Whether the last release was made with Scuttlegen 0.2.0 or earlier.</summary>
+    public bool HasOldFormat => Shipped is { Format: < 3 };
 
     public bool HasErrors => Shipped?.Errors.Count > 0 || Unshipped?.Errors.Count > 0;
 

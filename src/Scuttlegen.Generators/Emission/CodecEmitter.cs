@@ -145,7 +145,7 @@ internal sealed class CodecEmitter(string helpers, bool isRecursive, bool isSize
         if (nests) writer.Line("reader.Enter();");
         for (var i = 0; i < members.Count; i++)
         {
-            var missing = members[i].Missing ?? $"throw reader.MissingMember(\"{members[i].Name}\")";
+            var missing = members[i].Missing?.Code ?? $"throw reader.MissingMember(\"{members[i].Name}\")";
             var target = members[i].IsDropped ? "_" : "var " + members[i].Local;
             writer.Line($"{target} = count > {Number(i)} ? {Read(members[i].Type)} : {missing};");
         }

@@ -88,9 +88,9 @@ internal static class StateEmitter
             .Line(Boilerplate.Unrestricted)
             .Open($"private static class {codec.Class}");
         var isFirst = true;
-        if (codec.Objects.Any(o => o.Members.Any(m => m.Fixed is not null)))
+        if (codec.Objects.Any(o => o.Members.Any(m => m.Fixed is not null || m.BeginsAsInitial)))
         {
-            writer.Line("/// <summary>Local slices are this peer's own: what is read begins with them anew.</summary>")
+            writer.Line("/// <summary>Has the values of local slices, and of members that were appended after the bytes were written.</summary>")
                 .Line($"private static {binding.State} {StateCodecModel.Initial} => {binding.Initial};");
             isFirst = false;
         }

@@ -80,19 +80,12 @@ internal sealed class Construction(IMethodSymbol? constructor, IReadOnlyList<Sha
                 m.Parameter is { } parameter && SymbolEqualityComparer.Default.Equals(m.Symbol, symbol) && !isKept(parameter.Name)),
             _ => false,
         });
-        return (InitializerOf(field.Symbol!) is not { } initializer || !sources.MayDiffer(initializer))
+        return (Initializers.Declared(field.Symbol!) is not { } initializer || !sources.MayDiffer(initializer))
             && !changes.Any(change => sources.MayDiffer(change.Value));
     }
 
     private static bool IsInConstructor(FieldChange change) =>
         change.Node.FirstAncestorOrSelf<MemberDeclarationSyntax>() is ConstructorDeclarationSyntax;
-
-    private static ExpressionSyntax? InitializerOf(ISymbol symbol) => symbol.DeclaringSyntaxReferences[0].GetSyntax() switch
-    {
-        VariableDeclaratorSyntax field => field.Initializer?.Value,
-        PropertyDeclarationSyntax property => property.Initializer?.Value,
-        _ => null,
-    };
 
     /// <summary>Whether the type does anything with the handlers but keep them.</summary>
     private static bool IsRaised(IEventSymbol @event, INamedTypeSymbol owner) =>

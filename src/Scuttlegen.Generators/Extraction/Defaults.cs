@@ -8,14 +8,65 @@ namespace Scuttlegen.Generators.Extraction;
 /// <summary>What stands for a member that the author's version did not have yet.</summary>
 internal static class Defaults
 {
-    /// <summary>The expression, or <see langword="null"/> if there is nothing that could stand for it.</summary>
-    public static string? WhenMissing(ShapeMember member, WireType wire, INamedTypeSymbol within, Compilation compilation)
+    /// <summary>The default, or <see langword="null"/> if there is nothing that could stand for the member.</summary>
+    /// <param name="member">The member.</param>
+    /// <param name="wire">How it goes over the wire.</param>
+    /// <param name="shape">The type that has it.</param>
+    /// <param name="before">The members that are read before it.</param>
+    /// <param name="within">The action or store that holds the codec.</param>
+    /// <param name="compilation">The compilation.</param>
+    public static (MemberDefault? Default, UnusedInitializer Unused) WhenMissing(
+        ShapeMember member, WireType wire, ObjectShape shape, IReadOnlyList<MemberModel> before, INamedTypeSymbol within,
+        Compilation compilation)
     {
-        if (member.Parameter is { HasExplicitDefaultValue: true } parameter) return Literal(parameter.ExplicitDefaultValue, member.Type, wire);
+        if (member.Parameter is { HasExplicitDefaultValue: true } parameter)
+            return (Constant(parameter.ExplicitDefaultValue, member, wire), UnusedInitializer.None);
 
+        var ofType = OfType(member.Type, wire, within, compilation);
+        if (member.Parameter is not null || shape.Constructor is null) return (ofType, UnusedInitializer.None);
+        if (!SymbolEqualityComparer.Default.Equals(member.Symbol.ContainingAssembly, compilation.Assembly))
+            return (ofType, UnusedInitializer.OfOtherAssembly);
+        if (Initializers.Of(member, shape.Constructor, out var isHidden) is not { } initializer)
+            return (ofType, isHidden ? UnusedInitializer.NotFixed : UnusedInitializer.None);
+
+        var values = new FixedValues(compilation);
+        if (values.ConstantOf(initializer) is { HasValue: true, Value: { } constant })
+            return (Constant(constant, member, wire) with { IsInitializer = true }, UnusedInitializer.None);
+        var text = values.Spell(initializer);
+        if (text == FixedValues.Null) return (ofType, UnusedInitializer.None);
+        return text is not null && FromNewInstance(member, shape, before) is { } code
+            ? (new MemberDefault(code, text, IsInitializer: true), UnusedInitializer.None)
+            : (ofType, UnusedInitializer.NotFixed);
+    }
+
+    private static MemberDefault Constant(object? value, ShapeMember member, WireType wire) =>
+        new(Literal(value, member.Type, wire), FixedValues.SpellConstant(value));
+
+    private static MemberDefault? OfType(ITypeSymbol type, WireType wire, INamedTypeSymbol within, Compilation compilation)
+    {
         // The default of an ImmutableArray is the one value of it that cannot be used.
-        if (wire is SequenceType { Shape: SequenceShape.ImmutableArray } or BytesType { Shape: BytesShape.ImmutableArray }) return wire.Name + ".Empty";
-        return wire is NullableType || (member.Type.IsValueType && HasForm(member.Type, within, compilation)) ? $"default({wire.Name})" : null;
+        if (wire is SequenceType { Shape: SequenceShape.ImmutableArray } or BytesType { Shape: BytesShape.ImmutableArray })
+            return new MemberDefault(wire.Name + ".Empty", FixedValues.Null);
+        return wire is NullableType || (type.IsValueType && HasForm(type, within, compilation))
+            ? new MemberDefault($"default({wire.Name})", FixedValues.Null)
+            : null;
+    }
+
+    /// <summary>
+    /// The code that creates an instance and takes the member from it. So the initializer runs where it is declared, and may use private
+    /// members. Returns <see langword="null"/> if accessors would run code on an instance that is not complete.
+    /// </summary>
+    private static string? FromNewInstance(ShapeMember member, ObjectShape shape, IReadOnlyList<MemberModel> before)
+    {
+        var required = shape.Members.Select(static other => other.Symbol)
+            .Where(static symbol => symbol is IPropertySymbol { IsRequired: true } or IFieldSymbol { IsRequired: true }).ToList();
+        if (member.ReadsField || required.Contains(member.Symbol, SymbolEqualityComparer.Default)
+            || required.OfType<IPropertySymbol>().Any(static property => !AutoProperties.IsAuto(property))) return null;
+
+        var arguments = string.Join(", ", before.Where(static other => other.IsArgument).Select(static other => other.Fixed ?? other.Local));
+        var assignments = string.Join(", ", required.Select(static symbol => TypeNames.Escape(symbol.Name) + " = default!"));
+        return $"new {TypeNames.InCode(shape.Constructor!.ContainingType)}({arguments})"
+            + (required.Count == 0 ? "" : $" {{ {assignments} }}") + "." + TypeNames.Escape(member.Symbol.Name);
     }
 
     /// <summary>Whether the type's default can be written again: it cannot if it holds a null where none is allowed.</summary>

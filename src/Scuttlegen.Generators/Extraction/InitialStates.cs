@@ -9,10 +9,7 @@ internal static class InitialStates
     public static string? Find(ITypeSymbol state, INamedTypeSymbol within, Compilation compilation)
     {
         var name = TypeNames.InCode(state);
-        foreach (var member in new[] { "Initial", "Empty" })
-        {
-            if (HasStatic(state, member, within, compilation)) return name + "." + member;
-        }
+        if (FindStatic(state, within, compilation) is { } member) return name + "." + member.Name;
 
         // Its Empty is generated, so no symbol shows it.
         if (CrdtInterfaces.IsState(state)) return name + ".Empty";
@@ -32,12 +29,17 @@ internal static class InitialStates
         return false;
     }
 
-    private static bool HasStatic(ITypeSymbol state, string name, INamedTypeSymbol within, Compilation compilation) =>
-        state.GetMembers(name).Any(m => m.IsStatic && compilation.IsSymbolAccessibleWithin(m, within) && m switch
+    /// <summary>The static property or field that holds the first value, if the type has one.</summary>
+    public static ISymbol? FindStatic(ITypeSymbol state, INamedTypeSymbol within, Compilation compilation) =>
+        state.GetMembers("Initial").Concat(state.GetMembers("Empty"))
+            .FirstOrDefault(member => member.IsStatic && Holds(member, state, within, compilation));
+
+    private static bool Holds(ISymbol member, ITypeSymbol state, INamedTypeSymbol within, Compilation compilation) =>
+        compilation.IsSymbolAccessibleWithin(member, within) && member switch
         {
             IPropertySymbol { GetMethod: { } get } property =>
                 SymbolEqualityComparer.Default.Equals(property.Type, state) && compilation.IsSymbolAccessibleWithin(get, within),
             IFieldSymbol field => SymbolEqualityComparer.Default.Equals(field.Type, state),
             _ => false,
-        });
+        };
 }

@@ -23,6 +23,10 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     private ISymbol? _rootMember;
     private string _path = "";
     private bool _failed;
+    private bool _rootHoldsItself;
+
+    /// <summary>Whether the root is the store's present state, so that the store has an initial value of it.</summary>
+    public bool HasInitial { get; init; }
 
     /// <summary>Helpers other than objects, in the order of first use.</summary>
     public List<HelperType> Helpers { get; } = [];
@@ -94,28 +98,41 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
             else if (Classify(member.Type, isMember: true) is { } wire)
             {
                 if (member.IsMutable && type.IsReferenceType) RoundTripsExactly = false;
+                var (missing, unused) = Defaults.WhenMissing(member, wire, shape, members, _within, compilation);
                 members.Add(new MemberModel(
                     member.Symbol.Name,
                     TypeNames.Escape(member.Symbol.Name),
                     locals.Add(member.Symbol.Name),
                     wire,
-                    Defaults.WhenMissing(member, wire, _within, compilation),
+                    missing,
                     isTuple || member.Parameter is not null,
                     member.IsAssigned,
                     Field: FieldOf(member, helper),
                     ReadsField: member.ReadsField,
-                    SetsField: member.SetsField));
+                    SetsField: member.SetsField,
+                    Initializer: unused));
             }
 
             _path = outerPath;
         }
 
+        if (isRoot && HasInitial && !_rootHoldsItself) members = members.ConvertAll(BeginAsInitial);
         var layout = (helper.Length == 0 || isTuple ? "[" : TypeNames.InText(type) + "[") + string.Join(", ", members.Where(m => m.Fixed is null).Select(m => m.Name + ":" + m.Type.Layout)) + "]";
         var model = new ObjectModel(
             helper, TypeNames.InCode(type), type.IsValueType, members.ToEquatableArray(),
             isTuple, mayBeDerived, locals.Add("made"), CreationOf(shape, helper));
         return (model, layout);
     }
+
+    /// <summary>A replay begins with the initial state. So a member that a snapshot lacks gets its value from there, too.</summary>
+    private static MemberModel BeginAsInitial(MemberModel member) => member is { Missing: { } missing, ReadsField: false }
+        ? member with
+        {
+            Missing = missing with { Code = StateCodecModel.Initial + "." + member.Access },
+            Initializer = UnusedInitializer.None,
+            BeginsAsInitial = true,
+        }
+        : member;
 
     /// <summary>A type of another assembly cannot be changed.</summary>
     private string WayOut(INamedTypeSymbol type, Fault fault) =>
@@ -199,6 +216,7 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     private bool NoteRecursion(string typeName)
     {
         if (!_open.Contains(typeName)) return false;
+        _rootHoldsItself |= typeName == TypeNames.InCode(root);
 
         // Only a decode tells the origin that a value is nested deeper than every receiver allows.
         IsRecursive = true;

@@ -86,6 +86,7 @@ internal sealed class ObjectShape
         }
 
         var account = new StorageAccount(type, members, constructor);
+        Constructor = constructor;
         Members = account.Members;
         Unsent = account.Unsent;
         Converts = account.Converts;
@@ -102,6 +103,9 @@ internal sealed class ObjectShape
 
     /// <summary>Whether accessors convert between what is sent and what is stored, so that a value may come back different.</summary>
     public bool Converts { get; }
+
+    /// <summary>The constructor that readers call.</summary>
+    public IMethodSymbol? Constructor { get; }
 
     /// <summary>The constructor, if generated code has to call it without an object initializer.</summary>
     public IMethodSymbol? CreatedBy { get; }

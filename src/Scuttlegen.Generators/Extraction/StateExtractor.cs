@@ -14,7 +14,7 @@ internal static class StateExtractor
     public static StateCodecModel? Extract(
         ITypeSymbol state, INamedTypeSymbol store, Compilation compilation, Problems problems, string version = "")
     {
-        var layout = new LayoutExtractor(state, compilation, problems, store);
+        var layout = new LayoutExtractor(state, compilation, problems, store) { HasInitial = version.Length == 0 };
         return layout.ExtractState() is not { } root ? null : new StateCodecModel(
             ActionExtractor.UnusedMemberName(store, "GossipState" + version),
             root,

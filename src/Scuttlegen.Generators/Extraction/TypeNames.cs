@@ -136,6 +136,11 @@ internal static class TypeNames
         || assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
         || assembly is "mscorlib" or "netstandard";
 
+    /// <summary>Whether the runtime or the library of CRDTs declares the symbol.</summary>
+    public static bool IsOfScuttlegen(ISymbol symbol) => IsOfScuttlegen(symbol.ContainingAssembly?.Name);
+
+    public static bool IsOfScuttlegen(string? assembly) => assembly is "Scuttlegen.Runtime" or "Scuttlegen.Crdt";
+
     public static TypeFact Fact(ITypeSymbol type) => new(InCode(type), InText(type), Short(type.WithNullableAnnotation(NullableAnnotation.NotAnnotated)), type.IsValueType, Assembly(type));
 
     private static string Keyword(INamedTypeSymbol type) => type switch

@@ -57,17 +57,39 @@ internal sealed record ObjectModel(
 /// <summary>One member of an action, of a state, or of a type nested in either.</summary>
 /// <param name="Access">The member's identifier, escaped.</param>
 /// <param name="Local">The local that holds it while reading.</param>
-/// <param name="Missing">The expression for an array that ends before it; <see langword="null"/> if that is an error.</param>
+/// <param name="Missing">Its value if an array ends before it; <see langword="null"/> if that is an error.</param>
 /// <param name="IsArgument">Whether it is passed to the constructor, in the order of the members.</param>
 /// <param name="IsAssigned">Whether it is assigned in the object initializer.</param>
 /// <param name="Fixed">The value that it has after reading if it is not encoded; it then has no wire type.</param>
 /// <param name="Field">The field behind it, if generated code reads or sets that itself.</param>
 /// <param name="ReadsField">Whether the field is encoded rather than what the getter makes of it.</param>
 /// <param name="SetsField">Whether the field is set after the instance was created.</param>
+/// <param name="Initializer">Why its initializer is not its default.</param>
+/// <param name="BeginsAsInitial">Whether its default is its value in the initial state.</param>
 internal sealed record MemberModel(
-    string Name, string Access, string Local, WireType Type, string? Missing, bool IsArgument, bool IsAssigned, string? Fixed = null,
-    FieldModel? Field = null, bool ReadsField = false, bool SetsField = false)
+    string Name, string Access, string Local, WireType Type, MemberDefault? Missing, bool IsArgument, bool IsAssigned,
+    string? Fixed = null, FieldModel? Field = null, bool ReadsField = false, bool SetsField = false,
+    UnusedInitializer Initializer = UnusedInitializer.None, bool BeginsAsInitial = false)
 {
     /// <summary>Whether the value is read and dropped: other members hold all that it shows.</summary>
     public bool IsDropped => !IsArgument && !IsAssigned && !SetsField;
+}
+
+/// <summary>The value of a member if the bytes end before it.</summary>
+/// <param name="Code">The expression in generated code.</param>
+/// <param name="Text">The value that the member's own declaration gives it, as text for the wire contract.</param>
+/// <param name="IsInitializer">Whether that is the value of an initializer.</param>
+internal sealed record MemberDefault(string Code, string Text, bool IsInitializer = false);
+
+/// <summary>Why the initializer of a member is not its default.</summary>
+internal enum UnusedInitializer
+{
+    /// <summary>It has none, or it is the default.</summary>
+    None,
+
+    /// <summary>Peers might get different values from it.</summary>
+    NotFixed,
+
+    /// <summary>The build cannot see whether it has one.</summary>
+    OfOtherAssembly,
 }

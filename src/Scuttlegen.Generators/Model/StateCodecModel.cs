@@ -16,7 +16,7 @@ internal sealed record StateCodecModel(
     EquatableArray<HelperType> Helpers,
     EquatableArray<ObjectModel> Objects)
 {
-    /// <summary>The member of the class that local slices are taken from when a state is read.</summary>
+    /// <summary>The member of the class that local slices and appended members are taken from when a state is read.</summary>
     public const string Initial = "Initial";
 
     public bool HasHelpers => Helpers.Count + Objects.Count > 0;

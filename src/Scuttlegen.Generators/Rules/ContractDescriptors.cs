@@ -28,8 +28,8 @@ internal static class ContractDescriptors
     public static readonly DiagnosticDescriptor AppendedWithoutDefault = Create(
         RuleIds.AppendedWithoutDefault, DiagnosticSeverity.Error,
         "A member that is appended needs a default",
-        "'{0}' of \"{1}\" {2}, so this build cannot read what deployed peers write and logs hold: {3}",
-        "Bytes of deployed peers end before the member. Its default takes its place: that of a parameter, null, or the zero of a value type.");
+        "'{0}' of \"{1}\" {2}, so {3}: {4}",
+        "Bytes of deployed peers end before the member. Its default takes its place: that of a parameter, an initializer, null, or zero.");
 
     public static readonly DiagnosticDescriptor OutdatedRecord = Create(
         RuleIds.OutdatedRecord, DiagnosticSeverity.Warning,
@@ -42,6 +42,13 @@ internal static class ContractDescriptors
         "A contract file must be readable",
         "This cannot be read as part of the wire contract: {0}",
         "What cannot be read cannot be compared: the kind would go unwatched.");
+
+    public static readonly DiagnosticDescriptor RenamedStore = Create(
+        RuleIds.RenamedStore, DiagnosticSeverity.Error,
+        "A released store must keep its name",
+        "The store \"{0}\" was released, and no store has that name any more, so its logs and its deployed peers would be those of another "
+        + "store: keep the name with [GossipStore(typeof(…), Name = {1})], or, if no log of it is needed, remove this line",
+        "The id of a store is made from its name. Without a Name in the attribute, that is the name of the class.");
 
     private static DiagnosticDescriptor Create(string id, DiagnosticSeverity severity, string title, string message, string description) =>
         new(id, title, message, Wire, severity, isEnabledByDefault: true, description,

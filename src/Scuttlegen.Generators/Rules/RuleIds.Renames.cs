@@ -7,4 +7,5 @@ internal static partial class RuleIds
 
     public const string RenamedDraws = "SCUT3022";
     public const string SharedKind = "SCUT3023";
+    public const string RenamedStore = "SCUT3025";
 }

@@ -9,17 +9,15 @@ using Microsoft.Build.Utilities;
 /// <summary>
 /// Records a release in the shipped wire contract (WireContract.Shipped.txt), with which later releases must stay compatible. If the
 /// project keeps an unshipped contract (WireContract.Unshipped.txt), its lines move to the shipped one. Otherwise the task adds a line for
-/// each declared action. In both cases it also adds two other types of lines. A line of draws holds a name that seeds the random values of
-/// a reducer or guard. A line of a state holds the layout of the state of a store that declares a StateVersion. A new line for a kind of
-/// action replaces the shipped line for that kind. Lines are in ordinal order, and each comment stays before its line. The line of a kind
-/// whose action was removed is not deleted: logs hold updates of that kind for ever, so no action with another layout may take the kind's
-/// name.
+/// each declared action. In both cases it also adds the lines that only the generator writes: names of draws, layouts of states, names of
+/// stores, and types inside layouts. A new line replaces the shipped line with the same key. Lines are in ordinal order, and each comment
+/// stays before its line. The line of a kind whose action was removed is not deleted: logs hold updates of that kind for ever, so no action
+/// with another layout may take the kind's name.
 /// </summary>
 public class ShipWireContract : Task
 {
-    // The first line of a contract file. A file with lines of draws or states (see below) begins with HeaderWithDrawsAndStates.
-    private const string Header = "# wire contract 1";
-    private const string HeaderWithDrawsAndStates = "# wire contract 2";
+    // The first line of a contract file ends with the number of its format. A release writes the last one.
+    private static readonly string[] Headers = { "# wire contract 1", "# wire contract 2", "# wire contract 3" };
 
     // Begins the line of a kind whose action was removed.
     private const string Removed = "*REMOVED*";
@@ -30,6 +28,15 @@ public class ShipWireContract : Task
 
     // Begins a line with the layout of a store's state.
     private const string State = "*STATE*";
+
+    // Begins a line with the name of a store.
+    private const string Store = "*STORE*";
+
+    // Begins a line that describes an enum, or a type with a codec, at one place of the layout of a kind or state.
+    private const string Detail = "*TYPE*";
+
+    // The generator puts this before a shipped line of draws whose method cannot draw.
+    private const string Dropped = "*DROPPED*";
 
     // The generator puts this before a kind, a line of draws or a state that is incompatible with the shipped contract.
     private const string Broken = "*BROKEN*";
@@ -66,21 +73,33 @@ public class ShipWireContract : Task
         var keepsUnshipped = File.Exists(Unshipped);
         var unshipped = Read(Unshipped);
         var shipped = Read(Shipped);
-        var declared = ReadListings(keepsUnshipped);
-        if (unshipped == null || shipped == null || declared == null) return false;
+        var listing = ReadListings();
+        if (unshipped == null || shipped == null || listing == null) return false;
 
-        var shipping = unshipped.Entries.Concat(declared).ToList();
-        var count = shipping.Count(entry => AddOrReplace(entry, shipped.Entries));
-        if (count == 0 && unshipped.Entries.Count == 0)
+        var before = new HashSet<string>(shipped.Entries.Select(entry => entry.Line), StringComparer.Ordinal);
+        shipped.Set(unshipped.Entries);
+
+        // Where new kinds are reviewed, the listing adds none. It only completes the lines that have been reviewed.
+        var keys = shipped.Keys();
+        var listed = listing.Entries.Where(entry => !keepsUnshipped || entry.Key[0] != '"' || keys.Contains(entry.Key)).ToList();
+        shipped.Set(listed);
+
+        // The places of types belong to one layout. So the listing replaces all types of the kinds and states that it has.
+        keys = shipped.Keys();
+        var listedKeys = new HashSet<string>(listed.Select(entry => entry.Key), StringComparer.Ordinal);
+        shipped.RemoveAll(entry => entry.Owner == null
+            ? listing.DroppedKeys.Contains(entry.Key) && !listedKeys.Contains(entry.Key)
+            : !keys.Contains(entry.Owner) || (listedKeys.Contains(entry.Owner) && !listedKeys.Contains(entry.Key)));
+
+        var count = shipped.Entries.Count(entry => !before.Contains(entry.Line));
+        var isCurrent = shipped.Header == Headers.Last() || !File.Exists(Shipped);
+        if (count == 0 && shipped.Entries.Count == before.Count && unshipped.Entries.Count == 0 && isCurrent)
         {
             Log.LogMessage(MessageImportance.High, (keepsUnshipped ? Unshipped : Shipped) + " has nothing to ship.");
             return true;
         }
 
-        // Use HeaderWithDrawsAndStates if the shipped file has lines of draws or states, because the other header does not allow them. Also
-        // use it if the project has neither contract file yet.
-        if (shipped.Entries.Any(entry => entry.IsOfDrawsOrState) || (!keepsUnshipped && !File.Exists(Shipped)))
-            shipped.Header = HeaderWithDrawsAndStates;
+        shipped.Header = Headers.Last();
 
         // Write the shipped file first. If a crash then leaves lines in both files, the next run ships them again, which changes nothing.
         Write(Shipped, shipped);
@@ -94,34 +113,11 @@ public class ShipWireContract : Task
         return true;
     }
 
-    /// <summary>
-    /// Adds the entry in ordinal order, or replaces the entry with the same key. Returns whether this changes the contract.
-    /// </summary>
-    private static bool AddOrReplace(Entry entry, List<Entry> entries)
+    /// <summary>Reads the lines that the generator has listed for all target frameworks. Returns null after an error.</summary>
+    private Listing ReadListings()
     {
-        var index = entries.FindIndex(other => other.Key == entry.Key);
-        if (index >= 0)
-        {
-            if (entries[index].Line == entry.Line) return false;
-            entry.Before.InsertRange(0, entries[index].Before);
-            entries[index] = entry;
-            return true;
-        }
-
-        // Lines of draws and states come after the lines of kinds.
-        index = entries.FindIndex(other =>
-            entry.IsOfDrawsOrState == other.IsOfDrawsOrState ? string.CompareOrdinal(other.Key, entry.Key) > 0 : other.IsOfDrawsOrState);
-        entries.Insert(index < 0 ? entries.Count : index, entry);
-        return true;
-    }
-
-    /// <summary>
-    /// Reads the lines that the generator has listed for all target frameworks. If onlyDrawsAndStates is true, returns only the lines of
-    /// draws and states, which no unshipped contract holds. Returns null after an error.
-    /// </summary>
-    private List<Entry> ReadListings(bool onlyDrawsAndStates)
-    {
-        var entries = new List<Entry>();
+        var listing = new Listing();
+        var keys = new HashSet<string>(StringComparer.Ordinal);
         if (Listings == null || Listings.Length == 0)
         {
             Log.LogError(
@@ -144,62 +140,48 @@ public class ShipWireContract : Task
                 return null;
             }
 
-            var isBroken = line.StartsWith(Broken, StringComparison.Ordinal);
-            if (isBroken) line = line.Substring(Broken.Length);
-            if (onlyDrawsAndStates && !IsOfDrawsOrState(line)) continue;
-            if (isBroken)
+            if (line.StartsWith(Broken, StringComparison.Ordinal))
             {
                 Log.LogWarning(
-                    line + " was not shipped, because it is incompatible with an earlier release. Build the project to see why.");
-                continue;
+                    line.Substring(Broken.Length)
+                    + " was not shipped, because it is incompatible with an earlier release. Build the project to see why.");
             }
-
-            var key = KeyOf(line);
-            if (key == null || entries.Any(other => other.Key == key)) continue;
-            entries.Add(new Entry { Key = key, Line = line, Before = new List<string>() });
+            else if (line.StartsWith(Dropped, StringComparison.Ordinal)) listing.DroppedKeys.Add(line.Substring(Dropped.Length));
+            else
+            {
+                var entry = Parse(line);
+                if (entry != null && keys.Add(entry.Key)) listing.Entries.Add(entry);
+            }
         }
 
-        return entries;
+        return listing;
     }
 
     /// <summary>Reads a contract file. Returns an empty contract if the file is missing, and null after an error.</summary>
     private Contract Read(string path)
     {
         var contract = new Contract();
+        var keys = new HashSet<string>(StringComparer.Ordinal);
         var lines = File.Exists(path) ? File.ReadAllLines(path) : new string[0];
         var hasHeader = false;
         for (var i = 0; i < lines.Length; i++)
         {
-            var line = lines[i].TrimEnd();
-            if (line.Length > 0 && !hasHeader)
+            var line = lines[i].TrimEnd().TrimStart('\uFEFF', ' ', '\t');
+            if (!hasHeader)
             {
+                if (line.Length == 0) continue;
                 hasHeader = true;
                 contract.Header = line;
-                if (line != Header && line != HeaderWithDrawsAndStates)
-                {
-                    Log.LogError(
-                        null, "SCUT3015", null, path, i + 1, 0, 0, 0,
-                        "Nothing was shipped, because the file does not begin with '" + Header + "' or '"
-                        + HeaderWithDrawsAndStates + "'.");
-                    return null;
-                }
+                if (!Headers.Contains(line)) return Refuse(path, i, "the file does not begin with '" + string.Join("' or '", Headers) + "'.");
             }
             else if (line.Length == 0 || line[0] == '#') contract.Rest.Add(line);
             else
             {
-                var key = KeyOf(line);
-                if (key == null || contract.Entries.Any(other => other.Key == key))
-                {
-                    Log.LogError(
-                        null, "SCUT3015", null, path, i + 1, 0, 0, 0,
-                        "Nothing was shipped, because this line "
-                        + (key == null
-                            ? "does not begin with a kind in quotation marks."
-                            : "has the same kind as an earlier line. Remove one of them."));
-                    return null;
-                }
-
-                contract.Entries.Add(new Entry { Key = key, Line = line, Before = contract.Rest });
+                var entry = Parse(line);
+                if (entry == null) return Refuse(path, i, "this line does not begin with a kind in quotation marks.");
+                if (!keys.Add(entry.Key)) return Refuse(path, i, "this line has the same kind as an earlier line. Remove one of them.");
+                entry.Before = contract.Rest;
+                contract.Entries.Add(entry);
                 contract.Rest = new List<string>();
             }
         }
@@ -207,36 +189,50 @@ public class ShipWireContract : Task
         return contract;
     }
 
-    /// <summary>Whether the line is one of draws or of a state. Such lines are written only when a release is recorded.</summary>
-    private static bool IsOfDrawsOrState(string line)
+    private Contract Refuse(string path, int index, string reason)
     {
-        return line.StartsWith(Drawn, StringComparison.Ordinal) || line.StartsWith(State, StringComparison.Ordinal);
+        Log.LogError(null, "SCUT3015", null, path, index + 1, 0, 0, 0, "Nothing was shipped, because " + reason);
+        return null;
     }
 
-    /// <summary>
-    /// Returns the key by which lines are compared: the kind between the quotation marks. For a line of draws it is the whole line, and for
-    /// the line of a state everything before the layout. Returns null if the line has no kind.
-    /// </summary>
-    private static string KeyOf(string line)
+    /// <summary>Finds the key of a line. Returns null if the line has no kind or store in quotation marks.</summary>
+    private static Entry Parse(string line)
     {
-        if (line.StartsWith(Drawn, StringComparison.Ordinal)) return line;
-        if (line.StartsWith(State, StringComparison.Ordinal))
-        {
-            var store = KeyOf(line.Substring(State.Length));
-            if (store == null) return null;
+        var prefix = new[] { Removed, Drawn, State, Store, Detail, "" }.First(word => line.StartsWith(word, StringComparison.Ordinal));
+        var name = QuotedAt(line, prefix.Length);
+        if (name == null) return null;
 
-            // The line is: *STATE*"store" version layout. So the version begins after the store's name, two quotation marks and a space.
-            var version = State.Length + store.Length + 3;
-            var end = version < line.Length ? line.IndexOf(' ', version) : -1;
-            return end < 0 ? line : line.Substring(0, end);
-        }
+        // The key of a kind lacks the last quotation mark, so that a kind comes before those that begin with it.
+        var kind = name.Substring(0, name.Length - 1);
+        var end = prefix.Length + name.Length;
+        var entry = new Entry { Line = line, Key = prefix == Drawn || prefix == Store ? line : kind };
 
-        var start = line.StartsWith(Removed, StringComparison.Ordinal) ? Removed.Length : 0;
+        // The line is: *STATE*"store" version layout
+        if (prefix == State) entry.Key = UpToSpace(line, end + 1);
+        if (prefix != Detail) return entry;
+
+        // The line is: *TYPE*"kind" @place type, or: *TYPE*"store" version @place type
+        var place = line.IndexOf(" @", end, StringComparison.Ordinal);
+        if (place < 0) return null;
+        entry.Key = UpToSpace(line, place + 1);
+        entry.Owner = place == end ? kind : State + line.Substring(prefix.Length, place - prefix.Length);
+        return entry;
+    }
+
+    private static string UpToSpace(string line, int start)
+    {
+        var end = start < line.Length ? line.IndexOf(' ', start) : -1;
+        return end < 0 ? line : line.Substring(0, end);
+    }
+
+    /// <summary>The text in quotation marks that begins at a position, with the marks; null if there is none.</summary>
+    private static string QuotedAt(string line, int start)
+    {
         if (start >= line.Length || line[start] != '"') return null;
         for (var i = start + 1; i < line.Length; i++)
         {
             if (line[i] == '\\') i++;
-            else if (line[i] == '"') return line.Substring(start + 1, i - start - 1);
+            else if (line[i] == '"') return line.Substring(start, i + 1 - start);
         }
 
         return null;
@@ -257,26 +253,70 @@ public class ShipWireContract : Task
         else File.Move(complete, path);
     }
 
+    private sealed class Listing
+    {
+        public List<Entry> Entries = new List<Entry>();
+
+        /// <summary>The shipped lines that protect nothing.</summary>
+        public HashSet<string> DroppedKeys = new HashSet<string>(StringComparer.Ordinal);
+    }
+
     private sealed class Contract
     {
-        public string Header = ShipWireContract.Header;
+        public string Header = Headers[0];
         public List<Entry> Entries = new List<Entry>();
 
         /// <summary>Comments and empty lines after the last entry.</summary>
         public List<string> Rest = new List<string>();
+
+        public HashSet<string> Keys()
+        {
+            return new HashSet<string>(Entries.Select(entry => entry.Key), StringComparer.Ordinal);
+        }
+
+        /// <summary>Replaces the entries that have the same keys, and adds the others in ordinal order.</summary>
+        public void Set(List<Entry> entries)
+        {
+            var known = Entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal);
+            foreach (var entry in entries.Where(entry => known.ContainsKey(entry.Key) && known[entry.Key].Line != entry.Line))
+            {
+                known[entry.Key].Line = entry.Line;
+                known[entry.Key].Before.AddRange(entry.Before);
+            }
+
+            var added = new Queue<Entry>(entries.Where(entry => !known.ContainsKey(entry.Key)).OrderBy(entry => entry.Key, StringComparer.Ordinal));
+            var merged = new List<Entry>();
+            foreach (var entry in Entries)
+            {
+                while (added.Count > 0 && string.CompareOrdinal(added.Peek().Key, entry.Key) < 0) merged.Add(added.Dequeue());
+                merged.Add(entry);
+            }
+
+            Entries = merged.Concat(added).ToList();
+        }
+
+        /// <summary>Removes entries, and keeps their comments.</summary>
+        public void RemoveAll(Predicate<Entry> isRemoved)
+        {
+            for (var i = 0; i < Entries.Count; i++)
+            {
+                if (isRemoved(Entries[i])) (i + 1 < Entries.Count ? Entries[i + 1].Before : Rest).InsertRange(0, Entries[i].Before);
+            }
+
+            Entries.RemoveAll(isRemoved);
+        }
     }
 
     private sealed class Entry
     {
+        /// <summary>The part of the line that no other line has. Keys of kinds come first in ordinal order.</summary>
         public string Key;
         public string Line;
 
-        /// <summary>Comments and empty lines before the line.</summary>
-        public List<string> Before;
+        /// <summary>Of the line of a type, the key of its kind or state; otherwise null.</summary>
+        public string Owner;
 
-        public bool IsOfDrawsOrState
-        {
-            get { return ShipWireContract.IsOfDrawsOrState(Line); }
-        }
+        /// <summary>Comments and empty lines before the line.</summary>
+        public List<string> Before = new List<string>();
     }
 }

@@ -119,10 +119,11 @@ internal sealed record UpgradeRule<TOld>(Func<TOld, object, string?> FindFault, 
 {
     /// <param name="keeps">Whether the new state keeps what matters. If there is no such function, nothing may change.</param>
     /// <param name="code">The function as the user wrote it.</param>
-    public static UpgradeRule<TOld> From<TNew>(Func<TOld, TNew, bool>? keeps, string code) => new(
+    /// <param name="skipped">Is called with each member that only one version has, if there is no such function.</param>
+    public static UpgradeRule<TOld> From<TNew>(Func<TOld, TNew, bool>? keeps, string code, Action<string>? skipped = null) => new(
         (before, after) =>
         {
-            var difference = StateDifference.Find(before, after);
+            var difference = StateDifference.Find(before, after, keeps is null ? skipped : null);
             if (keeps is null ? difference is null : keeps(before, (TNew)after)) return null;
             var change = difference is null
                 ? "changes no property"

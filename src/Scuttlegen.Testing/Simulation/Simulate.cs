@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using Scuttlegen.Runtime;
@@ -95,7 +96,8 @@ public static class Simulate
     /// <param name="keeps">
     /// Whether the state that the new version computes keeps what matters of the old version's state. Both are computed from the updates
     /// that peers of the old version have written. Leave it out if nothing may change: then all properties that both states have must be
-    /// equal.
+    /// equal. A property that has another name in the same place counts as renamed.
+    /// <see cref="SimulationResult.NotCompared"/> lists the others.
     /// </param>
     /// <param name="invariant">Whether a state of the new version is as it should be, as in <c>Simulate.Store</c>.</param>
     /// <param name="oldActions">Makes the actions of the old version, as in <c>Simulate.Store</c>.</param>
@@ -123,11 +125,14 @@ public static class Simulate
         where TOldStore : Store<TOldState>, ITableSource<TOldState>
         where TStore : Store<TState>, ITableSource<TState>
     {
+        var skipped = new ConcurrentDictionary<string, bool>(StringComparer.Ordinal);
+        if (keeps is not null) skipped[$"all but this: {keepsCode}"] = true;
         var old = ApplicationVersion<TOldState>.Of<TOldStore>(
-            actions: oldActions ?? RandomActions<TOldState>.Of<TOldStore>(), upgrade: UpgradeRule<TOldState>.From(keeps, keepsCode));
+            actions: oldActions ?? RandomActions<TOldState>.Of<TOldStore>(),
+            upgrade: UpgradeRule<TOldState>.From(keeps, keepsCode, member => skipped.TryAdd(member, true)));
         var newest = ApplicationVersion<TState>.Of<TStore>(
             Invariant<TState>.From(invariant, invariantCode), actions ?? RandomActions<TState>.Of<TStore>());
-        return new Simulation(newest, old, options ?? new SimulationOptions()).Run(seeds);
+        return new Simulation(newest, old, options ?? new SimulationOptions()).Run(seeds).WithNotCompared(skipped.Keys);
     }
 
     private static SimulationResult StoreOf<TStore, TState>(int seeds, Func<Random, object?>? actions, SimulationOptions? options)

@@ -21,9 +21,26 @@ public sealed class SimulationResult
     /// <summary>How often each kind of event has happened, such as a crash or a lost frame.</summary>
     public ImmutableSortedDictionary<string, long> Events { get; internal init; } = Counts.Empty;
 
+    /// <summary>
+    /// What <c>Simulate.Upgrade</c> has met in the states and has not compared, in ordinal order: the members that only one version has.
+    /// If a function says what the upgrade keeps, the only entry names that function. Empty for other simulations.
+    /// </summary>
+    public ImmutableArray<string> NotCompared { get; internal init; } = [];
+
     /// <inheritdoc/>
     public override string ToString() =>
-        $"{Networks} networks with {Updates} updates. Updates that changed nothing:{List(Unapplied)}\nWhat happened:{List(Events)}";
+        $"{Networks} networks with {Updates} updates. Updates that changed nothing:{List(Unapplied)}\n"
+        + (NotCompared.IsEmpty ? "" : $"Not compared:{string.Concat(NotCompared.Select(static member => "\n  " + member))}\n")
+        + $"What happened:{List(Events)}";
+
+    internal SimulationResult WithNotCompared(IEnumerable<string> members) => new()
+    {
+        Networks = Networks,
+        Updates = Updates,
+        Unapplied = Unapplied,
+        Events = Events,
+        NotCompared = [.. members.Order(StringComparer.Ordinal)],
+    };
 
     internal SimulationResult Add(SimulationResult other) => new()
     {

@@ -14,7 +14,7 @@ namespace Scuttlegen.Analyzers.Tests.CodeFixes;
 public sealed class DrawsAsFixTests
 {
     private const string Shipped = "WireContract.Shipped.txt";
-    private const string Kind = "# wire contract 2\n\"Added\" Added [By:int32]\n";
+    private const string Kind = "# wire contract 3\n\"Added\" Added [By:int32]\n";
     private const string Draws = "*DRAWS*\"BoardStore\" \"R.Old(Added)\"\n";
 
     private const string Board = """
@@ -30,7 +30,7 @@ public sealed class DrawsAsFixTests
     [InlineData("/* why */ [global::Scuttlegen.Reducer()]\n    public", "/* why */ [global::Scuttlegen.Reducer(), global::Scuttlegen.DrawsAs(\"R.Old(Added)\")]\n    public")]
     public async Task The_reducer_keeps_the_name_of_its_draws(string before, string after)
     {
-        const string Code = "public static class R { {0} static Board New(Board state, Added action, ReplayContext context) => state; }";
+        const string Code = "public static class R { {0} static Board New(Board state, Added action, ReplayContext context) => new(context.Next()); }";
         var source = Board + Code.Replace("{0}", before, StringComparison.Ordinal);
         using var workspace = new AdhocWorkspace();
         var project = Project(workspace, source);
@@ -56,7 +56,7 @@ public sealed class DrawsAsFixTests
         using var workspace = new AdhocWorkspace();
         var project = Project(workspace, "public static class Nothing;");
         var changed = await FixAsync(new WireContractFix(), project.AdditionalDocuments.Single(), (await FindAsync(project)).Single(found => found.Id == "SCUT3012"));
-        Assert.StartsWith("# wire contract 2\n*REMOVED*\"Added\" Added [By:int32]\n", (await changed.AdditionalDocuments.Single().GetTextAsync(TestContext.Current.CancellationToken)).ToString(), StringComparison.Ordinal);
+        Assert.StartsWith("# wire contract 3\n*REMOVED*\"Added\" Added [By:int32]\n", (await changed.AdditionalDocuments.Single().GetTextAsync(TestContext.Current.CancellationToken)).ToString(), StringComparison.Ordinal);
     }
 
     private static Project Project(AdhocWorkspace workspace, string source) => workspace.AddProject("Consumer", LanguageNames.CSharp)

@@ -26,6 +26,32 @@ public sealed class AppendedTests
     }
 
     [Fact]
+    public void Older_bytes_take_each_initializer_that_is_the_same_on_every_peer()
+    {
+        var older = Codec.Write(new Before(3));
+        var read = Codec.Read<AfterWithInitializers>(older);
+        Assert.Equal(new AfterWithInitializers(3) { Label = "none", Tags = read.Tags, Id = Guid.Empty }, read);
+        Assert.Equal(["new"], read.Tags);
+        Assert.Equal(7, Codec.Read<AfterWithConstructor>(older).Count);
+
+        var zeros = read with { IsVisible = false, Count = null, Timeout = default, Twice = 0 };
+        Assert.Equal(zeros, Codec.Read<AfterWithInitializers>(Codec.Write(zeros)) with { Tags = zeros.Tags });
+    }
+
+    [Fact]
+    public void An_older_snapshot_takes_the_members_of_the_initial_state_as_a_replay_does()
+    {
+        Assert.Equal(Tariff.Set(Tariff.Initial, new Before(3)), Read<TariffStore>([0x81, 3]));
+
+        static Tariff Read<TStore>(byte[] snapshot)
+            where TStore : Runtime.ITableSource<Tariff>
+        {
+            var reader = new CborReader(snapshot);
+            return TStore.CreateTable().ReadState(ref reader);
+        }
+    }
+
+    [Fact]
     public void Newer_bytes_are_read_without_what_was_appended()
     {
         var written = new After(4) { Figure = new Figure.Square(1, new Expression.Literal(2)), Pair = (1, "y"), Many = [new Sized(1, "l")], Block = new float[] { 1 }, Integer = 5 };

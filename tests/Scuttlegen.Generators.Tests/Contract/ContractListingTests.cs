@@ -15,7 +15,7 @@ public sealed class ContractListingTests
         [GossipAction("b")] public sealed partial record B(int By, string? Note = null);
         [GossipAction("a")] public sealed partial record A;
         public sealed record S(int V) { public static S Initial { get; } = new(0); }
-        public static class R { [Reducer] public static S M(S state, B action, ReplayContext context) => state; [Reducer] public static S N(S state, A action) => state; }
+        public static class R { [Reducer] public static S M(S state, B action, ReplayContext context) => new(context.Next()); [Reducer] public static S N(S state, A action) => state; }
         [GossipStore(typeof(S), Name = "the store")] public sealed partial class Store1;
         """;
 
@@ -23,7 +23,7 @@ public sealed class ContractListingTests
     public void Only_when_asked() => Assert.Null(List(asked: false));
 
     [Fact]
-    public void All_that_is_declared() => Assert.Equal(["\"a\" A []", "\"b\" B [By:int32, Note:text?]", "*DRAWS*\"the store\" \"R.M(b)\""], List());
+    public void All_that_is_declared() => Assert.Equal(["\"a\" A []", "\"b\" B [By:int32, Note:text?]", "*DRAWS*\"the store\" \"R.M(b)\"", "*STORE*\"the store\""], List());
 
     [Theory]
     [InlineData("\"b\" B [By:int32]", "\"b\" B [By:int32, Note:text?=]")]
@@ -48,14 +48,16 @@ public sealed class ContractListingTests
         Assert.Equal(expected, List(shipped is null ? null : $"# wire contract 2\n{shipped}\n", source: source)![^1]);
     }
 
-    private static List<string>? List(string? shipped = null, bool asked = true, string source = Source)
+    internal static List<string>? List(
+        string? shipped = null, bool asked = true, string source = Source, IEnumerable<MetadataReference>? references = null)
     {
         var driver = CSharpGeneratorDriver.Create(
             [new WireContractGenerator().AsSourceGenerator()],
             shipped is null ? [] : [new File(shipped)],
             GeneratorRun.ParseOptions,
             new Options(asked));
-        var listed = driver.RunGenerators(GeneratorRun.Compile(source), TestContext.Current.CancellationToken)
+        var compilation = GeneratorRun.Compile([("Source.cs", source)], references: references);
+        var listed = driver.RunGenerators(compilation, TestContext.Current.CancellationToken)
             .GetRunResult().Results.Single().GeneratedSources.SingleOrDefault();
         return listed.SourceText?.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1).Select(line => line[3..]).ToList();
     }

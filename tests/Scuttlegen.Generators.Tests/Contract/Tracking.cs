@@ -35,9 +35,10 @@ internal static partial class Tracking
         return [.. found.Select(d => d.GetMessage(CultureInfo.InvariantCulture))];
     }
 
-    public static async Task<ImmutableArray<Diagnostic>> Analyze(string source, IEnumerable<(string Path, string Text)> files)
+    public static async Task<ImmutableArray<Diagnostic>> Analyze(
+        string source, IEnumerable<(string Path, string Text)> files, IEnumerable<MetadataReference>? references = null)
     {
-        var (_, output) = GeneratorRun.Run(GeneratorRun.Compile([("Source.cs", source)]));
+        var (_, output) = GeneratorRun.Run(GeneratorRun.Compile([("Source.cs", source)], references: references));
         var analysis = output.WithAnalyzers(
             [new WireContractAnalyzer()],
             new AnalyzerOptions([.. files.Select(f => new File(f.Path, f.Text))]));

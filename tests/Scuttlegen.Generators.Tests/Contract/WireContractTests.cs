@@ -92,7 +92,7 @@ public sealed class WireContractTests
         "[GossipAction] public sealed partial record A(Undeclared By);", shipped: "\"A\" Shop.A [By:int32]\n");
 
     [Theory]
-    [InlineData("[By:int32]", "int By, string [|SCUT3013:Note|]", "'Note' of \"A\" is appended to what was shipped and has no default, so this build cannot read what deployed peers write and logs hold: make 'Note' nullable, or a positional parameter with a default value")]
+    [InlineData("[By:int32]", "int By, string [|SCUT3013:Note|]", "'Note' of \"A\" is appended to what was shipped and has no default, so this build cannot read what deployed peers write and logs hold: make 'Note' nullable, or a positional parameter with a default value, or give it a constant initializer")]
     [InlineData("[By:int32, Note:text=\"-\"]", "int By, string [|SCUT3013:Note|]", "'Note' of \"A\" was appended with a default and has none any more")]
     [InlineData("[By:Shop.P[X:int32]]", "P [|SCUT3013:By|]", "'By.Y' of \"A\" is appended")]
     public async Task SCUT3013(string shipped, string parameters, string message)
@@ -197,7 +197,7 @@ public sealed class WireContractTests
     }
 
     [Theory]
-    [InlineData("# wire contract 3\n", "this version of Scuttlegen does not know the format that the first line names; update Scuttlegen, or correct the line to '# wire contract 1'")]
+    [InlineData("# wire contract 4\n", "this version of Scuttlegen does not know the format that the first line names; update Scuttlegen, or correct the line to '# wire contract 1'")]
     [InlineData("\n\"A\" Shop.A []\n", "the first line of the file must be '# wire contract 1'; insert it")]
     public async Task SCUT3015_header(string text, string message)
     {
@@ -212,6 +212,33 @@ public sealed class WireContractTests
         const string Source = Tracking.Usings + "#pragma warning disable SCUT3011\n[GossipAction] public sealed partial record A(string By);\n#pragma warning restore SCUT3011\n";
         Assert.Empty(await Tracking.Analyze(Source, [("WireContract.Shipped.txt", Tracking.Header + "\"A\" Shop.A [By:int32]\n")]));
     }
+
+    [Theory]
+    [InlineData("\uFEFF# wire contract 3\n\"A\" Shop.A [By:text]")]
+    [InlineData("\r\n \r\n# wire contract 2 \t\r\n  # a comment\r\n\t\"A\" Shop.A [By:text]  \r\n")]
+    [InlineData("# wire contract 1\r\"A\" Shop.A [By:text]\r")]
+    public async Task A_file_is_read_as_people_save_it(string text)
+    {
+        var source = Tracking.Usings + "[GossipAction] public sealed partial record A(int By);";
+        Assert.Equal("SCUT3011", Assert.Single(await Tracking.Analyze(source, [("WireContract.Shipped.txt", text)])).Id);
+    }
+
+    [Theory]
+    [InlineData("[|SCUT3015:*REMOVED*|]", "*REMOVED* stands in front of the whole line of a kind")]
+    [InlineData("[|SCUT3015:*STORE*|]", "a line of a store has the form")]
+    [InlineData("[|SCUT3015:*TYPE*\"A\" @99999999999 enum E:int32()|]", "a line of a type has the form")]
+    [InlineData("[|SCUT3015:*TYPE*\"A\" @1 enum E:int32()|]", "the layout has no such type at this place")]
+    [InlineData("[|SCUT3015:*TYPE*\"A\" @0 enum E:int64()|]", "the layout has no such type at this place")]
+    [InlineData("*TYPE*\"A\" @0 enum E:int32[|SCUT3015:(One, Two=2)|]", "each value of an enum has a name and a number")]
+    public async Task SCUT3015_other_lines(string line, string message)
+    {
+        var messages = await Tracking.Finds("[GossipAction] public sealed partial record A(int By);", $"\"A\" Shop.A [By:int32]\n{line}");
+        Assert.Contains(message, Assert.Single(messages), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public Task A_file_may_have_very_many_kinds() => Tracking.Finds(
+        "", string.Concat(Enumerable.Range(0, 70_000).Select(static n => $"*REMOVED*\"k{n}\" K []\n")) + "[|SCUT3012:\"A\" A []|]");
 
     [Fact]
     public Task Windows_line_ends_comments_and_empty_lines() => Tracking.Finds(

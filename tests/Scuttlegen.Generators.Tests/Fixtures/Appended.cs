@@ -53,3 +53,57 @@ public sealed partial record AfterWithText(int A, Labelled Label);
 public readonly record struct Labelled(Lettering Inner);
 
 public readonly record struct Lettering(string Text);
+
+public sealed record Packing(int Size = 6)
+{
+    public string Unit { get; init; } = "box";
+}
+
+[GossipAction("appended")]
+public sealed partial record AfterWithInitializers(int A)
+{
+    private static readonly TimeSpan Usual = TimeSpan.FromMinutes(5);
+
+    public bool IsVisible { get; init; } = true;
+
+    public long? Count { get; init; } = 1;
+
+    public Depth Depth { get; init; } = Depth.Deep;
+
+    public string Text { get; init; } = string.Empty;
+
+    public required string Label { get; init; } = "none";
+
+    public TimeSpan Timeout { get; init; } = Usual;
+
+    public ImmutableList<string> Tags { get; init; } = ["new"];
+
+    public Packing Packing { get; init; } = new();
+
+    public int Twice { get; init; } = A * 2;
+
+    public Guid Id { get; init; } = Guid.NewGuid();
+}
+
+[GossipAction("appended")]
+public sealed partial record AfterWithConstructor
+{
+    public AfterWithConstructor() => Count = 7;
+
+    public int A { get; init; }
+
+    public int Count { get; init; }
+}
+
+public sealed record Tariff(int A, int Limit, int Free = 1)
+{
+    public static Tariff Initial { get; } = new(0, Limit: 10, Free: 2) { Currency = "EUR" };
+
+    public string? Currency { get; init; }
+
+    [Reducer]
+    public static Tariff Set(Tariff state, Before action) => state with { A = action.A };
+}
+
+[GossipStore(typeof(Tariff), StateVersion = 1)]
+public sealed partial class TariffStore;

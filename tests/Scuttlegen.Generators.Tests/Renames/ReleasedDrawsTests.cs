@@ -8,15 +8,15 @@ namespace Scuttlegen.Generators.Tests.Renames;
 public sealed class ReleasedDrawsTests
 {
     private const string Shipped = """
-        # wire contract 2
+        # wire contract 3
         "Added" Shop.Added [By:int32]
         *DRAWS*"BoardStore" "Shop.R.Add(Added)Cards"
         *DRAWS*"BoardStore" "guard Shop.R.May(Added)"
 
         """;
 
-    private const string Guard = "[Guard] public static bool May(Board state, Added action, ReplayContext context) => true; ";
-    private const string Add = "public static Cards Add(Cards state, Added action, ReplayContext context) => state; ";
+    private const string Guard = "[Guard] public static bool May(Board state, Added action, ReplayContext context) => context.NextBoolean(); ";
+    private const string Add = "public static Cards Add(Cards state, Added action, ReplayContext context) => new(context.Next()); ";
 
     private const string Store = "[GossipStore(typeof(Board))] public sealed partial class BoardStore;\n";
     private const string Types = "[GossipAction] public sealed partial record Added(int By);\npublic sealed record Cards(int V) { public static Cards Initial { get; } = new(0); }\n";
@@ -26,10 +26,10 @@ public sealed class ReleasedDrawsTests
     public async Task The_same_names_are_fine() => Assert.Empty(await Find(Types + Store + State + "public static class R { " + Guard + "[Reducer] " + Add + "}"));
 
     [Theory]
-    [InlineData(State + "public static class R { " + Guard + "[Reducer] public static Cards Put(Cards state, Added action, ReplayContext context) => state; }", "Put")]
+    [InlineData(State + "public static class R { " + Guard + "[Reducer] public static Cards Put(Cards state, Added action, ReplayContext context) => new(context.Next()); }", "Put")]
     [InlineData(State + "public static class R { " + Guard + "}\npublic static class Moved { [Reducer] " + Add + "}", "Add")]
     [InlineData("public sealed record Board(Cards Items);\npublic static class R { " + Guard + "[Reducer] " + Add + "}", "Add")]
-    [InlineData(State + "public static class R { " + Guard + "[Reducer] public static Cards Any(Cards state, object action, ReplayContext context) => state; }", "Any")]
+    [InlineData(State + "public static class R { " + Guard + "[Reducer] public static Cards Any(Cards state, object action, ReplayContext context) => new(context.Next()); }", "Any")]
     public async Task A_renamed_method_type_or_slice_is_reported_at_the_reducer(string code, string method)
     {
         var found = Assert.Single(await Find(Types + Store + code));
@@ -50,7 +50,7 @@ public sealed class ReleasedDrawsTests
     {
         const string Store = "[GossipStore(typeof(Board), Version = 2)] public sealed partial class BoardStore;\n";
         string Reducer(string versions, string name) =>
-            $"[Reducer({versions}){(name == "Add" ? "" : "/**/")}] public static Cards {name}(Cards state, Added action, ReplayContext context) => state; ";
+            $"[Reducer({versions}){(name == "Add" ? "" : "/**/")}] public static Cards {name}(Cards state, Added action, ReplayContext context) => new(context.Next()); ";
         var code = Types + Store + State
             + "public static class R { " + Guard + Reducer("Until = 1", old) + Reducer("Since = 2", present) + "}";
         var found = Assert.Single(await Find(code));
@@ -72,6 +72,42 @@ public sealed class ReleasedDrawsTests
         var found = Assert.Single(await Find(Types + Store + State + "public static class R { " + Guard + "[Reducer] public static Cards Add(Cards state, Added action) => state; }"));
         Assert.Equal(("SCUT3022", 2), (found.Id, found.Location.GetLineSpan().StartLinePosition.Line));
     }
+
+    [Theory]
+    [InlineData("context.Timestamp.Year > 2000 && context.Stamp.Time > 0", false)]
+    [InlineData("Scuttlegen.Crdt.Dot.From(context) != default", false)]
+    [InlineData("IsLate(context, 3)", false)]
+    [InlineData("context.NextBoolean()", true)]
+    [InlineData("IsLucky(context: context)", true)]
+    [InlineData("context.IsLucky()", true)]
+    [InlineData("new Func<int>(context.Next)() > 0", true)]
+    [InlineData("new[] { context }[0].NextBoolean()", true)]
+    public async Task Only_methods_that_can_draw_are_tracked(string body, bool canDraw)
+    {
+        var source = Types + Store + State + $$"""
+            public static class R
+            {
+                [Guard] public static bool Can(Board state, Added action, ReplayContext context) => {{body}};
+                [Reducer] {{Add}}
+                private static bool IsLate(ReplayContext at, int n) => n == 0 ? at.Version > 1 : IsLate(at, n - 1);
+                private static bool IsLucky(this ReplayContext context) => context.NextBoolean();
+            }
+            """;
+        var listed = ContractListingTests.List(source: Tracking.Usings + source)!;
+        Assert.Equal(canDraw, listed.Contains("*DRAWS*\"BoardStore\" \"guard Shop.R.Can(Added)\""));
+
+        // Format 2 lists the guard under its old name, whether it draws or not. A release then drops the line that protects nothing.
+        var old = Shipped.Replace("contract 3", "contract 2", StringComparison.Ordinal);
+        Assert.Equal(canDraw ? ["SCUT3022"] : [], (await Find(source, old)).Select(static found => found.Id));
+        Assert.Equal(
+            canDraw ? [] : ["*DROPPED**DRAWS*\"BoardStore\" \"guard Shop.R.May(Added)\""],
+            ContractListingTests.List(old, source: Tracking.Usings + source)!.Where(static line => line.Contains("*DROPPED*")));
+    }
+
+    [Fact]
+    public void The_rules_of_access_control_draw_nothing() => Assert.DoesNotContain(
+        ContractListingTests.List(source: Tracking.Usings + Types + Store + "public sealed record Board(AccessControl Access);")!,
+        static line => line.StartsWith("*DRAWS*", StringComparison.Ordinal));
 
     [Fact]
     public async Task A_renamed_store_is_reported_once()
