@@ -22,7 +22,8 @@ internal sealed record ContractEdit(string Kind, string? Line)
         var newline = NewlineOf(text);
         if (text.ToString().Trim().Length == 0) text = text.WithChanges(new TextChange(new TextSpan(0, text.Length), Header + newline));
 
-        var records = text.Lines.Select(line => (Line: line, Kind: KindOf(line.ToString().TrimStart(' ', '\t')))).Where(static record => record.Kind is not null).ToList();
+        var records = text.Lines.Select(line => (Line: line, Kind: KindOf(line.ToString().TrimStart(' ', '\t'))))
+            .Where(static record => record.Kind is not null).ToList();
         var own = records.FindIndex(record => record.Kind == Kind);
         if (own >= 0)
         {

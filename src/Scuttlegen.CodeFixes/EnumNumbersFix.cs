@@ -92,7 +92,8 @@ public sealed class EnumNumbersFix : CodeFixProvider
         _ => ulong.MaxValue,
     };
 
-    private static EnumMemberDeclarationSyntax Pin(EnumMemberDeclarationSyntax member, INamedTypeSymbol type, Dictionary<string, decimal> numbers)
+    private static EnumMemberDeclarationSyntax Pin(
+        EnumMemberDeclarationSyntax member, INamedTypeSymbol type, Dictionary<string, decimal> numbers)
     {
         var name = member.Identifier.ValueText;
         if (!numbers.TryGetValue(name, out var number)) return member;
@@ -105,6 +106,7 @@ public sealed class EnumNumbersFix : CodeFixProvider
         var value = SyntaxFactory.EqualsValueClause(
             SyntaxFactory.Token([SyntaxFactory.Space], SyntaxKind.EqualsToken, [SyntaxFactory.Space]),
             SyntaxFactory.ParseExpression(number.ToString(CultureInfo.InvariantCulture)));
-        return member.WithIdentifier(member.Identifier.WithTrailingTrivia()).WithEqualsValue(value).WithTrailingTrivia(member.GetTrailingTrivia());
+        return member.WithIdentifier(member.Identifier.WithTrailingTrivia()).WithEqualsValue(value)
+            .WithTrailingTrivia(member.GetTrailingTrivia());
     }
 }

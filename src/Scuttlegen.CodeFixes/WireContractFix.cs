@@ -42,7 +42,8 @@ public sealed class WireContractFix : CodeFixProvider
             if (EditsFor(diagnostic) is not [var first, ..] edits) continue;
             var (title, key) = Offer(diagnostic, first);
             var file = FileOf(diagnostic);
-            context.RegisterCodeFix(CodeAction.Create(title, cancellation => ApplyAsync(project, file, edits, cancellation), key), diagnostic);
+            context.RegisterCodeFix(
+                CodeAction.Create(title, cancellation => ApplyAsync(project, file, edits, cancellation), key), diagnostic);
         }
 
         return Task.CompletedTask;

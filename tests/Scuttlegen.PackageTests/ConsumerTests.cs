@@ -95,12 +95,14 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
     {
         Assert.Empty(consumers.Diagnostics("Spaced Out"));
         Assert.True(consumers.IsBuilt("Spaced Out"), consumers.Output);
-        foreach (var said in new[] { "Shipped 1 line(s)", "nothing to ship" })
+        foreach (var said in new[] { "Shipped 2 line(s)", "nothing to ship" })
         {
             var shipping = await consumers.BuildAsync("Spaced Out", "-t:ShipWireContract");
             Assert.True(shipping.ExitCode == 0, shipping.Output);
             Assert.Contains(said, shipping.Output, StringComparison.Ordinal);
-            Assert.Equal("# wire contract 3\r\n\"moved\" Spaced.Moved [By:int32]\r\n", await consumers.ReadAsync("Spaced Out", "WireContract.Shipped.txt"));
+            Assert.Equal(
+                "# wire contract 3\r\n\"moved\" Spaced.Moved [By:int32]\r\n*STORE*\"PlaceStore\"\r\n",
+                await consumers.ReadAsync("Spaced Out", "WireContract.Shipped.txt"));
             Assert.Equal("# wire contract 1\r\n", await consumers.ReadAsync("Spaced Out", "WireContract.Unshipped.txt"));
         }
     }

@@ -152,7 +152,7 @@ internal sealed class ContractFile
         {
             var attached = LayoutDetails.Attach(plain, place, detail);
             if (attached is null)
-                _errors.Add((span, "the layout has no such type at this place, or another line describes it already; correct or remove the line"));
+                _errors.Add((span, "the layout has no such type at this place, or another line describes it; correct or remove the line"));
             return attached;
         }
     }

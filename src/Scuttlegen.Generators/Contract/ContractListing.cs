@@ -22,7 +22,8 @@ internal static class ContractListing
         var findings = Findings.For(compilation);
         var stores = findings.DeclaredStores.Select(static store => ContractLines.PrintStore(store.Model.StoreName))
             .Distinct(StringComparer.Ordinal).OrderBy(static line => line, StringComparer.Ordinal);
-        return Kinds(contract, actions).Concat(Draws(contract, findings, actions)).Concat(stores).Concat(States(contract, findings, actions));
+        return Kinds(contract, actions).Concat(Draws(contract, findings, actions)).Concat(stores)
+            .Concat(States(contract, findings, actions));
     }
 
     private static IEnumerable<string> States(WireContract contract, Findings findings, DeclaredActions actions)

@@ -77,6 +77,6 @@ internal sealed class DeclaredDetails
         for (var part = type; part is not null; part = part.ContainingType) arguments.InsertRange(0, part.TypeArguments);
         return new GroupNode(
             LayoutDetails.Codec, '(',
-            [new(null, new AtomNode(TypeNames.Metadata(type))), .. arguments.Select(argument => new LayoutMember(null, Describe(argument)))]);
+            [new(null, new AtomNode(TypeNames.Metadata(type))), .. arguments.Select(part => new LayoutMember(null, Describe(part)))]);
     }
 }

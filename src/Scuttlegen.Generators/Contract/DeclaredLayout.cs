@@ -4,19 +4,21 @@ using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Contract;
 
-/// <summary>The layout of a declared action or state, with its details, and with what each member is read as if bytes end before it.</summary>
+/// <summary>The layout of a declared action or state, with its details and the defaults of its members.</summary>
 internal sealed class DeclaredLayout
 {
-    /// <summary>The default of a member of the root state whose value in the initial state the build cannot work out.</summary>
+    /// <summary>The default of a member whose value in the initial state the build cannot work out.</summary>
     private const string AsInitial = "'initial'";
 
     private readonly Dictionary<string, ObjectModel> _objects = new(StringComparer.Ordinal);
+    private readonly ITypeSymbol _root;
     private readonly DeclaredActions _actions;
     private readonly bool _forOldFormat;
 
-    private DeclaredLayout(IEnumerable<ObjectModel> objects, DeclaredActions actions, bool forOldFormat)
+    private DeclaredLayout(ITypeSymbol root, IEnumerable<ObjectModel> objects, DeclaredActions actions, bool forOldFormat)
     {
         foreach (var model in objects) _objects[TypeNames.InContract(model.Type)] = model;
+        _root = root;
         _actions = actions;
         _forOldFormat = forOldFormat;
     }
@@ -30,11 +32,13 @@ internal sealed class DeclaredLayout
     /// </param>
     /// <param name="forOldFormat">Whether it is compared with a file of format 1 or 2, which says less about defaults.</param>
     public static RecordNode Of(ActionModel action, INamedTypeSymbol type, DeclaredActions actions, bool forOldFormat) =>
-        new DeclaredLayout(action.Objects, actions, forOldFormat).Annotate((RecordNode)Parse(action.Facts.Layout), type, type, action.Root);
+        new DeclaredLayout(type, action.Objects, actions, forOldFormat)
+            .Annotate((RecordNode)Parse(action.Facts.Layout), type, type, action.Root);
 
     /// <summary>The layout of a state, which may be no record.</summary>
-    public static LayoutNode Of(StateCodecModel codec, ITypeSymbol state, INamedTypeSymbol store, DeclaredActions actions, bool forOldFormat) =>
-        new DeclaredLayout(codec.Objects, actions, forOldFormat).Annotate(Parse(codec.Layout), state, store);
+    public static LayoutNode Of(
+        StateCodecModel codec, ITypeSymbol state, INamedTypeSymbol store, DeclaredActions actions, bool forOldFormat) =>
+        new DeclaredLayout(state, codec.Objects, actions, forOldFormat).Annotate(Parse(codec.Layout), state, store);
 
     private static LayoutNode Parse(string text) => LayoutParser.Parse(text, 0, out var error)
         ?? throw new InvalidOperationException($"The layout '{text}' is not one: {error.Message}.");
@@ -57,7 +61,8 @@ internal sealed class DeclaredLayout
     /// <param name="within">The action or store that holds the codec.</param>
     private LayoutNode Annotate(LayoutNode node, ITypeSymbol type, INamedTypeSymbol within)
     {
-        if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } wrapper) type = wrapper.TypeArguments[0];
+        if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } wrapper)
+            type = wrapper.TypeArguments[0];
         switch (node, type)
         {
             case (NullableNode nullable, _):
@@ -82,7 +87,7 @@ internal sealed class DeclaredLayout
 
     private RecordNode Annotate(RecordNode record, INamedTypeSymbol type, INamedTypeSymbol within, ObjectModel? model)
     {
-        var types = LayoutExtractor.IsPair(type)
+        List<(string Name, ITypeSymbol Type)> types = LayoutExtractor.IsPair(type)
             ? [("Key", type.TypeArguments[0]), ("Value", type.TypeArguments[1])]
             : new ObjectShape(type, within, Compilation).Members.Select(static member => (member.Symbol.Name, member.Type)).ToList();
         var encoded = model?.Encoded ?? [];
@@ -92,9 +97,9 @@ internal sealed class DeclaredLayout
             [
                 .. record.Members.Select((member, index) =>
                 {
-                    var memberType = types.First(known => known.Item1 == member.Name).Item2;
+                    var memberType = types.First(known => known.Name == member.Name).Type;
                     var annotated = member with { Type = Annotate(member.Type, memberType, within), Default = DefaultOf(member.Type) };
-                    return index < encoded.Count ? WithDefault(annotated, encoded[index], memberType, type, within) : annotated;
+                    return index < encoded.Count ? WithDefault(annotated, encoded[index], within) : annotated;
                 }),
             ],
         };
@@ -103,7 +108,7 @@ internal sealed class DeclaredLayout
     /// <summary>Of a member that no model here knows, in a tuple for one: only what its type says, and a reference type may have none.</summary>
     private static string? DefaultOf(LayoutNode type) => type is NullableNode or AtomNode { Text: not ("text" or "bytes") } ? "" : null;
 
-    private LayoutMember WithDefault(LayoutMember member, MemberModel model, ITypeSymbol type, INamedTypeSymbol owner, INamedTypeSymbol within)
+    private LayoutMember WithDefault(LayoutMember member, MemberModel model, INamedTypeSymbol within)
     {
         var doubt = _forOldFormat && model.Initializer == UnusedInitializer.OfOtherAssembly ? null : Explain(model.Initializer);
         if (model.Missing is not { } missing) return member with { Default = null, Doubt = doubt };
@@ -111,9 +116,9 @@ internal sealed class DeclaredLayout
         var isNullable = model.Type is NullableType;
         var declared = FixedValues.InContract(missing.Text, isNullable);
         var (text, origin) = (declared, missing.IsInitializer ? "its initializer" : null);
-        if (model.BeginsAsInitial)
+        if (model.InitialPath is { } path)
         {
-            var initial = InitialValue(owner, model.Name, type, missing, within);
+            var initial = InitialValue(_root, path.Replace("@", "").Split('.'), missing, within);
             text = initial is not null ? FixedValues.InContract(initial, isNullable) : _forOldFormat ? declared : AsInitial;
             if (text != declared) origin = "the initial state";
         }
@@ -124,16 +129,17 @@ internal sealed class DeclaredLayout
     }
 
     /// <summary>The text of a member's value in the initial state; <see langword="null"/> if the build cannot work it out.</summary>
-    private string? InitialValue(INamedTypeSymbol state, string name, ITypeSymbol type, MemberDefault declared, INamedTypeSymbol store)
+    private string? InitialValue(ITypeSymbol type, string[] path, MemberDefault declared, INamedTypeSymbol store)
     {
-        var values = new FixedValues(Compilation, readsBodies: true);
-        if (InitialStates.FindStatic(state, store, Compilation) is { } initial) return values.SpellMemberOf(initial, name);
+        if (InitialStates.FindStatic(type, store, Compilation) is { } initial)
+            return new FixedValues(Compilation, readsBodies: true).SpellPart(initial, path);
+        if (path.Length == 0) return declared.Text;
 
         // The state is created with no arguments, or with the initial value of each parameter that has no default.
-        var member = new ObjectShape(state, store, Compilation).Members.First(member => member.Symbol.Name == name);
-        if (member.Parameter is { HasExplicitDefaultValue: false } && type.IsValueType
-            && InitialStates.FindStatic(type, store, Compilation) is { } own) return values.SpellStatic(own);
-        return declared.Text;
+        var members = new ObjectShape((INamedTypeSymbol)type, store, Compilation).Members;
+        if (members.FirstOrDefault(member => member.Symbol.Name == path[0]) is not { } member) return null;
+        var isComposed = member.Parameter is { HasExplicitDefaultValue: false } && !FixedValues.IsNullable(member.Type);
+        return isComposed ? InitialValue(member.Type, [.. path.Skip(1)], declared, store) : path.Length == 1 ? declared.Text : null;
     }
 
     private static string? Explain(UnusedInitializer initializer) => initializer switch

@@ -27,7 +27,8 @@ internal sealed class DrawUses(Compilation compilation)
     private bool CanDraw(IMethodSymbol method, int ordinal, HashSet<ISymbol> seen)
     {
         method = method.OriginalDefinition.PartialImplementationPart ?? method.OriginalDefinition;
-        if (!SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, compilation.Assembly)) return !TypeNames.IsOfScuttlegen(method);
+        if (!SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, compilation.Assembly))
+            return !TypeNames.IsOfScuttlegen(method);
         var body = method.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() switch
         {
             MethodDeclarationSyntax declaration => (SyntaxNode?)declaration.Body ?? declaration.ExpressionBody,
@@ -44,7 +45,8 @@ internal sealed class DrawUses(Compilation compilation)
             .Any(name => model.GetOperation(name)?.Parent switch
             {
                 IPropertyReferenceOperation read => !read.Property.ContainingType.Is(Attributes.Namespace, "ReplayContext"),
-                IArgumentOperation { Parameter: { ContainingSymbol: IMethodSymbol taker } parameter } => CanDraw(taker, parameter.Ordinal, seen),
+                IArgumentOperation { Parameter: { ContainingSymbol: IMethodSymbol taker } parameter } =>
+                    CanDraw(taker, parameter.Ordinal, seen),
                 _ => true,
             });
     }

@@ -38,7 +38,8 @@ internal sealed record LayoutChange(string Path, string Change, string Consequen
                 .Add(FixProperties.Line, string.Join("\n", edits.Select(static edit => edit.Line)));
         }
 
-        if (Pinned is { } values) properties = properties.Add(FixProperties.Enum, values.Type).Add(FixProperties.Numbers, values.PrintValues());
+        if (Pinned is { } values)
+            properties = properties.Add(FixProperties.Enum, values.Type).Add(FixProperties.Numbers, values.PrintValues());
         var rule = NeedsDefault ? ContractDescriptors.AppendedWithoutDefault : ContractDescriptors.IncompatibleLayout;
         return Diagnostic.Create(rule, place, properties, Path, owner, Change, Consequence, WayOut);
     }

@@ -97,7 +97,8 @@ internal sealed class LayoutComparison
             case (EnumNode a, EnumNode b):
                 if (EnumComparison.Between(a, b, path) is { } change && _reported.Add((a.Type, b.Type))) _changes.Add(change);
                 break;
-            case (GroupNode { Word: LayoutDetails.Codec } a, GroupNode { Word: LayoutDetails.Codec } b) when NameOfCodec(a) != NameOfCodec(b):
+            case (GroupNode { Word: LayoutDetails.Codec } a, GroupNode { Word: LayoutDetails.Codec } b)
+                when NameOfCodec(a) != NameOfCodec(b):
                 OtherCodec(a, b, path);
                 break;
             case (RecordNode a, RecordNode b) when a.IsUnion == b.IsUnion:
@@ -187,7 +188,9 @@ internal sealed class LayoutComparison
                 + $"append it with '=' in {WireContract.ShippedName}",
             Amendment = added.Exists(static other => other.Default is null) ? null : new Amendment(
                 $"Record that older bytes get the default of the type of '{member.Name}'",
-                node => node is RecordNode record && IsSameType(record, shipped) ? record with { Members = [.. record.Members, .. added] } : node),
+                node => node is RecordNode record && IsSameType(record, shipped)
+                    ? record with { Members = [.. record.Members, .. added] }
+                    : node),
         });
     }
 
@@ -291,7 +294,8 @@ internal sealed class LayoutComparison
     }
 
     /// <summary>Changes a member wherever the layout spells out its record.</summary>
-    private static Func<LayoutNode, LayoutNode> ReplaceMember(RecordNode owner, LayoutMember old, Func<LayoutMember, LayoutMember> replace) =>
+    private static Func<LayoutNode, LayoutNode> ReplaceMember(
+        RecordNode owner, LayoutMember old, Func<LayoutMember, LayoutMember> replace) =>
         node => node is RecordNode record && IsSameType(record, owner)
             ? record with { Members = [.. record.Members.Select(member => member.Name == old.Name ? replace(member) : member)] }
             : node;
@@ -306,9 +310,11 @@ internal sealed class LayoutComparison
     private static bool IsDeclaredCodec(LayoutMember item) => item.Name == LayoutDetails.DeclaredBy;
 
     private static string NameOfCodec(GroupNode codec) =>
-        string.Join(" ", codec.Items.Where(static (item, index) => index == 0 || IsDeclaredCodec(item)).Select(static item => item.Type.Print()));
+        string.Join(" ", codec.Items.Where(static (item, index) => index == 0 || IsDeclaredCodec(item))
+            .Select(static item => item.Type.Print()));
 
-    private static List<LayoutMember> ArgumentsOfCodec(GroupNode codec) => [.. codec.Items.Skip(1).Where(static item => !IsDeclaredCodec(item))];
+    private static List<LayoutMember> ArgumentsOfCodec(GroupNode codec) =>
+        [.. codec.Items.Skip(1).Where(static item => !IsDeclaredCodec(item))];
 
     private void Retyped(string path, LayoutNode shipped, LayoutNode declared, string consequence) =>
         _changes.Add(new LayoutChange(path, $"was shipped as {shipped.Describe()} and is {declared.Describe()} now", consequence, Restore));

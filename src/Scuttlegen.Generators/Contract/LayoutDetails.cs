@@ -37,7 +37,8 @@ internal static class LayoutDetails
     /// <summary>The layout with the detail; <see langword="null"/> if nothing at that place can have such a detail.</summary>
     public static LayoutNode? Attach(LayoutNode node, IReadOnlyList<int> place, LayoutNode detail, int depth = 0)
     {
-        if (node is NullableNode nullable) return Attach(nullable.Inner, place, detail, depth) is { } inner ? new NullableNode(inner) : null;
+        if (node is NullableNode nullable)
+            return Attach(nullable.Inner, place, detail, depth) is { } inner ? new NullableNode(inner) : null;
         if (depth == place.Count)
         {
             var fits = detail is EnumNode values ? node == new AtomNode(values.Underlying) : node is GroupNode { Word: Codec };

@@ -32,7 +32,9 @@ internal sealed record RenamedDraws(DrawLine Line, DeclaredDraws Now, string? Sl
 /// or the method that took its place, can draw.
 /// </param>
 internal sealed record ReleasedDraws(
-    IReadOnlyList<RenamedDraws> Renamed, IReadOnlyList<(DrawLine Line, string What, string WayOut)> Lost, IReadOnlyList<DrawLine> Superfluous)
+    IReadOnlyList<RenamedDraws> Renamed,
+    IReadOnlyList<(DrawLine Line, string What, string WayOut)> Lost,
+    IReadOnlyList<DrawLine> Superfluous)
 {
     public static ReleasedDraws Compare(WireContract contract, ContractFile shipped, Findings findings, DeclaredActions actions)
     {

@@ -88,9 +88,9 @@ internal static class StateEmitter
             .Line(Boilerplate.Unrestricted)
             .Open($"private static class {codec.Class}");
         var isFirst = true;
-        if (codec.Objects.Any(o => o.Members.Any(m => m.Fixed is not null || m.BeginsAsInitial)))
+        if (codec.Objects.Any(o => o.Members.Any(m => m.Fixed is not null || m.InitialPath is not null)))
         {
-            writer.Line("/// <summary>Has the values of local slices, and of members that were appended after the bytes were written.</summary>")
+            writer.Line("/// <summary>Has the values of local slices, and of members that older bytes lack.</summary>")
                 .Line($"private static {binding.State} {StateCodecModel.Initial} => {binding.Initial};");
             isFirst = false;
         }

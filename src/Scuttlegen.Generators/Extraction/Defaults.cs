@@ -63,7 +63,7 @@ internal static class Defaults
         if (member.ReadsField || required.Contains(member.Symbol, SymbolEqualityComparer.Default)
             || required.OfType<IPropertySymbol>().Any(static property => !AutoProperties.IsAuto(property))) return null;
 
-        var arguments = string.Join(", ", before.Where(static other => other.IsArgument).Select(static other => other.Fixed ?? other.Local));
+        var arguments = string.Join(", ", before.Where(static read => read.IsArgument).Select(static read => read.Fixed ?? read.Local));
         var assignments = string.Join(", ", required.Select(static symbol => TypeNames.Escape(symbol.Name) + " = default!"));
         return $"new {TypeNames.InCode(shape.Constructor!.ContainingType)}({arguments})"
             + (required.Count == 0 ? "" : $" {{ {assignments} }}") + "." + TypeNames.Escape(member.Symbol.Name);

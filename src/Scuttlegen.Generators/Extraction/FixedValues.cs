@@ -32,7 +32,8 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
     public static string InContract(string text, bool isNullable)
     {
         if (text == Null || (!isNullable && (text == Empty || IsZero(text)))) return "";
-        var isConstant = text[0] is '"' or '\'' || (text != Empty && text.All(static c => char.IsLetterOrDigit(c) || c is '.' or '-' or '+'));
+        var isConstant = text[0] is '"' or '\''
+            || (text != Empty && text.All(static c => char.IsLetterOrDigit(c) || c is '.' or '-' or '+'));
         return isConstant ? text : "'" + text.Replace("\\", "\\\\").Replace("'", "\\'") + "'";
     }
 
@@ -65,8 +66,7 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
     /// <summary>The text of the expression; <see langword="null"/> if its value may differ from one peer or time to another.</summary>
     public string? Spell(ExpressionSyntax expression) => Spell(Bind(expression));
 
-    /// <summary>The text of a static property or field.</summary>
-    public string? SpellStatic(ISymbol member)
+    private string? SpellStatic(ISymbol member)
     {
         if (IsOwn(member)) return ValueOf(member) is { } value ? Spell(value) : null;
         var type = member.ContainingType;
@@ -81,15 +81,22 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
         };
     }
 
-    /// <summary>The text of one member of the object that a static property or field holds.</summary>
-    public string? SpellMemberOf(ISymbol holder, string member)
+    /// <summary>The text of a part of the object that a static property or field holds.</summary>
+    /// <param name="holder">The property or field.</param>
+    /// <param name="path">The names of the members that lead to the part; none for the whole object.</param>
+    public string? SpellPart(ISymbol holder, IReadOnlyList<string> path) =>
+        path.Count == 0 ? SpellStatic(holder)
+        : IsOwn(holder) && ValueOf(holder) is { } value && ++_steps < MaxDepth ? SpellPart(Bind(value), path)
+        : null;
+
+    private string? SpellPart(IOperation? operation, IReadOnlyList<string> path)
     {
-        var operation = IsOwn(holder) && ValueOf(holder) is { } value ? Bind(value) : null;
+        if (path.Count == 0) return Spell(operation);
         while (operation is IConversionOperation { OperatorMethod: null } conversion) operation = conversion.Operand;
-        if (operation is IMemberReferenceOperation { Instance: null } other && ++_depth < MaxDepth) return SpellMemberOf(other.Member, member);
+        if (operation is IMemberReferenceOperation { Instance: null } other) return SpellPart(other.Member, path);
         return operation is IObjectCreationOperation creation && ShapeOf(creation) is { } shape
-            && shape.Members.FirstOrDefault(candidate => candidate.Symbol.Name == member) is { } found
-                ? SpellMember(creation, shape, found)
+            && shape.Members.FirstOrDefault(candidate => candidate.Symbol.Name == path[0]) is { } member
+                ? SpellMember(creation, shape, member, [.. path.Skip(1)])
                 : null;
     }
 
@@ -183,13 +190,15 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
         if (isFactory && call is { Instance: null, Arguments.IsEmpty: true }) return Empty;
         if (!isFactory && !(method.ContainingType.Is("System", "TimeSpan") && method.Name.StartsWith("From", StringComparison.Ordinal)))
             return null;
-        return SpellCall(method.Name, call.Instance is null ? ArgumentsOf(call.Arguments) : [call.Instance, .. ArgumentsOf(call.Arguments)]);
+        var arguments = ArgumentsOf(call.Arguments);
+        return SpellCall(method.Name, call.Instance is null ? arguments : [call.Instance, .. arguments]);
     }
 
     private string? SpellCreation(IObjectCreationOperation creation)
     {
         if (creation is { Constructor.IsImplicitlyDeclared: true, Type.IsValueType: true, Initializer: null }) return Empty;
-        if (ShapeOf(creation) is { } shape) return SpellParts([.. shape.Members.Select(m => (SpellMember(creation, shape, m), (ITypeSymbol?)m.Type))]);
+        if (ShapeOf(creation) is { } shape)
+            return SpellParts([.. shape.Members.Select(member => (SpellMember(creation, shape, member, []), (ITypeSymbol?)member.Type))]);
         return creation is { Constructor: { } constructor, Initializer: null } && IsFixed(constructor)
             ? SpellCall("new", ArgumentsOf(creation.Arguments))
             : null;
@@ -202,21 +211,23 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
             ? shape
             : null;
 
-    private string? SpellMember(IObjectCreationOperation creation, ObjectShape shape, ShapeMember member)
+    private string? SpellMember(IObjectCreationOperation creation, ObjectShape shape, ShapeMember member, IReadOnlyList<string> path)
     {
         var assigned = creation.Initializer?.Initializers.Cast<ISimpleAssignmentOperation>()
             .FirstOrDefault(assignment => (assignment.Target as IMemberReferenceOperation)?.Member.Name == member.Symbol.Name);
-        if (assigned is not null) return Spell(assigned.Value);
+        if (assigned is not null) return SpellPart(assigned.Value, path);
         if (member.Parameter is { } parameter)
-            return Spell(creation.Arguments.FirstOrDefault(argument => argument.Parameter?.Ordinal == parameter.Ordinal)?.Value);
+            return SpellPart(creation.Arguments.FirstOrDefault(argument => argument.Parameter?.Ordinal == parameter.Ordinal)?.Value, path);
         if (!IsOwn(member.Symbol)) return null;
-        return Initializers.Of(member, shape.Constructor, out var isHidden) is { } value ? Spell(value) : isHidden ? null : Null;
+        return Initializers.Of(member, shape.Constructor, out var isHidden) is { } value ? SpellPart(Bind(value), path)
+            : isHidden ? null
+            : Null;
     }
 
     /// <summary>Whether a constructor or conversion of a scalar type depends on its arguments alone, and not on the time zone.</summary>
     private static bool IsFixed(IMethodSymbol method) =>
         ScalarTypes.Find(method.ContainingType) is not null
-        && !(method.Parameters is [{ Type.SpecialType: SpecialType.System_DateTime }]);
+        && method.Parameters is not [{ Type.SpecialType: SpecialType.System_DateTime }];
 
     private static IOperation[] ArgumentsOf(IEnumerable<IArgumentOperation> arguments) =>
         [.. arguments.OrderBy(static argument => argument.Parameter?.Ordinal).Select(static argument => argument.Value)];

@@ -23,10 +23,6 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     private ISymbol? _rootMember;
     private string _path = "";
     private bool _failed;
-    private bool _rootHoldsItself;
-
-    /// <summary>Whether the root is the store's present state, so that the store has an initial value of it.</summary>
-    public bool HasInitial { get; init; }
 
     /// <summary>Helpers other than objects, in the order of first use.</summary>
     public List<HelperType> Helpers { get; } = [];
@@ -116,23 +112,12 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
             _path = outerPath;
         }
 
-        if (isRoot && HasInitial && !_rootHoldsItself) members = members.ConvertAll(BeginAsInitial);
         var layout = (helper.Length == 0 || isTuple ? "[" : TypeNames.InText(type) + "[") + string.Join(", ", members.Where(m => m.Fixed is null).Select(m => m.Name + ":" + m.Type.Layout)) + "]";
         var model = new ObjectModel(
             helper, TypeNames.InCode(type), type.IsValueType, members.ToEquatableArray(),
             isTuple, mayBeDerived, locals.Add("made"), CreationOf(shape, helper));
         return (model, layout);
     }
-
-    /// <summary>A replay begins with the initial state. So a member that a snapshot lacks gets its value from there, too.</summary>
-    private static MemberModel BeginAsInitial(MemberModel member) => member is { Missing: { } missing, ReadsField: false }
-        ? member with
-        {
-            Missing = missing with { Code = StateCodecModel.Initial + "." + member.Access },
-            Initializer = UnusedInitializer.None,
-            BeginsAsInitial = true,
-        }
-        : member;
 
     /// <summary>A type of another assembly cannot be changed.</summary>
     private string WayOut(INamedTypeSymbol type, Fault fault) =>
@@ -216,7 +201,6 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     private bool NoteRecursion(string typeName)
     {
         if (!_open.Contains(typeName)) return false;
-        _rootHoldsItself |= typeName == TypeNames.InCode(root);
 
         // Only a decode tells the origin that a value is nested deeper than every receiver allows.
         IsRecursive = true;

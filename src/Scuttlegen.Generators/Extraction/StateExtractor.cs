@@ -14,7 +14,7 @@ internal static class StateExtractor
     public static StateCodecModel? Extract(
         ITypeSymbol state, INamedTypeSymbol store, Compilation compilation, Problems problems, string version = "")
     {
-        var layout = new LayoutExtractor(state, compilation, problems, store) { HasInitial = version.Length == 0 };
+        var layout = new LayoutExtractor(state, compilation, problems, store);
         return layout.ExtractState() is not { } root ? null : new StateCodecModel(
             ActionExtractor.UnusedMemberName(store, "GossipState" + version),
             root,
@@ -22,6 +22,8 @@ internal static class StateExtractor
             layout.IsRecursive,
             CanBeSaved: !layout.Converts,
             layout.Helpers.ToEquatableArray(),
-            layout.Objects.ToEquatableArray());
+
+            // The store has no initial state of an earlier version.
+            (version.Length == 0 ? InitialMembers.Apply(root, layout.Objects, layout.Helpers) : layout.Objects).ToEquatableArray());
     }
 }

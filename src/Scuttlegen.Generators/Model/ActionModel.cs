@@ -65,11 +65,11 @@ internal sealed record ObjectModel(
 /// <param name="ReadsField">Whether the field is encoded rather than what the getter makes of it.</param>
 /// <param name="SetsField">Whether the field is set after the instance was created.</param>
 /// <param name="Initializer">Why its initializer is not its default.</param>
-/// <param name="BeginsAsInitial">Whether its default is its value in the initial state.</param>
+/// <param name="InitialPath">The members that lead to it from the initial state, if its default is its value there.</param>
 internal sealed record MemberModel(
     string Name, string Access, string Local, WireType Type, MemberDefault? Missing, bool IsArgument, bool IsAssigned,
     string? Fixed = null, FieldModel? Field = null, bool ReadsField = false, bool SetsField = false,
-    UnusedInitializer Initializer = UnusedInitializer.None, bool BeginsAsInitial = false)
+    UnusedInitializer Initializer = UnusedInitializer.None, string? InitialPath = null)
 {
     /// <summary>Whether the value is read and dropped: other members hold all that it shows.</summary>
     public bool IsDropped => !IsArgument && !IsAssigned && !SetsField;

@@ -172,7 +172,8 @@ public class ShipWireContract : Task
                 if (line.Length == 0) continue;
                 hasHeader = true;
                 contract.Header = line;
-                if (!Headers.Contains(line)) return Refuse(path, i, "the file does not begin with '" + string.Join("' or '", Headers) + "'.");
+                if (!Headers.Contains(line))
+                    return Refuse(path, i, "the file does not begin with '" + string.Join("' or '", Headers) + "'.");
             }
             else if (line.Length == 0 || line[0] == '#') contract.Rest.Add(line);
             else
@@ -284,7 +285,8 @@ public class ShipWireContract : Task
                 known[entry.Key].Before.AddRange(entry.Before);
             }
 
-            var added = new Queue<Entry>(entries.Where(entry => !known.ContainsKey(entry.Key)).OrderBy(entry => entry.Key, StringComparer.Ordinal));
+            var added = new Queue<Entry>(
+                entries.Where(entry => !known.ContainsKey(entry.Key)).OrderBy(entry => entry.Key, StringComparer.Ordinal));
             var merged = new List<Entry>();
             foreach (var entry in Entries)
             {

@@ -51,10 +51,12 @@ internal sealed class MemberPairs
     {
         var parameters = (DataMembers.ConstructorOf(type)?.GetParameters() ?? []).ToList();
         var inner = DataMembers.IsOfLibrary(type) ? [] : type.GetProperties(BindingFlags.NonPublic | BindingFlags.Instance)
-            .Where(static property => property is { GetMethod.IsAssembly: true, CanWrite: true } && property.GetIndexParameters().Length == 0);
+            .Where(static property => property is { GetMethod.IsAssembly: true, CanWrite: true }
+                && property.GetIndexParameters().Length == 0);
         return
         [
-            .. DataMembers.Of(type).Concat(inner).Select(static property => new Member(property.Name, property.PropertyType, property.GetValue))
+            .. DataMembers.Of(type).Concat(inner)
+                .Select(static property => new Member(property.Name, property.PropertyType, property.GetValue))
                 .Concat(type.GetFields(BindingFlags.Public | BindingFlags.Instance)
                     .Select(static field => new Member(field.Name, field.FieldType, field.GetValue)))
                 .OrderBy(member => parameters.Find(parameter => member.Name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase))

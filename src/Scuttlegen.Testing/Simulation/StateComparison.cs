@@ -25,7 +25,8 @@ internal sealed class StateComparison(Action<string>? skipped)
 
         var members = MemberPairs.Of(x.GetType(), y.GetType());
         var areCopies = x.GetType() != y.GetType() && !DataMembers.IsOfLibrary(x.GetType()) && !DataMembers.IsOfLibrary(y.GetType());
-        if (members.Pairs.Count == 0 && !areCopies) return Same(x, y) ? null : new StateDifference(path, ObjectText.Of(x), ObjectText.Of(y));
+        if (members.Pairs.Count == 0 && !areCopies)
+            return Same(x, y) ? null : new StateDifference(path, ObjectText.Of(x), ObjectText.Of(y));
         foreach (var member in members.Unpaired) skipped?.Invoke(member);
         return members.Pairs
             .Select(pair => Find(pair.Old.GetValue(x), pair.New.GetValue(y), $"{path}.{pair.Name}", depth + 1))
@@ -60,7 +61,7 @@ internal sealed class StateComparison(Action<string>? skipped)
         return x is Enum old && y is Enum present ? SameValue(old, present) : ToNumber(x) is { } number && number == ToNumber(y);
     }
 
-    /// <summary>Values of enums are equal if their names are. A value was renamed if its number has a name that the old enum lacks.</summary>
+    /// <summary>Values of enums are equal if their names are, or if the number is and neither enum has the other name.</summary>
     private static bool SameValue(Enum old, Enum present)
     {
         var (before, after) = (old.ToString().Split(", "), present.ToString().Split(", "));

@@ -41,7 +41,7 @@ public sealed class AppendedTests
     [Fact]
     public void An_older_snapshot_takes_the_members_of_the_initial_state_as_a_replay_does()
     {
-        Assert.Equal(Tariff.Set(Tariff.Initial, new Before(3)), Read<TariffStore>([0x81, 3]));
+        Assert.Equal(Tariff.Set(Tariff.Initial, new Before(3)), Read<TariffStore>([0x82, 3, 0x81, 0]));
 
         static Tariff Read<TStore>(byte[] snapshot)
             where TStore : Runtime.ITableSource<Tariff>

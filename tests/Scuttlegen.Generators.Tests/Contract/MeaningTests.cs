@@ -4,7 +4,7 @@ using Scuttlegen.Generators.Tests.Support;
 
 namespace Scuttlegen.Generators.Tests.Contract;
 
-/// <summary>A program is released and then edited. The build reports each edit that gives stored bytes another meaning, and no other.</summary>
+/// <summary>After a release, the build reports each edit that gives stored bytes another meaning, and no other.</summary>
 public sealed class MeaningTests
 {
     private const string Usings = "using Scuttlegen.Crdt; " + Tracking.Usings;
@@ -54,7 +54,8 @@ public sealed class MeaningTests
     [InlineData("Write = 2", "Write = 2, Share = 1UL << 63, Both = Read | Write", null)]
     [InlineData("Write = 2", "Share = 2, Write = 4", "this build reads a stored 'Write' as 'Share'")]
     public Task So_do_flags(string old, string edited, string? message) => Check(
-        "[Flags] public enum May : ulong { Read = 1, Write = 2 } [GossipAction] public sealed partial record A(May May);", old, edited, message);
+        "[Flags] public enum May : ulong { Read = 1, Write = 2 } [GossipAction] public sealed partial record A(May May);",
+        old, edited, message);
 
     [Theory]
     [InlineData("Severity?")]
@@ -106,10 +107,11 @@ public sealed class MeaningTests
     [InlineData("Worst)", "Worst, ORSet<string> Tags)", null)]
     [InlineData("Doc(", "Page(", null, "(Doc ", "(Page ")]
     [InlineData("GCounter Up, GCounter Down", "GCounter Down, GCounter Up", "'Doc.Down' of \"TheStore\" stands where 'Up' was shipped")]
-    [InlineData("GCounter Down", "PNCounter Down", "was shipped as codec(Scuttlegen.Crdt.GCounter) and is codec(Scuttlegen.Crdt.PNCounter)")]
+    [InlineData("GCounter Down", "PNCounter Down", "as codec(Scuttlegen.Crdt.GCounter) and is codec(Scuttlegen.Crdt.PNCounter)")]
     [InlineData("<Severity>", "<int>", "'Doc.Worst' of \"TheStore\" was shipped as Shop.Severity and is int32 now")]
     [InlineData(", LWWRegister<Severity> Worst", "", "'Doc.Worst' of \"TheStore\" was shipped and is gone")]
-    public async Task Members_of_a_CRDT_state_keep_their_places(string old, string edited, string? message, string also = "S", string to = "S")
+    public async Task Members_of_a_CRDT_state_keep_their_places(
+        string old, string edited, string? message, string also = "S", string to = "S")
     {
         const string Source = Severity + Doc + Holder + Store;
         Expect(message, await Find(Replace(Replace(Source, old, edited), also, to), Release(Source)));
@@ -118,7 +120,7 @@ public sealed class MeaningTests
     [Theory]
     [InlineData("<Shop.Money, Shop.Cents>", "<Shop.Money, Shop.Text>", "cannot see whether the two codecs write the same bytes")]
     [InlineData("[assembly: GossipCodec<Shop.Money, Shop.Cents>]", "", "was shipped as codec(Shop.Money) and is Shop.Money now")]
-    [InlineData("Money, Shop.Cents>", "Money, Shop.Cents>, GossipCodec<Shop.Tip, Shop.Cents>", "was shipped as Shop.Tip and is codec(Shop.Tip)")]
+    [InlineData("Money, Shop.Cents>", "Money, Shop.Cents>, GossipCodec<Shop.Tip, Shop.Cents>", "as Shop.Tip and is codec(Shop.Tip)")]
     public async Task A_type_keeps_its_codec(string old, string edited, string message)
     {
         // What the codecs do does not matter to the contract.
@@ -178,7 +180,7 @@ public sealed class MeaningTests
     [InlineData("public Guid B { get; init; } = Guid.NewGuid();")]
     [InlineData("public string B { get; init; } = \"n\" + 1.5;")]
     [InlineData("public DateTimeOffset B { get; init; } = new DateTime(2000, 1, 1);")]
-    [InlineData("public Ticket? B { get; init; } = new(); public sealed record Ticket { public long N { get; init; } = DateTime.Now.Ticks; }")]
+    [InlineData("public T? B { get; init; } = new(); public sealed record T { public long N { get; init; } = DateTime.Now.Ticks; }")]
     [InlineData("public int B { get; init; } = Next; public static int Next = 1;")]
     [InlineData("public int B { get; init; } = X; private static readonly int X = Y, Y = X;")]
     [InlineData("public int B { get; init; } public Added() { if (A == 0) B = 1; }")]
@@ -224,9 +226,23 @@ public sealed class MeaningTests
         Expect(message, await Find(source, Replace(First, "]", ", Limit:int32=]")));
     }
 
+    [Theory]
+    [InlineData("S(Limits Limits);", "5")]
+    [InlineData("S(Limits Limits) { public static S Initial { get; } = new(Limits.Initial); }", "5")]
+    [InlineData("S(Limits Limits) { public static S Initial { get; } = new(new(0, 7)); }", "7")]
+    [InlineData("S(Limits Limits, Limits? Other) { public static S Initial { get; } = new(Limits.Initial, null); }", "")]
+    public void So_has_a_member_of_a_record_that_each_state_holds_once(string state, string recorded) => Assert.Contains(
+        $"Shop.S[Limits:Shop.Limits[A:int32, Most:int32={recorded}]",
+        Release(
+            Store + "public sealed record Limits(int A, int Most) { public static Limits Initial { get; } = new(0, 5); }"
+                + "public sealed record " + state,
+            "# wire contract 3\n*STATE*\"TheStore\" 1 Shop.S[Limits:Shop.Limits[A:int32]]"),
+        StringComparison.Ordinal);
+
     [Fact]
-    public async Task A_default_counts_even_if_a_later_use_of_its_record_comes_first() => Expect("the default 1 and has the default 2", await Find(
-        "public sealed record P(int X, int Y = 2); public sealed record Q(P? New); [GossipAction] public sealed partial record A(Q Q, P Old);",
+    public async Task A_default_counts_even_if_a_later_use_of_its_record_comes_first() => Expect("has the default 2", await Find(
+        "public sealed record P(int X, int Y = 2); public sealed record Q(P? New);"
+            + "[GossipAction] public sealed partial record A(Q Q, P Old);",
         "# wire contract 3\n\"A\" Shop.A [Q:Shop.Q[New:Shop.P[X:int32, Y:int32]?=], Old:Shop.P[X:int32, Y:int32=1]]"));
 
     [Theory]
@@ -254,7 +270,8 @@ public sealed class MeaningTests
 
     /// <summary>The contract after a release of the source.</summary>
     private static string Release(string source, string? shipped = null, IEnumerable<MetadataReference>? references = null) =>
-        "# wire contract 3\n" + string.Join('\n', ContractListingTests.List(shipped, source: Usings + source, references: references)!) + "\n";
+        "# wire contract 3\n" + string.Join('\n', ContractListingTests.List(shipped, source: Usings + source, references: references)!)
+        + "\n";
 
     private static async Task<List<string>> Find(string source, string shipped, IEnumerable<MetadataReference>? references = null) =>
         Messages(await Tracking.Analyze(Usings + source, [("WireContract.Shipped.txt", shipped)], references));

@@ -95,9 +95,11 @@ public sealed partial record AfterWithConstructor
     public int Count { get; init; }
 }
 
-public sealed record Tariff(int A, int Limit, int Free = 1)
+public sealed record Quota(int Used, int Most);
+
+public sealed record Tariff(int A, Quota Quota, int Limit, int Free = 1)
 {
-    public static Tariff Initial { get; } = new(0, Limit: 10, Free: 2) { Currency = "EUR" };
+    public static Tariff Initial { get; } = new(0, new(0, Most: 5), Limit: 10, Free: 2) { Currency = "EUR" };
 
     public string? Currency { get; init; }
 

@@ -24,7 +24,8 @@ public sealed class RenamedMemberTests
     {
         var result = Simulate.Upgrade<OldErrandStore, OldErrand, ErrandStore, Errand>(
             oldActions: (_, _) => new ErrandAssigned("ann"), actions: (_, _) => null, seeds: 5);
-        Assert.Equal(["Errand.Rank, which only the new version has", "OldErrand.IsDone, which only the old version has"], result.NotCompared);
+        Assert.Equal(
+            ["Errand.Rank, which only the new version has", "OldErrand.IsDone, which only the old version has"], result.NotCompared);
         Assert.Contains("Not compared:\n  Errand.Rank", result.ToString(), StringComparison.Ordinal);
 
         var kept = Simulate.Upgrade<OldErrandStore, OldErrand, ErrandStore, Errand>((x, y) => x.Title == y.Title, seeds: 2);
@@ -64,7 +65,8 @@ public sealed record Errand(int Rank, string Title, string Responsible)
     public static Errand Initial { get; } = new(0, "t", "");
 
     [Reducer]
-    public static Errand Assign(Errand state, ErrandAssigned action) => state with { Responsible = action.User == "root" ? "" : action.User };
+    public static Errand Assign(Errand state, ErrandAssigned action) =>
+        state with { Responsible = action.User == "root" ? "" : action.User };
 }
 
 [GossipStore(typeof(Errand), Name = "Errand")]
