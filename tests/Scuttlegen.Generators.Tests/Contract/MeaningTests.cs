@@ -229,7 +229,7 @@ public sealed class MeaningTests
     [Theory]
     [InlineData("S(Limits Limits);", "5")]
     [InlineData("S(Limits Limits) { public static S Initial { get; } = new(Limits.Initial); }", "5")]
-    [InlineData("S(Limits Limits) { public static S Initial { get; } = new(new(0, 7)); }", "7")]
+    [InlineData("S(Limits Limits) { public static S Initial { get; } = new(new Limits(0, 7)); }", "7")]
     [InlineData("S(Limits Limits, Limits? Other) { public static S Initial { get; } = new(Limits.Initial, null); }", "")]
     public void So_has_a_member_of_a_record_that_each_state_holds_once(string state, string recorded) => Assert.Contains(
         $"Shop.S[Limits:Shop.Limits[A:int32, Most:int32={recorded}]",

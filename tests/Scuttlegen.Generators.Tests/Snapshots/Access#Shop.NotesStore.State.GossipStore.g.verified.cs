@@ -13,7 +13,7 @@ partial class NotesStore
     [global::System.Obsolete("For generated code.")]
     private static class GossipState
     {
-        /// <summary>Local slices are this peer's own: what is read begins with them anew.</summary>
+        /// <summary>Has the values of local slices, and of members that older bytes lack.</summary>
         private static global::Shop.Notes Initial => new global::Shop.Notes(Access: global::Scuttlegen.AccessControl.Initial, Text: string.Empty);
 
         public static void WriteNotes(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Notes value)
@@ -34,7 +34,7 @@ partial class NotesStore
             reader.Enter();
             var access = count > 0 ? global::Scuttlegen.Wire.CborCodec.Read<global::Scuttlegen.AccessControl>(ref reader) : throw reader.MissingMember("Access");
             var text = count > 1 ? reader.ReadString() : throw reader.MissingMember("Text");
-            var knock = count > 2 ? (reader.TryReadNull() ? default(string?) : reader.ReadString()) : default(string?);
+            var knock = count > 2 ? (reader.TryReadNull() ? default(string?) : reader.ReadString()) : Initial.Knock;
             reader.SkipValues(count - 3);
             reader.Leave();
             var page = Initial.Page;

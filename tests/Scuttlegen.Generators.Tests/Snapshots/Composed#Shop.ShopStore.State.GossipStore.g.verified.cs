@@ -13,6 +13,9 @@ partial class ShopStore
     [global::System.Obsolete("For generated code.")]
     private static class GossipState
     {
+        /// <summary>Has the values of local slices, and of members that older bytes lack.</summary>
+        private static global::Shop.Shop Initial => new global::Shop.Shop(Cart: global::Shop.Cart.Initial, Saved: null, Total: default(int));
+
         public static void WriteShop(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Shop value)
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
@@ -34,9 +37,9 @@ partial class ShopStore
             var count = reader.ReadArrayHeader();
             reader.Enter();
             var cart = count > 0 ? ReadCart(ref reader) : throw reader.MissingMember("Cart");
-            var saved = count > 1 ? (reader.TryReadNull() ? default(global::Shop.Cart?) : ReadCart(ref reader)) : default(global::Shop.Cart?);
-            var total = count > 2 ? reader.ReadInt32() : default(int);
-            var winner = count > 3 ? (reader.TryReadNull() ? default(string?) : reader.ReadString()) : default(string?);
+            var saved = count > 1 ? (reader.TryReadNull() ? default(global::Shop.Cart?) : ReadCart(ref reader)) : Initial.Saved;
+            var total = count > 2 ? reader.ReadInt32() : Initial.Total;
+            var winner = count > 3 ? (reader.TryReadNull() ? default(string?) : reader.ReadString()) : Initial.Winner;
             reader.SkipValues(count - 4);
             reader.Leave();
             return new global::Shop.Shop(cart, saved, total, winner);

@@ -13,6 +13,9 @@ partial class CounterStore
     [global::System.Obsolete("For generated code.")]
     private static class GossipState
     {
+        /// <summary>Has the values of local slices, and of members that older bytes lack.</summary>
+        private static global::Shop.Counter Initial => global::Shop.Counter.Initial;
+
         public static void WriteCounter(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Counter value)
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
@@ -23,7 +26,7 @@ partial class CounterStore
         public static global::Shop.Counter ReadCounter(ref global::Scuttlegen.Wire.CborReader reader)
         {
             var count = reader.ReadArrayHeader();
-            var value = count > 0 ? reader.ReadInt32() : default(int);
+            var value = count > 0 ? reader.ReadInt32() : Initial.Value;
             reader.SkipValues(count - 1);
             return new global::Shop.Counter(value);
         }

@@ -13,6 +13,9 @@ partial class EveryStore
     [global::System.Obsolete("For generated code.")]
     private static class GossipState
     {
+        /// <summary>Has the values of local slices, and of members that older bytes lack.</summary>
+        private static global::Shop.State Initial => new global::Shop.State();
+
         public static void WriteState(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.State value)
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
@@ -23,7 +26,7 @@ partial class EveryStore
         public static global::Shop.State ReadState(ref global::Scuttlegen.Wire.CborReader reader)
         {
             var count = reader.ReadArrayHeader();
-            var count2 = count > 0 ? reader.ReadInt32() : default(int);
+            var count2 = count > 0 ? reader.ReadInt32() : Initial.Count;
             reader.SkipValues(count - 1);
             return new global::Shop.State() { Count = count2 };
         }

@@ -13,7 +13,7 @@ partial class AuctionStore
     [global::System.Obsolete("For generated code.")]
     private static class GossipState
     {
-        /// <summary>Local slices are this peer's own: what is read begins with them anew.</summary>
+        /// <summary>Has the values of local slices, and of members that older bytes lack.</summary>
         private static global::Shop.Auction Initial => global::Shop.Auction.Initial;
 
         public static void WriteAuction(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Auction value)
@@ -31,9 +31,9 @@ partial class AuctionStore
         public static global::Shop.Auction ReadAuction(ref global::Scuttlegen.Wire.CborReader reader)
         {
             var count = reader.ReadArrayHeader();
-            var highest = count > 0 ? reader.ReadInt32() : default(int);
-            var winner = count > 1 ? (reader.TryReadNull() ? default(string?) : reader.ReadString()) : default(string?);
-            var isOpen = count > 2 ? reader.ReadBoolean() : default(bool);
+            var highest = count > 0 ? reader.ReadInt32() : Initial.Highest;
+            var winner = count > 1 ? (reader.TryReadNull() ? default(string?) : reader.ReadString()) : Initial.Winner;
+            var isOpen = count > 2 ? reader.ReadBoolean() : Initial.IsOpen;
             reader.SkipValues(count - 3);
             var isWatched = Initial.IsWatched;
             return new global::Shop.Auction(highest, winner, isOpen, isWatched);

@@ -13,7 +13,7 @@ partial class BoardStore
     [global::System.Obsolete("For generated code.")]
     private static class GossipState
     {
-        /// <summary>Local slices are this peer's own: what is read begins with them anew.</summary>
+        /// <summary>Has the values of local slices, and of members that older bytes lack.</summary>
         private static global::Shop.Board Initial => global::Shop.Board.Initial;
 
         public static void WriteBoard(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Board value)
