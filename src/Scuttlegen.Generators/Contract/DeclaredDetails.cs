@@ -72,11 +72,44 @@ internal sealed class DeclaredDetails
 
     private GroupNode Codec(INamedTypeSymbol type)
     {
-        _dependsOnApplication |= !TypeNames.IsOfScuttlegen(type) && !TypeNames.Assembly(type).IsPlatform;
-        var arguments = new List<ITypeSymbol>();
-        for (var part = type; part is not null; part = part.ContainingType) arguments.InsertRange(0, part.TypeArguments);
-        return new GroupNode(
-            LayoutDetails.Codec, '(',
-            [new(null, new AtomNode(TypeNames.Metadata(type))), .. arguments.Select(part => new LayoutMember(null, Describe(part)))]);
+        var arguments = ArgumentsOf(type).ToList();
+        List<LayoutMember> items = [new(null, new AtomNode(TypeNames.Metadata(type)))];
+        items.AddRange(arguments.Select(argument => new LayoutMember(null, Describe(argument))));
+        if (IsOfApplication(type))
+        {
+            // The build cannot see what the codec writes. But most codecs write an enum as its number.
+            _dependsOnApplication = true;
+            var held = new HashSet<ITypeSymbol>(SymbolEqualityComparer.Default);
+            Gather(type, held, depth: 0);
+            items.AddRange(held.Where(part => part.TypeKind == TypeKind.Enum && !arguments.Contains(part, SymbolEqualityComparer.Default))
+                .OrderBy(TypeNames.InText, StringComparer.Ordinal).Select(part => new LayoutMember(LayoutDetails.Holds, Describe(part))));
+        }
+
+        return new GroupNode(LayoutDetails.Codec, '(', items);
     }
+
+    /// <summary>Adds the type, and the types that its data is made of.</summary>
+    private void Gather(ITypeSymbol type, HashSet<ITypeSymbol> held, int depth)
+    {
+        if (depth == MaxDepth || !held.Add(type)) return;
+        if (type is IArrayTypeSymbol array) Gather(array.ElementType, held, depth + 1);
+        if (type is not INamedTypeSymbol { TypeKind: not TypeKind.Enum } named) return;
+        foreach (var argument in ArgumentsOf(named)) Gather(argument, held, depth + 1);
+        if (!IsOfApplication(named)) return;
+
+        // A build does not see the private members of other projects, so an editor must not use them either.
+        var isOwn = SymbolEqualityComparer.Default.Equals(named.ContainingAssembly, _compilation.Assembly);
+        foreach (var member in named.GetMembers().Where(member => !member.IsStatic))
+        {
+            var data = isOwn ? (member as IFieldSymbol)?.Type
+                : member.DeclaredAccessibility != Accessibility.Public ? null
+                : (member as IFieldSymbol)?.Type ?? (member as IPropertySymbol)?.Type;
+            if (data is not null) Gather(data, held, depth + 1);
+        }
+    }
+
+    private static bool IsOfApplication(ITypeSymbol type) => !TypeNames.IsOfScuttlegen(type) && !TypeNames.Assembly(type).IsPlatform;
+
+    private static IEnumerable<ITypeSymbol> ArgumentsOf(INamedTypeSymbol? type) =>
+        type is null ? [] : ArgumentsOf(type.ContainingType).Concat(type.TypeArguments);
 }

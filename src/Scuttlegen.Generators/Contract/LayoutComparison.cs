@@ -97,9 +97,8 @@ internal sealed class LayoutComparison
             case (EnumNode a, EnumNode b):
                 if (EnumComparison.Between(a, b, path) is { } change && _reported.Add((a.Type, b.Type))) _changes.Add(change);
                 break;
-            case (GroupNode { Word: LayoutDetails.Codec } a, GroupNode { Word: LayoutDetails.Codec } b)
-                when NameOfCodec(a) != NameOfCodec(b):
-                OtherCodec(a, b, path);
+            case (GroupNode { Word: LayoutDetails.Codec } a, GroupNode { Word: LayoutDetails.Codec } b):
+                CompareCodecs(new CodecParts(a), new CodecParts(b), path);
                 break;
             case (RecordNode a, RecordNode b) when a.IsUnion == b.IsUnion:
                 CompareRecords(a, b, path);
@@ -225,20 +224,24 @@ internal sealed class LayoutComparison
         _changes.Add(change);
     }
 
-    private void OtherCodec(GroupNode shipped, GroupNode declared, string path)
+    private void CompareCodecs(CodecParts shipped, CodecParts declared, string path)
     {
-        var change = new LayoutChange(path, $"was shipped as {shipped.Describe()} and is {declared.Describe()} now", NeitherReads, Restore);
-        var (arguments, name) = (ArgumentsOfCodec(shipped), NameOfCodec(shipped));
-        var isOfScuttlegen = name.StartsWith("Scuttlegen.", StringComparison.Ordinal);
-        _changes.Add(isOfScuttlegen || arguments.Count != ArgumentsOfCodec(declared).Count ? change : change with
+        var fits = shipped.Arguments.Count == declared.Arguments.Count;
+        if (fits && shipped.Name == declared.Name)
+        {
+            foreach (var (before, now) in shipped.PairWith(declared)) Compare(before, now, path);
+            return;
+        }
+
+        var change = new LayoutChange(path, $"was shipped as {shipped.Name} and is {declared.Name} now", NeitherReads, Restore);
+        _changes.Add(!fits || shipped.IsOfScuttlegen ? change : change with
         {
             Consequence = "the build cannot see whether the two codecs write the same bytes",
             WayOut = $"restore it, or, if they do, {CorrectIt}",
             Amendment = new Amendment(
                 "Record that the new codec writes the same bytes",
-                node => node is GroupNode { Word: LayoutDetails.Codec } codec && NameOfCodec(codec) == name
-                    ? codec with { Items = [declared.Items[0], .. ArgumentsOfCodec(codec), .. declared.Items.Where(IsDeclaredCodec)] }
-                    : node),
+                node => node is GroupNode { Word: LayoutDetails.Codec } codec && new CodecParts(codec) is var parts
+                    && parts.Name == shipped.Name ? parts.RenamedTo(declared) : node),
         });
     }
 
@@ -306,15 +309,6 @@ internal sealed class LayoutComparison
 
     /// <summary>Whether a default is the text of an expression, which stands in single quotes as a character does.</summary>
     private static bool IsExpression(string value) => value.Length > "'x'".Length && value[0] == '\'' && value[1] != '\\';
-
-    private static bool IsDeclaredCodec(LayoutMember item) => item.Name == LayoutDetails.DeclaredBy;
-
-    private static string NameOfCodec(GroupNode codec) =>
-        string.Join(" ", codec.Items.Where(static (item, index) => index == 0 || IsDeclaredCodec(item))
-            .Select(static item => item.Type.Print()));
-
-    private static List<LayoutMember> ArgumentsOfCodec(GroupNode codec) =>
-        [.. codec.Items.Skip(1).Where(static item => !IsDeclaredCodec(item))];
 
     private void Retyped(string path, LayoutNode shipped, LayoutNode declared, string consequence) =>
         _changes.Add(new LayoutChange(path, $"was shipped as {shipped.Describe()} and is {declared.Describe()} now", consequence, Restore));

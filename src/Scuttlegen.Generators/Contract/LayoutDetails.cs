@@ -26,6 +26,9 @@ internal static class LayoutDetails
     /// <summary>The label of the class that <c>[GossipCodec]</c> declares for a type.</summary>
     public const string DeclaredBy = "By";
 
+    /// <summary>The label of an enum among the members of a type whose codec is written by hand.</summary>
+    public const string Holds = "Holds";
+
     public static IEnumerable<(string Place, LayoutNode Detail)> Of(LayoutNode node, string place = "") => node switch
     {
         DetailedNode detailed => [(place, detailed.Detail)],

@@ -56,6 +56,10 @@ public sealed class ShippedLayoutFixTests
             + "[Scuttlegen.GossipStore(typeof(S), StateVersion = 12)] public sealed partial class T;",
         "*STATE*\"T\" 12 S[X:int32, Y:int32]\n*TYPE*\"T\" 12 @1 enum E:int32(B=0)\n",
         "*STATE*\"T\" 12 S[X:int32, Y:int32]\n*TYPE*\"T\" 12 @1 enum E:int32(New=0)\n")]
+    [InlineData(
+        "public sealed record E(System.DayOfWeek Day) : Scuttlegen.Wire.ICborCodec<E>;",
+        "\"A\" A [Value:codec(Old)]\n*TYPE*\"A\" @0 codec(Old, Holds:enum Gone:int32(B=0), By:OldCodec)",
+        "\"A\" A [Value:codec(Old)]\n*TYPE*\"A\" @0 codec(E, Holds:enum Gone:int32(B=0))")]
     public async Task A_new_name_or_default_is_recorded(string types, string before, string after) =>
         Assert.Equal((types + Action, after), await FixAsync(new WireContractFix(), types + Action, before));
 

@@ -67,6 +67,7 @@ public sealed class MeaningTests
     [InlineData("LWWMap<string, Severity>")]
     [InlineData("ORSet<Severity>.Removal")]
     [InlineData("ORMap<string, MVRegister<Severity>>")]
+    [InlineData("LWWMap<string, Hit>")]
     [InlineData("Doc")]
     public async Task An_enum_is_found_at_any_depth_in_actions_and_states(string type)
     {

@@ -1,0 +1,30 @@
+namespace Scuttlegen.Generators.Contract;
+
+/// <summary>The parts of a type with a codec: <c>codec(Type, type arguments, Holds:enum …, By:Class)</c>.</summary>
+internal sealed class CodecParts(GroupNode codec)
+{
+    /// <summary>The type, and the class that is declared as its codec.</summary>
+    public string Name => (codec with { Items = [.. Type, .. Labelled(LayoutDetails.DeclaredBy)] }).Print();
+
+    public bool IsOfScuttlegen => Type.Any(static item => item.Type.Print().StartsWith("Scuttlegen.", StringComparison.Ordinal));
+
+    public IReadOnlyList<LayoutMember> Arguments => [.. Labelled(null).Skip(1)];
+
+    private IEnumerable<LayoutMember> Type => codec.Items.Take(1);
+
+    private IEnumerable<EnumNode> Enums => Labelled(LayoutDetails.Holds).Select(static item => item.Type).OfType<EnumNode>();
+
+    /// <summary>The type arguments of two versions by position, and the enums that both hold by name.</summary>
+    public IEnumerable<(LayoutNode Before, LayoutNode Now)> PairWith(CodecParts other) =>
+        Arguments.Zip(other.Arguments, static (before, now) => (before.Type, now.Type)).Concat(
+            from before in Enums
+            join now in other.Enums on before.Type equals now.Type
+            select ((LayoutNode)before, (LayoutNode)now));
+
+    public GroupNode RenamedTo(CodecParts other) => codec with
+    {
+        Items = [.. other.Type, .. Arguments, .. Labelled(LayoutDetails.Holds), .. other.Labelled(LayoutDetails.DeclaredBy)],
+    };
+
+    private IEnumerable<LayoutMember> Labelled(string? label) => codec.Items.Where(item => item.Name == label);
+}
