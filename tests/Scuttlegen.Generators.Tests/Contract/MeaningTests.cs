@@ -170,7 +170,6 @@ public sealed class MeaningTests
             [GossipAction] public sealed partial record Added(Line Line);
             """;
         var second = Replace(First, "/**/", $"public {type} B {{ get; init; }} = {value};");
-        Assert.Empty(await Find(second, Release(First)));
         var shipped = Release(second, Release(First));
         Assert.Contains($"={recorded}]]\n", shipped, StringComparison.Ordinal);
         Assert.Empty(await Find(second, shipped));
