@@ -66,4 +66,11 @@ internal static partial class StoreLog
     [LoggerMessage(
         1114, LogLevel.Error, "A listener of metrics or traces threw. Later exceptions of this store's listeners are not logged.")]
     public static partial void ListenerThrew(this ILogger logger, Exception exception);
+
+    [LoggerMessage(
+        1120,
+        LogLevel.Warning,
+        "The store is registered twice for the room '{Room}'. The last registration that sets options counts. "
+        + "To replace a registration, first call RemoveAll for the store.")]
+    public static partial void RegisteredTwice(this ILogger logger, string room);
 }

@@ -17,7 +17,10 @@ public interface IStoreOpener<TStore>
         remove { }
     }
 
-    /// <summary>Opens the store, or waits for it if it is being opened already. If it is open, the result is complete at once.</summary>
+    /// <summary>
+    /// Opens the store, or waits for it if it is being opened already. If it is open, the result is complete at once. If the last attempt
+    /// has failed, this call tries again.
+    /// </summary>
     /// <param name="progress">
     /// Gets the progress from 0 to 1, as <see cref="StoreOptions.OpeningProgress"/> does. The first value is the progress at the time of
     /// this call.

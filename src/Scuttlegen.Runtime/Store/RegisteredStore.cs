@@ -20,7 +20,7 @@ public sealed record RegisteredStore
     /// <summary>How much of the stored log has been applied, from 0 to 1, while the store is being opened.</summary>
     public double OpeningProgress { get; internal init; }
 
-    /// <summary>Why the store could not be opened; <see langword="null"/> if nothing has failed.</summary>
+    /// <summary>Why the last attempt to open the store failed; <see langword="null"/> if none has failed, or the store is open.</summary>
     public Exception? Failure { get; internal init; }
 
     /// <summary>The store; <see langword="null"/> if it is not open.</summary>

@@ -10,8 +10,8 @@ internal interface IStoreLifetime
     /// <param name="cancellationToken">Ends the wait. The store goes on opening.</param>
     Task OpenAsync(CancellationToken cancellationToken);
 
-    /// <summary>Tells whether the store is open, without opening it.</summary>
-    RegisteredStore Describe();
+    /// <summary>Tells whether the store is open, without opening it; <see langword="null"/> if it is no longer registered.</summary>
+    RegisteredStore? Describe();
 
     /// <summary>Completes when the store is closed; <see langword="null"/> until the host has begun to close it.</summary>
     Task? Stopping { get; }
@@ -19,7 +19,8 @@ internal interface IStoreLifetime
 
 /// <summary>
 /// Opens and closes the store of one registration in one container. The store is opened once: when the host starts, or when the store is
-/// first resolved. It is closed after the host's services have stopped, or when the container is disposed.
+/// first resolved. If that fails, the next caller tries again. The store is closed after the host's services have stopped, or when the
+/// container is disposed.
 /// </summary>
 /// <param name="provider">The container.</param>
 /// <param name="registration">The registration.</param>
@@ -37,7 +38,19 @@ internal sealed class StoreLifetime<TStore>(IServiceProvider provider, StoreRegi
     private OpeningProgress _progress = new();
     private bool _isConfiguring;
 
+    // Why the attempt before _opening has failed.
+    private Exception? _earlierFailure;
+
+    // The registration whose store this one shares, because both are for the same room.
+    private StoreLifetime<TStore>? _shared;
+
     public StoreRegistration<TStore> Registration => registration;
+
+    /// <inheritdoc cref="StoreDescriptors{TStore}.IsInUse" path="/summary"/>
+    public bool IsInUse =>
+        provider.GetService<StoreDescriptors<TStore>>()?.IsInUse(registration, All.Select(static one => one.Registration)) ?? true;
+
+    private IEnumerable<StoreLifetime<TStore>> All => provider.GetServices<StoreLifetime<TStore>>();
 
     public Task? Stopping => Volatile.Read(ref _stopping);
 
@@ -47,32 +60,33 @@ internal sealed class StoreLifetime<TStore>(IServiceProvider provider, StoreRegi
     {
         get
         {
-            var opening = Begin();
+            var opening = Begin().Opening;
             if (!canWait && !opening.IsCompleted)
             {
                 throw new InvalidOperationException(
                     $"'{typeof(TStore).Name}' is not open yet, and a browser cannot wait for it here. "
-                    + "Open the stores before the application runs: await host.Services.OpenStoresAsync().");
+                    + "Open the stores before the application runs: await host.Services.OpenStoresAsync().",
+                    _earlierFailure);
             }
 
             return opening.GetAwaiter().GetResult();
         }
     }
 
-    public Task OpenAsync(CancellationToken cancellationToken) => Begin().WaitAsync(cancellationToken);
+    public Task OpenAsync(CancellationToken cancellationToken) => Begin().Opening.WaitAsync(cancellationToken);
 
     public async Task<TStore> OpenAsync(IProgress<double>? progress, CancellationToken cancellationToken)
     {
-        var opening = Begin();
+        var (opening, reports) = Begin();
         if (progress is null || opening.IsCompleted) return await opening.WaitAsync(cancellationToken).ConfigureAwait(false);
-        _progress.Add(progress);
+        reports.Add(progress);
         try
         {
             return await opening.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
         finally
         {
-            _progress.Remove(progress);
+            reports.Remove(progress);
         }
     }
 
@@ -80,24 +94,22 @@ internal sealed class StoreLifetime<TStore>(IServiceProvider provider, StoreRegi
     {
         lock (_gate)
         {
-            return new RegisteredStore(typeof(TStore))
+            return _shared?.Describe() ?? new RegisteredStore(typeof(TStore))
             {
                 ServiceKey = registration.ServiceKey,
                 Room = _options?.Room,
                 OpeningProgress = _progress.Value,
-                Failure = _opening is { IsCompleted: true, IsCompletedSuccessfully: false } ? FindFailure(_opening) : null,
+                Failure = _opening is { IsCompletedSuccessfully: true } ? null : FindFailure(_opening) ?? _earlierFailure,
                 Store = _opening is { IsCompletedSuccessfully: true } ? (IGossipStore)_opening.Result : null,
             };
         }
-
-        static Exception FindFailure(Task failed) => failed.Exception?.InnerException ?? new TaskCanceledException(failed);
     }
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
         // Look the stores up now. When the host stops, its container may be disposed already.
         _ofHost = [.. provider.GetServices<IStoreLifetime>()];
-        return OpenAsync(cancellationToken);
+        return IsInUse ? OpenAsync(cancellationToken) : Task.CompletedTask;
     }
 
     /// <summary>
@@ -137,35 +149,42 @@ internal sealed class StoreLifetime<TStore>(IServiceProvider provider, StoreRegi
 
     public void Dispose() => Blocking.Wait(DisposeAsync);
 
-    /// <summary>Begins to open the store, unless that has begun before. The result completes when the store is open.</summary>
-    private Task<TStore> Begin()
+    private static Exception? FindFailure(Task? opening) =>
+        opening is { IsCanceled: true } ? new TaskCanceledException(opening) : opening?.Exception?.InnerException;
+
+    /// <summary>Begins to open the store, unless it is open or being opened. The task completes when the store is open.</summary>
+    private (Task<TStore> Opening, OpeningProgress Progress) Begin()
     {
         lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(_opening is null && _closing.IsCancellationRequested, typeof(TStore));
-            return _opening ??= BeginOnce();
+            // Begin anew after a failure, also with the options: the failed attempt has disposed of what they gave it.
+            if (FindFailure(_opening) is { } failure) (_earlierFailure, _opening, _options, _progress) = (failure, null, null, new());
+            if (_opening is null && _shared is null)
+            {
+                ObjectDisposedException.ThrowIf(_closing.IsCancellationRequested, typeof(TStore));
+                _opening = BeginAttempt();
+            }
+
+            return _opening is null ? _shared!.Begin() : (_opening, _progress);
         }
     }
 
     /// <summary>
-    /// Configures the store and begins to open it. If another registration stands for the same store, uses the store of that registration.
+    /// Configures the store and begins to open it. If another registration stands for the same store, notes that one instead, and returns
+    /// <see langword="null"/>.
     /// </summary>
     /// <remarks>
     /// The function that configures the store must run on the caller's thread. It may resolve other services, and for that it needs a lock
     /// of the container that the caller's thread may hold now. On another thread, it might wait for that lock for ever. If the function
     /// resolves the store that it configures, this class is called again on the same thread, and <see cref="GetOptions"/> throws.
     /// </remarks>
-    private Task<TStore> BeginOnce()
+    private Task<TStore>? BeginAttempt()
     {
         try
         {
             var options = GetOptions();
-            if (FindSameRoom(options) is { } other)
-            {
-                _progress = other._progress;
-                return other.Begin();
-            }
-
+            _shared = FindSameRoom(options);
+            if (_shared is not null) return null;
             if (options.OpeningProgress is { } configured) _progress.Add(configured);
             options = options with { OpeningProgress = _progress };
 
@@ -183,7 +202,7 @@ internal sealed class StoreLifetime<TStore>(IServiceProvider provider, StoreRegi
         }
     }
 
-    /// <summary>Returns the options of the store. Calls the function that configures them only once.</summary>
+    /// <summary>Returns the options of the store. Calls the function that configures them once for each attempt to open it.</summary>
     /// <exception cref="InvalidOperationException">That function needs the store itself.</exception>
     private StoreOptions GetOptions()
     {
@@ -210,29 +229,25 @@ internal sealed class StoreLifetime<TStore>(IServiceProvider provider, StoreRegi
     }
 
     /// <summary>
-    /// Finds an earlier registration for the same room, if neither registration has a key. The two registrations then share one store,
-    /// because a store cannot be open twice. <see langword="null"/> if there is no such registration.
+    /// Finds the registration whose store this one shares, because a store cannot be open twice. Of the registrations without a key for one
+    /// room, the last one that sets options counts. One that sets none must not move the log of an earlier one into memory.
     /// </summary>
-    private StoreLifetime<TStore>? FindSameRoom(StoreOptions options) => registration.IsKeyed
-        ? null
-        : provider.GetServices<StoreLifetime<TStore>>()
+    /// <returns><see langword="null"/> if this registration opens a store of its own.</returns>
+    private StoreLifetime<TStore>? FindSameRoom(StoreOptions options)
+    {
+        if (registration.ServiceKey is not null || !IsInUse) return null;
+
+        // Ask only registrations that rank higher. So all threads take the locks in the same order.
+        var winner = All
+            .Where(static other => other.Registration.ServiceKey is null && other.IsInUse)
+            .OrderBy(static other => other.Registration.HasOptions)
+            .Reverse()
             .TakeWhile(other => other != this)
-            .FirstOrDefault(other => !other.Registration.IsKeyed && IsSameRoom(other.GetOptions(), options));
+            .FirstOrDefault(other => IsSameRoom(other.GetOptions(), options));
+        if (winner is not null)
+            new CarefulLogger(options.LoggerFactory.CreateLogger($"Scuttlegen.{typeof(TStore).Name}")).RegisteredTwice(options.Room);
+        return winner;
+    }
 
     private static bool IsSameRoom(StoreOptions x, StoreOptions y) => x.Room == y.Room && Equals(x.Genesis, y.Genesis);
-}
-
-/// <summary>A registration of a store. All containers that are built from the same service collection share it.</summary>
-/// <param name="ServiceKey">The key by which the store is resolved; <see langword="null"/> if it has none.</param>
-/// <param name="Configure">Returns the options of the store.</param>
-/// <param name="Open">Opens the store.</param>
-internal sealed record StoreRegistration<TStore>(
-    object? ServiceKey,
-    Func<IServiceProvider, StoreOptions> Configure,
-    Func<IServiceProvider, StoreOptions, CancellationToken, ValueTask<TStore>> Open)
-{
-    /// <summary>
-    /// Whether the store is resolved by a key. Such a registration never shares its store with another one, even for the same room.
-    /// </summary>
-    public bool IsKeyed => ServiceKey is not null;
 }

@@ -20,7 +20,7 @@ public static class StoreServiceCollectionExtensions
         ArgumentNullException.ThrowIfNull(services);
         ArgumentNullException.ThrowIfNull(open);
         if (services.Any(static service => service.ServiceType == typeof(TStore) && !service.IsKeyedService)) return services;
-        return Add(services, serviceKey: null, new StoreRegistration<TStore>(
+        return Add(services, new StoreRegistration<TStore>(
             ServiceKey: null, static _ => new StoreOptions(), (provider, _, cancellationToken) => open(provider, cancellationToken)));
     }
 
@@ -30,6 +30,7 @@ public static class StoreServiceCollectionExtensions
     /// open. Code in a browser cannot wait: if the store is not open yet, it gets an <see cref="InvalidOperationException"/>. The store
     /// logs to the application's <see cref="ILoggerFactory"/>, unless <paramref name="configure"/> sets another.
     /// </summary>
+    /// <remarks>If the service <typeparamref name="TStore"/> is later removed or replaced, nothing opens this store.</remarks>
     /// <param name="services">The services of the application.</param>
     /// <param name="serviceKey">The key under which the store is resolved; <see langword="null"/> for none.</param>
     /// <param name="configure">Returns the options of the store. Gets the application's services and the default options.</param>
@@ -43,7 +44,7 @@ public static class StoreServiceCollectionExtensions
     {
         ArgumentNullException.ThrowIfNull(services);
         ArgumentNullException.ThrowIfNull(open);
-        return Add(services, serviceKey, new StoreRegistration<TStore>(
+        return Add(services, new StoreRegistration<TStore>(
             serviceKey,
             provider =>
             {
@@ -52,28 +53,48 @@ public static class StoreServiceCollectionExtensions
                 return configure(provider, options)
                     ?? throw new ArgumentException("The function that configures the store returned null.", nameof(configure));
             },
-            (_, options, cancellationToken) => open(_ => options, cancellationToken)));
+            (_, options, cancellationToken) => open(_ => options, cancellationToken))
+        {
+            HasOptions = configure is not null,
+        });
     }
 
-    private static IServiceCollection Add<TStore>(IServiceCollection services, object? serviceKey, StoreRegistration<TStore> registration)
+    private static IServiceCollection Add<TStore>(IServiceCollection services, StoreRegistration<TStore> registration)
         where TStore : class, IAsyncDisposable
     {
+        var key = registration.ServiceKey;
+        services.AddSingleton(new StoreDescriptors<TStore>(services));
         services.AddSingleton(provider => new StoreLifetime<TStore>(provider, registration, Blocking.IsPossible));
-        services.AddSingleton<IStoreLifetime>(FindLifetime);
         services.AddSingleton<IHostedService>(FindLifetime);
-        if (serviceKey is not null)
-        {
-            services.TryAddKeyedSingleton<IStoreOpener<TStore>>(serviceKey, (provider, _) => FindLifetime(provider));
-            return services.AddKeyedSingleton(serviceKey, (provider, _) => FindLifetime(provider).Store);
-        }
+        services.AddSingleton<IStoreLifetime>(
+            provider => FindLifetime(provider) is { IsInUse: true } lifetime ? lifetime : CreateReplaced(provider));
 
-        // Register an opener for the last store without a key, because a container returns the last one if there are several. If the
-        // application has registered an opener of its own, keep that.
-        services.TryAddSingleton<IStoreOpener<TStore>>(
-            static provider => provider.GetServices<StoreLifetime<TStore>>().Last(static lifetime => !lifetime.Registration.IsKeyed));
-        return services.AddSingleton(provider => FindLifetime(provider).Store);
+        // If the application has registered an opener of its own, keep that.
+        services.TryAddKeyedSingleton<IStoreOpener<TStore>>(
+            key, (provider, _) => (IStoreOpener<TStore>?)FindResolved(provider) ?? CreateReplaced(provider));
+        services.Add(registration.Descriptor = ServiceDescriptor.KeyedSingleton(key, (provider, _) => Resolve(provider)));
+        return services;
+
+        // A key names one store, also for code that asks for all services under that key.
+        TStore Resolve(IServiceProvider provider) => key is not null && DescriptorsOf(provider).IsFollowed(registration)
+            ? provider.GetRequiredKeyedService<TStore>(key)
+            : FindLifetime(provider).Store;
 
         StoreLifetime<TStore> FindLifetime(IServiceProvider provider) =>
             provider.GetServices<StoreLifetime<TStore>>().First(lifetime => ReferenceEquals(lifetime.Registration, registration));
+
+        // The lifetime of the store that the container resolves under the key; null if that is none of the generated registrations.
+        StoreLifetime<TStore>? FindResolved(IServiceProvider provider)
+        {
+            var last = DescriptorsOf(provider).FindLast(key);
+            return provider.GetServices<StoreLifetime<TStore>>().FirstOrDefault(lifetime => lifetime.Registration.Descriptor == last);
+        }
+
+        ReplacedStore<TStore> CreateReplaced(IServiceProvider provider) => new(
+            provider,
+            FindLifetime(provider),
+            isListed: DescriptorsOf(provider).FindLast(key) is { Lifetime: ServiceLifetime.Singleton } && FindResolved(provider) is null);
+
+        static StoreDescriptors<TStore> DescriptorsOf(IServiceProvider provider) => provider.GetRequiredService<StoreDescriptors<TStore>>();
     }
 }

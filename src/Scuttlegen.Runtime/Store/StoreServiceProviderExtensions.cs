@@ -23,12 +23,13 @@ public static class StoreServiceProviderExtensions
 
     /// <summary>
     /// Lists the registered stores, in the order of registration, and says which of them are open. Does not open any store. If a room is
-    /// registered twice, its store is listed twice.
+    /// registered twice, its store is listed twice. If the application has replaced a registration by a singleton of its own, that
+    /// singleton is resolved and listed.
     /// </summary>
     /// <param name="services">The application's services.</param>
     public static ImmutableArray<RegisteredStore> GetRegisteredStores(this IServiceProvider services)
     {
         ArgumentNullException.ThrowIfNull(services);
-        return [.. services.GetServices<IStoreLifetime>().Select(static lifetime => lifetime.Describe())];
+        return [.. services.GetServices<IStoreLifetime>().Select(static lifetime => lifetime.Describe()).OfType<RegisteredStore>()];
     }
 }
