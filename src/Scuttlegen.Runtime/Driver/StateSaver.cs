@@ -25,14 +25,22 @@ internal sealed class StateSaver<TState>(ISavedStates storage, ChainHash build, 
     // saving a large state takes only a small share of the time.
     private const int PausePerSave = 30;
 
+    // The pause before a failed save is tried again. It doubles with each failure in a row, because the cause may stay.
+    private static readonly TimeSpan FirstRetryPause = TimeSpan.FromSeconds(5), LongestRetryPause = TimeSpan.FromHours(1);
+
     // Null if the storage cannot find single batches. The store then reads all batches at each opening.
     private readonly IBatchLookup? _lookup = storage as IBatchLookup;
+    private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // Set once a state holds a value that would not be the same after saving and reading it. From then on, no state is saved.
     private bool _isOff;
 
-    // Whether the last save has failed. The replica counts its updates as saved all the same.
-    private bool _hasFailed;
+    // Whether the last save that has ended has failed. The replica counts its updates as saved all the same.
+    private volatile bool _hasFailed;
+
+    // Whether the pause after a failed save is still running.
+    private volatile bool _isPausing;
+    private TimeSpan _retryPause = FirstRetryPause;
 
     // The saved state contains all batches up to this place in the stored log. Null if the place is not known.
     private long? _savedEnd;
@@ -75,16 +83,21 @@ internal sealed class StateSaver<TState>(ISavedStates storage, ChainHash build, 
 
     /// <summary>
     /// Begins to save the state if enough updates are new. Unless the store is being closed, the last save must also have ended, and be
-    /// long enough ago (<see cref="PausePerSave"/>). Another thread encodes and writes the state. Needs the driver's lock.
+    /// long enough ago (<see cref="PausePerSave"/>). Another thread encodes and writes the state. A save that has failed is repeated after
+    /// a pause, and when the store is closed. Needs the driver's lock.
     /// </summary>
     /// <param name="replica">The replica. All updates that it has received must be stored.</param>
     /// <param name="isLast">Whether the store is being closed.</param>
+    /// <param name="wakeup">Is set when a failed save has to be repeated.</param>
     /// <param name="abandoned">Cancelled when the store gives up writing.</param>
-    public void BeginSaving(Replica<TState> replica, bool isLast, CancellationToken abandoned)
+    public void BeginSaving(Replica<TState> replica, bool isLast, Wakeup wakeup, CancellationToken abandoned)
     {
-        var newUpdates = replica.UpdateCount - (isLast && _hasFailed ? 0 : replica.SavedCount);
-        if (_isOff || newUpdates < (isLast ? FewestUpdatesWhenClosing : FewestUpdatesWhileRunning)) return;
-        if (!isLast && (!Saving.IsCompleted || time.GetElapsedTime(_lastStart) < PausePerSave * _lastDuration)) return;
+        // A save that is still running may fail, so its updates do not count as saved yet.
+        var isRunning = !Saving.IsCompleted;
+        var fewest = isLast ? FewestUpdatesWhenClosing : FewestUpdatesWhileRunning;
+        var hasEnoughNew = replica.UpdateCount - replica.SavedCount >= fewest;
+        if (_isOff || !(hasEnoughNew || ((isRunning || _hasFailed) && replica.UpdateCount >= fewest))) return;
+        if (!isLast && (isRunning || IsTooEarly())) return;
         if (replica.Save() is not { } state) return;
 
         // If the feeds hold every stored batch, note where the stored log ends, so that the next opening can skip the batches up to there.
@@ -92,24 +105,47 @@ internal sealed class StateSaver<TState>(ISavedStates storage, ChainHash build, 
         var end = state.HoldsAllStored ? _lookup?.End : null;
         _lastStart = time.GetTimestamp();
         var earlier = Saving;
-        Saving = Task.Run(() => SaveAsync(earlier, replica, state, end, abandoned), CancellationToken.None);
+        Saving = Task.Run(
+            async () =>
+            {
+                // When the store is closed, an earlier save may still be running. Wait for its end, so that it does not overwrite this
+                // newer state.
+                await earlier.ConfigureAwait(false);
+                if (hasEnoughNew || _hasFailed) await SaveAsync(replica, state, end, abandoned).ConfigureAwait(false);
+                _isPausing = _hasFailed;
+            },
+            CancellationToken.None);
+        if (!isLast) _ = PauseAfterFailureAsync(Saving, wakeup);
     }
 
-    private async Task SaveAsync(
-        Task earlier, Replica<TState> replica, SavedState<TState> state, long? end, CancellationToken abandoned)
+    /// <summary>Ends the pause after a failed save, so that its timer does not keep a closed store in memory.</summary>
+    public void Close() => _closed.TrySetResult();
+
+    private bool IsTooEarly() => _hasFailed ? _isPausing : time.GetElapsedTime(_lastStart) < PausePerSave * _lastDuration;
+
+    /// <summary>If a save fails, waits and then wakes the driver's loop. In an idle store, no other turn might follow.</summary>
+    private async Task PauseAfterFailureAsync(Task saving, Wakeup wakeup)
+    {
+        await saving.ConfigureAwait(false);
+        if (!_hasFailed) return;
+        var pause = _retryPause;
+        _retryPause = 2 * pause < LongestRetryPause ? 2 * pause : LongestRetryPause;
+        await _closed.Task.WaitAsync(pause, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _isPausing = false;
+        wakeup.Set();
+    }
+
+    private async Task SaveAsync(Replica<TState> replica, SavedState<TState> state, long? end, CancellationToken abandoned)
     {
         try
         {
-            // When the store is closed, an earlier save may still be running. Wait for its end, so that it does not overwrite this newer
-            // state.
-            await earlier.ConfigureAwait(false);
             var bytes = state.ToBytes(replica.Table, build, out var loss);
             if (loss is null)
             {
                 var encrypted = replica.EncryptSaved(bytes);
                 await storage.WriteStateAsync(encrypted, abandoned).ConfigureAwait(false);
                 if (end is { } place) await _lookup!.NoteEndAsync(encrypted, place, abandoned).ConfigureAwait(false);
-                (_lastDuration, _hasFailed) = (time.GetElapsedTime(_lastStart), false);
+                (_lastDuration, _retryPause, _hasFailed) = (time.GetElapsedTime(_lastStart), FirstRetryPause, false);
                 return;
             }
 

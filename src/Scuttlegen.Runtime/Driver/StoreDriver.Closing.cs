@@ -46,6 +46,7 @@ internal sealed partial class StoreDriver<TState>
         if (_transport is not null && _options.OwnsTransport)
             await RunClosingStepAsync(() => _transport.DisposeAsync().AsTask(), CancellationToken.None).ConfigureAwait(false);
         if (Saver is not null) await RunClosingStepAsync(() => Saver.Saving, timeout.Token).ConfigureAwait(false);
+        Saver?.Close();
         await RunClosingStepAsync(() => _storage.DisposeAsync().AsTask(), CancellationToken.None).ConfigureAwait(false);
         await RunClosingStepAsync(DisposeKeys, CancellationToken.None).ConfigureAwait(false);
         using (_gate.Enter())

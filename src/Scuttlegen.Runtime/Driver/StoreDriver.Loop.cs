@@ -59,7 +59,7 @@ internal sealed partial class StoreDriver<TState>
         {
             turn = NoteStored(output, failure);
             (self, lastOwnSequence) = (_replica.Self, _replica.LastOwnSequence);
-            if (failure is null) Saver?.BeginSaving(_replica, isLast, _abandoned.Token);
+            if (failure is null) Saver?.BeginSaving(_replica, isLast, _wakeup, _abandoned.Token);
             if (!isLast) BeginBackgroundWork();
         }
 
