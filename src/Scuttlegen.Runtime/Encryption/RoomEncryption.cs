@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-using System.Security.Cryptography;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -162,38 +160,19 @@ internal sealed class RoomEncryption(StoreId store, IRoomCipher? cipher)
         TryOpen(key, probe, AssociatedDataOfProbe(), "probe");
 
     /// <summary>
-    /// Hides the hash of the state, which heartbeats carry, by XOR with a mask (<see cref="MaskOf"/>). Otherwise anybody could guess the
-    /// state and check the guess with the hash.
+    /// Encrypts the hash of the state, which heartbeats carry. Otherwise anybody could guess the state and check the guess with the hash.
     /// </summary>
     /// <returns>The hidden hash and the key that reveals it. If this peer has no key, the hash itself.</returns>
     public (ulong Hash, RoomKeyId? Key) Hide(ulong stateHash, ulong digest, ChainHash fingerprint, ulong missingKeys) =>
-        cipher?.CurrentKey is { } key ? (stateHash ^ MaskOf(key, digest, fingerprint, missingKeys), key) : (stateHash, null);
+        cipher?.CurrentKey is { } key
+            ? (new StateHashCipher(cipher, key, store, digest, fingerprint, missingKeys).Encrypt(stateHash), key)
+            : (stateHash, null);
 
     /// <summary>The state hash that a heartbeat hides; <see langword="null"/> if this peer lacks the key that reveals it.</summary>
     public ulong? Reveal(ulong hidden, RoomKeyId? key, ulong digest, ChainHash fingerprint, ulong missingKeys) =>
-        key is not { } id ? hidden : Holds(id) ? hidden ^ MaskOf(id, digest, fingerprint, missingKeys) : null;
-
-    /// <summary>
-    /// The mask that hides a state hash: the first 8 bytes of the cipher's key stream. If one mask hides two different hashes, anybody can
-    /// compute their XOR. So the nonce, which determines the mask, is made from all that determines the state: the digest, the fingerprint
-    /// of the code, and the room keys that the peer lacks. Peers that use the same mask then hide the same hash, unless they have diverged.
-    /// </summary>
-    private ulong MaskOf(RoomKeyId key, ulong digest, ChainHash fingerprint, ulong missingKeys)
-    {
-        const int domainSize = 18;
-        Span<byte> input = stackalloc byte[domainSize + StoreId.Size + sizeof(ulong) + ChainHash.Size + sizeof(ulong)];
-        Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        "scuttlegen state 1"u8.CopyTo(input);
-        store.CopyTo(input[domainSize..]);
-        BinaryPrimitives.WriteUInt64BigEndian(input[(domainSize + StoreId.Size)..], digest);
-        fingerprint.CopyTo(input[(domainSize + StoreId.Size + sizeof(ulong))..]);
-        BinaryPrimitives.WriteUInt64BigEndian(input[^sizeof(ulong)..], missingKeys);
-        SHA256.HashData(input, hash);
-        Span<byte> zeros = stackalloc byte[sizeof(ulong)], stream = stackalloc byte[sizeof(ulong) + IRoomCipher.TagSize];
-        zeros.Clear();
-        cipher!.Encrypt(key, hash[..IRoomCipher.NonceSize], [], zeros, stream);
-        return BinaryPrimitives.ReadUInt64BigEndian(stream);
-    }
+        key is not { } id ? hidden
+        : Holds(id) ? new StateHashCipher(cipher!, id, store, digest, fingerprint, missingKeys).Decrypt(hidden)
+        : null;
 
     /// <summary>
     /// Reads the wall clock and the kinds at the beginning of a decrypted body, and checks the updates after them. Sets

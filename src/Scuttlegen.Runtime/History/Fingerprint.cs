@@ -16,7 +16,10 @@ internal static class Fingerprint
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);
         writer.WriteArrayHeader(4);
-        writer.WriteString("scuttlegen fingerprint 1");
+
+        // Raise this number when heartbeats carry the state hash in another form. Then peers of other versions never compare states with
+        // this one, even if a build tool has removed the ids of the modules.
+        writer.WriteString("scuttlegen fingerprint 2");
         writer.WriteString(table.Contract);
         writer.WriteArrayHeader(table.CodeVersions.Length);
         foreach (var version in table.CodeVersions.Sort()) WriteGuid(ref writer, version);

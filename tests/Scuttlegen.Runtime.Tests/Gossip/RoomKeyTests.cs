@@ -278,6 +278,27 @@ public class RoomKeyTests
         Assert.DoesNotContain(a.Output.Events, happened => happened is DivergenceDetected);
     }
 
+    /// <summary>With that XOR, anybody could check a guess of the two states.</summary>
+    [Fact]
+    public void Diverged_peers_do_not_reveal_the_xor_of_their_state_hashes()
+    {
+        var encryption = new RoomEncryption(Lab.Store, new TestCipher(1, 1));
+        const ulong hash = 0x0123456789abcdef, digest = 7;
+        var hidden = encryption.Hide(hash, digest, default, 0).Hash;
+        for (var bit = 0; bit < 64; bit++)
+        {
+            var difference = 1UL << bit;
+            var (other, key) = encryption.Hide(hash ^ difference, digest, default, 0);
+
+            // Each half changes, and not by the half of the difference.
+            Assert.DoesNotContain((uint)(hidden ^ other), new[] { 0U, (uint)difference, (uint)(difference >> 32) });
+            Assert.DoesNotContain((uint)((hidden ^ other) >> 32), new[] { 0U, (uint)difference, (uint)(difference >> 32) });
+            Assert.Equal(hash ^ difference, encryption.Reveal(other, key, digest, default, 0));
+        }
+
+        Assert.NotEqual(hidden, encryption.Hide(hash, digest + 1, default, 0).Hash);
+    }
+
     [Fact]
     public void A_restored_peer_re_issues_encrypted_updates_once_it_has_their_key()
     {
