@@ -39,6 +39,7 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
 
         var health = store.Health;
         if (health.Fault is { } fault) return new(failed, fault.Message, fault);
+        if (health.MissingCut is { } missing) return new(failed, missing.Message);
         if (health.Halt is { } halt) return new(failed, halt.Message, halt.Reason);
         if (health.StoringFor > options.StoringTimeout)
         {

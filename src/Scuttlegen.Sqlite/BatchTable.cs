@@ -240,7 +240,7 @@ internal sealed class BatchTable
     /// <summary>Finds the rows of all batches that a new cut covers, or that are forgotten by now.</summary>
     private PassedRows FindPassed(StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten)
     {
-        var covered = cut.Covered.ToDictionary(static part => part.Source);
+        var covered = (cut.IsLost ? [] : cut.Covered).ToDictionary(static part => part.Source);
         var passed = new PassedRows();
         var row = 0L;
         using var select = new Statement(_file.Database, _file.Path, "SELECT id, source, header FROM batch ORDER BY id");

@@ -27,6 +27,9 @@ internal sealed class CutTable
         Load();
     }
 
+    /// <summary>All of the cut but its snapshot; <see langword="null"/> if the log was not cut.</summary>
+    public CutHead? Head => _head;
+
     /// <summary>The rows of batches that reading passes over.</summary>
     public PassedRows Passed => _head?.Passed ?? new PassedRows();
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Sqlite;
@@ -20,24 +21,70 @@ internal sealed class DamagedCuts(DamagedRows rows)
         pieces[rows.RowId] = new Piece(page, cell, kind);
     }
 
-    /// <summary>Finds the newest cut of which no piece is missing.</summary>
-    public (StoredCut Cut, PassedRows Passed)? FindNewest()
+    /// <summary>Finds the newest cut of which no piece is missing, and what is left of a later one that is damaged.</summary>
+    /// <param name="wasCut">Whether the file's header says that the log was cut.</param>
+    /// <returns>The intact cut, what is left of the damaged one, and the rows that the newest readable head passes over.</returns>
+    public (StoredCut? Intact, CutRemnant? Damaged, PassedRows Passed) FindNewest(bool wasCut)
     {
+        (CutRemnant? damaged, PassedRows? passed) = (null, null);
         foreach (var (_, pieces) in _cuts.OrderByDescending(static cut => cut.Key))
         {
-            try
-            {
-                var head = CutHead.Read(Join(pieces, CutPiece.Head));
-                var snapshot = Join(pieces, CutPiece.Snapshot);
-                if (snapshot.Length == head.SnapshotLength) return (new StoredCut(head.Record, snapshot, head.Covered), head.Passed);
-            }
-            catch (WireFormatException)
-            {
-                // A piece of its head is missing.
-            }
+            var head = TryReadHead(pieces);
+            var snapshot = Join(pieces, CutPiece.Snapshot);
+            passed ??= head?.Passed;
+            if (head is { Record.IsEmpty: false } && snapshot.Length == head.SnapshotLength)
+                return (new StoredCut(head.Record, snapshot, head.Covered), damaged, passed!);
+
+            // The mark of an earlier recovery has an empty record. If it names no parts, that recovery found a loss of unknown size.
+            damaged ??= head is { Record.IsEmpty: true, Covered.IsEmpty: true }
+                ? new CutRemnant(Covered: null, IsLoss: true)
+                : new CutRemnant(head?.Covered ?? TryReadCovered(snapshot));
         }
 
-        return null;
+        return (null, damaged ?? (wasCut ? new CutRemnant(Covered: null) : null), passed ?? new PassedRows());
+    }
+
+    /// <summary>Reads the list of feeds at the beginning of a snapshot. Each item begins with a source and its last sequence.</summary>
+    /// <returns><see langword="null"/> if the snapshot is encrypted, or its first pieces are missing.</returns>
+    private static ImmutableArray<CoveredPart>? TryReadCovered(ReadOnlySpan<byte> snapshot)
+    {
+        try
+        {
+            var reader = new CborReader(snapshot);
+            var members = reader.ReadArrayHeader();
+            if (members < 3) return null;
+            List<CoveredPart> covered = [];
+            for (var feeds = reader.ReadArrayHeader(); feeds > 0; feeds--)
+            {
+                var fields = reader.ReadArrayHeader();
+                covered.Add(new CoveredPart(reader.ReadSource(), reader.ReadUInt64(), Time: 0, ChainHash: default, HasBranches: false));
+                reader.SkipValues(Math.Max(0, fields - 2));
+            }
+
+            if (covered.Count > 0) return covered.ToImmutableArray();
+
+            // Encrypted bytes may happen to begin like an empty list, so believe that only if the rest is well-formed.
+            reader.SkipValues(members - 1);
+            reader.EnsureEnd();
+            return ImmutableArray<CoveredPart>.Empty;
+        }
+        catch (WireFormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <returns><see langword="null"/> if a piece of the head is missing.</returns>
+    private CutHead? TryReadHead(SortedDictionary<long, Piece> pieces)
+    {
+        try
+        {
+            return CutHead.Read(Join(pieces, CutPiece.Head));
+        }
+        catch (WireFormatException)
+        {
+            return null;
+        }
     }
 
     private bool TryRead(out long number, out CutPiece kind, out ReadOnlyMemory<byte> bytes)
@@ -64,3 +111,8 @@ internal sealed class DamagedCuts(DamagedRows rows)
 
     private readonly record struct Piece(long Page, int Cell, CutPiece Kind);
 }
+
+/// <summary>What is known of a damaged cut.</summary>
+/// <param name="Covered">The parts of the feeds that it covered; <see langword="null"/> if they cannot be read.</param>
+/// <param name="IsLoss">Whether an earlier recovery has found that updates are missing without it.</param>
+internal sealed record CutRemnant(ImmutableArray<CoveredPart>? Covered, bool IsLoss = false);

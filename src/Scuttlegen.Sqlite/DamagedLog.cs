@@ -15,7 +15,7 @@ internal sealed class DamagedLog : IDisposable
     private readonly HashSet<long> _sourcesWithProof = [];
     private readonly HashSet<long> _sourcesWithRottenProof = [];
     private readonly DamagedCuts _cuts;
-    private readonly PassedRows _passed = new();
+    private readonly PassedRows _passed;
     private long _selfId;
 
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -29,7 +29,7 @@ internal sealed class DamagedLog : IDisposable
         // Sources first: a batch's checksum covers its source's name, the row only its number.
         ForEachRow(FindIdentity, cancellationToken);
         ForEachRow(FindRecord, cancellationToken);
-        if (_cuts.FindNewest() is { } found) (Cut, _passed) = found;
+        (Cut, DamagedCut, _passed) = _cuts.FindNewest(wasCut: FormatVersion == LogFile.CutFormatVersion);
 
         // Forgotten batches may still be in free pages.
         _batches.RemoveAll(place => _passed.IsForgotten(place.RowId));
@@ -38,6 +38,9 @@ internal sealed class DamagedLog : IDisposable
 
     /// <summary>The newest intact cut; <see langword="null"/> if there is none.</summary>
     public StoredCut? Cut { get; }
+
+    /// <summary>What is left of the newest cut; <see langword="null"/> if that is intact, or there is none.</summary>
+    public CutRemnant? DamagedCut { get; }
 
     /// <summary>Whether the file's header says that it is a log; a damaged one may not.</summary>
     public bool HasHeader { get; private set; }

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Scuttlegen.Sqlite;
 
 /// <summary>
@@ -10,7 +12,10 @@ internal sealed class LogReader : IDisposable
 
     private readonly LogFile _file;
     private readonly StoredSources _sources;
-    private readonly CutTable _cuts;
+    private readonly CutTable? _cuts;
+
+    // Why the cut's head cannot be read, if _cuts is null. The batches can be read without it.
+    private readonly FeedStorageException? _cutDamage;
     private readonly ProofTable _proofs;
     private readonly Statement _selectOne;
 
@@ -18,7 +23,15 @@ internal sealed class LogReader : IDisposable
     {
         _file = file;
         _sources = new StoredSources(file);
-        _cuts = new CutTable(file);
+        try
+        {
+            _cuts = new CutTable(file);
+        }
+        catch (FeedStorageException damaged) when (damaged.Error == FeedStorageError.Damaged)
+        {
+            _cutDamage = damaged;
+        }
+
         _proofs = new ProofTable(file, _sources);
         _selectOne = file.Prepare(Columns + "WHERE id = ?1");
     }
@@ -31,6 +44,12 @@ internal sealed class LogReader : IDisposable
 
     /// <summary>The source under which the log's peer writes.</summary>
     public Source Self => _file.Self;
+
+    /// <summary>Whether the log was recovered without its cut (<see cref="StoredCut.IsLost"/>).</summary>
+    public bool IsCutLost => _cuts?.Head is { Record.IsEmpty: true };
+
+    /// <summary>The parts of the feeds that the cut covers, even if its snapshot is damaged or lost; empty if they are not known.</summary>
+    public ImmutableArray<CoveredPart> Covered => _cuts?.Head?.Covered ?? [];
 
     /// <exception cref="FeedStorageException">There is no log at the path, a store has it open, or it is damaged.</exception>
     public static LogReader Open(string path)
@@ -47,9 +66,9 @@ internal sealed class LogReader : IDisposable
         }
     }
 
-    /// <summary>Reads the cut with which the log begins; <see langword="null"/> if it was not cut.</summary>
+    /// <summary>Reads the cut with which the log begins; <see langword="null"/> if it was not cut, or the cut is lost.</summary>
     /// <exception cref="FeedStorageException">It is damaged.</exception>
-    public StoredCut? ReadCut() => _cuts.Read();
+    public StoredCut? ReadCut() => IsCutLost ? null : (_cuts ?? throw _cutDamage!).Read();
 
     /// <summary>Reads the fork proofs.</summary>
     /// <exception cref="FeedStorageException">One of them is damaged.</exception>
@@ -101,10 +120,11 @@ internal sealed class LogReader : IDisposable
 
     public void Dispose() => _file.Dispose();
 
-    /// <summary>Rows are numbered without gaps, except where forgotten batches were deleted.</summary>
-    private long Follow(long row, long next) => _cuts.Passed.NextAfter(row, passesCovered: false).Before == next - 1
-        ? next
-        : throw SqliteErrors.Damaged(_file.Path, $"batch {next} follows batch {row}");
+    /// <summary>Rows are numbered without gaps, except where forgotten batches were deleted. Only the cut lists those.</summary>
+    private long Follow(long row, long next) =>
+        (_cuts is null ? next > row : _cuts.Passed.NextAfter(row, passesCovered: false).Before == next - 1)
+            ? next
+            : throw SqliteErrors.Damaged(_file.Path, $"batch {next} follows batch {row}");
 
     private Source SourceIn(Statement select, long row) => _sources.TryGet(select.GetInt64(1), out var source)
         ? source

@@ -16,9 +16,15 @@ internal sealed class LogRecovery(string path, StoreId store)
     private readonly FeedContinuity _continuity = new(store);
     private readonly Dictionary<Source, (ulong Dropped, string Problem)> _broken = [];
 
+    // The kept batches that follow a gap: the sequence before the first of them, the last sequence, and how many updates they hold.
+    private readonly Dictionary<Source, (ulong Before, ulong Last, ulong Count)> _waiting = [];
+
     // Whether the intact beginning of a feed was refused: the chain of every feed begins with the store's id.
     private bool _hasOtherFeeds;
     private bool _keepsCut;
+
+    // The cut of the new log: the intact one, or the mark of a lost one.
+    private StoredCut? _cut;
 
     /// <summary>Whether a recovery was interrupted between its renames: there is no log, but there are parts of one.</summary>
     public static bool WasInterrupted(string path) => !File.Exists(path) && File.Exists(NewPathOf(path));
@@ -37,11 +43,15 @@ internal sealed class LogRecovery(string path, StoreId store)
             Write(old, self, cancellationToken);
             if (File.Exists(_new + "-wal")) throw new IOException($"What was recovered could not be written to '{_new}'.");
             Refuse(old, foundFeeds: Keeps(old));
-            var covered = old.Cut is { } cut && _keepsCut ? cut.Covered.Select(static part => (part.Source, HasUnreadable: false)) : [];
+            var covered = (_cut?.Covered ?? []).Select(static part => (part.Source, HasUnreadable: false));
             var feeds = old.Sources.Concat(covered).DistinctBy(static found => found.Source).Select(Describe).ToImmutableArray();
             var (before, unreadable, unreadableProofs, missing) = (old.Self, old.UnreadableBatches, old.UnreadableProofs, old.MissingPages);
             old.Dispose();
-            return new RecoveryReport(path, PutInPlace(), self, before, feeds, unreadable, unreadableProofs) { MissingPages = missing };
+            return new RecoveryReport(path, PutInPlace(), self, before, feeds, unreadable, unreadableProofs)
+            {
+                MissingPages = missing,
+                IsCutLost = _cut is { IsLost: true },
+            };
         }
         catch (Exception refused) when (refused is UnauthorizedAccessException or (IOException and not FeedStorageException))
         {
@@ -107,14 +117,17 @@ internal sealed class LogRecovery(string path, StoreId store)
             _hasOtherFeeds |= !_keepsCut;
         }
 
+        // The batches after a damaged cut follow gaps. They are kept, because other peers can give back the cut, but perhaps not them.
+        if (old.DamagedCut is not null) _continuity.TryBeginAfter(MarkOfLoss([]), out _);
+
         // What counts of a feed depends on them.
         batches.Record(self, [.. old.Proofs.Where(proof => _continuity.TryFreeze(proof, out _))]);
         List<StoredBatch> kept = [];
         var bytes = 0;
-        foreach (var batch in old.ReadBatches())
+        foreach (var batch in _continuity.InFeedOrder(old.ReadBatches()))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (!Continues(batch)) continue;
+            if (!IsKept(batch)) continue;
             kept.Add(batch);
             bytes += batch.Header.Length + batch.Body.Length + batch.Signature.Length + 128;
             if (bytes < BytesPerAppend) continue;
@@ -124,14 +137,43 @@ internal sealed class LogRecovery(string path, StoreId store)
         }
 
         batches.Append(kept);
-        if (_keepsCut) batches.WriteCut(old.Cut!, ImmutableDictionary<Source, ulong>.Empty);
+        _cut = FindLoss(old) ?? (_keepsCut ? old.Cut : null);
+        if (_cut is not null) batches.WriteCut(_cut, ImmutableDictionary<Source, ulong>.Empty);
     }
 
-    private bool Continues(in StoredBatch batch)
+    private static StoredCut MarkOfLoss(ImmutableArray<CoveredPart> covered) => new(Record: default, Snapshot: default, covered);
+
+    /// <summary>Returns the mark of a lost cut, if the cut is damaged and the kept batches do not make up for it.</summary>
+    private StoredCut? FindLoss(DamagedLog old)
+    {
+        if (old.DamagedCut is not { } damaged) return null;
+        var ends = (damaged.Covered ?? old.Cut?.Covered ?? [])
+            .Select(static part => (part.Source, part.Sequence))
+            .Concat(_waiting.Select(static gap => (Source: gap.Key, Sequence: gap.Value.Before)))
+            .Where(static end => end.Sequence > 0)
+            .GroupBy(static end => end.Source, static end => end.Sequence)
+            .Select(static ofSource => new CoveredPart(ofSource.Key, ofSource.Max(), Time: 0, ChainHash: default, HasBranches: false))
+            .ToImmutableArray();
+        if (ends.Any(end => _continuity.LastSequenceOf(end.Source) < end.Sequence)) return MarkOfLoss(ends);
+
+        // If nothing says what the cut covered, then missing rows are a sign of forgotten batches. So is a log without any batch.
+        var lacksBatches = old.UnreadableBatches > 0 || old.BatchCount == 0;
+        return damaged.IsLoss || (damaged.Covered is null && lacksBatches) ? MarkOfLoss([]) : null;
+    }
+
+    private bool IsKept(in StoredBatch batch)
     {
         if (_continuity.TryContinue(batch, out var problem)) return true;
 
         var (first, count) = BatchTable.RangeOf(batch.Header.Span);
+        if (_continuity.FollowsGap(batch))
+        {
+            // A batch may be stored twice. Count it once.
+            var (before, last, updates) = _waiting.GetValueOrDefault(batch.Source, (first - 1, 0UL, 0UL));
+            if (first > last) _waiting[batch.Source] = (before, first + count - 1, updates + count);
+            return true;
+        }
+
         _hasOtherFeeds |= first == 1;
 
         // The first problem is the cause of those that follow, unless they are of other branches.
@@ -143,7 +185,10 @@ internal sealed class LogRecovery(string path, StoreId store)
     private RecoveredFeed Describe((Source Source, bool HasUnreadable) found)
     {
         var (dropped, problem) = _broken.TryGetValue(found.Source, out var broken) ? broken : (0, found.HasUnreadable ? "what follows cannot be read" : null);
-        return new RecoveredFeed(found.Source, _continuity.LastSequenceOf(found.Source), dropped, problem);
+        return new RecoveredFeed(found.Source, _continuity.LastSequenceOf(found.Source), dropped, problem)
+        {
+            Waiting = _waiting.GetValueOrDefault(found.Source).Count,
+        };
     }
 
     private string PutInPlace()

@@ -27,9 +27,16 @@ public sealed record RecoveryReport(
     /// </summary>
     public long MissingPages { get; init; }
 
+    /// <summary>
+    /// Whether the cut with which the log began is damaged, and the log does not hold all updates that it covered. The store then reports
+    /// <see cref="CutMissing"/> until another peer has given back the cut.
+    /// </summary>
+    public bool IsCutLost { get; init; }
+
     /// <summary>Whether nothing is known to be lost.</summary>
     public bool FoundNoLoss =>
-        MissingPages == 0 && UnreadableBatches == 0 && UnreadableProofs == 0 && Feeds.All(static feed => feed.Problem is null);
+        !IsCutLost && MissingPages == 0 && UnreadableBatches == 0 && UnreadableProofs == 0
+        && Feeds.All(static feed => feed.Problem is null);
 
     /// <summary>The report as lines for a person.</summary>
     public override string ToString()
@@ -44,6 +51,7 @@ public sealed record RecoveryReport(
                 $"The file ended too early: {MissingPages} of its pages were missing. The updates in them are not counted here.\n");
         }
 
+        if (IsCutLost) text.Append("The snapshot with which the log began is lost. The state is incomplete until another peer sends it.\n");
         if (UnreadableBatches > 0) text.Append(CultureInfo.InvariantCulture, $"At least {UnreadableBatches} batches could not be read.\n");
         if (UnreadableProofs > 0) text.Append(CultureInfo.InvariantCulture, $"At least {UnreadableProofs} fork proofs could not be read.\n");
         foreach (var feed in Feeds) text.Append(CultureInfo.InvariantCulture, $"{feed}\n");
@@ -61,8 +69,17 @@ public sealed record RecoveryReport(
 /// <param name="Problem">What is wrong after sequence <paramref name="Kept"/>; <see langword="null"/> if nothing was found to be wrong.</param>
 public sealed record RecoveredFeed(Source Source, ulong Kept, ulong Dropped, string? Problem)
 {
+    /// <summary>
+    /// How many more updates were kept although earlier ones are missing. That is done only in a log that was cut. They count again once
+    /// another peer has sent the cut or the missing updates.
+    /// </summary>
+    public ulong Waiting { get; init; }
+
     /// <summary>The feed's line of the report.</summary>
-    public override string ToString() => string.Create(
-        CultureInfo.InvariantCulture,
-        $"Source {Source:S}: kept {Kept} updates{(Problem is null ? "." : $", dropped {Dropped} found beyond them: {Problem}.")}");
+    public override string ToString()
+    {
+        var waiting = Waiting > 0 ? $", and {Waiting} later ones that wait for missing updates" : "";
+        var end = Problem is null ? "." : $", dropped {Dropped} found beyond them: {Problem}.";
+        return string.Create(CultureInfo.InvariantCulture, $"Source {Source:S}: kept {Kept} updates{waiting}{end}");
+    }
 }

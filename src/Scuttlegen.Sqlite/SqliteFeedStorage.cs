@@ -45,6 +45,8 @@ public sealed partial class SqliteFeedStorage : IFeedStorage, ICutStorage, ICopy
     /// <para>It needs neither the file's header nor its inner pages: it looks for batches whose checksum fits, and of these keeps the ones that the chain joins to
     /// the beginning of their feed, and of a feed that forked also the branches and the fork proof, so that it stays frozen. The peer keeps its <see cref="PeerId"/> and goes on under a new incarnation, always: also a log that looks intact may have lost
     /// its end, and what this peer wrote there may be known to others.</para>
+    /// <para>In a log that was cut, it also keeps the intact batches after a gap, even if the cut is damaged
+    /// (<see cref="RecoveredFeed.Waiting"/>). It holds these in memory meanwhile.</para>
     /// <para>Takes memory for some 150 bytes per batch, and on disk as much room as the log. Interrupted or failed, it has changed nothing, or says when the
     /// store is opened that it must be called again.</para>
     /// </remarks>

@@ -45,12 +45,13 @@ public sealed class CutRecoveryTests : IDisposable
     }
 
     [Fact]
-    public async Task Nothing_is_kept_if_the_snapshot_is_damaged_and_the_covered_updates_are_forgotten()
+    public async Task Later_updates_wait_if_the_snapshot_is_damaged_and_the_covered_updates_are_forgotten()
     {
         await WriteAsync(forgets: true);
         Sql("UPDATE cut SET bytes = zeroblob(length(bytes)) WHERE kind = 1");
         var report = await SqliteFeedStorage.RecoverAsync(Log, LedgerId, Cancel);
-        Assert.Equal((0UL, (ulong)Later), (Assert.Single(report.Feeds).Kept, report.Feeds[0].Dropped));
+        Assert.Equal(new RecoveredFeed(_source, Kept: 0, Dropped: 0, Problem: null) { Waiting = Later }, Assert.Single(report.Feeds));
+        Assert.Equal((true, false), (report.IsCutLost, report.FoundNoLoss));
         _state = Ledger.Initial;
         await AssertOpensAsync(0);
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using ReleaseProgram;
+using Scuttlegen.Sqlite;
 using Scuttlegen.Streams;
 
 namespace Scuttlegen.Tool.Tests;
@@ -8,6 +9,7 @@ namespace Scuttlegen.Tool.Tests;
 public sealed class CutLogTests : IAsyncDisposable
 {
     private readonly Workplace _place = new();
+    private readonly InMemoryNetwork _network = new();
     private readonly StreamTransport _transport = new(new StreamTransportOptions { Listen = new(IPAddress.Loopback, 0) });
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -81,6 +83,89 @@ public sealed class CutLogTests : IAsyncDisposable
         Assert.Equal("a", notebook.State.Text);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_updates_after_a_damaged_cut_are_exported_and_recovered(bool isInRecord)
+    {
+        var log = _place["log.db"];
+        await using (var closed = await CutAsync()) await closed.DispatchAsync(new Noted("after"), Cancel);
+        StoredCut cut;
+        using (var reader = LogReader.Open(log)) cut = reader.ReadCut()!;
+        var bytes = await File.ReadAllBytesAsync(log, Cancel);
+        "wrong"u8.CopyTo(bytes.AsSpan(bytes.AsSpan().IndexOf((isInRecord ? cut.Record : cut.Snapshot).Span) + 10));
+        await File.WriteAllBytesAsync(log, bytes, Cancel);
+        await ExpectExportAsync(isInRecord ? "earlier updates may be missing" : "2 earlier updates are missing");
+        Assert.Contains("log recover", (await Workplace.RunAsync("log", "verify", log)).Output, StringComparison.Ordinal);
+
+        var recovered = await Workplace.RunAsync("log", "recover", log, "--json");
+        Assert.Equal((ExitCode.Finding, true), (recovered.Code, recovered.Json.GetProperty("isCutLost").GetBoolean()));
+        Assert.Equal(1, recovered.Json.GetProperty("feeds")[0].GetProperty("waiting").GetInt32());
+        await ExpectExportAsync("2 earlier updates are missing");
+        var verified = await Workplace.RunAsync("log", "verify", log);
+        Assert.Equal(ExitCode.Finding, verified.Code);
+        Assert.Contains("The log is incomplete.", verified.Output, StringComparison.Ordinal);
+
+        async Task ExpectExportAsync(string note)
+        {
+            var exported = await Workplace.RunAsync("log", "export", log, "--contract", Workplace.Contract);
+            Assert.Contains("after", Assert.Single(exported.Lines), StringComparison.Ordinal);
+            Assert.Contains(note, exported.Error, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Signed_updates_after_a_lost_cut_reach_the_peer_that_gives_it_back()
+    {
+        var log = _place["log.db"];
+        await (await CutAsync(isEncrypted: true)).DisposeAsync();
+        await using var other = await SharedNotebookStore.OpenAsync(
+            o => Log.Quick(o with { Genesis = Identities.Genesis }).UseEd25519(Identities.KeyOf(2)).UseRoomKey(Identities.RoomKey())
+                .UseTransport(_ => _network.Connect()),
+            Cancel);
+        await using (await OpenAsync(isEncrypted: true, meets: true)) await Eventually.Holds(() => other.State.Text == "ab");
+        await using (var offline = await OpenAsync(isEncrypted: true)) await offline.DispatchAsync(new Noted("c"), Cancel);
+        using (var file = LogFile.Open(log, other.StoreId)) file.Execute("UPDATE cut SET checksum = 0 WHERE kind = 1");
+        await Workplace.ErrorOfAsync(ExitCode.Finding, "log", "recover", log);
+
+        await using (var healed = await OpenAsync(isEncrypted: true, meets: true))
+            await Eventually.Holds(() => healed.State.Text == "abc" && other.State.Text == "abc");
+        await Workplace.LinesOfAsync("log", "verify", log);
+    }
+
+    /// <summary>A peer stores earlier batches after later ones if its cut is replaced by one that covers less.</summary>
+    [Theory]
+    [InlineData(new[] { 2, 3, 0, 1 }, "abcdef", 0)]
+    [InlineData(new[] { 2, 0, 1, 2, 3 }, "abcdef", 0)]
+    [InlineData(new[] { 2, 3, 0 }, "abc", 2)]
+    public async Task Batches_out_of_order_are_no_damage_in_a_cut_log(int[] order, string text, int waiting)
+    {
+        var log = _place["log.db"];
+        await using (var closed = await CutAsync())
+        {
+            foreach (var letter in "cdef") await closed.DispatchAsync(new Noted($"{letter}"), Cancel);
+        }
+
+        File.Move(log, _place["ordered.db"]);
+        using (var ordered = LogReader.Open(_place["ordered.db"]))
+        {
+            var batches = ordered.ReadBatches().ToList();
+            await using var storage = new SqliteFeedStorage(log);
+            await storage.OpenAsync(ordered.Store, Cancel);
+            await storage.RecordAsync(ordered.Self, [], Cancel);
+            await storage.WriteCutAsync(ordered.ReadCut()!, new Dictionary<Source, ulong>(), Cancel);
+            await storage.AppendAsync([.. order.Select(index => batches[index])], Cancel);
+        }
+
+        var verified = await Workplace.RunAsync("log", "verify", log, "--json");
+        Assert.Equal((ExitCode.Success, waiting), (verified.Code, verified.Json.GetProperty("feeds")[0].GetProperty("waiting").GetInt32()));
+        Assert.Equal(order.Distinct().Count(), (await Workplace.LinesOfAsync("log", "export", log)).Length);
+        await Workplace.LinesOfAsync("log", "recover", log);
+        Assert.Equal(order.Distinct().Count(), (await Workplace.LinesOfAsync("log", "export", log)).Length);
+        await using var recovered = await OpenAsync();
+        Assert.Equal(text, recovered.State.Text);
+    }
+
     private string[] Import(string[] target) =>
     [
         "log", "import", .. target, "--contract", Workplace.Contract,
@@ -98,11 +183,12 @@ public sealed class CutLogTests : IAsyncDisposable
         return notebook;
     }
 
-    private ValueTask<SharedNotebookStore> OpenAsync(bool isEncrypted = false) => SharedNotebookStore.OpenAsync(
+    private ValueTask<SharedNotebookStore> OpenAsync(bool isEncrypted = false, bool meets = false) => SharedNotebookStore.OpenAsync(
         o =>
         {
             o = Log.Quick(o with { Genesis = Identities.Genesis }).UseEd25519(Identities.KeyOf(1));
-            return (isEncrypted ? o.UseRoomKey(Identities.RoomKey()) : o).UseSqlite(_place["log.db"]).UseTcp(_transport);
+            o = (isEncrypted ? o.UseRoomKey(Identities.RoomKey()) : o).UseSqlite(_place["log.db"]);
+            return meets ? o.UseTransport(_ => _network.Connect()) : o.UseTcp(_transport);
         },
         Cancel);
 }

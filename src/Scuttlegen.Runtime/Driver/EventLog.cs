@@ -48,6 +48,7 @@ internal static class EventLog
         [typeof(UpdatesWithdrawn)] = (1055, LogLevel.Warning),
 
         // Cuts of the log.
+        [typeof(CutMissing)] = (1070, LogLevel.Error),
         [typeof(LogCut)] = (1061, LogLevel.Information),
         [typeof(UpdatesFollowCut)] = (1062, LogLevel.Information),
         [typeof(CutNotReadable)] = (1063, LogLevel.Warning),

@@ -6,9 +6,9 @@ namespace Scuttlegen;
 /// <summary>
 /// Checks that stored batches still form feeds without gaps. Each batch must be well-formed, and must follow the batch before it in
 /// sequence, logical time and chain hash. A storage can use this class to find out how much of a damaged log is intact. The class refuses
-/// all batches that a store would refuse to load. It also refuses a batch that was stored before an earlier batch of its feed, although a
-/// store may accept that. Batches are stored in that order in only one case: a peer began with the snapshot of a cut, so it never stored
-/// the covered batches. Then it adopted a cut that covers less, and fetched the batches that are no longer covered.
+/// all batches that a store would refuse to load. In a log that was cut, a batch may be stored before the earlier batches of its feed, or
+/// without them: a peer began with a snapshot, so it never stored the covered batches, and then it adopted a cut that covers less. So pass
+/// the batches through <see cref="InFeedOrder"/>, and ask <see cref="FollowsGap"/> about those that are refused.
 /// </summary>
 /// <remarks>
 /// A feed has forked if two different batches follow the same batch. The batches after that place form branches, and a batch is accepted if
@@ -18,6 +18,7 @@ public sealed class FeedContinuity
 {
     private readonly StoreId _store;
     private readonly Dictionary<Source, BatchEnds> _ends = [];
+    private bool _wasCut;
 
     /// <summary>Begins without batches, so the first batch of each source must be the first one of its feed.</summary>
     /// <param name="store">The store that the feeds belong to. The hash chain of each feed begins with this id.</param>
@@ -36,12 +37,14 @@ public sealed class FeedContinuity
     /// Accepts the cut with which a log begins. From then on, the feeds begin after the parts that it covers. Batches in these parts
     /// are accepted even if they do not continue the feed, because a store does not load them. Pass the cut before proofs and batches.
     /// </summary>
-    /// <param name="cut">The cut.</param>
+    /// <param name="cut">The cut. The mark of a lost one (<see cref="StoredCut.IsLost"/>) covers nothing, but allows gaps.</param>
     /// <param name="problem">Why the cut is not accepted; empty if it is accepted.</param>
     /// <returns>Whether the cut is accepted. <see langword="false"/> if it is damaged, or belongs to another store.</returns>
     public bool TryBeginAfter(StoredCut cut, out string problem)
     {
         ArgumentNullException.ThrowIfNull(cut);
+        problem = "";
+        if (cut.IsLost) return _wasCut = true;
         try
         {
             var reader = new CborReader(cut.Record.Span);
@@ -59,7 +62,7 @@ public sealed class FeedContinuity
         if (problem.Length > 0) return false;
         foreach (var part in cut.Covered)
             EndsOf(part.Source).BeginAfter(new BatchEnd(part.Sequence, part.Time, new ChainHash(part.ChainHash.Span)));
-        return true;
+        return _wasCut = true;
     }
 
     /// <summary>
@@ -116,6 +119,51 @@ public sealed class FeedContinuity
         return problem.Length == 0;
     }
 
+    /// <summary>
+    /// Whether a batch is well-formed, but earlier batches of its feed are missing, and the log was cut. That is no damage: a store keeps
+    /// such a batch, and loads it once other peers have sent what is missing.
+    /// </summary>
+    public bool FollowsGap(in StoredBatch batch)
+    {
+        if (!_wasCut) return false;
+        try
+        {
+            var header = BatchHeader.Read(batch.Header.Span);
+            var ends = EndsOf(batch.Source);
+            if (header.FirstSequence - 1 <= ends.Last || ends.ContinuesBranch(header, batch)) return false;
+            BatchBody.Check(header, batch.Body.Span);
+            return FeedSet.FindInvalidOrigin(batch.Source, header) is null;
+        }
+        catch (WireFormatException)
+        {
+            // TryContinue says what is wrong with it.
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Returns stored batches in the order in which a store loads them: those that follow a gap come last, by their sequences, and are
+    /// kept in memory until then. Pass each batch to <see cref="TryContinue"/> before taking the next.
+    /// </summary>
+    /// <param name="batches">The batches, in the order in which they were stored.</param>
+    public IEnumerable<StoredBatch> InFeedOrder(IEnumerable<StoredBatch> batches)
+    {
+        ArgumentNullException.ThrowIfNull(batches);
+        return Enumerate();
+
+        IEnumerable<StoredBatch> Enumerate()
+        {
+            List<StoredBatch> later = [];
+            foreach (var batch in batches)
+            {
+                if (FollowsGap(batch)) later.Add(batch);
+                else yield return batch;
+            }
+
+            foreach (var batch in later.OrderBy(static batch => BatchHeader.ReadFirstSequence(batch.Header.Span))) yield return batch;
+        }
+    }
+
     private BatchEnds EndsOf(Source source)
     {
         ref var ends = ref CollectionsMarshal.GetValueRefOrAddDefault(_ends, source, out _);
@@ -156,6 +204,10 @@ public sealed class FeedContinuity
             Freeze(proof.FirstSequence - 1);
             return "";
         }
+
+        /// <summary>Whether a batch follows one that was accepted on a branch.</summary>
+        public bool ContinuesBranch(BatchHeader header, in StoredBatch batch) =>
+            _branches.ContainsKey((header.FirstSequence - 1, batch.ChainBefore));
 
         /// <summary>Ends the feed at a sequence. Batches after it become a branch.</summary>
         private void Freeze(ulong last)

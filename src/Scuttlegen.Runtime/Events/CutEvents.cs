@@ -18,6 +18,20 @@ public sealed record LogCut(long Number, long Updates, long Bytes, DateTimeOffse
 }
 
 /// <summary>
+/// The snapshot with which the log began was damaged, and the log does not hold all updates that it covered. So the state lacks these
+/// updates, and the later ones of the same authors. The later ones are kept in the storage. They count again, and reach other peers, once
+/// another peer has sent the snapshot or the covered updates. Until then this peer does not cut the log. Raised at each opening.
+/// </summary>
+/// <param name="WaitingUpdates">How many stored updates were waiting for the missing ones when the store was opened.</param>
+public sealed record CutMissing(long WaitingUpdates) : StoreEvent
+{
+    /// <inheritdoc/>
+    public override string Message =>
+        $"The snapshot with which the log began was damaged, so the state is incomplete. {WaitingUpdates} later updates are kept, and wait "
+        + "for it. Connect to a peer that has the snapshot, or restore a backup.";
+}
+
+/// <summary>
 /// The store begins with the state of another store (<see cref="StoreOptions.Beginning"/>), and this peer does not have that state yet.
 /// Until it gets that state, it shows only the effect of updates that were written in this store. In a room without a key, it gets the
 /// state from other peers. In a room with a key, the application has to set <see cref="StoreOptions.Beginning"/> at each peer.

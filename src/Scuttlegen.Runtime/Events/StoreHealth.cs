@@ -29,6 +29,12 @@ public sealed record StoreHealth
     /// </summary>
     public DivergenceTraced? DivergenceCause { get; init; }
 
+    /// <summary>
+    /// Says that the state is incomplete, because the log was recovered without its snapshot; <see langword="null"/> if it was not, or if
+    /// other peers have given back what was missing.
+    /// </summary>
+    public CutMissing? MissingCut { get; init; }
+
     /// <summary>Why no other peer can be reached; <see langword="null"/> if the transport is connected, or if there is none.</summary>
     public TransportDisconnected? Disconnection { get; init; }
 

@@ -18,6 +18,15 @@ internal sealed partial class FeedIntake
     // Used while the storage is read: the batches that follow a gap; null if the stored feeds can have no gaps.
     private List<StoredBatch>? _afterGaps;
 
+    // The stored batches that still follow a gap, in the order of their sequences. No other peer may have them.
+    private readonly Dictionary<Source, List<StoredBatch>> _detached = [];
+
+    /// <summary>How many stored updates are in no feed, because earlier ones are missing.</summary>
+    public long UpdatesAfterGaps => _detached.Values.Sum(static batches => batches
+        .Select(static batch => BatchHeader.Read(batch.Header.Span))
+        .DistinctBy(static header => header.FirstSequence)
+        .Sum(static header => (long)header.Count));
+
     /// <summary>Whether the storage holds batches of this peer's own feed that were not loaded because they follow a gap.</summary>
     public bool HasGapInOwnFeed { get; private set; }
 
@@ -55,6 +64,27 @@ internal sealed partial class FeedIntake
     /// it adopts a cut that covers less of the feed. Then its storage holds later batches of a feed before the earlier ones.
     /// </summary>
     public void AllowGaps() => _afterGaps ??= [];
+
+    /// <summary>Loads the stored batches that followed a gap, if a cut or batches of other peers have closed that gap.</summary>
+    /// <returns>Whether any batches were tried.</returns>
+    /// <inheritdoc cref="Loaded" path="/exception"/>
+    public bool LoadAfterClosedGaps()
+    {
+        foreach (var (source, batches) in _detached)
+        {
+            // Leave a feed alone while batches wait for an admission: they must go on continuing its end.
+            if (FollowsGap(batches[0]) || _blocked.ContainsKey(source.Peer) || _waiting?.Of(source) is { Count: > 0 }) continue;
+            (_afterGaps ??= []).AddRange(batches);
+            _detached.Remove(source);
+        }
+
+        if (_afterGaps is null) return false;
+        Loaded();
+        return true;
+    }
+
+    private bool FollowsGap(StoredBatch batch) =>
+        BatchHeader.ReadFirstSequence(batch.Header.Span) - 1 > (_feeds.TryGet(batch.Source, out var feed) ? feed.LastSequence : 0);
 
     /// <summary>
     /// Leaves a stored batch out of its feed for now, in three cases: a snapshot covers the batch, it is on another branch than the covered
@@ -107,8 +137,8 @@ internal sealed partial class FeedIntake
     }
 
     /// <summary>
-    /// Loads the batches whose predecessors were stored after them. Leaves out the batches that still follow a gap: this peer asks for them
-    /// again.
+    /// Loads the batches whose predecessors were stored after them. Keeps the batches that still follow a gap aside, until that is
+    /// closed (<see cref="LoadAfterClosedGaps"/>).
     /// </summary>
     private void LoadAfterGaps()
     {
@@ -120,6 +150,14 @@ internal sealed partial class FeedIntake
         foreach (var batch in later) Load(batch);
         _hasIgnoredBatches |= _afterGaps.Count > 0;
         HasGapInOwnFeed = _afterGaps.Any(batch => batch.Source == Self);
+        foreach (var batch in _afterGaps.Where(FollowsGap))
+        {
+            if (!_detached.TryAdd(batch.Source, [batch])) _detached[batch.Source].Add(batch);
+
+            // New updates of this peer come after all that it has seen, also after these.
+            _feeds.NoteTime(BatchHeader.Read(batch.Header.Span).LastTime);
+        }
+
         _afterGaps = null;
         _leftOut.Clear();
     }

@@ -101,6 +101,9 @@ internal sealed partial class FeedSet
     /// </summary>
     public bool IsTooFarAhead(ulong time, ulong lastTime) => time > lastTime && time - lastTime > _maxClockLead;
 
+    /// <summary>Raises <see cref="LastTime"/> to the time of a stored batch that cannot enter its feed yet.</summary>
+    public void NoteTime(ulong time) => LastTime = Math.Max(LastTime, time);
+
     /// <summary>Whether a source is known, or there is room for one more.</summary>
     public bool HasRoomFor(Source source) => _sources.CanAddOther || _sources.TryGetIndex(source, out _);
 

@@ -43,7 +43,15 @@ public interface ICutStorage
 /// </param>
 /// <param name="Snapshot">The snapshot, as the peer that made the cut encoded it. It grows with the state.</param>
 /// <param name="Covered">The parts of the feeds that the snapshot covers. The snapshot names them too, but it may be encrypted.</param>
-public sealed record StoredCut(ReadOnlyMemory<byte> Record, ReadOnlyMemory<byte> Snapshot, ImmutableArray<CoveredPart> Covered);
+public sealed record StoredCut(ReadOnlyMemory<byte> Record, ReadOnlyMemory<byte> Snapshot, ImmutableArray<CoveredPart> Covered)
+{
+    /// <summary>
+    /// Whether this only marks a cut that was lost to damage. <see cref="Record"/> and <see cref="Snapshot"/> are then empty, and
+    /// <see cref="Covered"/> says how far the feeds are known to have reached, without chain hashes. A storage must not pass over any batch
+    /// because of such a mark. A store reports <see cref="CutMissing"/> until other peers have given back what is missing.
+    /// </summary>
+    public bool IsLost => Record.IsEmpty;
+}
 
 /// <summary>The part of a feed that a cut covers: all batches up to a sequence.</summary>
 /// <param name="Source">The source that wrote the feed.</param>

@@ -29,6 +29,9 @@ internal sealed class CutMaker<TState>(
     Timeline<TState> timeline,
     CutChoice<TState> cuts)
 {
+    /// <summary>Whether the stored cut was lost, and other peers have not made up for it yet (<see cref="LostCut"/>).</summary>
+    public required Func<bool> LacksCut { get; init; }
+
     private CutChain? Current => cuts.Current?.Chain;
 
     /// <summary>
@@ -115,6 +118,7 @@ internal sealed class CutMaker<TState>(
     private string? FindObstacle() =>
         !table.HasStateCodec ? "the type of its state has no canonical form."
         : table.StateVersion == 0 ? CutDraft<TState>.NoVersion
+        : LacksCut() ? "its last snapshot was damaged, so its state lacks updates. Connect it to a peer that has the snapshot."
         : timeline.Decoder.HasFeedReadingVerifiers ? "a verifier reads earlier updates of a feed, and these would be gone."
         : feeds.Signatures.AreRequired && Cutter is null
             ? "only the owner of a store can cut it, and this store was opened without a genesis."

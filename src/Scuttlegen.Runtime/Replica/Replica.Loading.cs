@@ -6,6 +6,9 @@ namespace Scuttlegen;
 /// </content>
 internal sealed partial class Replica<TState>
 {
+    /// <summary>Says that the state is incomplete, because the stored cut was lost; <see langword="null"/> if it is not.</summary>
+    public CutMissing? MissingCut => _lostCut?.Event;
+
     /// <summary>Begins with a saved state. Call it before the first <see cref="Load"/>.</summary>
     public void Resume(SavedState<TState> saved) => _timeline.Resume(saved);
 
@@ -17,6 +20,11 @@ internal sealed partial class Replica<TState>
     public void LoadCut(StoredCut stored)
     {
         _intake.AllowGaps();
+        if (stored.IsLost)
+        {
+            _lostCut = new LostCut(stored.Covered, _feeds, _intake);
+            return;
+        }
 
         // Go on without the cut if this peer lacks the room key of its snapshot. Until the key is added, the history then begins with the
         // first updates that this peer holds.
@@ -67,6 +75,8 @@ internal sealed partial class Replica<TState>
         _intake.Loaded();
         PassOnFeedChanges();
         _own.Loaded();
+        CheckLostCut();
+        if (MissingCut is { } missing) Output.Raise(missing);
 
         // Write under a new source if this peer cannot continue its own feed: the feed has forked and is frozen, or the storage lacks some
         // of its earlier batches.
@@ -74,5 +84,17 @@ internal sealed partial class Replica<TState>
         else if (_intake.HasGapInOwnFeed) ChangeSource("the beginning of its own feed is missing in the storage");
         foreach (var share in _timeline.FinishLoading()) yield return share;
         if (Cuts.LacksBeginning) Output.Raise(new BeginningMissing());
+    }
+
+    /// <summary>Loads the stored batches whose predecessors have arrived since the opening, or are covered by a new cut.</summary>
+    private void LoadAfterClosedGaps()
+    {
+        if (_intake.LoadAfterClosedGaps()) PassOnFeedChanges();
+        CheckLostCut();
+    }
+
+    private void CheckLostCut()
+    {
+        if (_lostCut?.TryEnd(Cut, Output) == true) _lostCut = null;
     }
 }

@@ -40,6 +40,7 @@ internal sealed partial class Replica<TState>
     private readonly Refusals _refusals;
     private readonly Genesis? _genesis;
     private readonly bool _keepsHistory;
+    private LostCut? _lostCut;
     private TimeSpan _now;
 
     /// <param name="table">The store's reducers.</param>
@@ -122,7 +123,10 @@ internal sealed partial class Replica<TState>
             secret ?? DrawSecret(random),
             options.Genesis);
         Cuts = new CutChoice<TState>(table, options.Genesis, _encryption, _feeds, _gossip, Output);
-        CutMaker = new CutMaker<TState>(table, store, options.Genesis, _encryption, _feeds, _intake, _own, _timeline, Cuts);
+        CutMaker = new CutMaker<TState>(table, store, options.Genesis, _encryption, _feeds, _intake, _own, _timeline, Cuts)
+        {
+            LacksCut = () => _lostCut is not null,
+        };
         Archive = new ArchiveComparison(store, _feeds, _own, _gossip);
     }
 
@@ -241,6 +245,7 @@ internal sealed partial class Replica<TState>
 
         // The next cut waits while a replay runs, or while the history has yet to begin with the previous cut.
         if (Rewriting is null && !_timeline.WillBeginWithCut) BeginWithNextCut();
+        LoadAfterClosedGaps();
 
         // If a fork has cut off updates of this peer, write them again, but not while a pull awaits its answer. The answer may show that
         // another process of this peer has done so already.

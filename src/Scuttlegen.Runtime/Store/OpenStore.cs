@@ -249,10 +249,19 @@ public sealed class OpenStore<TState>
         Replica<TState> replica, ICutStorage? storage, StoreOptions options, CancellationToken cancellationToken)
     {
         var cut = storage is null ? null : await storage.ReadCutAsync(cancellationToken).ConfigureAwait(false);
+
+        // The mark of a lost cut stays in the storage. The beginning does not replace it, because it covers no updates.
+        var isLost = cut is { IsLost: true };
+        if (isLost)
+        {
+            replica.LoadCut(cut!);
+            cut = null;
+        }
+
         if (cut is null && options.Beginning is { } beginning)
         {
             cut = new StoredCut(CutChain.Beginning(replica.StoreId, options.Genesis)!.ToBytes(), beginning.Bytes, Covered: []);
-            if (storage is not null)
+            if (storage is not null && !isLost)
                 await storage.WriteCutAsync(cut, new Dictionary<Source, ulong>(), cancellationToken).ConfigureAwait(false);
         }
 

@@ -15,7 +15,7 @@ internal sealed class ExportCommand : ToolCommand<ExportCommand.Settings>
         var file = settings.Output is null or "/dev/stdout" ? null : ExportFile.Choose(settings.Output);
         using var keys = RoomKeys.Read(settings.RoomKeyFiles);
         using var log = await OpenedLog.OpenAsync(terminal, settings, keys, cancellationToken).ConfigureAwait(false);
-        var ordered = new OrderedLog(log.Reader, keys);
+        var ordered = new OrderedLog(log.Reader, keys, passesDamagedCut: true);
         if (file is null)
         {
             foreach (var line in ReadLines(static _ => { })) terminal.WriteLine(line);

@@ -22,7 +22,7 @@ internal sealed class FeedEnds
         _covered = cut?.Covered.ToDictionary(static part => part.Source, static part => part.Sequence) ?? [];
         foreach (var proof in log.ReadProofs()) _continuity.TryFreeze(proof, out _);
         var (all, read) = (log.CountBatches(), 0L);
-        foreach (var batch in log.ReadBatches())
+        foreach (var batch in _continuity.InFeedOrder(log.ReadBatches()))
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (_continuity.TryContinue(batch, out _)) Note(batch.Source);

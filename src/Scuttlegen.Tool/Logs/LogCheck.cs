@@ -24,24 +24,27 @@ internal sealed class LogCheck : IDisposable
     /// <summary>The feeds, in the order in which the log met their authors.</summary>
     public IReadOnlyCollection<CheckedFeed> Feeds => _feeds.Values;
 
+    /// <summary>Whether the log was recovered without its cut, and still lacks updates that the cut covered.</summary>
+    public bool LacksCut => _log.IsCutLost
+        && (_log.Covered.IsEmpty || _log.Covered.Any(part => _continuity.LastSequenceOf(part.Source) < part.Sequence));
+
     /// <summary>Reads and checks everything.</summary>
     /// <param name="report">Gets the share of batches that were checked.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <returns>Whether nothing is wrong.</returns>
+    /// <returns>Whether nothing is damaged.</returns>
     public bool Run(Action<double> report, CancellationToken cancellationToken)
     {
         try
         {
-            if (_log.ReadCut() is { } cut && !_continuity.TryBeginAfter(cut, out var problem))
-                Problems.Add($"The cut is not valid: {problem}.");
+            CheckCut();
             foreach (var proof in _log.ReadProofs())
             {
-                FeedOf(proof.Source).HasForked = _continuity.TryFreeze(proof, out problem);
+                FeedOf(proof.Source).HasForked = _continuity.TryFreeze(proof, out var problem);
                 if (problem.Length > 0) Problems.Add($"The fork proof of source {proof.Source:S} is not valid: {problem}.");
             }
 
             var (all, read) = (_log.CountBatches(), 0L);
-            foreach (var batch in _log.ReadBatches())
+            foreach (var batch in _continuity.InFeedOrder(_log.ReadBatches()))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 Check(batch);
@@ -59,6 +62,29 @@ internal sealed class LogCheck : IDisposable
 
     public void Dispose() => _key.Dispose();
 
+    /// <summary>Checks the cut. If it is damaged, the batches after it are checked all the same.</summary>
+    private void CheckCut()
+    {
+        try
+        {
+            if (_log.ReadCut() is { } cut)
+            {
+                if (_continuity.TryBeginAfter(cut, out var problem)) return;
+                Problems.Add($"The cut is not valid: {problem}.");
+            }
+            else if (!_log.IsCutLost)
+            {
+                return;
+            }
+        }
+        catch (FeedStorageException damaged) when (damaged.Error == FeedStorageError.Damaged)
+        {
+            Problems.Add(damaged.Message);
+        }
+
+        _continuity.TryBeginAfter(new StoredCut(Record: default, Snapshot: default, Covered: []), out _);
+    }
+
     private CheckedFeed FeedOf(Source source)
     {
         if (!_feeds.TryGetValue(source, out var feed)) _feeds.Add(source, feed = new CheckedFeed(source));
@@ -68,6 +94,12 @@ internal sealed class LogCheck : IDisposable
     private void Check(in StoredBatch batch)
     {
         var feed = FeedOf(batch.Source);
+        if (_continuity.FollowsGap(batch))
+        {
+            feed.AddWaiting(BatchHeader.Read(batch.Header.Span));
+            return;
+        }
+
         if (!_continuity.TryContinue(batch, out var problem))
         {
             // The first problem is the cause of those that follow.
@@ -101,10 +133,15 @@ internal sealed class LogCheck : IDisposable
 /// <param name="source">Its author.</param>
 internal sealed class CheckedFeed(Source source)
 {
+    private ulong _lastWaiting;
+
     public Source Source => source;
 
     /// <summary>How many updates are in order, from the first one on, those that a cut covers included.</summary>
     public ulong Updates { get; set; }
+
+    /// <summary>How many more updates the log holds, which wait for earlier ones. That can happen after a cut, and is no damage.</summary>
+    public long Waiting { get; private set; }
 
     /// <summary>Whether the author has written two different continuations. All peers then end the feed there.</summary>
     public bool HasForked { get; set; }
@@ -114,4 +151,10 @@ internal sealed class CheckedFeed(Source source)
 
     /// <summary>The last signature: the sequence and the chain hash that it covers.</summary>
     public (ulong Sequence, ChainHash Head, ReadOnlyMemory<byte> Signature)? Signed { get; set; }
+
+    /// <summary>Counts a batch that follows a gap, unless it is stored a second time. Call this method in the order of sequences.</summary>
+    public void AddWaiting(BatchHeader header)
+    {
+        if (header.FirstSequence > _lastWaiting) (Waiting, _lastWaiting) = (Waiting + header.Count, header.LastSequence);
+    }
 }

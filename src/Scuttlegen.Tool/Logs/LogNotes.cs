@@ -15,6 +15,9 @@ internal static class LogNotes
     {
         var missing = log switch
         {
+            { LacksCut: true, Missing: null } => "It is damaged or lost, so earlier updates may be missing here.",
+            { LacksCut: true, Missing: 0 } => "It is damaged or lost, but all updates that it covered are here.",
+            { LacksCut: true } => $"It is damaged or lost, so {log.Missing} earlier updates are missing here.",
             { Cut: null } => null,
             { Missing: null } => "This log could not decrypt the snapshot, so it may lack earlier updates.",
             { Missing: > 0 } => $"{log.Missing} earlier updates are missing here, because only the snapshot has their effect.",

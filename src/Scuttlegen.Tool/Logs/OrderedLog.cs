@@ -16,33 +16,41 @@ internal sealed class OrderedLog
     private readonly List<Source> _sources = [];
     private readonly List<Place> _places = [];
 
+    /// <param name="log">The log.</param>
+    /// <param name="keys">The room keys.</param>
+    /// <param name="passesDamagedCut">Whether to read the updates even if the cut is damaged (<see cref="LacksCut"/>).</param>
     /// <exception cref="FeedStorageException">The log is damaged.</exception>
     /// <exception cref="WireFormatException">A batch is malformed.</exception>
-    public OrderedLog(LogReader log, RoomKeys keys)
+    public OrderedLog(LogReader log, RoomKeys keys, bool passesDamagedCut = false)
     {
-        (_log, _encryption) = (log, keys.CreateEncryption(log.Store));
-        var cut = log.ReadCut();
-        Cut = cut?.ReadRecord();
-        var covered = cut?.Covered.ToDictionary(static part => part.Source, static part => part.Sequence) ?? [];
+        (_log, _encryption, LacksCut) = (log, keys.CreateEncryption(log.Store), log.IsCutLost);
+        try
+        {
+            Cut = log.ReadCutRecord();
+        }
+        catch (FeedStorageException damaged) when (passesDamagedCut && damaged.Error == FeedStorageError.Damaged)
+        {
+            LacksCut = true;
+        }
 
         // A keeper without the room key stores the snapshot, but does not know which updates it covers.
-        Missing = Cut is { Updates: > 0 } && covered.Count == 0 ? null : covered.Values.Sum(static last => (long)last);
+        var covered = log.Covered.ToDictionary(static part => part.Source, static part => part.Sequence);
+        Missing = (LacksCut || Cut is { Updates: > 0 }) && covered.Count == 0 ? null : covered.Values.Sum(static last => (long)last);
         var forks = log.ReadProofs().ToDictionary(
             static proof => proof.Source, proof => ForkProof.Read(proof.Record.Span, log.Store).FirstSequence);
-        var ends = new Dictionary<Source, (int Index, ulong Last)>();
+        var ends = new Dictionary<Source, (int Index, List<(ulong First, ulong Last)> Taken)>();
         foreach (var (row, source, bytes) in log.ReadHeaders())
         {
             var header = BatchHeader.Read(bytes);
             ref var end = ref CollectionsMarshal.GetValueRefOrAddDefault(ends, source, out var isKnown);
             if (!isKnown)
             {
-                end.Index = _sources.Count;
+                end = (_sources.Count, []);
                 _sources.Add(source);
             }
 
             // What follows a fork counts nowhere. And a batch may be stored a second time, with the signature that it lacked.
-            if (header.FirstSequence <= end.Last || (forks.TryGetValue(source, out var fork) && header.FirstSequence >= fork)) continue;
-            end.Last = header.LastSequence;
+            if ((forks.TryGetValue(source, out var fork) && header.FirstSequence >= fork) || !TryTake(end.Taken, header)) continue;
             _places.Add(new Place(header.BaseTime, header.LastTime, row, end.Index, header.Count));
             Count += header.Count;
             if (header.LastSequence <= covered.GetValueOrDefault(source)) Missing -= header.Count;
@@ -57,6 +65,9 @@ internal sealed class OrderedLog
 
     /// <summary>The cut with which the log begins; <see langword="null"/> if it was not cut.</summary>
     public CutRecord? Cut { get; }
+
+    /// <summary>Whether the cut is damaged, or was lost when the log was recovered.</summary>
+    public bool LacksCut { get; }
 
     /// <summary>How many of the updates that the snapshot covers are not in the log; <see langword="null"/> if that is unknown.</summary>
     public long? Missing { get; }
@@ -91,6 +102,23 @@ internal sealed class OrderedLog
 
             if (last.Count == count || first == 0) return last;
         }
+    }
+
+    /// <summary>
+    /// Adds a batch to the ranges of sequences that were taken from its feed, unless it overlaps one. There are several ranges only if a
+    /// cut was replaced by one that covers less: earlier batches are then stored after later ones.
+    /// </summary>
+    private static bool TryTake(List<(ulong First, ulong Last)> taken, BatchHeader header)
+    {
+        var (first, last) = (header.FirstSequence, header.LastSequence);
+        foreach (var range in taken)
+        {
+            if (first <= range.Last && last >= range.First) return false;
+        }
+
+        if (taken is [.., var newest] && newest.Last + 1 == first) taken[^1] = (newest.First, last);
+        else taken.Add((first, last));
+        return true;
     }
 
     private IEnumerable<LoggedUpdate> Read(List<Place> places)

@@ -26,7 +26,9 @@ internal sealed class RecoverCommand : ToolCommand<RecoverCommand.Settings>
                 report.UnreadableBatches,
                 report.UnreadableProofs,
                 report.MissingPages,
-                Feeds = report.Feeds.Select(static feed => new { Source = feed.Source.ToString(), feed.Kept, feed.Dropped, feed.Problem }),
+                report.IsCutLost,
+                Feeds = report.Feeds.Select(
+                    static feed => new { Source = feed.Source.ToString(), feed.Kept, feed.Waiting, feed.Dropped, feed.Problem }),
             });
         }
         else

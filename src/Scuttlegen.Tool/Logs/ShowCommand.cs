@@ -13,7 +13,7 @@ internal sealed class ShowCommand : ToolCommand<ShowCommand.Settings>
         using var printer = new UpdatePrinter(WireContract.Read(settings.Contracts));
         using var keys = RoomKeys.Read(settings.RoomKeyFiles);
         using var log = await OpenedLog.OpenAsync(terminal, settings, keys, cancellationToken).ConfigureAwait(false);
-        var ordered = new OrderedLog(log.Reader, keys);
+        var ordered = new OrderedLog(log.Reader, keys, passesDamagedCut: true);
         foreach (var update in ordered.Read().Where(settings.Selects).Take(settings.Limit ?? int.MaxValue))
         {
             cancellationToken.ThrowIfCancellationRequested();

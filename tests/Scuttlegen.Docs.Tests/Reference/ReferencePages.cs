@@ -121,7 +121,10 @@ public sealed partial class ReferencePages
         ("Peers that differ", ["DivergenceDetected", "DivergenceTraced", "DivergenceNotTraced", "PeerRulesDiffer", "CommutationBroken", "StateNotHashed"]),
         ("Copied and restored storages", ["IncarnationChanged", "ForkDetected", "FeedFrozen", "UpdatesReissued", "UpdatesWithdrawn"]),
         ("Cuts of the log",
-            ["LogCut", "UpdatesFollowCut", "CutNotReadable", "SnapshotLacksUpdates", "UpdatesLeftBehind", "BeginningMissing"]),
+            [
+                "LogCut", "UpdatesFollowCut", "CutNotReadable", "SnapshotLacksUpdates", "UpdatesLeftBehind", "BeginningMissing",
+                "CutMissing",
+            ]),
         ("Failures of this store", ["SubscriberThrew", "HistoryHalted", "AppendFailed", "StoreFaulted"]),
     ];
 
