@@ -27,6 +27,9 @@ internal static class Throughput
             case ["history-sync", var which, var path]:
                 await HistoryFigures.SyncAsync(which, path);
                 return 0;
+            case ["snapshot", .. var steps]:
+                await SnapshotFigures.RunAsync(steps);
+                return 0;
             case ["nats"]:
                 await NatsThroughput.RunAsync();
                 return 0;
@@ -44,7 +47,9 @@ internal static class Throughput
                 await NatsThroughput.ReceiveAsync(url, int.Parse(count, CultureInfo.InvariantCulture));
                 return 0;
             default:
-                await Console.Error.WriteLineAsync("throughput sqlite [folder] | throughput history [folder] | throughput nats | throughput rooms [peers or peersxrooms, …]");
+                await Console.Error.WriteLineAsync(
+                    "throughput sqlite [folder] | throughput history [folder] | throughput snapshot | throughput nats "
+                    + "| throughput rooms [peers or peersxrooms, …]");
                 return 1;
         }
     }

@@ -95,9 +95,8 @@ internal sealed record ChunksMessage(ChainHash Root, uint First, (ChainHash? Nex
 
     public byte[] ToFrame(StoreId store, Source sender)
     {
-        var size = Chunks.Sum(static chunk => MaxItemHeadBytes + chunk.Bytes.Length);
-        var writer = new CborWriter(new byte[
-            Frame.MaxHeadBytes + FieldSize.Small + FieldSize.Hash + FieldSize.UInt32 + FieldSize.UInt32 + size]);
+        using var buffer = new GrowingBuffer();
+        var writer = new CborWriter(buffer);
         Frame.WriteHead(ref writer, store, sender, MessageType.Chunks);
         writer.WriteArrayHeader(Fields);
         writer.WriteHash(Root);

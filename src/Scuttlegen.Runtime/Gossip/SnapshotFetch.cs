@@ -8,6 +8,11 @@ namespace Scuttlegen.Gossip;
 /// <param name="chain">The cut that the snapshot belongs to.</param>
 internal sealed class SnapshotFetch(CutChain chain)
 {
+    private const int Growth = 8;
+
+    // The snapshot, if it has arrived in one piece.
+    private readonly ReadOnlyMemory<byte>? _whole;
+
     // The hash of the next chunk; null after the last one.
     private ChainHash? _expected = chain.Record.Root;
     private byte[] _bytes = [];
@@ -18,7 +23,7 @@ internal sealed class SnapshotFetch(CutChain chain)
     /// <param name="chain">The cut that the snapshot belongs to.</param>
     /// <param name="snapshot">The snapshot. Its hash was checked.</param>
     public SnapshotFetch(CutChain chain, ReadOnlyMemory<byte> snapshot)
-        : this(chain) => (_bytes, _length) = (snapshot.ToArray(), snapshot.Length);
+        : this(chain) => (_whole, _length) = (snapshot, snapshot.Length);
 
     public CutChain Chain => chain;
 
@@ -45,8 +50,7 @@ internal sealed class SnapshotFetch(CutChain chain)
         var missing = chain.Record.Length - _length;
         if (chunk.Length != Math.Min(SnapshotChunks.Size, missing) || next is null != (chunk.Length == missing)) return false;
         if (SnapshotChunks.HashOf(next, chunk) != _expected) return false;
-        if (_bytes.Length < _length + chunk.Length)
-            Array.Resize(ref _bytes, (int)Math.Min(chain.Record.Length, Math.Max(2L * _bytes.Length, _length + chunk.Length)));
+        if (_bytes.Length < _length + chunk.Length) Array.Resize(ref _bytes, CapacityFor(_length + chunk.Length));
         chunk.CopyTo(_bytes.AsSpan(_length));
         (_length, _expected, Count) = (_length + chunk.Length, next, Count + 1);
         return true;
@@ -57,6 +61,17 @@ internal sealed class SnapshotFetch(CutChain chain)
     {
         if (_isTaken || !IsComplete) return null;
         _isTaken = true;
-        return (chain, _bytes.AsMemory(0, _length));
+        return (chain, _whole ?? _bytes);
+    }
+
+    /// <summary>
+    /// The size of the next buffer. A forged record may claim any length, so the buffer grows with what has arrived. The sizes are counted
+    /// down from that length, so that all earlier buffers together are a seventh of the last one.
+    /// </summary>
+    private int CapacityFor(int needed)
+    {
+        var capacity = chain.Record.Length;
+        while (capacity / Growth >= needed) capacity /= Growth;
+        return capacity;
     }
 }

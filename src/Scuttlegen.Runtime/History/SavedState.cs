@@ -81,7 +81,9 @@ internal sealed record SavedState<TState>(
         writer.WriteUInt32((uint)Count);
         table.WriteState(State, ref writer);
         loss = writer.Loss;
-        return loss is null ? [.. writer.Written, .. SHA256.HashData(writer.Written)] : [];
+        if (loss is not null) return [];
+        writer.WriteRaw(SHA256.HashData(writer.Written));
+        return buffer.MoveToArray(writer.Length);
     }
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>

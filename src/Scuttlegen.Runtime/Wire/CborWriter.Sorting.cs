@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace Scuttlegen.Wire;
 
 public ref partial struct CborWriter
@@ -13,31 +11,11 @@ public ref partial struct CborWriter
     {
         if (IsSorted(starts)) return;
 
-        // Compare whole entries instead of their keys. The order is the same, because a map entry begins with its key, and no CBOR value is
-        // a prefix of another.
-        var count = starts.Length;
-        var first = starts[0];
-        var unsorted = ArrayPool<byte>.Shared.Rent(_position - first);
-        var order = new (int Start, int Length)[count];
-        try
-        {
-            _buffer[first.._position].CopyTo(unsorted);
-            for (var i = 0; i < count; i++) order[i] = (starts[i] - first, EndOf(starts, i) - starts[i]);
-            Array.Sort(order, (x, y) => unsorted.AsSpan(x.Start, x.Length).SequenceCompareTo(unsorted.AsSpan(y.Start, y.Length)));
-
-            var target = _buffer[first..];
-            foreach (var (start, length) in order)
-            {
-                unsorted.AsSpan(start, length).CopyTo(target);
-                target = target[length..];
-            }
-
-            if (_growing?.Objects is { } objects) MoveNotes(objects, first, order);
-        }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(unsorted);
-        }
+        var entries = _buffer[starts[0].._position];
+        var order = new (int Start, int Length)[starts.Length];
+        for (var i = 0; i < order.Length; i++) order[i] = (starts[i] - starts[0], EndOf(starts, i) - starts[i]);
+        EntrySorter.Sort(entries, order);
+        if (_growing?.Objects is { } objects) MoveNotes(objects, starts[0], order);
     }
 
     /// <summary>

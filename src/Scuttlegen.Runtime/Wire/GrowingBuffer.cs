@@ -1,16 +1,24 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 
 namespace Scuttlegen.Wire;
 
-/// <summary>
-/// A buffer for a <see cref="CborWriter"/> that grows when it is full. Its memory is rented from the shared array pool. Dispose of the
-/// buffer to return the memory.
-/// </summary>
-internal sealed class GrowingBuffer : IDisposable
+/// <summary>A buffer for a <see cref="CborWriter"/> that grows when it is full. Dispose of the buffer to release its memory.</summary>
+/// <remarks>
+/// A small buffer is rented from the shared array pool. A large one, such as that for a whole state, is native memory. The pool would keep
+/// the array of each size that the buffer has had, which is up to four times its content. Native memory usually grows in place, its unused
+/// part takes no room, and it is released at once.
+/// </remarks>
+internal sealed unsafe class GrowingBuffer : IDisposable
 {
+    /// <summary>The size of the largest buffer that is rented from the pool, in bytes.</summary>
+    public const int MaxPooledBytes = 4 * 1024 * 1024;
+
     private const int FirstBytes = 1024;
 
-    private byte[] _bytes = [];
+    // At most one of the two is in use.
+    private byte[] _pooled = [];
+    private void* _native;
 
     /// <summary>
     /// The enums, and the values with codecs of their own, that were written to this buffer. The inspector, a development tool, cannot
@@ -34,15 +42,52 @@ internal sealed class GrowingBuffer : IDisposable
                 WireFormatError.TooLarge, written, $"The value needs more than {Array.MaxLength} bytes, the largest size of an array");
         }
 
-        var grown = ArrayPool<byte>.Shared.Rent((int)Math.Clamp(2L * written, Math.Max(needed, FirstBytes), Array.MaxLength));
-        _bytes.AsSpan(0, written).CopyTo(grown);
-        Dispose();
-        return _bytes = grown;
+        var size = (int)Math.Clamp(2L * written, Math.Max(needed, FirstBytes), Array.MaxLength);
+        if (_native is null && size <= MaxPooledBytes)
+        {
+            var rented = ArrayPool<byte>.Shared.Rent(size);
+            MovePooledTo(rented, written);
+            return _pooled = rented;
+        }
+
+        _native = NativeMemory.Realloc(_native, (nuint)size);
+        var grown = new Span<byte>(_native, size);
+        MovePooledTo(grown, written);
+        return grown;
+    }
+
+    /// <summary>
+    /// Moves the written bytes into a new array. A large buffer shrinks meanwhile, so that the bytes are never in memory twice. Spans over
+    /// the buffer must not be used any more.
+    /// </summary>
+    /// <param name="written">How many bytes were written.</param>
+    public byte[] MoveToArray(int written)
+    {
+        var array = GC.AllocateUninitializedArray<byte>(written);
+        MovePooledTo(array, written);
+        for (var end = written; _native is not null && end > 0;)
+        {
+            var start = Math.Max(0, end - MaxPooledBytes);
+            new Span<byte>(_native, end)[start..].CopyTo(array.AsSpan(start));
+            _native = NativeMemory.Realloc(_native, (nuint)start);
+            end = start;
+        }
+
+        return array;
     }
 
     public void Dispose()
     {
-        if (_bytes.Length > 0) ArrayPool<byte>.Shared.Return(_bytes);
-        _bytes = [];
+        MovePooledTo([], written: 0);
+        NativeMemory.Free(_native);
+        _native = null;
+    }
+
+    private void MovePooledTo(Span<byte> target, int written)
+    {
+        if (_pooled.Length == 0) return;
+        _pooled.AsSpan(0, written).CopyTo(target);
+        ArrayPool<byte>.Shared.Return(_pooled);
+        _pooled = [];
     }
 }
