@@ -3,9 +3,9 @@ using System.Runtime.CompilerServices;
 namespace Scuttlegen.Cuts.Tests;
 
 /// <summary>A storage as applications wrote it before logs could be cut.</summary>
-internal class OldDisk : IFeedStorage
+internal class OldDisk(PeerId? peer = null) : IFeedStorage
 {
-    protected InMemoryFeedStorage Inner { get; } = new();
+    protected InMemoryFeedStorage Inner { get; } = new(peer ?? PeerId.NewRandom());
 
     public ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default) =>
         Inner.OpenAsync(store, cancellationToken);
@@ -36,7 +36,7 @@ internal class OldDisk : IFeedStorage
 }
 
 /// <summary>A storage that calls a function before it writes a cut.</summary>
-internal sealed class CutDisk : OldDisk, ICutStorage
+internal class CutDisk(PeerId? peer = null) : OldDisk(peer), ICutStorage
 {
     public Func<Task>? WritingCut { get; set; }
 
@@ -50,5 +50,24 @@ internal sealed class CutDisk : OldDisk, ICutStorage
     {
         if (WritingCut is { } writing) await writing();
         await Inner.WriteCutAsync(cut, forgotten, cancellationToken);
+    }
+}
+
+/// <summary>A storage that keeps a saved state.</summary>
+internal sealed class SavingDisk(PeerId peer) : CutDisk(peer), ISavedStates
+{
+    /// <summary>With this many new updates, a store saves its state when it is closed.</summary>
+    public const int UpdatesToSave = 1000;
+
+    private byte[] _state = [];
+
+    public bool HasState => _state.Length > 0;
+
+    public ValueTask<ReadOnlyMemory<byte>> ReadStateAsync(CancellationToken cancellationToken = default) => new(_state);
+
+    public ValueTask WriteStateAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken = default)
+    {
+        _state = state.ToArray();
+        return ValueTask.CompletedTask;
     }
 }

@@ -34,10 +34,10 @@ internal static class Pads
         () => string.Join('\n', pads.Select(static pad => $"{string.Join(',', pad.State.Lines)}, {pad.Statistics}")));
 
     /// <summary>Collects the events of a store.</summary>
-    public static Func<StoreEvent[]> Listen(PadStore pad)
+    public static Func<StoreEvent[]> Listen<TState>(Store<TState> store)
     {
         var events = new List<StoreEvent>();
-        pad.SubscribeToEvents(happened =>
+        store.SubscribeToEvents(happened =>
         {
             lock (events) events.Add(happened);
         });

@@ -89,7 +89,7 @@ public sealed class RefusalTests
         await using var pad = await Pads.OpenAsync(network);
         later.Dispatch(new Later.LineWritten("a"));
         await Eventually.Holds(() => pad.State.Lines.Count == 1);
-        Assert.Contains("Cut on a peer that runs version 2", await RefusedAsync(pad), StringComparison.Ordinal);
+        Assert.Contains("the rules of version 2", await RefusedAsync(pad), StringComparison.Ordinal);
         Assert.Equal(1, (await later.CutAsync(Pads.Everything, Cancel))!.Updates);
     }
 

@@ -29,10 +29,12 @@ public sealed class RoomKeyTests
         guest.Dispatch(new LineAdded("from the guest"));
         await Eventually.Holds(() => owner.State.Lines.Count == 2);
         Assert.Equal(["from the guest"], guest.State.Lines);
-        Assert.Single(events().OfType<CutNotReadable>());
+        Assert.Equal(events().OfType<CutNotReadable>().Single(), guest.Health.UnreadableCut);
+        Assert.Null(guest.Health.UpgradeNeeded);
 
         keys.Add(1);
         await Pads.AgreeAsync(owner, guest);
+        Assert.Null(guest.Health.UnreadableCut);
         Assert.Equal(["between us", "from the guest"], guest.State.Lines);
     }
 

@@ -72,6 +72,12 @@ internal static class TableEmitter
         writer.Line();
         SliceEmitter.EmitAreIdentical(writer, binding);
         StateEmitter.EmitTableMembers(writer, binding);
+        if (binding.Store.Access is { } access)
+        {
+            writer.Line()
+                .Line($"public override bool IsOwnerIn({binding.Store.State.Name} state, global::Scuttlegen.PeerId peer) => "
+                    + $"state.{access.Access}.IsOwner(peer);");
+        }
 
         // Parts of the store that the user writes may create the table, and are not obsolete.
         writer.Close()

@@ -35,16 +35,16 @@ internal sealed class CutChain
     /// <exception cref="InvalidOperationException">The right to cut has passed to another peer too often.</exception>
     public CutChain Next(SignedCut next, PeerId owner)
     {
-        // If this cut passed the right to cut to another peer, it becomes a part of the proof.
-        var handovers = Record.NextCutter == Cutter() ? _handovers : _handovers.Add(Cut);
+        var handovers = HandoversAfterCut(owner);
         return handovers.Length <= MaxHandovers
             ? new CutChain(handovers, next)
             : throw new InvalidOperationException(
                 $"The right to cut this store has passed to another peer {MaxHandovers} times. Begin a new store with its state.");
-
-        // The peer that signed this chain's cut.
-        PeerId Cutter() => _handovers.IsEmpty ? owner : _handovers[^1].Record.NextCutter;
     }
+
+    /// <summary>The peer that has signed this cut.</summary>
+    /// <param name="owner">The owner of the store.</param>
+    public PeerId SignerOf(PeerId owner) => _handovers.IsEmpty ? owner : _handovers[^1].Record.NextCutter;
 
     /// <summary>
     /// Whether peers prefer this cut to another one. The first difference decides: the better cut has forgotten more updates, covers more
@@ -58,6 +58,18 @@ internal sealed class CutChain
         var (own, others) = (Record, other.Record);
         var order = (own.Forgotten, own.Updates, own.Number).CompareTo((others.Forgotten, others.Updates, others.Number));
         return order == 0 ? string.CompareOrdinal(Hash.ToString(), other.Hash.ToString()) < 0 : order > 0;
+    }
+
+    /// <summary>
+    /// Whether this cut ignores a handover of the right to cut that an earlier chain proves. Its signer then had given up that right. Peers
+    /// cannot refuse such a cut, because a peer that has not seen the handover would accept it.
+    /// </summary>
+    /// <param name="earlier">The earlier chain.</param>
+    /// <param name="owner">The owner of the store.</param>
+    public bool IgnoresHandoverIn(CutChain earlier, PeerId owner)
+    {
+        var successors = earlier.HandoversAfterCut(owner).Select(static cut => cut.Record.NextCutter).ToList();
+        return !_handovers.Select(static cut => cut.Record.NextCutter).Take(successors.Count).SequenceEqual(successors);
     }
 
     /// <summary>Says why a store has to refuse this cut; <see langword="null"/> if the cut is valid.</summary>
@@ -136,4 +148,8 @@ internal sealed class CutChain
         cuts.RemoveAt(count - 1);
         return new CutChain(cuts.ToImmutable(), last);
     }
+
+    /// <summary>The proof for the next cut. If this cut passes the right to cut to another peer, it becomes a part of the proof.</summary>
+    private ImmutableArray<SignedCut> HandoversAfterCut(PeerId owner) =>
+        Record.NextCutter == SignerOf(owner) ? _handovers : _handovers.Add(Cut);
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Upgrades;
 
 namespace Scuttlegen;
 
@@ -39,6 +40,7 @@ internal static class EventLog
         [typeof(StateNotHashed)] = (1044, LogLevel.Warning),
         [typeof(DivergenceTraced)] = (1045, LogLevel.Error),
         [typeof(DivergenceNotTraced)] = (1046, LogLevel.Warning),
+        [typeof(UpgradeNeeded)] = (1047, LogLevel.Warning),
 
         // Copied and restored storages.
         [typeof(IncarnationChanged)] = (1051, LogLevel.Warning),
@@ -55,6 +57,7 @@ internal static class EventLog
         [typeof(SnapshotLacksUpdates)] = (1064, LogLevel.Warning),
         [typeof(UpdatesLeftBehind)] = (1065, LogLevel.Warning),
         [typeof(BeginningMissing)] = (1066, LogLevel.Warning),
+        [typeof(SnapshotSuspect)] = (1067, LogLevel.Warning),
 
         // Failures of this store.
         [typeof(SubscriberThrew)] = (1071, LogLevel.Error),

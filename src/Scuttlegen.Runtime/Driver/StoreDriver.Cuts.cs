@@ -45,10 +45,7 @@ internal sealed partial class StoreDriver<TState>
         using (_gate.Enter()) dispatched = _replica.WrittenCount;
         while (true)
         {
-            var draft = await WaitForAsync(() => _replica.DurableCount < dispatched ? null : _replica.CutMaker.Draft(), cancellationToken)
-                .ConfigureAwait(false);
-            var now = WallClock;
-            var written = await Task.Run(() => draft.Write(options, now), cancellationToken).ConfigureAwait(false);
+            var (before, written, now) = await WriteSnapshotAsync(options, dispatched, cancellationToken).ConfigureAwait(false);
             if (written is null) return null;
 
             // Encrypting and signing need the lock.
@@ -57,7 +54,7 @@ internal sealed partial class StoreDriver<TState>
             using (_gate.Enter()) (key, snapshot) = _replica.CutMaker.Encrypt(written.Bytes);
             var hashes = await Task.Run(() => SnapshotChunks.HashesOf(snapshot), cancellationToken).ConfigureAwait(false);
             CutChain? chain;
-            using (_gate.Enter()) chain = _replica.CutMaker.TrySign(draft.Before, written, key, snapshot, root: hashes[0], now);
+            using (_gate.Enter()) chain = _replica.CutMaker.TrySign(before, written, key, snapshot, root: hashes[0], now);
 
             // The log was cut meanwhile, so draft a new cut that follows that one.
             if (chain is null) continue;
@@ -71,6 +68,19 @@ internal sealed partial class StoreDriver<TState>
             _archiver?.CutMade();
             return cut;
         }
+    }
+
+    /// <summary>
+    /// Drafts a cut once so many own updates are durable, and writes its snapshot. The draft holds all covered updates, so it must not
+    /// outlive this method.
+    /// </summary>
+    private async ValueTask<(CutChain? Before, WrittenSnapshot? Written, long Now)> WriteSnapshotAsync(
+        CutOptions options, ulong dispatched, CancellationToken cancellationToken)
+    {
+        var draft = await WaitForAsync(() => _replica.DurableCount < dispatched ? null : _replica.CutMaker.Draft(), cancellationToken)
+            .ConfigureAwait(false);
+        var now = WallClock;
+        return (draft.Before, await Task.Run(() => draft.Write(options, now), cancellationToken).ConfigureAwait(false), now);
     }
 
     /// <summary>Waits until a new cut is durable and the history begins with it.</summary>
@@ -152,12 +162,16 @@ internal sealed partial class StoreDriver<TState>
         await WaitForAsync(() => condition() ? this : null, cancellationToken).ConfigureAwait(false);
 
     /// <summary>Exports the current state, so that another store can begin with it.</summary>
-    public async ValueTask<StateSnapshot> ExportStateAsync(CancellationToken cancellationToken)
+    public async ValueTask<StateSnapshot> ExportStateAsync(bool giveUpUnreadable, CancellationToken cancellationToken)
     {
-        using (_gate.Enter()) ThrowIfUnusable();
-        var state = State;
-        return await Task.Run(() => new StateSnapshot(CutDraft<TState>.WriteState(_replica.Table, covered: [], state)), cancellationToken)
-            .ConfigureAwait(false);
+        CutDraft<TState> draft;
+        using (_gate.Enter())
+        {
+            ThrowIfUnusable();
+            draft = _replica.CutMaker.Copy();
+        }
+
+        return await Task.Run(() => draft.Export(giveUpUnreadable), cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Reads the updates that the snapshot covers, as far as the storage holds them.</summary>
@@ -243,7 +257,7 @@ internal sealed partial class StoreDriver<TState>
         using (_gate.Enter())
         {
             if (cut is not null) _replica.Cuts.Adopt(cut);
-            else _replica.Cuts.ReportUnreadable(arrived.Chain, why);
+            else _replica.Cuts.ReportUndecodable(arrived.Chain, why);
         }
 
         _wakeup.Set();

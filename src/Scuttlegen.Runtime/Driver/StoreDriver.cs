@@ -66,7 +66,7 @@ internal sealed partial class StoreDriver<TState> : ITransportReceiver, IAsyncDi
     private long _lastHistoryChanges;
     private volatile StoreFaultedException? _fault;
 
-    // The problems that events have reported. GetHealth adds Fault and StoringFor.
+    // The problems that events have reported. GetHealth adds the others.
     private StoreHealth _health = new();
 
     // When the current turn began to store its output; null if no turn is storing.
@@ -236,7 +236,7 @@ internal sealed partial class StoreDriver<TState> : ITransportReceiver, IAsyncDi
     {
         using (_gate.Enter())
         {
-            return _health with
+            return _replica.AddTo(_health) with
             {
                 Fault = _fault,
                 MissingCut = _replica.MissingCut,

@@ -1,3 +1,5 @@
+using Scuttlegen.Upgrades;
+
 namespace Scuttlegen;
 
 /// <summary>
@@ -15,6 +17,15 @@ public sealed record StoreHealth
     /// Why the state no longer follows the log; <see langword="null"/> if it does. Only opening the store again can end this.
     /// </summary>
     public HistoryHalted? Halt { get; init; }
+
+    /// <summary>
+    /// The cut from which other peers go on, but this peer cannot; <see langword="null"/> if it knows of none. This peer may then get no
+    /// more updates. It needs an upgrade (<see cref="UpgradeNeeded"/>) or a room key.
+    /// </summary>
+    public CutNotReadable? UnreadableCut { get; init; }
+
+    /// <summary>Why this version of the application is too old for the store; <see langword="null"/> if nothing says so.</summary>
+    public UpgradeNeeded? UpgradeNeeded { get; init; }
 
     /// <summary>
     /// The newest divergence: another peer computed a different state from the same updates. <see langword="null"/> if there was none since

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
+using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -93,6 +94,9 @@ internal sealed partial class FeedIntake
     public IEnumerable<Source> SourcesToSkip(TimeSpan now) =>
         (_waiting?.Sources ?? []).Concat(_paused.At(now)).Concat(_blocked.Keys.SelectMany(_feeds.SourcesOf));
 
+    /// <summary>Set once this peer has refused a batch that only a later version of Scuttlegen can read.</summary>
+    public UpgradeNeeded? UpgradeNeeded { get; private set; }
+
     /// <summary>Judges a run of batches that another peer offers. Changes no feed: pass the result to <see cref="Take"/>.</summary>
     /// <param name="source">The author.</param>
     /// <param name="chainBefore">The first 8 bytes of the chain hash before the run, as the sender has it.</param>
@@ -104,6 +108,12 @@ internal sealed partial class FeedIntake
         if (RefuseIfBlocked(source) is { } refused) return refused;
         var waiting = _waiting?.Of(source) ?? [];
         var judged = _feeds.JudgeRun(source, chainBefore, run, waiting);
+        if (judged.Verdict == Verdict.TooNew && UpgradeNeeded is null)
+        {
+            UpgradeNeeded = new UpgradeNeeded($"Peer {source:S} has written updates that only a later version of Scuttlegen can read.");
+            _output.Raise(UpgradeNeeded);
+        }
+
         if (source.Peer == Self.Peer)
         {
             // Quotas and pauses do not apply to this peer's own batches. If a batch of its current source does not continue its feed,

@@ -255,9 +255,7 @@ internal sealed partial class FeedSet
                 BatchOutcome.NotYet, $"logical time {header.LastTime} is more than {_maxClockLead} ahead of {lastTime}");
         }
 
-        return header.HasUnknownCriticalExtension
-            ? new Verdict(BatchOutcome.NotYet, "it carries a critical extension of a newer version")
-            : new Verdict(BatchOutcome.Accepted);
+        return header.HasUnknownCriticalExtension ? Verdict.TooNew : new Verdict(BatchOutcome.Accepted);
     }
 
     /// <summary>

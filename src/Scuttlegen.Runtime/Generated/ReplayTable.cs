@@ -292,9 +292,11 @@ public abstract class ReplayTable<TState>
     /// </summary>
     public virtual PeerId? OwnerIn(TState state) => null;
 
+    /// <summary>Whether a peer is an owner in a state's <see cref="AccessControl"/>; never if the state has none.</summary>
+    public virtual bool IsOwnerIn(TState state, PeerId peer) => false;
+
     /// <summary>
-    /// The <see cref="AccessControl.MinimumVersion"/> in a state; 1 if the state has no access control. Only called if
-    /// <see cref="StateVersion"/> is not 0.
+    /// The <see cref="AccessControl.MinimumVersion"/> in a state; 1 if the state has no access control, or <see cref="StateVersion"/> is 0.
     /// </summary>
     public virtual int MinimumVersionIn(TState state) => 1;
 

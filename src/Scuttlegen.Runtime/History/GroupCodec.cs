@@ -12,7 +12,8 @@ namespace Scuttlegen;
 /// </summary>
 internal static class GroupCodec
 {
-    private const int PartItems = 2;
+    /// <summary>The number of items in the array of one action: its kind and its payload.</summary>
+    public const int PartItems = 2;
 
     // The most bytes that the pair of one action takes besides its payload: its array header, its kind, and the heads of kind and payload.
     private const int MaxPartHead = FieldSize.Small + FieldSize.StringHead + WireLimits.MaxKindBytes + FieldSize.StringHead;
@@ -51,10 +52,15 @@ internal static class GroupCodec
     /// <param name="kinds">The index of each kind that the store knows.</param>
     /// <param name="payload">The payload.</param>
     /// <param name="unknown">Receives the first kind that the store does not know; <see langword="null"/> if it knows all.</param>
+    /// <param name="skipped">Called with the kind of each action that has members which this version does not know.</param>
     /// <returns>The actions; <see langword="null"/> if the store does not know all of their kinds.</returns>
     /// <exception cref="WireFormatException">The payload is not canonical, or an action cannot be decoded as its kind.</exception>
     public static ActionGroup? Read<TState>(
-        ReplayTable<TState> table, IReadOnlyDictionary<string, int> kinds, ReadOnlySpan<byte> payload, out string? unknown)
+        ReplayTable<TState> table,
+        IReadOnlyDictionary<string, int> kinds,
+        ReadOnlySpan<byte> payload,
+        out string? unknown,
+        Action<int>? skipped = null)
     {
         unknown = null;
         var reader = new CborReader(payload);
@@ -77,6 +83,7 @@ internal static class GroupCodec
             var partReader = new CborReader(part);
             var action = (IGossipAction)table.Read(kind, ref partReader);
             partReader.EnsureEnd();
+            if (partReader.HasSkippedMembers) skipped?.Invoke(kind);
             parts.Add(new GroupPart(kind, table.Kinds[kind], action));
         }
 

@@ -208,14 +208,41 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     /// <summary>The decoded updates, in stamp order.</summary>
     internal LogView Entries => Log;
 
+    /// <summary>
+    /// The logical time of the last update in the saved state, or 0 if the history begins without one; and the updates after it.
+    /// </summary>
+    internal (ulong Time, LogView Entries) AfterSavedState => (_folded is { Count: > 0 } folded ? folded.Last.Time : 0, _later);
+
+    /// <summary>How many updates stand at or before a stamp. Reads old updates from the storage only if the stamp is among them.</summary>
+    internal int CountUpTo(Stamp stamp) =>
+        _folded is { } folded && stamp >= folded.Last ? folded.Count + _later.CountUpTo(stamp) : Log.CountUpTo(stamp);
+
     /// <summary>The state after the first <paramref name="count"/> updates.</summary>
     internal TState StateAfter(int count) => _folded is { } folded && count >= folded.Count
         ? StateAfter(count - folded.Count, _later, _laterCheckpoints)
         : StateAfter(count, Log, Checkpoints);
 
+    /// <summary>The state that results from folding only some of the updates.</summary>
+    /// <param name="counts">Whether to fold an update.</param>
+    internal TState StateOf(Func<LogEntry, bool> counts)
+    {
+        // The checkpoints help up to the first update that is left out.
+        var position = 0;
+        while (position < Count && counts(EntryAt(position))) position++;
+        var (state, context) = (StateAfter(position), NewContext());
+        for (; position < Count; position++)
+        {
+            if (counts(EntryAt(position))) FoldRange(position, position + 1, ref state, context);
+        }
+
+        return state;
+    }
+
     internal ReplayTable<TState> Table => _table;
 
     internal StoreId Store => _store;
+
+    internal Stamp StampOf(in LogEntry entry) => new(entry.Time, _sources[entry.Source]);
 
     /// <summary>
     /// How many updates at its beginning (<c>First</c>) and at its end (<c>Last</c>) this history shares with an earlier snapshot of it.
@@ -279,8 +306,6 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
 
     private void Fold(ReadOnlySpan<LogEntry> entries, ref TState state, ReplayContext context) =>
         ReplayLog<TState>.Fold(_table, entries, ref state, context);
-
-    private Stamp StampOf(in LogEntry entry) => new(entry.Time, _sources[entry.Source]);
 
     private Update ToUpdate(in LogEntry entry) => new(
         StampOf(in entry),

@@ -14,6 +14,7 @@ internal sealed class UpdateDecoder<TState>
     private const int MaxReported = 256;
 
     private readonly ReplayTable<TState> _table;
+    private readonly int _version;
     private readonly RoomEncryption _encryption;
     private readonly LockedBatches _locked = new();
     private readonly Action<StoreEvent> _raise;
@@ -51,6 +52,7 @@ internal sealed class UpdateDecoder<TState>
     public UpdateDecoder(ReplayTable<TState> table, RoomEncryption encryption, Action<StoreEvent> raise, Action<Exception> halt)
     {
         _table = table;
+        _version = table.ApplicationVersion;
         _encryption = encryption;
         _raise = happened =>
         {
@@ -70,6 +72,17 @@ internal sealed class UpdateDecoder<TState>
 
     /// <summary>The batches that cannot be decrypted because this peer lacks their keys.</summary>
     public LockedBatches Locked => _locked;
+
+    /// <summary>
+    /// Gets each update that a later version of the application wrote: its kind, its payload, its stamp, and that version.
+    /// </summary>
+    public Action<string, ReadOnlySpan<byte>, Stamp, int>? LaterVersionSeen { get; set; }
+
+    /// <summary>
+    /// The kind of the first decoded action that had members which a later version of the application has appended; <see langword="null"/>
+    /// if there was none. The decoded action lacks these members.
+    /// </summary>
+    public string? KindWithSkippedMembers { get; private set; }
 
     /// <summary>Whether any verifier reads the earlier updates of the feed.</summary>
     public bool HasFeedReadingVerifiers => _prefixes is not null;
@@ -272,6 +285,7 @@ internal sealed class UpdateDecoder<TState>
         int sourceIndex,
         int version)
     {
+        if (version > _version) LaterVersionSeen?.Invoke(kindName, payload, stamp, version);
         object? action = null;
         UnappliedCause? cause;
         try
@@ -373,14 +387,17 @@ internal sealed class UpdateDecoder<TState>
         {
             // From now on, replays have to look for updates with several actions.
             _table.HasGroups = true;
-            return GroupCodec.Read(_table, _kinds, payload, out unknownKind);
+            return GroupCodec.Read(_table, _kinds, payload, out unknownKind, NoteSkipped);
         }
 
         var reader = new CborReader(payload);
         var action = _table.Read(kind, ref reader);
         reader.EnsureEnd();
+        if (reader.HasSkippedMembers) NoteSkipped(kind);
         return action;
     }
+
+    private void NoteSkipped(int kind) => KindWithSkippedMembers ??= _table.Kinds[kind];
 
     private void ReportVoided(string kind, in Stamp stamp, string reason, string? verifier)
     {

@@ -48,6 +48,8 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override PeerId? OwnerIn(TState state) => table.OwnerIn(state);
 
+    public override bool IsOwnerIn(TState state, PeerId peer) => table.IsOwnerIn(state, peer);
+
     public override int MinimumVersionIn(TState state) => table.MinimumVersionIn(state);
 
     public override TState ReduceGenesis(TState state, Genesis genesis) => table.ReduceGenesis(state, genesis);

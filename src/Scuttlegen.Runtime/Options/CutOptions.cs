@@ -22,10 +22,10 @@ public sealed record CutOptions
     public TimeSpan Remember { get; init; } = TimeSpan.FromDays(180);
 
     /// <summary>
-    /// Whether to cut in two cases in which the cut is otherwise refused. First, this peer cannot read some of the covered updates, for
-    /// example because a payload is damaged or a room key is missing. These updates then never take effect, on any peer. Second, a later
-    /// version of the application wrote some of the covered updates. On all peers, these updates then have the effect that this peer's
-    /// older reducers and guards give them. The default is <see langword="false"/>.
+    /// Whether to cut although this peer has not read all that the cut covers. An update may be damaged, need a missing room key, or have a
+    /// kind or members that a later version of the application has added. A later version may have other reducers and guards, or have made
+    /// a snapshot that this peer cannot read. All peers then go on from this peer's state, and the unread data is lost. The default is
+    /// <see langword="false"/>.
     /// </summary>
     public bool GiveUpUnreadable { get; init; }
 

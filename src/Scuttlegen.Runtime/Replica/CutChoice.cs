@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Scuttlegen.Gossip;
 using Scuttlegen.Runtime;
+using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -16,9 +17,16 @@ namespace Scuttlegen;
 /// <param name="encryption">Decrypts snapshots.</param>
 /// <param name="feeds">The feeds, with which a snapshot must agree.</param>
 /// <param name="gossip">Fetches snapshots from other peers.</param>
+/// <param name="timeline">The history, with which a snapshot of another peer is compared.</param>
 /// <param name="output">Receives the events.</param>
 internal sealed class CutChoice<TState>(
-    ReplayTable<TState> table, Genesis? genesis, RoomEncryption encryption, FeedSet feeds, GossipProtocol gossip, TurnOutput output)
+    ReplayTable<TState> table,
+    Genesis? genesis,
+    RoomEncryption encryption,
+    FeedSet feeds,
+    GossipProtocol gossip,
+    Timeline<TState> timeline,
+    TurnOutput output)
 {
     /// <summary>An empty set of stored batches, for a cut that needs none (<see cref="StoredFeedsWanted"/>).</summary>
     public static readonly ILookup<Source, StoredBatch> NothingStored = Array.Empty<StoredBatch>().ToLookup(static batch => batch.Source);
@@ -33,6 +41,13 @@ internal sealed class CutChoice<TState>(
 
     /// <summary>The cut with which the log begins; <see langword="null"/> if it was not cut.</summary>
     public CutWithState<TState>? Current { get; private set; }
+
+    /// <summary>The best cut that this peer cannot read, as long as the log does not begin with that cut or a better one.</summary>
+    public UnreadableCut? Unreadable
+    {
+        get => field?.Chain.IsBetterThan(Current?.Chain) == true ? field : null;
+        private set;
+    }
 
     /// <summary>The parts of the feeds that the current snapshot covers; empty if the log was not cut.</summary>
     public ImmutableArray<CoveredFeed> Covered => Current?.Snapshot.Feeds ?? [];
@@ -101,7 +116,7 @@ internal sealed class CutChoice<TState>(
         catch (WireFormatException malformed)
         {
             _locked = null;
-            ReportUnreadable(chain, malformed.Message);
+            ReportUnreadable(chain, $"{malformed.Message}.");
             return null;
         }
     }
@@ -118,7 +133,7 @@ internal sealed class CutChoice<TState>(
         }
         catch (WireFormatException malformed)
         {
-            ReportUnreadable(arrived.Chain, malformed.Message);
+            ReportUndecodable(arrived.Chain, malformed.Message);
         }
     }
 
@@ -134,12 +149,9 @@ internal sealed class CutChoice<TState>(
     public void GiveStored(HashSet<Source> wanted, IEnumerable<StoredBatch> batches) =>
         _stored = (wanted, batches.Where(batch => wanted.Contains(batch.Source)).ToLookup(static batch => batch.Source));
 
-    /// <summary>Reports a snapshot that this peer cannot read. This peer may then fetch the snapshot of another cut.</summary>
-    public void ReportUnreadable(CutChain chain, string reason)
-    {
-        gossip.PassOver(chain);
-        output.Raise(new CutNotReadable(chain.Record.Number, reason));
-    }
+    /// <summary>Reports a snapshot that this version of the application cannot decode.</summary>
+    public void ReportUndecodable(CutChain chain, string reason) =>
+        ReportUnreadable(chain, reason, new UpgradeNeeded($"It cannot read the snapshot of cut {chain.Record.Number}: {reason}"));
 
     /// <summary>Makes the next cut the current one, if there is one and the stored batches for it were given.</summary>
     /// <param name="stored">The stored batches that the feeds need again.</param>
@@ -164,14 +176,28 @@ internal sealed class CutChoice<TState>(
         return true;
     }
 
+    /// <summary>Reports a snapshot that this peer cannot go on from. This peer may then fetch the snapshot of another cut.</summary>
+    private void ReportUnreadable(CutChain chain, string reason, UpgradeNeeded? upgrade = null)
+    {
+        gossip.PassOver(chain);
+        var unreadable = new UnreadableCut(chain, new CutNotReadable(chain.Record.Number, reason), upgrade);
+        output.Raise(unreadable.Event);
+        if (upgrade is not null) output.Raise(upgrade);
+
+        // A keeper works without the room key: it passes the snapshot on.
+        if (!(table.IsKeeper && _locked?.Chain == chain) && !(Unreadable?.Chain.IsBetterThan(chain) ?? false)) Unreadable = unreadable;
+    }
+
     /// <summary>Decrypts a snapshot. If the room key is missing, keeps the snapshot until the key is added.</summary>
     private SnapshotToRead<TState>? TryDecrypt(CutChain chain, ReadOnlyMemory<byte> snapshot, bool isStored = false)
     {
         if (encryption.TryOpenSnapshot(chain.Record.Key, snapshot) is { } plaintext)
         {
             _locked = null;
-            return new SnapshotToRead<TState>(
-                chain, () => CutWithState<TState>.Read(table, genesis, chain, snapshot, SnapshotChunks.HashesOf(snapshot), plaintext));
+            var owner = feeds.Signatures.AreRequired ? genesis?.Owner : null;
+            var review = isStored ? null : new SnapshotReview<TState>(timeline.GetHistory(), Current?.Chain, owner);
+            return new SnapshotToRead<TState>(chain, () =>
+                CutWithState<TState>.Read(table, genesis, chain, snapshot, SnapshotChunks.HashesOf(snapshot), plaintext, review));
         }
 
         // Report each snapshot only once, although every turn tries again to decrypt it.
@@ -195,3 +221,9 @@ internal sealed class CutChoice<TState>(
         if (!isStored && Current is null) output.Cut = new StoredCut(chain.ToBytes(), snapshot, Covered: []);
     }
 }
+
+/// <summary>A cut that other peers go on from, and this peer cannot.</summary>
+/// <param name="Chain">The cut.</param>
+/// <param name="Event">The event that has reported it.</param>
+/// <param name="Upgrade">Set if a later version of the application may be able to read the snapshot.</param>
+internal sealed record UnreadableCut(CutChain Chain, CutNotReadable Event, UpgradeNeeded? Upgrade);

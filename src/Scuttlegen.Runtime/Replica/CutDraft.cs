@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Scuttlegen.Runtime;
+using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -19,6 +20,8 @@ namespace Scuttlegen;
 /// The re-issues that take effect. A re-issue is an update that was written again because a fork had cut off the original (<c>Origin</c>).
 /// <c>KeptPlace</c> is the original's place in the history, if the re-issue has kept it.
 /// </param>
+/// <param name="Encryption">Decrypts the batches. Only this draft uses it.</param>
+/// <param name="MissingState">Why this peer's state lacks data that other peers have; <see langword="null"/> if no reason is known.</param>
 internal sealed record CutDraft<TState>(
     CutChain? Before,
     StoreId Store,
@@ -26,21 +29,19 @@ internal sealed record CutDraft<TState>(
     History<TState> History,
     int OwnIndex,
     ImmutableArray<FeedCopy> Feeds,
-    ImmutableArray<(Origin Origin, Reissue Reissue, HistoryPlace? KeptPlace)> Reissued)
+    ImmutableArray<(Origin Origin, Reissue Reissue, HistoryPlace? KeptPlace)> Reissued,
+    RoomEncryption Encryption,
+    string? MissingState)
 {
     /// <summary>The end of the error message that refuses a snapshot because the state has no version.</summary>
     public const string NoVersion = "later versions of the application could not read the snapshot. Set StateVersion = 1 in [GossipStore].";
-
-    private static readonly UnappliedReason[] Unreadable =
-        [UnappliedReason.UnknownKind, UnappliedReason.Undecodable, UnappliedReason.MissingRoomKey, UnappliedReason.Halted];
 
     /// <summary>Writes the snapshot.</summary>
     /// <param name="options">What to cover.</param>
     /// <param name="now">The current wall-clock time, in milliseconds since the Unix epoch.</param>
     /// <returns><see langword="null"/> if there is nothing new to cover and nothing to forget.</returns>
     /// <exception cref="CutRefusedException">
-    /// This peer cannot read some of the covered updates, or may lack the reducers and guards that apply to them, or the state would be
-    /// different after it was read again.
+    /// The snapshot would lose data that this peer cannot read, or the state would be different after it was read again.
     /// </exception>
     public WrittenSnapshot? Write(CutOptions options, long now)
     {
@@ -50,11 +51,12 @@ internal sealed record CutDraft<TState>(
 
         // Count the updates whose logical time is at most `time`. They are exactly those before this stamp, because the default source
         // sorts before all others.
-        var count = History.Entries.CountUpTo(new Stamp(time + 1, default));
-        if (!options.GiveUpUnreadable)
+        var count = History.CountUpTo(new Stamp(time + 1, default));
+        if (!options.GiveUpUnreadable && FindLoss(time) is { } loss)
         {
-            ThrowIfUnreadable(count);
-            ThrowIfRulesAreMissing(time);
+            throw new CutRefusedException(
+                $"The log was not cut, because {loss} Cut on a peer with the newest version and all room keys. If there is none, set "
+                + $"{nameof(CutOptions)}.{nameof(CutOptions.GiveUpUnreadable)}: all peers then go on from this peer's state.");
         }
 
         var covered = Cover(time, now, now - (long)options.Remember.TotalMilliseconds);
@@ -64,6 +66,21 @@ internal sealed record CutDraft<TState>(
         var state = History.StateAfter(count);
         return new WrittenSnapshot(
             WriteState(Table, covered, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
+    }
+
+    /// <summary>Writes the state after all updates, so that another store can begin with it.</summary>
+    /// <param name="giveUpUnreadable">Whether to write the state although it lacks data that this peer cannot read.</param>
+    /// <inheritdoc cref="Write" path="/exception"/>
+    public StateSnapshot Export(bool giveUpUnreadable)
+    {
+        if (!giveUpUnreadable && FindLoss(ulong.MaxValue) is { } loss)
+        {
+            throw new CutRefusedException(
+                $"The state was not exported, because {loss} Export on a peer with the newest version and all room keys. If there is "
+                + $"none, pass {nameof(giveUpUnreadable)}: true.");
+        }
+
+        return new StateSnapshot(WriteState(Table, covered: [], History.State));
     }
 
     /// <summary>Writes a snapshot of a state.</summary>
@@ -78,7 +95,7 @@ internal sealed record CutDraft<TState>(
         Snapshot.WriteHead(ref writer, covered, table.StateVersion);
         table.WriteState(state, ref writer);
         return writer.Loss is null
-            ? writer.Written.ToArray()
+            ? buffer.MoveToArray(writer.Length)
             : throw new CutRefusedException(
                 $"No snapshot was made, because the state would be different after it was read again: {writer.Loss}.");
     }
@@ -93,8 +110,10 @@ internal sealed record CutDraft<TState>(
     {
         // `wrong` is the number of misplaced updates if the cut ends after the current entry, minus that number if nothing is covered.
         // Covering an update from before the date lowers it by 1, and covering a newer one raises it by 1.
-        var (time, wrong, fewest) = (0UL, 0L, 0L);
-        foreach (var stretch in History.Entries.Stretches)
+        // If all updates are old enough, the dates of those in a saved state do not matter, so they need not be read from the storage.
+        var (time, entries) = date == long.MaxValue ? History.AfterSavedState : (0, History.Entries);
+        var (wrong, fewest) = (0L, 0L);
+        foreach (var stretch in entries.Stretches)
         {
             foreach (ref readonly var entry in stretch.Span)
             {
@@ -181,50 +200,11 @@ internal sealed record CutDraft<TState>(
         return bytes;
     }
 
-    /// <summary>
-    /// Refuses the cut if it would cover updates that need the reducers and guards ("rules") of a later version of the application than
-    /// this peer knows. An update needs them if that version wrote it, or if the owner has made that version the minimum
-    /// (<see cref="AccessControl.MinimumVersion"/>). This peer may have computed a wrong state without these rules, and all peers would
-    /// take over that state from the snapshot.
-    /// </summary>
-    private void ThrowIfRulesAreMissing(ulong time)
+    /// <summary>Says what a snapshot of the updates up to a logical time would lose; <see langword="null"/> if nothing.</summary>
+    private string? FindLoss(ulong time)
     {
-        var covered = Feeds.SelectMany(static feed => feed.Batches).Select(static batch => batch.Header)
-            .Where(header => header.LastTime <= time);
-
-        // Check the minimum only in the initial state of the history, which is the last snapshot. Only there can it be a version that this
-        // peer does not know, because this peer's own reducers never raise it that far.
-        var minimum = Table.MinimumVersionIn(History.InitialState);
-        var version = covered.Select(static header => header.Version).Append(minimum).Max();
-        if (version <= Table.LatestVersion) return;
-        throw new CutRefusedException(
-            $"The log was not cut, because the rules of version {version} of the application apply to updates that the cut would cover, "
-            + $"and this peer knows the rules up to version {Table.LatestVersion} only. Cut on a peer that runs version {version}. If "
-            + $"there is none, set {nameof(CutOptions)}.{nameof(CutOptions.GiveUpUnreadable)}: this peer's rules then apply to these "
-            + "updates for ever.");
-    }
-
-    private void ThrowIfUnreadable(int count)
-    {
-        var (unread, first) = (0, (UnappliedCause?)null);
-        for (var position = 0; position < count;)
-        {
-            var entries = History.Entries.From(position, count);
-            foreach (ref readonly var entry in entries)
-            {
-                if (entry.Cause is not { } cause || !Unreadable.Contains(cause.Reason)) continue;
-                unread++;
-                first ??= cause;
-            }
-
-            position += entries.Length;
-        }
-
-        if (first is null) return;
-        throw new CutRefusedException(
-            $"The log was not cut, because this peer cannot read {unread} of the updates that the cut would cover, and they would be lost. "
-            + $"The first: {first.Message} "
-            + $"Cut on a peer that can read them, or set {nameof(CutOptions)}.{nameof(CutOptions.GiveUpUnreadable)} to lose them.");
+        var batches = Feeds.SelectMany(static (feed, index) => feed.Batches.Select(batch => (feed.Source, index, batch)));
+        return MissingState ?? new UnreadData<TState>(Table, History.InitialState, batches, Encryption).Find(time);
     }
 }
 

@@ -57,7 +57,12 @@ internal sealed class CutMaker<TState>(
 
         // Wait while some batches are not covered by a signature yet, or while this peer may have to write updates again that a fork has
         // cut off.
-        if (feeds.HasUnprovableBatches || intake.MayHaveToReissue) return null;
+        return feeds.HasUnprovableBatches || intake.MayHaveToReissue ? null : Copy();
+    }
+
+    /// <summary>Collects the data as it is now. That is enough to export the state, but not to cut the log.</summary>
+    public CutDraft<TState> Copy()
+    {
         var copies = ImmutableArray.CreateBuilder<FeedCopy>(feeds.Count);
         for (var i = 0; i < feeds.Count; i++)
         {
@@ -66,7 +71,15 @@ internal sealed class CutMaker<TState>(
         }
 
         return new CutDraft<TState>(
-            Current, store, table, timeline.GetHistory(), own.Index, copies.MoveToImmutable(), timeline.Reissues.FindEffective());
+            Current,
+            store,
+            table,
+            timeline.GetHistory(),
+            own.Index,
+            copies.MoveToImmutable(),
+            timeline.Reissues.FindEffective(),
+            encryption.ForAnotherThread(),
+            FindIncompleteState() ?? FindUnreadableCut());
     }
 
     /// <summary>Encrypts a new snapshot, if the room has a key.</summary>
@@ -123,14 +136,23 @@ internal sealed class CutMaker<TState>(
         : feeds.Signatures.AreRequired && Cutter is null
             ? "only the owner of a store can cut it, and this store was opened without a genesis."
         : Cutter is { } cutter && cutter != own.Source.Peer ? $"only {cutter} may cut it."
-        : cuts.IsLocked ? "its last snapshot is encrypted with a room key that is missing here."
+        : FindIncompleteState() is { } incomplete ? incomplete
+        : !intake.Blocked.IsEmpty ? "this peer has blocked an author, so its state lacks updates that count for others."
+        : intake.WaitingCount > 0 ? "batches wait for an admission of this peer."
+        : null;
+
+    private string? FindIncompleteState() =>
+        cuts.IsLocked ? "its last snapshot is encrypted with a room key that is missing here."
         : cuts.LacksBeginning
             ? "the store begins with the state of another store, which this peer lacks. "
                 + "Open it with StoreOptions.Beginning, or connect it to a peer that has that state."
         : timeline.Halt is not null ? "the history is halted, so its state lacks updates."
-        : !intake.Blocked.IsEmpty ? "this peer has blocked an author, so its state lacks updates that count for others."
-        : intake.WaitingCount > 0 ? "batches wait for an admission of this peer."
         : cuts.Current?.IsPartial == true
             ? "the last snapshot has members of the state that this version of the application does not know. Update the application."
+        : null;
+
+    // In a store without signatures, anybody can forge such a cut. So it is no obstacle for good: GiveUpUnreadable overrides it.
+    private string? FindUnreadableCut() => cuts.Unreadable is { } cut
+        ? $"this peer cannot read the snapshot of cut {cut.Event.Number}, and the updates in it would be lost. {cut.Event.Reason}"
         : null;
 }

@@ -1,4 +1,5 @@
 using Scuttlegen.Runtime;
+using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -12,12 +13,15 @@ internal sealed record SnapshotToRead<TState>(CutChain Chain, Func<CutWithState<
 /// <param name="Chain">The cut.</param>
 /// <param name="Bytes">The snapshot as it is sent and stored: encrypted if the room has a key.</param>
 /// <param name="Hashes">The hashes of its chunks (<see cref="SnapshotChunks"/>).</param>
-/// <param name="Snapshot">The snapshot.</param>
+/// <param name="Snapshot">The snapshot without the bytes of its state, which would keep a decrypted copy in memory.</param>
 /// <param name="State">The state in it.</param>
 /// <param name="IsPartial">Whether a later version of the application has written members of the state that this one does not know.</param>
 internal sealed record CutWithState<TState>(
     CutChain Chain, ReadOnlyMemory<byte> Bytes, ChainHash[] Hashes, Snapshot Snapshot, TState State, bool IsPartial)
 {
+    /// <summary>The event to raise when the log begins with this cut, if the snapshot may have lost data.</summary>
+    public SnapshotSuspect? Suspicion { get; init; }
+
     /// <summary>Reads a snapshot. May run on any thread.</summary>
     /// <param name="table">Reads the state.</param>
     /// <param name="genesis">
@@ -27,6 +31,7 @@ internal sealed record CutWithState<TState>(
     /// <param name="bytes">The snapshot as it is sent and stored.</param>
     /// <param name="hashes">The hashes of its chunks.</param>
     /// <param name="plaintext">The snapshot, decrypted.</param>
+    /// <param name="review">Compares the snapshot with this peer's log; <see langword="null"/> if no other peer has just sent it.</param>
     /// <exception cref="WireFormatException">
     /// The snapshot is malformed, or this version of the application cannot read its state.
     /// </exception>
@@ -36,7 +41,8 @@ internal sealed record CutWithState<TState>(
         CutChain chain,
         ReadOnlyMemory<byte> bytes,
         ChainHash[] hashes,
-        ReadOnlyMemory<byte> plaintext)
+        ReadOnlyMemory<byte> plaintext,
+        SnapshotReview<TState>? review = null)
     {
         var snapshot = Snapshot.Read(plaintext);
         if (Snapshot.CountOf(snapshot.Feeds) != chain.Record.Updates || Snapshot.CountForgotten(snapshot.Feeds) != chain.Record.Forgotten)
@@ -51,6 +57,9 @@ internal sealed record CutWithState<TState>(
         // A snapshot that covers no updates holds the state of another store (StoreOptions.Beginning). The reducers that take this store's
         // genesis have not run on that state yet, so run them now.
         if (chain.Record.Updates == 0 && table.TakesGenesis) state = table.ReduceGenesis(state, genesis!);
-        return new CutWithState<TState>(chain, bytes, hashes, snapshot, state, reader.HasSkippedMembers);
+        return new CutWithState<TState>(chain, bytes, hashes, snapshot with { State = default }, state, reader.HasSkippedMembers)
+        {
+            Suspicion = review?.Check(chain, snapshot, state, isPartial: reader.HasSkippedMembers),
+        };
     }
 }

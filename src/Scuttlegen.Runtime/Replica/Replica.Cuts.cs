@@ -42,6 +42,7 @@ internal sealed partial class Replica<TState>
         Output.Cut = new StoredCut(cut.Chain.ToBytes(), cut.Bytes, [.. covered.Select(_feeds.ToStored)]);
         foreach (var feed in covered.Where(feed => feed.Forgotten > 0 && !_keepsHistory)) Output.Forgotten[feed.Source] = feed.Forgotten;
         Output.Raise(cut.Chain.ToEvent());
+        if (cut.Suspicion is { } suspicion) Output.Raise(suspicion);
     }
 
     /// <summary>

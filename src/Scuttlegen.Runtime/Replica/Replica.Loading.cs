@@ -83,6 +83,7 @@ internal sealed partial class Replica<TState>
         if (_feeds.Proofs.Of(Self) is not null) ChangeSource("its own feed is frozen");
         else if (_intake.HasGapInOwnFeed) ChangeSource("the beginning of its own feed is missing in the storage");
         foreach (var share in _timeline.FinishLoading()) yield return share;
+        _minimumVersion.Check(_timeline);
         if (Cuts.LacksBeginning) Output.Raise(new BeginningMissing());
     }
 

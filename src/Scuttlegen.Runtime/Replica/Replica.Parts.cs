@@ -212,9 +212,17 @@ internal sealed partial class Replica<TState>
     /// Returns the state to be saved, so that the next opening can begin with it. Returns <see langword="null"/> if that is not possible:
     /// for example, because some updates are not merged or durable yet, this peer lacks a room key, or an author is blocked.
     /// </summary>
-    public SavedState<TState>? Save() => StateMatchesFeeds && Blocked.IsEmpty && _timeline.Save() is { } saved
-        ? saved with { HoldsAllStored = _intake.HoldsAllStored, UnknownKinds = _intake.UnknownKinds }
-        : null;
+    public SavedState<TState>? Save() =>
+        StateMatchesFeeds && Blocked.IsEmpty && !_minimumVersion.HasSeenUpdates && _timeline.Save() is { } saved
+            ? saved with { HoldsAllStored = _intake.HoldsAllStored, UnknownKinds = _intake.UnknownKinds }
+            : null;
+
+    /// <summary>Returns the health with the problems filled in that keep this peer from following the others.</summary>
+    public StoreHealth AddTo(StoreHealth health) => health with
+    {
+        UnreadableCut = Cuts.Unreadable?.Event,
+        UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.UpgradeNeeded,
+    };
 
     /// <inheritdoc cref="StateHashes.End"/>
     public void StateHashed(ulong basis, ulong hash) => StateHashes.End(basis, hash);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Scuttlegen.Gossip;
 using Scuttlegen.Runtime;
+using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -36,6 +37,7 @@ internal sealed partial class Replica<TState>
     private readonly Admissions<TState> _admissions;
     private readonly FeedIntake _intake;
     private readonly Timeline<TState> _timeline;
+    private readonly MinimumVersionWatch<TState> _minimumVersion;
     private readonly GossipProtocol _gossip;
     private readonly Refusals _refusals;
     private readonly Genesis? _genesis;
@@ -89,6 +91,8 @@ internal sealed partial class Replica<TState>
         _own = new OwnFeed(store, _feeds, _encryption, self, newIncarnation, byClock, table.ApplicationVersion);
         _timeline = new Timeline<TState>(
             table, store, self.Peer, sources, _feeds, _encryption, options.Genesis, options.CheckCommuting, Output);
+        _minimumVersion = new MinimumVersionWatch<TState>(table, Output);
+        _timeline.Decoder.LaterVersionSeen = _minimumVersion.Note;
         _actions = new OwnActions<TState>(table, store, sources, _own, _timeline);
         _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output);
         _admissions = new Admissions<TState>(table, _encryption, _timeline.Decoder, Output);
@@ -122,7 +126,7 @@ internal sealed partial class Replica<TState>
             random,
             secret ?? DrawSecret(random),
             options.Genesis);
-        Cuts = new CutChoice<TState>(table, options.Genesis, _encryption, _feeds, _gossip, Output);
+        Cuts = new CutChoice<TState>(table, options.Genesis, _encryption, _feeds, _gossip, _timeline, Output);
         CutMaker = new CutMaker<TState>(table, store, options.Genesis, _encryption, _feeds, _intake, _own, _timeline, Cuts)
         {
             LacksCut = () => _lostCut is not null,
@@ -257,8 +261,10 @@ internal sealed partial class Replica<TState>
         var isDue = !_gossip.IsPulling || now - _timeline.UnmergedSince >= LongestWaitForPull;
         if (_timeline.HasUnmerged && Rewriting is null && isDue) _timeline.Merge(DriverReplays);
 
-        // Admissions read the history. So do not call them before it contains all received updates.
-        if (_intake.WaitingCount > 0 && !_timeline.HasUnmerged && Rewriting is null) _admissions.Ask(_intake, GetHistory);
+        // The rest reads the history, so it waits until the history contains all received updates.
+        if (_timeline.HasUnmerged || Rewriting is not null) return;
+        _minimumVersion.Check(_timeline);
+        if (_intake.WaitingCount > 0) _admissions.Ask(_intake, GetHistory);
     }
 
     /// <summary>Returns the output since the last call.</summary>

@@ -259,13 +259,21 @@ public abstract class Store<TState> : IInspectableStore, IObservable<TState>, ID
     /// <summary>Exports the current state, so that another store can begin with it (<see cref="Genesis.CreateFrom"/>).</summary>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="CutRefusedException">
-    /// The store declares no <see cref="GossipStoreAttribute.StateVersion"/>. Or the state would be different after it was written and read
-    /// again.
+    /// The state lacks data that this peer cannot read, for example because a later version of the application wrote it. Or the store
+    /// declares no <see cref="GossipStoreAttribute.StateVersion"/>. Or the state would be different after it was written and read again.
     /// </exception>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
     /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
     public ValueTask<StateSnapshot> ExportStateAsync(CancellationToken cancellationToken = default) =>
-        _driver.ExportStateAsync(cancellationToken);
+        _driver.ExportStateAsync(giveUpUnreadable: false, cancellationToken);
+
+    /// <inheritdoc cref="ExportStateAsync(CancellationToken)"/>
+    /// <param name="giveUpUnreadable">
+    /// Whether to export the state although it lacks data that this peer cannot read. The new store will not have that data.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    public ValueTask<StateSnapshot> ExportStateAsync(bool giveUpUnreadable, CancellationToken cancellationToken) =>
+        _driver.ExportStateAsync(giveUpUnreadable, cancellationToken);
 
     /// <summary>
     /// Reads the updates that are no longer in <see cref="History"/> because the log was cut. The result holds only those that are still in

@@ -118,12 +118,16 @@ public sealed partial class ReferencePages
             "UpdateRefused", "UpdateNoLongerRefused", "ReducerThrew", "UpdateVoided", "UnknownKind", "UpdatesUndecryptable", "BodyVoided",
             "AdmissionThrew",
         ]),
-        ("Peers that differ", ["DivergenceDetected", "DivergenceTraced", "DivergenceNotTraced", "PeerRulesDiffer", "CommutationBroken", "StateNotHashed"]),
+        ("Peers that differ",
+        [
+            "DivergenceDetected", "DivergenceTraced", "DivergenceNotTraced", "PeerRulesDiffer", "UpgradeNeeded", "CommutationBroken",
+            "StateNotHashed",
+        ]),
         ("Copied and restored storages", ["IncarnationChanged", "ForkDetected", "FeedFrozen", "UpdatesReissued", "UpdatesWithdrawn"]),
         ("Cuts of the log",
             [
                 "LogCut", "UpdatesFollowCut", "CutNotReadable", "SnapshotLacksUpdates", "UpdatesLeftBehind", "BeginningMissing",
-                "CutMissing",
+                "CutMissing", "SnapshotSuspect",
             ]),
         ("Failures of this store", ["SubscriberThrew", "HistoryHalted", "AppendFailed", "StoreFaulted"]),
     ];

@@ -30,13 +30,14 @@ public sealed class FolderTests
         ["History"] = ["Actions", "Cuts", "Encryption", "Events", "Feeds", "Generated", "Ids", "Output", "Wire"],
         ["Divergence"] = ["Events", "Generated", "History", "Ids", "Wire"],
         ["Access"] = ["History", "Ids", "Wire"],
-        ["Replica"] = ["Actions", "Cuts", "Divergence", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Options", "Output", "Ports", "Signing", "Wire"],
+        ["Upgrades"] = ["Access", "Actions", "Cuts", "Divergence", "Encryption", "Events", "Generated", "History", "Ids", "Output", "Wire"],
+        ["Replica"] = ["Actions", "Cuts", "Divergence", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Options", "Output", "Ports", "Signing", "Upgrades", "Wire"],
         ["Telemetry"] = ["Events"],
         ["Driver"] = ["Actions", "Cuts", "Divergence", "Events", "Feeds", "History", "Ids", "Options", "Ports", "Replica", "Telemetry", "Wire"],
         ["Store"] = ["Actions", "Cuts", "Driver", "Events", "Generated", "History", "Ids", "Options", "Ports", "Replica", "Telemetry", "Wire"],
     };
 
-    private static readonly string[] Core = ["Ids", "Wire", "Signing", "Cuts", "Encryption", "Feeds", "Gossip", "History", "Divergence", "Output", "Replica"];
+    private static readonly string[] Core = ["Ids", "Wire", "Signing", "Cuts", "Encryption", "Feeds", "Gossip", "History", "Divergence", "Output", "Upgrades", "Replica"];
 
     // The core does no I/O, reads no clock, waits for nothing and starts no thread.
     private static readonly string[] Forbidden =

@@ -268,6 +268,7 @@ public class PullTests
 
         Turn(_b, AfterJitter);
         Assert.Equal(small, Assert.Single(_b.GetHistory()).Source);
+        Assert.Contains("a later version of Scuttlegen", _b.AddTo(new StoreHealth()).UpgradeNeeded?.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
