@@ -95,6 +95,21 @@ public sealed class ReleasedCutTests
         Assert.Equal("""{"Items":[{"Title":"Dust","Minutes":15},{"Title":"Sweep","Minutes":40}]}""", (string)reader.State);
     }
 
+    /// <summary>Later releases refuse such a cut.</summary>
+    [Fact]
+    public async Task A_peer_reports_the_member_that_a_cutter_with_0_2_0_has_dropped()
+    {
+        await using var room = new ApplicationPeers();
+        var older = await room.OpenAsync(new Release("0.2.0"), 1, static peer => peer.Application = "older chores");
+        var newer = await room.OpenAsync(null, 2, static peer => peer.Application = "chores");
+        await newer.DispatchAsync("""ChoreAdded {"Title":"Sweep","Minutes":40}""");
+        await room.UntilAsync(() => older.Updates == 1);
+        await older.CutAsync(forgets: false, givesUpUnreadable: false);
+        await room.UntilAsync(() => ((IReadOnlyList<string>)newer.Events).Contains(nameof(Upgrades.SnapshotSuspect)));
+        Assert.Equal("""{"Items":[{"Title":"Sweep","Minutes":15}]}""", (string)newer.State);
+        Assert.Contains((IReadOnlyList<string>)newer.Messages, static message => message.EndsWith("in Items.", StringComparison.Ordinal));
+    }
+
     [Theory]
     [MemberData(nameof(Versions))]
     public async Task The_right_to_cut_passes_from_one_version_to_the_other_and_back(string version)
