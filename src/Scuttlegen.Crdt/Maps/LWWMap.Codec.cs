@@ -7,7 +7,8 @@ namespace Scuttlegen.Crdt;
 public sealed partial class LWWMap<TKey, TValue>
 {
     private const int ItemCount = 2;
-    private const int ItemCountIfErased = 4;
+    private const int ItemsOfErasure = 2;
+    private const int ItemsPerLateWrite = 3;
     private const int ItemsPerEntry = 4;
 
     private bool IsErased => _erased.Time != 0;
@@ -19,7 +20,7 @@ public sealed partial class LWWMap<TKey, TValue>
         var size = checked(1 + value.Sources().GetMaxSize() + 5 + (value.IsErased ? 9 + 5 : 0));
         foreach (var entry in value._entries.InNoOrder)
         {
-            size = checked(size + ValueCodec<TKey>.Default.GetMaxSize(entry.Key) + 9 + 5
+            size = checked(size + ValueCodec<TKey>.Default.GetMaxSize(entry.Key) + 9 + 5 + (entry.Value is LateWritten ? 5 + 5 + 9 + 5 : 0)
                 + (entry.Value.IsRemoval ? 1 : ValueCodec<TValue>.Default.GetMaxSize(entry.Value.Value)));
         }
 
@@ -28,17 +29,21 @@ public sealed partial class LWWMap<TKey, TValue>
 
     /// <summary>
     /// Writes <c>[[source*], [(key, logical time, source, value or null)*]]</c>: sources ascending, keys in their codec's order, each write's source as its index among the sources, <c>null</c> for a removal.
-    /// If keys were erased, the logical time and the source of their last removal follow as two more items.
+    /// If keys were erased, the logical time and the source of their last removal follow as two more items. If writes have taken the stamp
+    /// of an erasure, <c>[(index of the entry, own logical time, own source)*]</c> comes last.
     /// </summary>
     /// <inheritdoc/>
     public static void Write(ref CborWriter writer, LWWMap<TKey, TValue> value)
     {
         ArgumentNullException.ThrowIfNull(value);
         var sources = value.Sources();
-        writer.WriteArrayHeader(value.IsErased ? ItemCountIfErased : ItemCount);
+        var entries = value._entries.ToSortedArray();
+        var late = 0;
+        foreach (var entry in entries) late += entry.Value is LateWritten ? 1 : 0;
+        writer.WriteArrayHeader(ItemCount + (value.IsErased ? ItemsOfErasure : 0) + (late > 0 ? 1 : 0));
         sources.Write(ref writer);
         writer.WriteArrayHeader(checked(ItemsPerEntry * value._entries.Count));
-        foreach (var entry in value._entries.ToSortedArray())
+        foreach (var entry in entries)
         {
             ValueCodec<TKey>.Default.Write(ref writer, entry.Key);
             sources.WriteStamp(ref writer, entry.Value.Stamp);
@@ -47,20 +52,29 @@ public sealed partial class LWWMap<TKey, TValue>
         }
 
         if (value.IsErased) sources.WriteStamp(ref writer, value._erased);
+        if (late == 0) return;
+        writer.WriteArrayHeader(ItemsPerLateWrite * late);
+        for (var index = 0; index < entries.Length; index++)
+        {
+            if (entries[index].Value is not LateWritten written) continue;
+            writer.WriteInt32(index);
+            sources.WriteStamp(ref writer, written.Original);
+        }
     }
 
     /// <inheritdoc/>
     public static LWWMap<TKey, TValue> Read(ref CborReader reader)
     {
         var start = reader.Position;
-        var count = reader.ReadArrayHeader();
-        if (count is not (ItemCount or ItemCountIfErased))
-            Refuse.OutOfRange(start, $"A map has {ItemCount} items, or {ItemCountIfErased} if keys were erased, not {count}");
+        var more = reader.ReadArrayHeader() - ItemCount;
+        if (more is < 0 or > ItemsOfErasure + 1)
+            Refuse.OutOfRange(start, $"A map has {ItemCount} to {ItemCount + ItemsOfErasure + 1} items, not {ItemCount + more}");
         reader.Enter();
         var sources = NamedSources.Read(ref reader);
         start = reader.Position;
         var entries = ReadEntries(ref reader, sources);
-        var erased = count == ItemCountIfErased ? sources.ReadStamp(ref reader) : default;
+        var erased = more >= ItemsOfErasure ? sources.ReadStamp(ref reader) : default;
+        if (more % ItemsOfErasure == 1) ReadLateWrites(ref reader, sources, entries);
         reader.Leave();
         sources.EnsureAllUsed(start);
         if (entries.Exists(entry => entry.Value.IsRemovalAt(erased))) Refuse.NotCanonical(start, "An erased removal is left out");
@@ -87,11 +101,32 @@ public sealed partial class LWWMap<TKey, TValue>
         return entries;
     }
 
+    private static void ReadLateWrites(ref CborReader reader, NamedSources sources, List<(TKey Key, Written Value)> entries)
+    {
+        var start = reader.Position;
+        var count = reader.ReadGroupsHeader(ItemsPerLateWrite);
+        if (count == 0) Refuse.NotCanonical(start, "An empty list of late writes is left out");
+        for (var last = -1; count > 0; count--)
+        {
+            start = reader.Position;
+            var (index, original) = (reader.ReadInt32(), sources.ReadStamp(ref reader));
+            if (index <= last || index >= entries.Count) Refuse.OutOfOrder(start, "A map's late writes");
+            var (key, written) = entries[index];
+            if (original >= written.Stamp) Refuse.NotAllowed(start, "A late write is not earlier than the erasure");
+            (entries[index], last) = ((key, new LateWritten(written.Stamp, original, written.IsRemoval, written.Value)), index);
+        }
+    }
+
     private NamedSources Sources()
     {
         var sources = new HashSet<Source>();
         if (IsErased) sources.Add(_erased.Source);
-        foreach (var entry in _entries.InNoOrder) sources.Add(entry.Value.Stamp.Source);
+        foreach (var entry in _entries.InNoOrder)
+        {
+            sources.Add(entry.Value.Stamp.Source);
+            if (entry.Value is LateWritten late) sources.Add(late.Original.Source);
+        }
+
         return NamedSources.Of(sources);
     }
 }

@@ -126,15 +126,13 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// <summary>Erases the removed keys, which the map otherwise keeps. Nothing visible changes. O(n log n).</summary>
     /// <remarks>
     /// <para>
-    /// The map keeps only the stamp of the last removal. Every key that is not in the map then counts as removed at this stamp. So an
-    /// earlier write of an erased key does not bring it back. But <b>an earlier write of any other key that is not in the map loses,
-    /// too</b>, if it arrives after the erasure. In a store, that happens only to updates that follow a cut
-    /// (<see cref="ReplayContext.FollowsCut"/>). An <see cref="ORMap{TKey, TValue}"/> of <see cref="MVRegister{T}"/>s keeps no removed
-    /// keys, and does not have this cost.
+    /// The map keeps only the stamp of the last removal. Merging a stale replica or an old delta does not bring an erased key back. But
+    /// such a merge also drops its earlier writes of other keys that this map does not have.
     /// </para>
     /// <para>
-    /// A later write or removal of an erased key writes it again. If two replicas erase concurrently, a key that only one of them has
-    /// removed may stay in the bytes until the next erasure.
+    /// <see cref="Set"/> and <see cref="Remove"/> lose nothing: they write a key that is not in the map, whatever their stamp. So an update
+    /// that follows a cut (<see cref="ReplayContext.FollowsCut"/>) takes effect, even if it names an erased key. If two replicas erase
+    /// concurrently, a key that only one of them has removed may stay in the bytes until the next erasure.
     /// </para>
     /// <para>Releases before 0.3.0 refuse to read a map in which keys were erased.</para>
     /// </remarks>
@@ -144,7 +142,11 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         var (entries, erased) = (_entries, _erased);
         foreach (var (key, written) in _entries.InNoOrder)
         {
-            if (written.IsRemoval) (entries, erased) = (entries.Remove(key), Max(erased, written.Stamp));
+            if (!written.IsRemoval) continue;
+
+            // A late removal stands above other removals with its stamp, so the stamp of the erasure has to be later.
+            var removed = written is LateWritten ? new Stamp(checked(written.Stamp.Time + 1), written.Stamp.Source) : written.Stamp;
+            (entries, erased) = (entries.Remove(key), Max(erased, removed));
         }
 
         if (entries.Count == _entries.Count) return new(this, Empty);
@@ -207,10 +209,9 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         if (stamp.Time == 0) throw new ArgumentOutOfRangeException(nameof(stamp), "A stamp's logical time begins at 1.");
         // Here and not where keys are first compared, or bytes first asked for.
         _ = (ValueCodec<TKey>.Default, ValueCodec<TValue>.Default);
-        var written = new Written(stamp, isRemoval, value);
-        var writing = new Writing(written, _erased);
+        var writing = new Writing(stamp, isRemoval, value, _erased);
         var with = With(_entries.Change(key, ref writing), _erased);
-        return new(with, ReferenceEquals(with, this) ? Empty : Empty.With(Empty._entries.Set(key, written), default));
+        return new(with, ReferenceEquals(with, this) ? Empty : Empty.With(Empty._entries.Set(key, writing.Offered!), default));
     }
 
     private LWWMap<TKey, TValue> With(HashTrie<TKey, Written, ElementOrder<TKey>> entries, Stamp erased) =>
@@ -218,32 +219,55 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
 
     private static Stamp Max(Stamp left, Stamp right) => left >= right ? left : right;
 
-    private sealed class Written(Stamp stamp, bool isRemoval, TValue value)
+    private class Written(Stamp stamp, bool isRemoval, TValue value)
     {
+        /// <summary>The place of the write in the order.</summary>
         public Stamp Stamp { get; } = stamp;
+
+        /// <summary>The stamp that the writer gave.</summary>
+        public Stamp OwnStamp => this is LateWritten late ? late.Original : Stamp;
 
         public bool IsRemoval { get; } = isRemoval;
 
         public TValue Value { get; } = value;
 
-        public bool IsRemovalAt(Stamp erased) => IsRemoval && Stamp == erased;
+        // Under one stamp, late writes stand above the removal and below the values.
+        private int Rank => this is LateWritten ? 1 : IsRemoval ? 0 : 2;
+
+        public bool IsRemovalAt(Stamp erased) => Rank == 0 && Stamp == erased;
 
         public int CompareTo(Written other)
         {
             if (ReferenceEquals(this, other)) return 0;
             var order = Stamp.CompareTo(other.Stamp);
+            if (order == 0) order = Rank - other.Rank;
+            if (order == 0) order = OwnStamp.CompareTo(other.OwnStamp);
             if (order != 0) return order;
             if (IsRemoval || other.IsRemoval) return (IsRemoval ? 0 : 1) - (other.IsRemoval ? 0 : 1);
             return ValueCodec<TValue>.Default.Compare(Value, other.Value);
         }
     }
 
-    private readonly struct Writing(Written written, Stamp erased) : IChange<Written>
+    /// <summary>
+    /// A write of an absent key that was made after an erasure, with a stamp from before it. With its own stamp it would be lost. So it
+    /// takes the stamp of the erasure, and its own stamp only orders it among other such writes.
+    /// </summary>
+    private sealed class LateWritten(Stamp erased, Stamp original, bool isRemoval, TValue value) : Written(erased, isRemoval, value)
     {
+        public Stamp Original { get; } = original;
+    }
+
+    private struct Writing(Stamp stamp, bool isRemoval, TValue given, Stamp erased) : IChange<Written>
+    {
+        /// <summary>The write that was offered to the map.</summary>
+        public Written? Offered { get; private set; }
+
         public bool TryChange(bool isFound, Written? old, [MaybeNullWhen(false)] out Written value)
         {
-            value = old is not null && old.CompareTo(written) >= 0 && !GroupWrites.Replaces(written.Stamp, old.Stamp) ? old : written;
-            return (isFound || written.Stamp >= erased) && !value.IsRemovalAt(erased);
+            var floor = old is null ? erased : old is LateWritten ? old.Stamp : default;
+            Offered = stamp < floor ? new LateWritten(floor, stamp, isRemoval, given) : new Written(stamp, isRemoval, given);
+            value = old is not null && old.CompareTo(Offered) >= 0 && !GroupWrites.Replaces(stamp, old.OwnStamp) ? old : Offered;
+            return !value.IsRemovalAt(erased);
         }
     }
 

@@ -17,18 +17,33 @@ public sealed class EraseHiddenTests
     private static readonly Source Ben = Peers.Source(1);
 
     [Fact]
-    public void A_map_of_last_writes_drops_earlier_writes_of_keys_that_it_does_not_have()
+    public void A_map_of_last_writes_stays_erased_in_merges_and_loses_no_late_write()
     {
         var written = Settings.Empty.Set("kept", 1, Peers.Stamp(1, 0)).Value.Set(Secret, 1, Peers.Stamp(2, 0));
         var removed = written.Value.Remove(Secret, Peers.Stamp(5, 0));
         var erased = AssertStaysErased(removed.Value.EraseHidden(), written, removed);
 
-        Assert.Equal(erased, erased.Set(Secret, 2, Peers.Stamp(4, 1)).Value);
-        Assert.Equal(erased, erased.Set("unseen", 2, Peers.Stamp(4, 1)).Value);
+        Assert.Equal(erased, erased.Merge(Settings.Empty.Set("unseen", 2, Peers.Stamp(4, 1))));
+        Assert.Equal(2, erased.Set("unseen", 2, Peers.Stamp(4, 1)).Value["unseen"]);
         Assert.Equal(2, erased.Set("kept", 2, Peers.Stamp(4, 1)).Value["kept"]);
         Assert.Equal(2, erased.Set("same update", 2, Peers.Stamp(5, 0)).Value["same update"]);
         Assert.Equal(2, erased.Set(Secret, 2, Peers.Stamp(6, 1)).Value[Secret]);
         Assert.Equal(Peers.Stamp(5, 0), erased.LatestStamp);
+    }
+
+    [Fact]
+    public void Late_writes_of_a_map_keep_their_order_and_can_be_erased_too()
+    {
+        var erased = Settings.Empty.Remove("other", Peers.Stamp(9, 0)).Value.EraseHidden().Value;
+        var first = erased.Set(Secret, 7, Peers.Stamp(2, 1));
+        var both = first.Value.Set(Secret, 3, Peers.Stamp(3, 1)).Value;
+        Assert.Equal(3, both[Secret]);
+        Assert.Equal(both, erased.Set(Secret, 3, Peers.Stamp(3, 1)).Value.Set(Secret, 7, Peers.Stamp(2, 1)).Value);
+        Assert.Equal(1, both.Set(Secret, 1, Peers.Stamp(10, 0)).Value[Secret]);
+
+        var removed = both.Remove(Secret, Peers.Stamp(4, 1));
+        Assert.Empty(removed.Value);
+        AssertStaysErased(removed.Value.EraseHidden(), first, removed);
     }
 
     [Fact]

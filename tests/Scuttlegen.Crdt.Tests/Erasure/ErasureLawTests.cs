@@ -17,6 +17,8 @@ public sealed class ErasureLawTests
     public void Maps_of_last_writes() => Check(
         Mutator.Of(Keys, static (LWWMap<int, int> map, Author by, int key) => map.Set(key, by.Number, by.NextStamp())),
         Mutator.Of(Keys, static (LWWMap<int, int> map, Author by, int key) => map.Remove(key, by.NextStamp())),
+        Mutator.Of(Keys, static (LWWMap<int, int> map, Author by, int key) => map.Set(key, by.Number, EarlyStamp(by))),
+        Mutator.Of(Keys, static (LWWMap<int, int> map, Author by, int key) => map.Remove(key, EarlyStamp(by))),
         Mutator.Of(static (LWWMap<int, int> map, Author _) => Unseen(map, map.EraseHidden(), static value => value)));
 
     [Fact]
@@ -84,6 +86,9 @@ public sealed class ErasureLawTests
 
     private static Mutation<Nested, Nested.Delta> Count(Nested map, Author by, (int Outer, int Inner) at) =>
         map.Update(at.Outer, inner => inner.Update(at.Inner, counter => counter.Increment(by.Source)));
+
+    /// <summary>The stamp of an update that follows a cut.</summary>
+    private static Stamp EarlyStamp(Author by) => new((by.NextStamp().Time / 3) + 1, by.Source);
 
     private static TreeNodeId NodeOf(ReplicatedTree<int> tree, int index) => tree.Select(static node => node.Id).ElementAtOrDefault(index);
 }
