@@ -50,7 +50,6 @@ internal static class EventLog
         [typeof(UpdatesWithdrawn)] = (1055, LogLevel.Warning),
 
         // Cuts of the log.
-        [typeof(CutMissing)] = (1070, LogLevel.Error),
         [typeof(LogCut)] = (1061, LogLevel.Information),
         [typeof(UpdatesFollowCut)] = (1062, LogLevel.Information),
         [typeof(CutNotReadable)] = (1063, LogLevel.Warning),
@@ -58,6 +57,7 @@ internal static class EventLog
         [typeof(UpdatesLeftBehind)] = (1065, LogLevel.Warning),
         [typeof(BeginningMissing)] = (1066, LogLevel.Warning),
         [typeof(SnapshotSuspect)] = (1067, LogLevel.Warning),
+        [typeof(CutMissing)] = (1068, LogLevel.Error),
 
         // Failures of this store.
         [typeof(SubscriberThrew)] = (1071, LogLevel.Error),

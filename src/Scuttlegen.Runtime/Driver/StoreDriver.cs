@@ -239,7 +239,6 @@ internal sealed partial class StoreDriver<TState> : ITransportReceiver, IAsyncDi
             return _replica.AddTo(_health) with
             {
                 Fault = _fault,
-                MissingCut = _replica.MissingCut,
                 StoringFor = _storingSince is { } since ? _time.GetElapsedTime(since) : TimeSpan.Zero,
             };
         }

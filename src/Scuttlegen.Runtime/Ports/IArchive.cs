@@ -59,7 +59,7 @@ public interface IArchive : IAsyncDisposable
     /// <summary>Deletes the entries at these positions. Some of them may be gone already.</summary>
     ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken = default);
 
-    /// <summary>Reads the snapshot that belongs to <see cref="ArchiveContent.Cut"/>.</summary>
+    /// <summary>Reads the snapshot that belongs to <see cref="ArchiveContent.Cut"/>. The store keeps the returned memory.</summary>
     ValueTask<ReadOnlyMemory<byte>> ReadSnapshotAsync(CancellationToken cancellationToken = default);
 
     /// <summary>Replaces the cut and its snapshot.</summary>

@@ -131,7 +131,6 @@ internal sealed class CutMaker<TState>(
     private string? FindObstacle() =>
         !table.HasStateCodec ? "the type of its state has no canonical form."
         : table.StateVersion == 0 ? CutDraft<TState>.NoVersion
-        : LacksCut() ? "its last snapshot was damaged, so its state lacks updates. Connect it to a peer that has the snapshot."
         : timeline.Decoder.HasFeedReadingVerifiers ? "a verifier reads earlier updates of a feed, and these would be gone."
         : feeds.Signatures.AreRequired && Cutter is null
             ? "only the owner of a store can cut it, and this store was opened without a genesis."
@@ -142,7 +141,8 @@ internal sealed class CutMaker<TState>(
         : null;
 
     private string? FindIncompleteState() =>
-        cuts.IsLocked ? "its last snapshot is encrypted with a room key that is missing here."
+        LacksCut() ? "its last snapshot was damaged, so its state lacks updates. Connect it to a peer that has the snapshot."
+        : cuts.IsLocked ? "its last snapshot is encrypted with a room key that is missing here."
         : cuts.LacksBeginning
             ? "the store begins with the state of another store, which this peer lacks. "
                 + "Open it with StoreOptions.Beginning, or connect it to a peer that has that state."

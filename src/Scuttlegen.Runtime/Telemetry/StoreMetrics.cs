@@ -132,7 +132,7 @@ internal static class StoreMetrics
     [
         ("fault", health.Fault is null ? 0 : 1),
         ("halt", health.Halt is null ? 0 : 1),
-        ("cut", health.UnreadableCut is null ? 0 : 1),
+        ("cut", health is { UnreadableCut: null, MissingCut: null } ? 0 : 1),
         ("upgrade", health.UpgradeNeeded is null ? 0 : 1),
         ("divergence", health.Divergence is null ? 0 : 1),
         ("disconnection", health.Disconnection is { IsFailure: true } ? 1 : 0),
