@@ -58,8 +58,9 @@ public sealed class Ed25519Key : IDisposable
     /// <summary>The peer's id; nothing of the key.</summary>
     public override string ToString() => Peer.ToString();
 
-    /// <exception cref="PlatformNotSupportedException">This is a page in a browser.</exception>
-    private static SignatureAlgorithm Algorithm => OperatingSystem.IsBrowser() ? throw NotInBrowser() : SignatureAlgorithm.Ed25519;
+    /// <exception cref="PlatformNotSupportedException">This is a page in a browser, or libsodium cannot be loaded.</exception>
+    private static SignatureAlgorithm Algorithm =>
+        OperatingSystem.IsBrowser() ? throw NotInBrowser() : Libsodium.Load(static () => SignatureAlgorithm.Ed25519);
 
     private static KeyCreationParameters Parameters => new() { ExportPolicy = KeyExportPolicies.AllowPlaintextExport };
 }

@@ -1,26 +1,28 @@
-using System.Buffers;
 using System.Buffers.Text;
 using System.Security.Cryptography;
+using System.Text;
 
 namespace Scuttlegen.Ed25519;
 
 /// <summary>
-/// Keeps a key in a file that only its owner can read. Created whole or not at all: of two processes that create it at once, both use the same key. On Unix the file has the mode 600, and is refused if it
-/// has gained more; on Windows it has the rights of its folder.
+/// Keeps a key in a file that only its owner can read. Created whole or not at all: of two processes that create it at once, both use the
+/// same key. On Unix the file has the mode 600. It may gain rights for its group, as in a Kubernetes pod with <c>fsGroup</c>, but is
+/// refused if all users have any. On Windows it has the rights of its folder.
 /// </summary>
 /// <remarks>
-/// <para>The file is text: a line that says what it is, the key, and the public key, by which damage is noticed; both in base64.</para>
+/// <para>The file is text: a line that says what it is, the key, and the public key, by which damage is noticed; both in base64.
+/// Its encoding, line ends and blanks may have been changed by an editor.</para>
 /// <para>Beside it, in the folder <c>&lt;key file&gt;-marks</c>, each source that writes with the key has a file with its last sequence
 /// (<see cref="IHighWaterMarks"/>). By them a store notices that its log was put back from a backup while the key stayed.</para>
 /// </remarks>
 public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const UnixFileMode Everybody = UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
+    private const string Title = "scuttlegen ed25519 key 1";
     private const int Base64Size = 44;
 
     private readonly MarkFolder _marks;
-
-    private static readonly int FileSize = Magic.Length + Base64Size + 1 + Base64Size + 1;
 
     /// <summary>Creates the store; nothing is read or written yet.</summary>
     /// <param name="path">The file, absolute or relative to the current folder of this moment. Folders that are missing are created, for their owner alone.</param>
@@ -39,8 +41,6 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
 
     /// <summary>The file's full path.</summary>
     public string Path { get; }
-
-    private static ReadOnlySpan<byte> Magic => "scuttlegen ed25519 key 1\n"u8;
 
     /// <inheritdoc/>
     /// <exception cref="KeyFileException">Others can read the file, it is no key file, or it is damaged.</exception>
@@ -73,26 +73,20 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
 
     private Ed25519Key? Load()
     {
-        var content = new byte[FileSize + 1];
         try
         {
-            int length;
-            try
-            {
-                using var file = new FileStream(Path, new FileStreamOptions { BufferSize = 0 });
-                RefuseIfOthersCanRead(file);
-                length = file.ReadAtLeast(content, content.Length, throwOnEndOfStream: false);
-            }
-            catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
-            {
-                return null;
-            }
-
-            return Parse(content.AsSpan(0, length));
+            using var file = new FileStream(Path, new FileStreamOptions { BufferSize = 0 });
+            RefuseIfOthersCanRead(file);
+            using var lines = new TextLineReader(file);
+            return Parse(lines);
         }
-        finally
+        catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
-            CryptographicOperations.ZeroMemory(content);
+            return null;
+        }
+        catch (InvalidDataException unreadable)
+        {
+            throw new KeyFileException(Path, $"The file '{Path}' cannot be read as a key file: {unreadable.Message}.");
         }
     }
 
@@ -141,35 +135,44 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
     {
         if (OperatingSystem.IsWindows()) return;
         var mode = File.GetUnixFileMode(file.SafeFileHandle);
-        if ((mode & ~(OwnerOnly | UnixFileMode.UserExecute)) == 0) return;
+        if ((mode & Everybody) == 0) return;
         throw new KeyFileException(
-            Path, $"The key file '{Path}' can be used by others (its mode is {Convert.ToString((int)mode, 8)}): whoever reads it can write in this peer's name. If nobody has, run: chmod 600 '{Path}'.");
+            Path,
+            $"The key file '{Path}' can be used by others (its mode is {Convert.ToString((int)mode, 8)}): whoever reads it can write in "
+            + $"this peer's name. If nobody has, run: chmod 600 '{Path}'. For a secret in Kubernetes, set defaultMode: 0400.");
     }
 
     private static byte[] Format(Ed25519Key key)
     {
-        var content = new byte[FileSize];
-        Magic.CopyTo(content);
+        var start = Title.Length + 1;
+        var content = new byte[start + (2 * (Base64Size + 1))];
+        Encoding.ASCII.GetBytes($"{Title}\n", content);
         Span<byte> bytes = stackalloc byte[Ed25519Key.Size];
         key.Export(bytes);
-        Base64.EncodeToUtf8(bytes, content.AsSpan(Magic.Length), out _, out _);
+        Base64.EncodeToUtf8(bytes, content.AsSpan(start), out _, out _);
         CryptographicOperations.ZeroMemory(bytes);
         key.Peer.CopyTo(bytes);
-        Base64.EncodeToUtf8(bytes, content.AsSpan(Magic.Length + Base64Size + 1), out _, out _);
-        content[Magic.Length + Base64Size] = content[^1] = (byte)'\n';
+        Base64.EncodeToUtf8(bytes, content.AsSpan(start + Base64Size + 1), out _, out _);
+        content[start + Base64Size] = content[^1] = (byte)'\n';
         return content;
     }
 
-    private Ed25519Key Parse(ReadOnlySpan<byte> content)
+    private Ed25519Key Parse(TextLineReader lines)
     {
-        if (!content.StartsWith(Magic)) throw new KeyFileException(Path, $"The file '{Path}' is no key file.");
+        if (lines.ReadLine() is not Title)
+            throw new KeyFileException(Path, $"The file '{Path}' is no key file: its first line is not '{Title}'.");
         Span<byte> seed = stackalloc byte[Ed25519Key.Size], peer = stackalloc byte[PeerId.Size];
         try
         {
-            if (content.Length == FileSize
-                && TryDecode(content.Slice(Magic.Length, Base64Size), seed)
-                && TryDecode(content.Slice(Magic.Length + Base64Size + 1, Base64Size), peer))
+            if (TryDecode(lines.ReadLine(), seed) && TryDecode(lines.ReadLine(), peer))
             {
+                // The rest could be a second key.
+                if (!lines.ReadLine().IsEmpty)
+                {
+                    throw new KeyFileException(
+                        Path, $"The key file '{Path}' goes on after its key: remove line {lines.Number} and all that follows it.");
+                }
+
                 var key = Ed25519Key.Import(seed);
                 if (key.Peer == new PeerId(peer)) return key;
                 key.Dispose();
@@ -180,21 +183,16 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
             CryptographicOperations.ZeroMemory(seed);
         }
 
-        throw new KeyFileException(Path, $"The key file '{Path}' is damaged: put back a copy of it. Without one this peer's identity is lost: remove the file, and what it signed for, and begin anew.");
+        throw new KeyFileException(
+            Path,
+            $"The key file '{Path}' is damaged: its first line must be followed by a key and its public key, each in one line of "
+            + $"{Base64Size} characters. Put back a copy of it. Without one, this peer must begin again with a new key and a new log.");
     }
 
-    private static bool TryDecode(ReadOnlySpan<byte> base64, Span<byte> destination)
-    {
-        Span<byte> decoded = stackalloc byte[Base64Size];
-        try
-        {
-            if (Base64.DecodeFromUtf8(base64, decoded, out var consumed, out var written) != OperationStatus.Done || consumed != Base64Size || written != destination.Length) return false;
-            decoded[..written].CopyTo(destination);
-            return true;
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(decoded);
-        }
-    }
+    // The decoder ignores the spare bits of the last digit. Damage there is noticed, too.
+    private static bool TryDecode(ReadOnlySpan<char> base64, Span<byte> destination) =>
+        base64.Length == Base64Size
+        && Base64.IsValid(base64)
+        && Convert.TryFromBase64Chars(base64, destination, out var written)
+        && written == destination.Length;
 }

@@ -30,12 +30,12 @@ public sealed class RoomKey : IDisposable
     /// <summary>The id by which encrypted batches name this key. It reveals nothing about a random key.</summary>
     public RoomKeyId Id { get; }
 
-    /// <exception cref="PlatformNotSupportedException">This is a page in a browser.</exception>
+    /// <exception cref="PlatformNotSupportedException">This is a page in a browser, or libsodium cannot be loaded.</exception>
     internal static AeadAlgorithm Algorithm => OperatingSystem.IsBrowser()
         ? throw new PlatformNotSupportedException(
             "RoomKey does not work in a browser. There, use UseBrowserRoomKeys of the package Scuttlegen.Browser. "
             + "Its encryption is the same.")
-        : AeadAlgorithm.XChaCha20Poly1305;
+        : Libsodium.Load(static () => AeadAlgorithm.XChaCha20Poly1305);
 
     internal Key Key => _key;
 

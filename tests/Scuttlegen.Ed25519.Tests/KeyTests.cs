@@ -34,7 +34,6 @@ public sealed class KeyTests : IDisposable
     }
 
     [Theory]
-    [InlineData(UnixFileMode.GroupRead)]
     [InlineData(UnixFileMode.OtherRead)]
     [InlineData(UnixFileMode.OtherWrite)]
     public void A_file_that_others_can_use_is_refused_with_the_command_that_mends_it(UnixFileMode more)
@@ -47,6 +46,19 @@ public sealed class KeyTests : IDisposable
         var refused = Assert.Throws<KeyFileException>(() => LoadOrCreate().ToString());
         Assert.Equal(KeyPath, refused.Path);
         Assert.Contains($"chmod 600 '{KeyPath}'", refused.Message, StringComparison.Ordinal);
+        File.SetUnixFileMode(KeyPath, mode);
+        Assert.Equal(peer, LoadOrCreate());
+    }
+
+    /// <summary>With <c>fsGroup</c>, Kubernetes gives the files of a volume the mode 660, and secrets the mode 440.</summary>
+    [Theory]
+    [InlineData(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.GroupWrite)]
+    [InlineData(UnixFileMode.UserRead | UnixFileMode.GroupRead)]
+    public void A_file_may_be_shared_with_its_group(UnixFileMode mode)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no modes.");
+        if (OperatingSystem.IsWindows()) return;
+        var peer = LoadOrCreate();
         File.SetUnixFileMode(KeyPath, mode);
         Assert.Equal(peer, LoadOrCreate());
     }
@@ -80,7 +92,7 @@ public sealed class KeyTests : IDisposable
             Assert.Throws<KeyFileException>(() => LoadOrCreate().ToString());
         }
 
-        File.WriteAllBytes(KeyPath, [.. content, (byte)'\n']);
+        File.WriteAllBytes(KeyPath, [.. content, (byte)'x']);
         Assert.Throws<KeyFileException>(() => LoadOrCreate().ToString());
     }
 

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Scuttlegen.Browser;
 
 /// <summary>
@@ -20,10 +22,12 @@ internal static class KeyFile
     {
         var seed = new byte[SeedSize];
         Span<byte> peer = stackalloc byte[PeerId.Size];
-        if (text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n') is not [Title, var first, var second])
+        using var lines = new TextLineReader(new MemoryStream(Encoding.UTF8.GetBytes(text)));
+        if (lines.ReadLine() is not Title)
             throw new InvalidDataException($"This is not the text of a key file. It must begin with the line '{Title}'.");
-        return Convert.TryFromBase64String(first, seed, out var seedSize) && seedSize == SeedSize
-            && Convert.TryFromBase64String(second, peer, out var peerSize) && peerSize == PeerId.Size
+        return Convert.TryFromBase64Chars(lines.ReadLine(), seed, out var seedSize) && seedSize == SeedSize
+            && Convert.TryFromBase64Chars(lines.ReadLine(), peer, out var peerSize) && peerSize == PeerId.Size
+            && lines.ReadLine().IsEmpty
                 ? (seed, new PeerId(peer))
                 : throw Damaged();
     }

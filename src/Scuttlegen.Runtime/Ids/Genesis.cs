@@ -194,7 +194,7 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
         return new Genesis(owner, nonce, name, defaultRole, beginning);
     }
 
-    /// <summary>Reads the text that <see cref="ToString"/> returns.</summary>
+    /// <summary>Reads the text that <see cref="ToString"/> returns. White space, such as line ends in it, is ignored.</summary>
     /// <exception cref="FormatException">The text is not that of a genesis, or part of it was changed or left out.</exception>
     public static Genesis Parse(ReadOnlySpan<char> text) =>
         TryParse(text, out var genesis)
@@ -211,9 +211,25 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
     static bool ISpanParsable<Genesis>.TryParse(
         ReadOnlySpan<char> s, IFormatProvider? provider, [MaybeNullWhen(false)] out Genesis result) => TryParse(s, out result);
 
-    /// <summary>Reads the text that <see cref="ToString"/> returns.</summary>
+    /// <summary>Reads the text that <see cref="ToString"/> returns. White space, such as line ends in it, is ignored.</summary>
     /// <returns>Whether the text is that of a genesis.</returns>
     public static bool TryParse(ReadOnlySpan<char> text, [NotNullWhen(true)] out Genesis? result)
+    {
+        // Mail programs and terminals wrap long lines, and files end with a line end.
+        Span<char> joined = stackalloc char[Prefix.Length + Base64Url.GetEncodedLength(MaxBytes + ChecksumSize)];
+        var length = 0;
+        result = null;
+        foreach (var character in text)
+        {
+            if (char.IsWhiteSpace(character)) continue;
+            if (length == joined.Length) return false;
+            joined[length++] = character;
+        }
+
+        return TryParseExactly(joined[..length], out result);
+    }
+
+    private static bool TryParseExactly(ReadOnlySpan<char> text, [NotNullWhen(true)] out Genesis? result)
     {
         result = null;
         Span<byte> bytes = stackalloc byte[MaxBytes + ChecksumSize + 2];
@@ -234,7 +250,7 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
             return false;
         }
 
-        // The base64url decoder also accepts padding, white space and stray bits at the end. But each genesis has only one valid text, so
+        // The base64url decoder also accepts padding and stray bits at the end. But each genesis has only one valid text, so
         // compare the input with that text.
         if (text.SequenceEqual(read.ToString())) result = read;
         return result is not null;

@@ -85,11 +85,12 @@ public sealed class GenesisTests
 
         string?[] others =
         [
-            null, "", "scuttlegen:", text + "A", text + "=", " " + text, text[11..], text.ToUpperInvariant(),
+            null, "", "scuttlegen:", text + "A", text + "=", "A " + text, text[11..], text.ToUpperInvariant(),
             "scuttlegen:" + new string('A', 100_000),
         ];
         foreach (var other in others)
             Assert.False(Genesis.TryParse(other, out _));
+        Assert.Equal(text, Genesis.Parse($" {text.Insert(72, "\r\n  ")}\n").ToString());
         var thrown = Assert.Throws<FormatException>(() => Genesis.Parse(text + "A"));
         Assert.Contains("scuttlegen:", thrown.Message, StringComparison.Ordinal);
     }
