@@ -16,7 +16,7 @@ internal static class AllowList
     /// <summary>The table of the platform's members, with what the project says before it.</summary>
     public static ApiTable TableFor(AnalyzerOptions? options) => options is null ? ApiTable.Instance : Tables.GetValue(options, static key => Read(key));
 
-    public static bool IsAllowList(AdditionalText file) => Path.GetFileName(file.Path) == FileName;
+    public static bool IsAllowList(AdditionalText file) => Path.GetFileName(file.Path).Equals(FileName, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The entries of a file, and the lines that are none, each with what is wrong with it.</summary>
     public static IEnumerable<(TextLine Line, ApiTable.Entry? Entry, string? Problem)> ReadLines(SourceText text)
@@ -27,7 +27,8 @@ internal static class AllowList
             string? problem = null;
             try
             {
-                entry = ApiTable.Parse(line.ToString());
+                // The compiler has decoded the file. Tabs, and the spaces of web pages, part the columns as well.
+                entry = ApiTable.Parse(string.Concat(line.ToString().Select(static c => char.IsWhiteSpace(c) || c == '\ufeff' ? ' ' : c)));
             }
             catch (FormatException exception)
             {

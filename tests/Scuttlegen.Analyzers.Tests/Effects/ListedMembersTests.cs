@@ -32,6 +32,14 @@ public sealed class ListedMembersTests
     [InlineData("Pure T:Contoso.Money")]
     public async Task A_line_that_names_nothing_is_reported(string line) => Assert.Equal([RuleIds.AllowListUnknown], await FindAsync(line));
 
+    [Fact]
+    public async Task The_case_of_the_name_and_the_kind_of_blanks_do_not_matter()
+    {
+        var file = new ListFile("\t# A note.\r\nPure\tT:Contoso.Money\u00a0\r\n", "ScuttlegenApis.TXT");
+        var found = await Analysis.RunAsync(Programs.Compile(), new AnalyzerOptions([file]));
+        Assert.Equal(RuleIds.AllowListUnknown, Assert.Single(found).Id);
+    }
+
     private static async Task<IEnumerable<string>> FindAsync(string line) =>
         (await Analysis.RunAsync(Programs.Compile(), new AnalyzerOptions([new ListFile("# One line.\n" + line)]))).Select(diagnostic => diagnostic.Id);
 
