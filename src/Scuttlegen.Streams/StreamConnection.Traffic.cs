@@ -11,6 +11,9 @@ public sealed partial class StreamConnection
     /// <summary>Under the transport's lock: who takes part in what at the other end.</summary>
     internal Dictionary<StoreId, List<Source>> Members { get; } = [];
 
+    /// <summary>Under the transport's lock: whether the other end learns only of the stores in which it takes part itself.</summary>
+    internal bool AnnouncesOnRequest { get; set; }
+
     /// <summary>Under the transport's lock: whether the stores were told that the other end takes part in other stores only.</summary>
     internal bool IsToldAsStranger { get; set; }
 
@@ -106,6 +109,7 @@ public sealed partial class StreamConnection
                 return true;
             case Packet.Ping:
                 // The other side sends it when nothing else waits. So it has told by now in which stores it takes part.
+                _transport.AnnounceIfUnasked(this);
                 _transport.TellIfStranger(this);
                 return true;
             case Packet.Join:

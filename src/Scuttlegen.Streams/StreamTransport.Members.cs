@@ -22,10 +22,22 @@ public sealed partial class StreamTransport
             connection.Members.TryGetValue(store, out var peers);
             if (peers?.Contains(peer) == true) return true;
             if (connection.Members.Values.Sum(static peers => peers.Count) >= _options.MaxStoresPerConnection) return false;
+            if (peers is null && connection.AnnouncesOnRequest) Announce(connection, LinksOf(store));
             if (peers is null) connection.Members.Add(store, peers = []);
             peers.Add(peer);
             Reroute(store, null);
             return true;
+        }
+    }
+
+    /// <summary>The other side has announced all that it will. If that is nothing, it may wait for a request, too.</summary>
+    internal void AnnounceIfUnasked(StreamConnection connection)
+    {
+        lock (_gate)
+        {
+            if (!connection.AnnouncesOnRequest || connection.Members.Count > 0) return;
+            connection.AnnouncesOnRequest = false;
+            Announce(connection, _links.Values.SelectMany(static links => links));
         }
     }
 
@@ -121,6 +133,22 @@ public sealed partial class StreamTransport
         if (connection.Gives && !connection.Synchronised.There.IsSupersetOf(common)) return;
         connection.Finish(
             new StreamEnd(StreamEndReason.Synchronised, $"Both ends of the connection to {connection.Remote} have what the other had."));
+    }
+
+    /// <summary>
+    /// Under the lock: tells a new connection who takes part in what here. With default options, the other side would end the connection
+    /// if that is too much. Then it learns only of the stores that it announces itself.
+    /// </summary>
+    private void BeginAnnouncing(StreamConnection connection)
+    {
+        var links = _links.Values.SelectMany(static links => links).ToList();
+        connection.AnnouncesOnRequest = links.Count > StreamTransportOptions.DefaultMaxStoresPerConnection;
+        if (!connection.AnnouncesOnRequest) Announce(connection, links);
+    }
+
+    private static void Announce(StreamConnection connection, IEnumerable<StreamLink> links)
+    {
+        foreach (var link in links) connection.SendControl(Packet.About(Packet.Join, link.Store, link.Self));
     }
 
     /// <summary>Under the lock: finds anew how the store's neighbours are reached.</summary>

@@ -124,8 +124,7 @@ public sealed partial class StreamTransport : ITransport
                 NamedFor = isReferred ? SoughtAt(dialledFor!) : [],
             };
             _connections.Add(connection);
-            foreach (var link in _links.Values.SelectMany(links => links))
-                connection.SendControl(Packet.About(Packet.Join, link.Store, link.Self));
+            BeginAnnouncing(connection);
             _running.Add(connection, connection.RunAsync());
             return connection;
         }
@@ -160,7 +159,8 @@ public sealed partial class StreamTransport : ITransport
             ObjectDisposedException.ThrowIf(_disposing is not null, this);
             var link = new StreamLink(this, store, self, receiver, _options.MaxFrameBytes, _logger);
             _links = _links.SetItem(store, _links.GetValueOrDefault(store, []).Add(link));
-            foreach (var connection in _connections) connection.SendControl(Packet.About(Packet.Join, store, self));
+            foreach (var connection in _connections.Where(other => !other.AnnouncesOnRequest || other.Members.ContainsKey(store)))
+                Announce(connection, [link]);
             Reroute(store, null);
             Start();
             if (_lastFailure is { } failure) link.TellDown(failure);

@@ -101,9 +101,11 @@ public sealed record StreamTransportOptions
 
     /// <summary>
     /// How many memberships (a peer in a store) the other side of one connection may announce. One more ends the connection. Default 1,024;
-    /// at least 1.
+    /// at least 1. A transport that has more than 1,024 itself announces only those in stores that the other side has announced.
     /// </summary>
-    public int MaxStoresPerConnection { get; init; } = 1024;
+    public int MaxStoresPerConnection { get; init; } = DefaultMaxStoresPerConnection;
+
+    internal const int DefaultMaxStoresPerConnection = 1024;
 
     /// <summary>
     /// The clock and timers. Default: those of the store; <see cref="TimeProvider.System"/> if several stores share the transport.
