@@ -21,10 +21,14 @@ internal readonly partial record struct FileIdentity(UInt128 Number, long Create
         try
         {
             if (OperatingSystem.IsWindows()) return OfWindows(path);
-            if (OperatingSystem.IsMacOS()) return OfMacOS(path);
-            return OperatingSystem.IsLinux() ? OfLinux(path) : null;
+
+            // Mac Catalyst counts as iOS.
+            if (OperatingSystem.IsMacOS() || OperatingSystem.IsIOS() || OperatingSystem.IsTvOS()) return OfDarwin(path);
+            if (OperatingSystem.IsLinux() || OperatingSystem.IsAndroidVersionAtLeast(30)) return OfLinux(path);
+            return OperatingSystem.IsAndroid() ? OfOldAndroid(path) : null;
         }
-        catch (Exception refused) when (refused is EntryPointNotFoundException or IOException or UnauthorizedAccessException)
+        catch (Exception refused) when (refused is EntryPointNotFoundException or DllNotFoundException or IOException
+            or UnauthorizedAccessException)
         {
             return null;
         }
@@ -39,7 +43,6 @@ internal readonly partial record struct FileIdentity(UInt128 Number, long Create
     }
 
     /// <summary>statx(2), whose result has one form on every architecture.</summary>
-    [SupportedOSPlatform("linux")]
     private static FileIdentity? OfLinux(string path)
     {
         const int currentFolder = -100;
@@ -52,13 +55,21 @@ internal readonly partial record struct FileIdentity(UInt128 Number, long Create
         return new FileIdentity(MemoryMarshal.Read<ulong>(result[32..]), hasBirthTime ? Nanoseconds(result[80..]) : 0);
     }
 
-    /// <summary>stat(2) with 64-bit inodes.</summary>
-    [SupportedOSPlatform("macos")]
-    private static FileIdentity? OfMacOS(string path)
+    /// <summary>stat(2), which does not say when a file was created. Before Android 11, calling statx ends the process.</summary>
+    private static FileIdentity? OfOldAndroid(string path)
+    {
+        Span<byte> result = stackalloc byte[256];
+        if (Stat(path, ref MemoryMarshal.GetReference(result)) != 0) return null;
+        var inode = Environment.Is64BitProcess ? MemoryMarshal.Read<ulong>(result[8..]) : MemoryMarshal.Read<uint>(result[12..]);
+        return new FileIdentity(inode, 0);
+    }
+
+    /// <summary>stat(2) with 64-bit inodes, on Apple's systems.</summary>
+    private static FileIdentity? OfDarwin(string path)
     {
         Span<byte> result = stackalloc byte[256];
         ref var first = ref MemoryMarshal.GetReference(result);
-        var error = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? StatX64(path, ref first) : StatArm64(path, ref first);
+        var error = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? StatX64(path, ref first) : Stat(path, ref first);
         return error == 0 ? new FileIdentity(MemoryMarshal.Read<ulong>(result[8..]), Nanoseconds(result[80..])) : null;
     }
 
@@ -86,7 +97,7 @@ internal readonly partial record struct FileIdentity(UInt128 Number, long Create
     private static partial int StatX64(string path, ref byte result);
 
     [LibraryImport("libc", EntryPoint = "stat", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int StatArm64(string path, ref byte result);
+    private static partial int Stat(string path, ref byte result);
 
     [LibraryImport("kernel32", EntryPoint = "GetFileInformationByHandleEx")]
     private static partial int GetFileInformation(SafeFileHandle file, int kind, ref byte result, int size);

@@ -2,7 +2,7 @@ namespace Scuttlegen.Sqlite;
 
 /// <summary>
 /// In which file a log is: a log that finds itself in another file than the one it names is a copy. The table is missing in logs of version
-/// 0.1.0, which does not look at it.
+/// 0.1.0, which does not look at it, and in those that version 0.2.0 wrote on Android, iOS and Mac Catalyst.
 /// </summary>
 internal sealed class LogHome
 {
@@ -18,8 +18,16 @@ internal sealed class LogHome
     {
         _file = file;
         _here = FileIdentity.Of(file.Path)?.ToBytes();
-        if (file.Query("SELECT count(*) FROM sqlite_schema WHERE name = 'file'", static row => row.GetInt64(0)) == 0) return;
-        _recorded = file.Query("SELECT coalesce(max(identity), x'') FROM file", static row => row.GetBlob(0).ToArray());
+        if (file.Query("SELECT count(*) FROM sqlite_schema WHERE name = 'file'", static row => row.GetInt64(0)) > 0)
+        {
+            _recorded = file.Query("SELECT coalesce(max(identity), x'') FROM file", static row => row.GetBlob(0).ToArray());
+        }
+        else if (_here is not null && file.Marks.Read(file.Self) > 0)
+        {
+            // Version 0.1.0 wrote no marks. So this log was written where files had no identity. It may have come from a phone's backup,
+            // together with its marks. A false alarm costs one incarnation; a missed copy forks the feed.
+            _recorded = [];
+        }
     }
 
     /// <summary>Whether the log is a copy: a backup says so itself, by naming no file.</summary>

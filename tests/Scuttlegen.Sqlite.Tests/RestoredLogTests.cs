@@ -133,6 +133,19 @@ public sealed class RestoredLogTests : IDisposable
         Assert.NotEqual(source, copy.Source);
     }
 
+    /// <summary>Version 0.2.0 wrote marks there, but did not name the file. The backup of a phone holds both log and marks.</summary>
+    [Fact]
+    public async Task A_log_from_a_system_without_file_identities_begins_one_new_incarnation()
+    {
+        var source = await WriteAsync();
+        File.Copy(Log + "-lock", Backup);
+        _folder.ForgetHome(Log);
+        File.Move(Backup, Log + "-lock");
+        var next = await WriteAsync();
+        Assert.NotEqual(source, next);
+        Assert.Equal(next, await WriteAsync());
+    }
+
     [Fact]
     public async Task A_new_log_keeps_its_source_beside_the_lock_file_of_a_deleted_one()
     {
