@@ -10,12 +10,23 @@ internal static class Program
         using var stop = new CancellationTokenSource();
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
-        return await ToolApplication.RunAsync(arguments, new Terminal(Console.Out, Console.Error), stop.Token).ConfigureAwait(false);
+        using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
+        var terminal = new Terminal(StandardOutput.Open(), Console.Error) { WatchOutput = StandardOutput.Watch };
+        try
+        {
+            return await ToolApplication.RunAsync(arguments, terminal, stop.Token).ConfigureAwait(false);
+        }
+        catch (IOException)
+        {
+            // Not even the error could be written: the terminal is gone.
+            return ExitCode.Failure;
+        }
 
-        // The first signal asks the command to stop. The second one ends the process, in case the command does not.
+        // The first signal asks the command to stop. The second one ends the process, in case the command does not. But a terminal that
+        // is closed often sends SIGHUP twice.
         void Stop(PosixSignalContext signal)
         {
-            signal.Cancel = !stop.IsCancellationRequested;
+            signal.Cancel = !stop.IsCancellationRequested || signal.Signal == PosixSignal.SIGHUP;
             stop.Cancel();
         }
     }

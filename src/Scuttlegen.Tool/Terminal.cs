@@ -18,6 +18,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error, IAnsiConsole
 {
     // The width of a table if nobody looks at it but another program: wide enough that no line is broken.
     private const int PipedWidth = 4096;
+    private const int CellPadding = 3;
     private const int BufferSize = 32 * 1024;
 
     private readonly StringBuilder _buffer = new();
@@ -25,6 +26,12 @@ internal sealed class Terminal(TextWriter output, TextWriter error, IAnsiConsole
 
     /// <summary>Writes help.</summary>
     public IAnsiConsole Console { get; } = Create(output);
+
+    /// <summary>Takes a function, and calls it when nobody reads the output any more. By default it never does.</summary>
+    public Action<Action> WatchOutput { get; init; } = static _ => { };
+
+    /// <summary>How many columns the output has; <see langword="null"/> to ask the terminal.</summary>
+    public int? Width { get; init; }
 
     /// <summary>How values are written as JSON, in one line.</summary>
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web)
@@ -49,11 +56,21 @@ internal sealed class Terminal(TextWriter output, TextWriter error, IAnsiConsole
     /// <summary>Writes a value as one line of JSON.</summary>
     public void WriteJson<T>(T value) => WriteLine(JsonSerializer.Serialize(value, Json));
 
-    /// <summary>Writes a table.</summary>
+    /// <summary>Writes a table. If it is too wide, writes each cell in a line of its own, so that none is broken.</summary>
     /// <param name="columns">The headings. Numbers belong into columns whose heading begins with <c>#</c>; the sign is not shown.</param>
     /// <param name="rows">The rows.</param>
     public void WriteTable(string[] columns, IEnumerable<string[]> rows)
     {
+        var console = Create(output);
+        console.Profile.Width = Width ?? (console.Profile.Out.IsTerminal ? console.Profile.Width : PipedWidth);
+        var cells = rows.Select(static row => Array.ConvertAll(row, ToPlain)).ToList();
+        if (columns.Index().Sum(column => cells.Append(columns).Max(row => row[column.Index].GetCellWidth()) + CellPadding)
+            > console.Profile.Width)
+        {
+            foreach (var row in cells) WriteRowAsList(columns, row);
+            return;
+        }
+
         var table = new Table { Border = TableBorder.None };
         foreach (var column in columns)
         {
@@ -61,12 +78,10 @@ internal sealed class Terminal(TextWriter output, TextWriter error, IAnsiConsole
             table.AddColumn(column.StartsWith('#') ? header.RightAligned() : header);
         }
 
-        foreach (var row in rows) table.AddRow(row.Select(static cell => new Text(ToPlain(cell))));
+        foreach (var row in cells) table.AddRow(row.Select(static cell => new Text(cell)));
         lock (_gate)
         {
             FlushBuffer();
-            var console = Create(output);
-            if (!console.Profile.Out.IsTerminal) console.Profile.Width = PipedWidth;
             WriteOutput(() => console.Write(table));
         }
     }
@@ -133,8 +148,11 @@ internal sealed class Terminal(TextWriter output, TextWriter error, IAnsiConsole
     private static bool IsUnsafe(char character) =>
         (char.IsControl(character) && character != '\t') || character is (>= '\u202a' and <= '\u202e') or (>= '\u2066' and <= '\u2069');
 
-    private static IAnsiConsole Create(TextWriter writer) =>
-        AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(writer) });
+    private static IAnsiConsole Create(TextWriter writer)
+    {
+        var target = new AnsiConsoleOutput(writer);
+        return AnsiConsole.Create(new AnsiConsoleSettings { Out = target, Ansi = target.IsTerminal ? AnsiSupport.Detect : AnsiSupport.No });
+    }
 
     private static void WriteOutput(Action write)
     {
@@ -146,6 +164,13 @@ internal sealed class Terminal(TextWriter output, TextWriter error, IAnsiConsole
         {
             throw new IOException($"The output cannot be written: {failure.Message}", failure);
         }
+    }
+
+    private void WriteRowAsList(string[] columns, string[] row)
+    {
+        WriteLine(row[0]);
+        foreach (var (heading, cell) in columns.Zip(row).Skip(1).Where(static pair => pair.Second.Length > 0))
+            WriteLine(heading.Length == 0 ? $"  {cell}" : $"  {heading.TrimStart('#')}: {cell}");
     }
 
     private IAnsiConsole? FindScreen()

@@ -2,37 +2,56 @@ using System.Text;
 
 namespace Scuttlegen.Tool;
 
-/// <summary>Reads the text files that users write: in UTF-8, or in UTF-16 with a byte order mark.</summary>
+/// <summary>Opens the text files that users name, and reads them with a <see cref="TextLineReader"/>.</summary>
 internal static class TextFile
 {
-    // Takes the place of bytes that are not UTF-8. No valid input has this character, and an exception of the decoder would name no line.
-    private const char Undecodable = '\u0001';
+    /// <summary>The limit for a configuration or a wire contract, in bytes.</summary>
+    public const int LargeFileBytes = 16 * 1024 * 1024;
 
-    private static readonly Encoding Utf8 =
-        Encoding.GetEncoding("utf-8", EncoderFallback.ExceptionFallback, new DecoderReplacementFallback(Undecodable.ToString()));
-
-    /// <summary>Reads a file or a pipe once, line by line. Lines are numbered from 1.</summary>
+    /// <summary>Reads a file or a pipe once. Lines are numbered from 1, and blank ones are left out.</summary>
     /// <param name="path">The file.</param>
     /// <param name="what">What errors call the file, such as "The input".</param>
+    /// <param name="maxLineLength">How many characters a line may have.</param>
+    /// <param name="maxBytes">How many bytes the file may have.</param>
     /// <param name="report">Gets the share that was read, if the length is known.</param>
-    /// <exception cref="UsageException">The file cannot be opened, or has another encoding.</exception>
-    public static IEnumerable<(int Number, string Text)> ReadLines(string path, string what, Action<double>? report = null)
+    /// <exception cref="UsageException">The file cannot be opened, is too long, or has another encoding.</exception>
+    public static IEnumerable<(int Number, string Text)> ReadLines(
+        string path, string what, int maxLineLength, long maxBytes, Action<double>? report = null)
     {
         using var file = Open(path, what);
-        using var reader = new StreamReader(file, Utf8, detectEncodingFromByteOrderMarks: true, bufferSize: 64 * 1024);
-        for (var number = 1; reader.ReadLine() is { } line; number++)
+        using var reader = new TextLineReader(file, maxLineLength, maxBytes);
+        for (var count = 1; ReadLine() is { Length: > 0 } line; count++)
         {
-            // UTF-16 without a byte order mark is read as UTF-8 with zeros in it.
-            if (line.AsSpan().ContainsAny(Undecodable, '\0'))
-                throw new UsageException($"{what} '{path}', line {number}: this is not text in UTF-8. Save the file as UTF-8.");
-            if (number % 1024 == 0 && file.CanSeek) report?.Invoke((double)file.Position / file.Length);
-            yield return (number, line);
+            if (count % 1024 == 0 && file.CanSeek) report?.Invoke((double)file.Position / file.Length);
+            yield return (reader.Number, line);
+        }
+
+        string ReadLine()
+        {
+            try
+            {
+                return reader.ReadLine().ToString();
+            }
+            catch (InvalidDataException unreadable)
+            {
+                throw new UsageException($"{what} '{path}' cannot be read: {unreadable.Message}.", unreadable);
+            }
         }
     }
 
-    /// <summary>Reads a whole file.</summary>
+    /// <summary>Reads a whole file. Its lines keep their numbers.</summary>
     /// <inheritdoc cref="ReadLines"/>
-    public static string ReadAll(string path, string what) => string.Join('\n', ReadLines(path, what).Select(static line => line.Text));
+    public static string ReadAll(string path, string what, int maxBytes = TextLineReader.SmallFileBytes)
+    {
+        var (text, last) = (new StringBuilder(), 1);
+        foreach (var (number, line) in ReadLines(path, what, maxBytes, maxBytes))
+        {
+            text.Append('\n', number - last).Append(line);
+            last = number;
+        }
+
+        return text.ToString();
+    }
 
     private static FileStream Open(string path, string what)
     {

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Scuttlegen.Sqlite;
 using Scuttlegen.Tool.Keys;
 using Scuttlegen.Tool.Logs;
@@ -7,7 +8,7 @@ using Spectre.Console.Cli;
 namespace Scuttlegen.Tool;
 
 /// <summary>The whole command line as an object, so that tests run it without a process.</summary>
-internal static class ToolApplication
+internal static partial class ToolApplication
 {
     /// <summary>Runs one command.</summary>
     /// <param name="arguments">The command line without the program.</param>
@@ -26,14 +27,18 @@ internal static class ToolApplication
         }
         catch (Exception refused) when (refused is UsageException or CommandAppException or ArgumentException or FormatException)
         {
-            // The names of parameters are those of methods, which users of the command line do not see.
-            terminal.WriteNote($"Error: {refused.Message.Split(" (Parameter '", 2)[0]}");
+            terminal.WriteNote($"Error: {Reword(refused.Message, arguments)}");
             return ExitCode.Usage;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or InvalidOperationException
-            or InvalidDataException or Wire.WireFormatException)
+            or InvalidDataException or Wire.WireFormatException or PlatformNotSupportedException)
         {
             terminal.WriteNote($"Error: {failure.Message}{AdviceOn(failure)}");
+            return ExitCode.Failure;
+        }
+        catch (OutOfMemoryException)
+        {
+            terminal.WriteNote("Error: There is not enough memory. Allow the process more, or divide the input of an import.");
             return ExitCode.Failure;
         }
     }
@@ -93,6 +98,20 @@ internal static class ToolApplication
                 .WithDescription("Prints the invitation, and how to join the store with it.");
         });
     }
+
+    /// <summary>Takes the names of parameters and types out of a message. Users of the command line do not know them.</summary>
+    private static string Reword(string message, string[] arguments)
+    {
+        if (FailedConversion().Match(message) is not { Success: true } match) return message.Split(" (Parameter '", 2)[0];
+        var (value, choices) = (match.Groups["value"].Value, match.Groups["choices"].Value);
+        var what = arguments.Any(argument => argument.EndsWith(value, StringComparison.Ordinal))
+            ? $"'{value}' does not fit its option."
+            : "An option lacks its value.";
+        return $"{what}{(choices.Length > 0 ? choices : " It takes a whole number from 0 on")}.";
+    }
+
+    [GeneratedRegex(@"^Failed to convert '(?<value>.*)' to [\w`]+\.(?<choices>.*)$")]
+    private static partial Regex FailedConversion();
 
     private static string AdviceOn(Exception failure) => failure is not FeedStorageException storage
         ? ""

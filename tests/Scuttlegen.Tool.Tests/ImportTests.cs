@@ -1,4 +1,6 @@
 using System.Text;
+using Scuttlegen.Sqlite;
+using Scuttlegen.Tool.Logs;
 
 namespace Scuttlegen.Tool.Tests;
 
@@ -80,6 +82,41 @@ public sealed class ImportTests : IDisposable
         process.EndInput();
         Assert.Equal(ExitCode.Success, await process.ExitAsync());
         Assert.Equal(2, (await Workplace.LinesOfAsync("log", "show", _place["new.db"])).Length);
+    }
+
+    [Fact]
+    public async Task One_kind_too_many_is_refused()
+    {
+        var lines = Enumerable.Range(0, ActionLines.MaxKinds + 1).Select(static kind => $$"""{"kind":"k{{kind}}","cbor":"80"}""");
+        var error = await Workplace.ErrorOfAsync(ExitCode.Usage, Import(_place.Write("in.jsonl", string.Join('\n', lines))));
+        Assert.Contains("line 65535: An import has at most 65534 different kinds", error, StringComparison.Ordinal);
+    }
+
+    /// <summary>Closing the store appends its update, but nobody commits. The next import keeps the source.</summary>
+    [Fact]
+    public async Task An_import_that_ends_early_leaves_neither_updates_nor_marks()
+    {
+        var (input, cancel) = (_place.Write("in.jsonl", Note), TestContext.Current.CancellationToken);
+        await Workplace.LinesOfAsync(Import(input));
+        var transaction = new ImportTransaction(new SqliteFeedStorage(_place["new.db"]), keyMarks: null);
+        await using (var store = await ImportedStore.OpenAsync(
+            "notebook", ["noted"], o => o.AllowUnsigned() with { StorageFactory = _ => transaction }, cancel))
+        {
+            await store.DispatchAsync("noted", [0x80], cancel);
+        }
+
+        await Workplace.LinesOfAsync(Import(input));
+        var feeds = (await Workplace.RunAsync("log", "verify", _place["new.db"], "--json")).Json.GetProperty("feeds");
+        Assert.Equal(2, Assert.Single(feeds.EnumerateArray()).GetProperty("updates").GetInt32());
+    }
+
+    [Fact]
+    public async Task A_stopped_import_says_that_nothing_was_imported()
+    {
+        using var error = new StringWriter();
+        var arguments = Import(_place.Write("in.jsonl", Note));
+        Assert.Equal(ExitCode.Interrupted, await ToolApplication.RunAsync(arguments, new(TextWriter.Null, error), new(canceled: true)));
+        Assert.Contains("Nothing was imported", error.ToString(), StringComparison.Ordinal);
     }
 
     private static string NoteOf(int length) => $$$"""{"kind":"noted","action":{"Text":"{{{new string('x', length)}}}"}}""";

@@ -62,6 +62,46 @@ public sealed class PeerLogTests : IAsyncLifetime
         Assert.Equal("imported", _board.State.Cards[^1].Title);
     }
 
+    [Fact]
+    public async Task An_import_that_a_peer_takes_only_in_part_says_how_to_go_on()
+    {
+        await using var transport = new StreamTransport(new StreamTransportOptions { Listen = new(System.Net.IPAddress.Loopback, 0) });
+        var quotas = new Quotas { Authors = [Identities.KeyOf(1).Peer] };
+        await using var keeper = await StoreKeeper.OpenAsync(
+            "board", o => o.UseEd25519(Identities.KeyOf(1)).UseTcp(transport) with { Quotas = quotas }, Cancel);
+        var lines = "abc".Select(static title => $$$"""{"kind":"card.added","action":{"Title":"{{{title}}}","Priority":2}}""");
+        await Workplace.LinesOfAsync("keys", "create", _place["bot.key"]);
+        string[] import =
+        [
+            "log", "import", "--store", "board", "--input", _place.Write("in.jsonl", string.Join('\n', lines)),
+            "--key", _place["bot.key"], "--contract", Workplace.Contract, "--skip", "1", "--peer",
+        ];
+        var error = await Workplace.ErrorOfAsync(ExitCode.Failure, [.. import, $"{transport.ListensOn}"]);
+        Assert.Contains("The peer has 0 of 2 actions. Go on with --skip 1.", error, StringComparison.Ordinal);
+
+        var before = _board.State.Cards.Count();
+        await Workplace.LinesOfAsync([.. import, Address]);
+        await Eventually.Holds(() => _board.State.Cards[^1].Title == "c");
+        Assert.Equal(["b", "c"], _board.State.Cards.Skip(before).Select(static card => card.Title));
+    }
+
+    [Fact]
+    public async Task Tail_ends_with_its_pipe_and_leaves_no_copy()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "A closed pipe is not noticed there.");
+        var (tool, temporary) = (Path.Combine(AppContext.BaseDirectory, "Scuttlegen.Tool.dll"), Directory.CreateDirectory(_place["tmp"]));
+
+        // The folder is listed while tail still follows.
+        const string Script = """
+            TMPDIR="$2" dotnet "$0" log tail --follow --peer "$1" --store board | { read -r line; echo "in the folder: $(ls "$2")"; }
+            """;
+        await using var shell = SampleProcess.Start("sh", "-c", Script, tool, Address, temporary.FullName);
+        Assert.Equal(0, await shell.ExitAsync());
+        Assert.StartsWith("in the folder", shell.Output[0], StringComparison.Ordinal);
+        Assert.DoesNotContain(shell.Output, static line => line.Contains("scuttlegen-", StringComparison.Ordinal));
+        Assert.Empty(shell.Errors);
+    }
+
     /// <summary>Its connections stay open, so a command could wait for ever.</summary>
     [Fact]
     public async Task A_store_that_has_stopped_is_reported()

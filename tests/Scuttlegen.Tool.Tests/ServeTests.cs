@@ -227,7 +227,14 @@ public sealed class ServeTests : IDisposable
         "'board/b': The option UpdatesPerSecond must be at least 1",
         """{ "stores": [{ "name": "board" }, { "name": "board", "room": "b", "quotas": { "updatesPerSecond": 0 } }] }""")]
     [InlineData("'board': The room key", """{ "stores": [{ "name": "board", "roomKey": "missing.key" }] }""")]
-    [InlineData("at $.stores[1]: a store is an object", """{ "stores": [{ "name": "board" }, null] }""")]
+    [InlineData("at $.stores[1]: this must be an object", """{ "stores": [{ "name": "board" }, null] }""")]
+    [InlineData("at $.origins[0]: this must be a text", """{ "origins": [null], "stores": [{ "name": "board" }] }""")]
+    [InlineData("'quotas' is there twice", """{ "stores": [{ "name": "board", "quotas": { "authors": [] }, "quotas": {} }] }""")]
+    [InlineData("line 3, at $: the member 'Stores' is there twice", "{ \"stores\": [],\r\n\r\n\"Stores\": [] }")]
+    [InlineData("at $.stores[0]: the member 'name' is missing", """{ "stores": [{ "room": "x" }] }""")]
+    [InlineData("unsigned: this must be true or false", """{ "stores": [{ "name": "board", "unsigned": "yes" }] }""")]
+    [InlineData("'10' is not a duration", """{ "stores": [{ "name": "board", "quotas": { "burst": "10" } }] }""")]
+    [InlineData("line 2: '{' is invalid after a single JSON value", "{}\n{}")]
     [InlineData("needs a NATS server", """{ "natsArchive": {}, "stores": [{ "name": "board" }] }""")]
     [InlineData(
         "Replicas takes a number from 1 to 5",

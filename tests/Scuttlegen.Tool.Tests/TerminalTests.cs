@@ -25,6 +25,13 @@ public sealed class TerminalTests : IDisposable
     }
 
     [Theory]
+    [InlineData("'ten' does not fit its option. It takes a whole number from 0 on.", "log", "show", "a.db", "--limit", "ten")]
+    [InlineData("An option lacks its value. It takes a whole number from 0 on.", "log", "show", "a.db", "--limit")]
+    [InlineData("'boss' does not fit its option. Valid values are 'None',", "genesis", "create", "--role", "boss")]
+    public async Task A_wrong_value_is_explained_without_its_type(string expected, params string[] arguments) =>
+        Assert.StartsWith($"Error: {expected}", await Workplace.ErrorOfAsync(ExitCode.Usage, arguments), StringComparison.Ordinal);
+
+    [Theory]
     [InlineData("export")]
     [InlineData("stats")]
     public async Task A_full_output_is_reported(string command)
@@ -45,6 +52,16 @@ public sealed class TerminalTests : IDisposable
         Assert.Contains("Checking", await ScreenOfAsync("verify", log), StringComparison.Ordinal);
         Assert.Contains("Counting", await ScreenOfAsync("stats", log), StringComparison.Ordinal);
         Assert.Contains("Recovering", await ScreenOfAsync("recover", log), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_table_that_is_too_wide_breaks_no_cell()
+    {
+        using var output = new StringWriter();
+        var (terminal, source) = (new Terminal(output, TextWriter.Null) { Width = 80 }, new string('a', 81));
+        terminal.WriteTable(["Source", "#Updates", ""], [[source, "1,234", ""]]);
+        terminal.Flush();
+        Assert.Equal($"{source}\n  Updates: 1,234\n", output.ToString());
     }
 
     private static async Task<string> ScreenOfAsync(params string[] arguments)

@@ -71,7 +71,9 @@ internal sealed partial class StoreInspector
             var text = field.Value.GetString()!;
             if (text.Length > 0 && FindEnum(kind, field.Name) is { } type)
             {
-                text = Enum.TryParse(type, text, out var value)
+                // The parser joins several names or numbers, also for an enum whose values are no flags.
+                var isOneValue = type.IsDefined(typeof(FlagsAttribute), inherit: false) || !text.Contains(',', StringComparison.Ordinal);
+                text = isOneValue && Enum.TryParse(type, text, out var value)
                     ? ((Enum)value).ToString("D")
                     : throw new FormatException($"{field.Name}: '{text}' is none of {string.Join(", ", Enum.GetNames(type))}.");
             }

@@ -14,6 +14,10 @@ internal static class Payload
     /// <summary>The only member of a JSON object that stands for bare bytes, in hexadecimal digits.</summary>
     public const string RawBytes = "$cbor";
 
+    /// <summary>How JSON is read. An action may be nested as deep as its bytes, and may stand in a line or a group.</summary>
+    public static JsonDocumentOptions JsonOptions { get; } =
+        new() { AllowDuplicateProperties = false, MaxDepth = 2 * WireLimits.MaxDepth };
+
     /// <summary>Writes the canonical bytes of an action.</summary>
     /// <param name="layout">The layout of its kind.</param>
     /// <param name="fields">The texts by the names of the members. Empty texts stand for <c>null</c> where that is allowed.</param>
@@ -71,7 +75,7 @@ internal static class Payload
             return;
         }
 
-        using var json = JsonDocument.Parse(text);
+        using var json = JsonDocument.Parse(text, JsonOptions);
         WriteJson(ref writer, layout, type, json.RootElement);
     }
 
@@ -86,21 +90,26 @@ internal static class Payload
         }
 
         // Bytes that only the type's own codec understands.
-        if (json.ValueKind == JsonValueKind.Object && json.TryGetProperty(RawBytes, out var raw))
+        if (json.ValueKind == JsonValueKind.Object && json.TryGetProperty(RawBytes, out var raw) && json.GetPropertyCount() == 1)
         {
-            writer.WriteRaw(Convert.FromHexString(raw.GetString()!));
+            writer.WriteRaw(ReadRaw(raw, RawBytes));
             return;
         }
 
         var node = layout.Resolve(type);
         switch (node)
         {
-            case GroupNode { Word: "block" } when json.ValueKind == JsonValueKind.Array && Scalar.Find(node) is { } block:
-                block.Write(ref writer, string.Join(',', json.EnumerateArray().Select(ReadNumber)));
+            case GroupNode { Word: "block" } when Scalar.Find(node) is { } block:
+                if (json.ValueKind != JsonValueKind.Array) throw Unexpected(json, "an array of numbers");
+                block.Write(ref writer, string.Join(ScalarText.BlockSeparator, json.EnumerateArray().Select(ReadNumber)));
                 return;
             case var _ when Scalar.Find(node) is { } scalar:
                 if (json.ValueKind is JsonValueKind.Null or JsonValueKind.Object or JsonValueKind.Array)
                     throw Unexpected(json, $"a value of the type {type.Describe()}");
+
+                // A number does not say what it counts: days or seconds, hexadecimal digits or decimal ones.
+                if (scalar.Form == ValueForm.Plain && json.ValueKind != JsonValueKind.String)
+                    throw Unexpected(json, $"a value of the type {type.Describe()} in quotation marks");
                 scalar.Write(ref writer, json.ValueKind == JsonValueKind.String ? json.GetString()! : json.GetRawText());
                 return;
             case RecordNode { IsUnion: true } union:
@@ -109,7 +118,7 @@ internal static class Payload
             case RecordNode record:
                 WriteRecord(ref writer, layout, record, json);
                 return;
-            case GroupNode { Word: "" or "set" } items:
+            case GroupNode { Word: "" or "set", Items.Count: 1 } items:
                 WriteItems(ref writer, layout, items, json);
                 return;
             case GroupNode { IsMap: true } map:
@@ -119,6 +128,27 @@ internal static class Payload
                 throw new FormatException(
                     $"Values of the type {type.Describe()} cannot be typed. "
                     + "Begin with an earlier update of this kind, and leave this field empty.");
+        }
+    }
+
+    /// <summary>Reads bare bytes. They must be exactly one value, because more or less would shift the values after them.</summary>
+    /// <param name="member">The name of the member that holds the digits.</param>
+    /// <exception cref="FormatException">They are something else.</exception>
+    public static byte[] ReadRaw(JsonElement digits, string member)
+    {
+        try
+        {
+            var bytes = ScalarText.ReadBytes(
+                digits.ValueKind == JsonValueKind.String ? digits.GetString()! : throw Unexpected(digits, "quotation marks"));
+            var reader = new CborReader(bytes);
+            reader.SkipValue();
+            reader.EnsureEnd();
+            return bytes;
+        }
+        catch (FormatException wrong)
+        {
+            throw new FormatException(
+                $"The member '{member}' must be one CBOR value in hexadecimal digits: {wrong.Message.TrimEnd('.')}.", wrong);
         }
     }
 
@@ -136,7 +166,7 @@ internal static class Payload
         {
             JsonValueKind.Object => "an object",
             JsonValueKind.Array => "an array",
-            _ => json.GetRawText(),
+            _ => ScalarText.Shorten(json.GetRawText()),
         };
         return new FormatException($"Expected {expected}, but found {found}.");
     }
@@ -147,7 +177,8 @@ internal static class Payload
         foreach (var given in json.EnumerateObject())
         {
             if (!record.Members.Any(member => member.Name == given.Name))
-                throw new FormatException($"There is no member '{given.Name}'. The members are {ListNames(record)}.");
+                throw new FormatException(
+                    $"There is no member '{ScalarText.Shorten(given.Name)}'. The members are {ListNames(record)}.");
         }
 
         // Members at the end that were appended later, and so have a default, may be missing: an older version has written no more.
@@ -157,7 +188,7 @@ internal static class Payload
         foreach (var member in record.Members.Take(count))
         {
             if (json.TryGetProperty(member.Name!, out var value)) WriteMember(ref writer, layout, member, value);
-            else if (member.Type is NullableNode) writer.WriteNull();
+            else if (member is { Type: NullableNode, Default: null or "" or "null" }) writer.WriteNull();
             else throw new FormatException($"The member '{member.Name}' is missing.");
         }
     }
@@ -185,7 +216,7 @@ internal static class Payload
         if (cases is not [var (index, member)])
         {
             var names = string.Join(", ", union.Members.Select(static item => item.Key));
-            throw new FormatException($"'{chosen.Name}' does not name one case. The cases are {names}.");
+            throw new FormatException($"'{ScalarText.Shorten(chosen.Name)}' does not name one case. The cases are {names}.");
         }
 
         writer.WriteArrayHeader(2);
@@ -207,7 +238,7 @@ internal static class Payload
             WriteJson(ref writer, layout, items.Items[0].Type, item);
         }
 
-        if (items.Word == "set") writer.SortEntries([.. starts]);
+        if (items.Word == "set") Sort(ref writer, starts, isMap: false);
     }
 
     private static void WriteMap(ref CborWriter writer, Layout layout, GroupNode map, JsonElement json)
@@ -222,6 +253,22 @@ internal static class Payload
             WriteJson(ref writer, layout, map.Items[1].Type, entry.Value);
         }
 
+        Sort(ref writer, starts, isMap: true);
+    }
+
+    /// <summary>Sorts the entries of a set or map. Different texts, such as 1 and 01, may have given the same key.</summary>
+    private static void Sort(ref CborWriter writer, List<int> starts, bool isMap)
+    {
+        if (starts.Count < 2) return;
         writer.SortEntries([.. starts]);
+        var reader = new CborReader(writer.Written[starts[0]..]);
+        ReadOnlySpan<byte> previous = [];
+        for (var left = starts.Count; left > 0; left--)
+        {
+            var key = reader.SkipValue();
+            if (key.SequenceEqual(previous)) throw new FormatException($"The same {(isMap ? "key" : "item")} is there twice. Keep one.");
+            previous = key;
+            if (isMap) reader.SkipValue();
+        }
     }
 }

@@ -10,6 +10,9 @@ namespace Scuttlegen.Inspector;
 /// <summary>Converts canonical bytes to the JSON that <see cref="Payload"/> converts back to the same bytes.</summary>
 internal static class PayloadJson
 {
+    // A writer may need a little more room than the bytes that it writes.
+    private const int SpareBytes = 16;
+
     // People read and edit this JSON as text, and it never becomes markup. So quotation marks and letters are not escaped.
     private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -53,13 +56,13 @@ internal static class PayloadJson
         switch (layouts.Resolve(type))
         {
             case var node when Scalar.Find(node) is { } scalar:
-                if (scalar.Read(ref reader) is var text && IsAmbiguous(scalar.Form, text)) break;
+                if (ReadExactly(ref reader, scalar) is not { } text) break;
                 if (node is GroupNode { Word: "block" }) WriteBlock(json, text);
                 else WriteScalar(json, scalar.Form, text);
                 return;
             case RecordNode { IsUnion: true } union:
                 reader.ReadArrayHeader(2);
-                if (reader.ReadInt32() is var index && index >= union.Members.Count) break;
+                if (reader.ReadInt32() is var index && (uint)index >= union.Members.Count) break;
                 json.WriteStartObject();
                 json.WritePropertyName(union.Members[index].Key);
                 WriteValue(json, ref reader, layouts, union.Members[index].Type);
@@ -82,11 +85,11 @@ internal static class PayloadJson
                 for (var left = reader.ReadArrayHeader(); left > 0; left--) WriteValue(json, ref reader, layouts, items.Items[0].Type);
                 json.WriteEndArray();
                 return;
-            case GroupNode { IsMap: true } map:
+            case GroupNode { IsMap: true } map when HasExactKeys(reader, layouts, map):
                 json.WriteStartObject();
                 for (var left = reader.ReadMapHeader(); left > 0; left--)
                 {
-                    json.WritePropertyName(ReadKey(ref reader, layouts, map.Items[0].Type));
+                    json.WritePropertyName(ReadKey(ref reader, layouts, map.Items[0].Type)!);
                     WriteValue(json, ref reader, layouts, map.Items[1].Type);
                 }
 
@@ -100,12 +103,42 @@ internal static class PayloadJson
         json.WriteEndObject();
     }
 
-    /// <summary>
-    /// Whether the text stands for several values: there are many sorts of NaN, and JSON cannot hold half a character.
-    /// </summary>
-    private static bool IsAmbiguous(ValueForm form, string text) => form == ValueForm.Text
-        ? text.Length == 1 && char.IsSurrogate(text[0])
-        : text.Contains("NaN", StringComparison.Ordinal);
+    /// <summary>Reads a value as text, and makes sure that the text gives the same bytes.</summary>
+    /// <returns>
+    /// The text; <see langword="null"/> if it does not. For example, there are many sorts of NaN, a decimal zero has a sign, and JSON
+    /// cannot hold half a character.
+    /// </returns>
+    private static string? ReadExactly(ref CborReader reader, Scalar scalar)
+    {
+        var start = reader;
+        var text = scalar.Read(ref reader);
+        if (scalar.Form == ValueForm.Text) return text is [var only] && char.IsSurrogate(only) ? null : text;
+        if (text.Contains("NaN", StringComparison.Ordinal)) return null;
+        var bytes = start.SkipValue();
+        var writer = new CborWriter(new byte[bytes.Length + SpareBytes]);
+        try
+        {
+            scalar.Write(ref writer, text);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+
+        return writer.Written.SequenceEqual(bytes) ? text : null;
+    }
+
+    /// <summary>Whether each key can be the name of a member in JSON. <see cref="Payload.RawBytes"/> would be misread.</summary>
+    private static bool HasExactKeys(CborReader reader, Layout layouts, GroupNode map)
+    {
+        for (var left = reader.ReadMapHeader(); left > 0; left--)
+        {
+            if (ReadKey(ref reader, layouts, map.Items[0].Type) is null or Payload.RawBytes) return false;
+            reader.SkipValue();
+        }
+
+        return true;
+    }
 
     private static void WriteScalar(Utf8JsonWriter json, ValueForm form, string text)
     {
@@ -119,14 +152,16 @@ internal static class PayloadJson
     private static void WriteBlock(Utf8JsonWriter json, string text)
     {
         json.WriteStartArray();
-        foreach (var number in text.Split(", ", StringSplitOptions.RemoveEmptyEntries)) WriteScalar(json, ValueForm.Number, number);
+        foreach (var number in text.Split(ScalarText.BlockSeparator, StringSplitOptions.RemoveEmptyEntries))
+            WriteScalar(json, ValueForm.Number, number);
         json.WriteEndArray();
     }
 
     /// <summary>The text of a key: the value itself, or its JSON if it has parts.</summary>
-    private static string ReadKey(ref CborReader reader, Layout layouts, LayoutNode type)
+    /// <returns>The text; <see langword="null"/> if no text gives the same bytes.</returns>
+    private static string? ReadKey(ref CborReader reader, Layout layouts, LayoutNode type)
     {
-        if (Scalar.Find(layouts.Resolve(type)) is { } scalar) return scalar.Read(ref reader);
+        if (Scalar.Find(layouts.Resolve(type)) is { } scalar) return ReadExactly(ref reader, scalar);
         var buffer = new ArrayBufferWriter<byte>();
         using var json = new Utf8JsonWriter(buffer, Options);
         WriteValue(json, ref reader, layouts, type);

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Scuttlegen.Inspector;
+using Scuttlegen.Runtime;
 using Scuttlegen.Tool.Values;
 using Scuttlegen.Wire;
 
@@ -13,7 +14,11 @@ namespace Scuttlegen.Tool.Logs;
 /// <param name="contract">The layouts of the kinds.</param>
 internal sealed class ActionLines(WireContract contract)
 {
-    private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
+    /// <summary>How many characters a line may have: room for a long name before each byte of the largest action.</summary>
+    public const int MaxLineLength = 4 * 1024 * 1024;
+
+    /// <summary>How many kinds one store can have.</summary>
+    public const int MaxKinds = LogEntry.GroupKind;
 
     // Holds each kind once, because a million lines usually have only a few kinds.
     private readonly HashSet<string> _kinds = new(StringComparer.Ordinal);
@@ -26,20 +31,18 @@ internal sealed class ActionLines(WireContract contract)
     public List<(string Kind, byte[] Payload)> Read(string path, Action<double> report, CancellationToken cancellationToken)
     {
         var actions = new List<(string, byte[])>();
-        foreach (var (number, line) in TextFile.ReadLines(path, "The input", report))
+        foreach (var (number, line) in TextFile.ReadLines(path, "The input", MaxLineLength, long.MaxValue, report))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (string.IsNullOrWhiteSpace(line)) continue;
             try
             {
-                using var json = JsonDocument.Parse(line, Strict);
+                using var json = JsonDocument.Parse(line, Payload.JsonOptions);
                 actions.Add(ReadAction(json.RootElement));
             }
             catch (Exception wrong) when (wrong is JsonException or FormatException or InvalidOperationException)
             {
-                // The parser sees one line at a time, so the number of the line in its messages is always 0.
-                var reason = wrong is JsonException ? wrong.Message.Split(" LineNumber: ", 2)[0] : wrong.Message;
-                throw new UsageException($"{path}, line {number}: {reason} Correct the line. Nothing was imported.", wrong);
+                throw new UsageException(
+                    $"{path}, line {number}: {JsonErrors.ReasonOf(wrong)} Correct the line. Nothing was imported.", wrong);
             }
         }
 
@@ -66,6 +69,8 @@ internal sealed class ActionLines(WireContract contract)
         if (_kinds.TryGetValue(kind, out var known)) return known;
         if (Encoding.UTF8.GetByteCount(kind) is 0 or > WireLimits.MaxKindBytes)
             throw new FormatException($"The member 'kind' must be a text of 1 to {WireLimits.MaxKindBytes} bytes.");
+        if (_kinds.Count == MaxKinds)
+            throw new FormatException($"An import has at most {MaxKinds} different kinds, and this is one more.");
         _kinds.Add(kind);
         return kind;
     }
@@ -79,7 +84,7 @@ internal sealed class ActionLines(WireContract contract)
         {
             (true, false, false) => ActionJson.Read(FindLayout(kind), action),
             (false, true, false) => JoinAll(kind, actions),
-            (false, false, true) => ReadBytes(cbor),
+            (false, false, true) => Payload.ReadRaw(cbor, "cbor"),
             (false, false, false) => throw new FormatException("The member 'action' is missing."),
             _ => throw new FormatException("A line may have only one of the members 'action', 'actions' and 'cbor'."),
         };
@@ -106,22 +111,5 @@ internal sealed class ActionLines(WireContract contract)
         }
 
         return writer.Written.ToArray();
-    }
-
-    private static byte[] ReadBytes(JsonElement digits)
-    {
-        try
-        {
-            var bytes = Convert.FromHexString(digits.GetString() ?? "");
-            var reader = new CborReader(bytes);
-            reader.SkipValue();
-            reader.EnsureEnd();
-            return bytes;
-        }
-        catch (Exception wrong) when (wrong is FormatException or InvalidOperationException or WireFormatException)
-        {
-            throw new FormatException(
-                $"The member 'cbor' must be one CBOR value in hexadecimal digits: {wrong.Message.TrimEnd('.')}.", wrong);
-        }
     }
 }

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
-using System.Diagnostics;
 using Scuttlegen.Ed25519;
 using Scuttlegen.Sqlite;
-using Scuttlegen.Streams;
 using Scuttlegen.Tool.Keys;
 using Scuttlegen.Tool.Values;
-using Scuttlegen.Wire;
 using Spectre.Console.Cli;
 
 namespace Scuttlegen.Tool.Logs;
@@ -17,11 +13,6 @@ namespace Scuttlegen.Tool.Logs;
 /// </summary>
 internal sealed class ImportCommand : ToolCommand<ImportCommand.Settings>
 {
-    // A quota per second may let nothing in for a while.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
-    private static readonly Action<double> NoReport = static _ => { };
-
     protected override async Task<int> RunAsync(Terminal terminal, Settings settings, CancellationToken cancellationToken)
     {
         if (settings.Log is null == settings.Peer is null)
@@ -30,15 +21,33 @@ internal sealed class ImportCommand : ToolCommand<ImportCommand.Settings>
             throw new UsageException(
                 "Name the key that signs the updates, as in --key alice.key. If the peers of the store sign nothing, add --unsigned.");
         if (settings.Key is { } file) KeyFile.Read(file);
+        if (settings.Skip < 0) throw new UsageException($"--skip takes a number from 0 on, not {settings.Skip}.");
         settings.RequireStore();
         using var keys = RoomKeys.Read(settings.RoomKeyFiles);
 
         // The whole input is checked before anything is written, so a wrong line leaves the log as it is.
         var lines = new ActionLines(WireContract.Read(settings.Contracts));
-        var actions = await terminal.WithProgressAsync("Checking", report => lines.Read(settings.Input, report, cancellationToken))
-            .ConfigureAwait(false);
-        await RequireRoomKeyAsync(terminal, settings, keys, cancellationToken).ConfigureAwait(false);
-        await WriteAsync(terminal, settings, keys, actions, cancellationToken).ConfigureAwait(false);
+        Import? import = null;
+        List<(string Kind, byte[] Payload)> actions;
+        try
+        {
+            actions = await terminal.WithProgressAsync("Checking", report => lines.Read(settings.Input, report, cancellationToken))
+                .ConfigureAwait(false);
+            if (settings.Skip > actions.Count)
+                throw new UsageException($"--skip is {settings.Skip}, but the input has only {actions.Count} actions.");
+            actions.RemoveRange(0, settings.Skip);
+            await RequireRoomKeyAsync(terminal, settings, keys, cancellationToken).ConfigureAwait(false);
+            using var key = settings.Unsigned ? null : new FileKeyStore(settings.Key!).LoadOrCreate();
+            import = new Import(terminal, settings, keys, key, actions);
+            await (settings.Log is { } log ? import.IntoFileAsync(log, cancellationToken) : import.IntoPeerAsync(cancellationToken))
+                .ConfigureAwait(false);
+        }
+        catch (Exception early) when (import is not { HasWritten: true } && early is (OperationCanceledException or IOException))
+        {
+            terminal.WriteNote("Nothing was imported.");
+            throw;
+        }
+
         if (settings.Json) terminal.WriteJson(new { Imported = actions.Count });
         else terminal.WriteLine($"Imported {actions.Count} actions.");
         return ExitCode.Success;
@@ -65,93 +74,6 @@ internal sealed class ImportCommand : ToolCommand<ImportCommand.Settings>
             + " Nothing was imported.");
     }
 
-    private static async Task WriteAsync(
-        Terminal terminal,
-        Settings settings,
-        RoomKeys keys,
-        List<(string Kind, byte[] Payload)> actions,
-        CancellationToken cancellationToken)
-    {
-        var transport = new StreamTransport();
-        await using var _ = transport.ConfigureAwait(false);
-        ImmutableArray<string> kinds = [.. actions.Select(static action => action.Kind).Distinct().Order(StringComparer.Ordinal)];
-        var store = await ImportedStore.OpenAsync(settings.RequireStore(), kinds, Configure, cancellationToken).ConfigureAwait(false);
-        await using var __ = store.ConfigureAwait(false);
-        await terminal.WithProgressAsync("Importing", DispatchAsync).ConfigureAwait(false);
-        if (settings.Peer is null) return;
-        var count = (ulong)actions.Count;
-        await terminal
-            .WithProgressAsync("Sending", report => DeliverAsync(settings, keys, count, transport, store, report, cancellationToken))
-            .ConfigureAwait(false);
-
-        async Task DispatchAsync(Action<double> report)
-        {
-            if (settings.Peer is { } peer)
-            {
-                // With the times of the peer's updates, the new ones get their places after them.
-                await PeerSession.SynchroniseAsync(transport, store, peer, StreamDirection.TakeOnly, NoReport, cancellationToken)
-                    .ConfigureAwait(false);
-            }
-
-            foreach (var (index, (kind, payload)) in actions.Index())
-            {
-                await store.DispatchAsync(kind, payload, cancellationToken).ConfigureAwait(false);
-                if (index % 1024 == 0) report((double)index / actions.Count);
-            }
-
-            if (settings.Peer is null) await store.FlushAsync(cancellationToken).ConfigureAwait(false);
-        }
-
-        StoreOptions Configure(StoreOptions options)
-        {
-            options = keys.Configure(settings.Configure(options));
-            options = settings.Log is { } log ? options.UseSqlite(log) : options.UseTcp(transport);
-            return settings.Unsigned ? options.AllowUnsigned() : options.UseEd25519(settings.Key!);
-        }
-    }
-
-    /// <summary>
-    /// Sends the updates until the peer holds all of them. The store here is gone afterwards, so nobody could send them later.
-    /// </summary>
-    /// <exception cref="IOException">The peer refuses updates.</exception>
-    private static async Task DeliverAsync(
-        Settings settings,
-        RoomKeys keys,
-        ulong written,
-        StreamTransport transport,
-        ImportedStore store,
-        Action<double> report,
-        CancellationToken cancellationToken)
-    {
-        var (peer, arrived, waited) = (settings.Peer!, 0UL, Stopwatch.StartNew());
-        while (true)
-        {
-            await PeerSession.SynchroniseAsync(transport, store, peer, StreamDirection.Both, NoReport, cancellationToken)
-                .ConfigureAwait(false);
-            var before = arrived;
-            using (var copy = await OpenedLog.CopyAsync(settings, keys, NoReport, cancellationToken).ConfigureAwait(false))
-                arrived = CountOf(store.Source, copy.Reader);
-            if (arrived >= written) return;
-            report((double)arrived / written);
-            if (arrived > before) waited.Restart();
-            if (arrived > 0 && waited.Elapsed < Patience) continue;
-            throw new IOException(
-                $"The peer at {peer} took only {arrived} of {written} updates, and refuses the others. Its log says why: "
-                + "perhaps its quotas do not list this author, or it blocks it.");
-        }
-    }
-
-    private static ulong CountOf(Source source, LogReader log)
-    {
-        var last = log.ReadCut()?.Covered.FirstOrDefault(part => part.Source == source).Sequence ?? 0;
-        foreach (var (_, author, header) in log.ReadHeaders())
-        {
-            if (author == source) last = Math.Max(last, BatchHeader.Read(header).LastSequence);
-        }
-
-        return last;
-    }
-
     internal sealed class Settings : LogSettings
     {
         [CommandOption("-i|--input <FILE>", isRequired: true)]
@@ -165,5 +87,9 @@ internal sealed class ImportCommand : ToolCommand<ImportCommand.Settings>
         [CommandOption("--key <FILE>")]
         [Description("The key of the peer that writes the updates: for a log, that of its peer.")]
         public string? Key { get; init; }
+
+        [CommandOption("--skip <COUNT>")]
+        [Description("Leaves out the first actions, to go on with an import through --peer that has ended early.")]
+        public int Skip { get; init; }
     }
 }

@@ -7,10 +7,10 @@ namespace Scuttlegen.Tool.Logs;
 /// <summary>A store that writes encoded actions, without the code of the store.</summary>
 internal sealed class ImportedStore : Store<KeeperTable.NoState>
 {
-    private readonly ImmutableArray<string> _kinds;
+    private readonly Dictionary<string, int> _kinds;
 
     private ImportedStore(OpenStore<KeeperTable.NoState> open, ImmutableArray<string> kinds)
-        : base(open) => _kinds = kinds;
+        : base(open) => _kinds = kinds.Index().ToDictionary(static kind => kind.Item, static kind => kind.Index, StringComparer.Ordinal);
 
     /// <param name="name">The name of the store.</param>
     /// <param name="kinds">The kinds of the actions to write.</param>
@@ -31,11 +31,11 @@ internal sealed class ImportedStore : Store<KeeperTable.NoState>
     {
         try
         {
-            DispatchCore(_kinds.IndexOf(kind), payload);
+            DispatchCore(_kinds[kind], payload);
         }
         catch (StoreBusyException)
         {
-            await DispatchCoreAsync(_kinds.IndexOf(kind), payload, cancellationToken).ConfigureAwait(false);
+            await DispatchCoreAsync(_kinds[kind], payload, cancellationToken).ConfigureAwait(false);
         }
     }
 

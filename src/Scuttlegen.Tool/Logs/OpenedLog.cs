@@ -43,7 +43,12 @@ internal sealed class OpenedLog : IDisposable
             var path = Path.Combine(folder.FullName, "copy.db");
             await PeerSession.FetchAsync(settings, keys, path, report, cancellationToken).ConfigureAwait(false);
             RequireKeyOfSnapshot(path, keys);
-            return new OpenedLog(LogReader.Open(path), folder);
+            var reader = LogReader.Open(path);
+            if (OperatingSystem.IsWindows()) return new OpenedLog(reader, folder);
+
+            // An open file needs no name. So the copy is gone with the process, also if that is killed.
+            folder.Delete(recursive: true);
+            return new OpenedLog(reader, null);
         }
         catch
         {

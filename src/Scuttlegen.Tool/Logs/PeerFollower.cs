@@ -13,15 +13,17 @@ internal static class PeerFollower
     /// <param name="keys">The keys of the room.</param>
     /// <param name="copy">The copy of its log.</param>
     /// <param name="added">Gets each new update.</param>
+    /// <param name="end">Ends the call when it completes, with its exception if it has one.</param>
     /// <param name="cancellationToken">Ends the call, without an exception.</param>
     public static async Task FollowAsync(
-        LogSettings settings, RoomKeys keys, LogReader copy, Action<LoggedUpdate> added, CancellationToken cancellationToken)
+        LogSettings settings, RoomKeys keys, LogReader copy, Action<LoggedUpdate> added, Task end, CancellationToken cancellationToken)
     {
         using var key = Ed25519Key.Create();
         var keeper = await StoreKeeper.OpenAsync(settings.RequireStore(), Configure, cancellationToken).ConfigureAwait(false);
         await using (keeper.ConfigureAwait(false))
         {
-            await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await end.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (end.IsCompleted) await end.ConfigureAwait(false);
         }
 
         StoreOptions Configure(StoreOptions options)

@@ -96,7 +96,7 @@ internal static class PeerSession
                 continue;
             throw new IOException(
                 $"The peer at {address} does not have store {store.StoreId}. "
-                + (peers.IsEmpty ? "It has none. " : $"It has {string.Join(", ", peers.Select(static peer => peer.Store).Distinct())}. ")
+                + (peers.IsEmpty ? "" : $"It has {string.Join(", ", peers.Select(static peer => peer.Store).Distinct())}. ")
                 + "Check --store, --room and --genesis.");
         }
 

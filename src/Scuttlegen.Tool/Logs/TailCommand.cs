@@ -15,6 +15,7 @@ internal sealed class TailCommand : ToolCommand<TailCommand.Settings>
         if (settings.Lines < 0) throw new UsageException($"--lines takes a number from 0 on, not {settings.Lines}.");
         using var printer = new UpdatePrinter(WireContract.Read(settings.Contracts));
         using var keys = RoomKeys.Read(settings.RoomKeyFiles);
+        var outputEnded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using (var log = await OpenedLog.OpenAsync(terminal, settings, keys, cancellationToken).ConfigureAwait(false))
         {
             var ordered = new OrderedLog(log.Reader, keys);
@@ -22,7 +23,8 @@ internal sealed class TailCommand : ToolCommand<TailCommand.Settings>
             LogNotes.OnKeys(terminal, ordered, keys);
             terminal.Flush();
             if (!settings.Follow) return ExitCode.Success;
-            await PeerFollower.FollowAsync(settings, keys, log.Reader, PrintNow, cancellationToken).ConfigureAwait(false);
+            terminal.WatchOutput(() => outputEnded.TrySetResult());
+            await PeerFollower.FollowAsync(settings, keys, log.Reader, PrintNow, outputEnded.Task, cancellationToken).ConfigureAwait(false);
         }
 
         return ExitCode.Success;
@@ -34,8 +36,15 @@ internal sealed class TailCommand : ToolCommand<TailCommand.Settings>
 
         void PrintNow(LoggedUpdate update)
         {
-            Print(update);
-            terminal.Flush();
+            try
+            {
+                Print(update);
+                terminal.Flush();
+            }
+            catch (IOException failure)
+            {
+                outputEnded.TrySetException(failure);
+            }
         }
     }
 

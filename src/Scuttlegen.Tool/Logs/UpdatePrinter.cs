@@ -69,7 +69,7 @@ internal sealed class UpdatePrinter(WireContract contract) : IDisposable
         if (contract.Find(kind) is { } layout && ActionJson.TryWrite(layout, payload) is { } action)
         {
             json.WritePropertyName("action");
-            json.WriteRawValue(action);
+            json.WriteRawValue(action, skipInputValidation: true);
         }
         else
         {

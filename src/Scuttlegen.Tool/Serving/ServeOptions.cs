@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Scuttlegen.Nats;
 
 namespace Scuttlegen.Tool.Serving;
@@ -12,9 +14,7 @@ internal sealed record ServeOptions
     {
         AllowTrailingCommas = true,
         ReadCommentHandling = JsonCommentHandling.Skip,
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
     };
 
     /// <summary>The address on which it listens if nobody says anything else: only programs on this machine reach it.</summary>
@@ -60,23 +60,9 @@ internal sealed record ServeOptions
     /// <exception cref="UsageException">The file cannot be read. The message says where it is wrong.</exception>
     public static ServeOptions Read(string path)
     {
-        try
-        {
-            var options = JsonSerializer.Deserialize<ServeOptions>(TextFile.ReadAll(path, "The configuration file"), Json)
-                ?? throw new JsonException("the file holds null instead of an object.");
-
-            // The serializer refuses null for members, but not for the items of lists.
-            if (options.Stores.IndexOf(null!) is >= 0 and var index)
-                throw new UsageException($"The configuration file '{path}' is wrong at $.stores[{index}]: a store is an object, not null.");
-            return options.RelativeTo(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        }
-        catch (JsonException wrong)
-        {
-            // Not all of these messages say where, so this one always does.
-            var reason = wrong.Message.Split(" Path: $", 2)[0];
-            var place = wrong.LineNumber is { } line ? $", line {line + 1}, at {wrong.Path}" : "";
-            throw new UsageException($"The configuration file '{path}' is wrong{place}: {reason}", wrong);
-        }
+        var text = Encoding.UTF8.GetBytes(TextFile.ReadAll(path, "The configuration file", TextFile.LargeFileBytes));
+        new ConfigurationCheck(path, text).Run(Json.GetTypeInfo(typeof(ServeOptions)));
+        return JsonSerializer.Deserialize<ServeOptions>(text, Json)!.RelativeTo(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
     /// <summary>Checks what can be checked before anything is opened.</summary>

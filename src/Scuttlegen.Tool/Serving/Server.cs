@@ -142,7 +142,9 @@ internal sealed class Server : IAsyncDisposable
         // The extension method reads the addresses, and says what is wrong with them.
         StreamTransportOptions? read = null;
         _ = new StoreOptions().UseTcp(options.Listen == ServeOptions.Nowhere ? null : options.Listen, options.Dial, tcp => read = tcp);
-        return read!;
+
+        // Another server with the same rooms announces them all.
+        return read! with { MaxStoresPerConnection = read.MaxStoresPerConnection + options.Stores.Length };
     }
 
     /// <summary>Finds out why an address cannot be listened on.</summary>

@@ -26,7 +26,7 @@ internal static class ActionJson
             var writer = new CborWriter(buffer);
             Payload.WriteJson(ref writer, layout, layout.Root, json);
 
-            // Bare bytes may be anything.
+            // Each part was checked by itself. Together they may be nested too deep.
             var reader = new CborReader(writer.Written);
             reader.SkipValue();
             reader.EnsureEnd();

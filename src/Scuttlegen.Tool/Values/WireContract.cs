@@ -7,6 +7,8 @@ namespace Scuttlegen.Tool.Values;
 /// <summary>The layouts of actions in wire contract files (<c>WireContract.Shipped.txt</c>), which give the members names.</summary>
 internal sealed class WireContract
 {
+    private const string Header = "# wire contract ";
+    private const string Shipped = "WireContract.Shipped.txt";
     private const string Removed = "*REMOVED*";
 
     private readonly Dictionary<string, Layout> _kinds = new(StringComparer.Ordinal);
@@ -21,7 +23,13 @@ internal sealed class WireContract
         var contract = new WireContract();
         foreach (var path in paths)
         {
-            foreach (var (number, line) in TextFile.ReadLines(path, "The wire contract")) contract.Add(line.TrimEnd(), path, number);
+            var hasHeader = false;
+            foreach (var (number, line) in TextFile.ReadLines(path, "The wire contract", TextFile.LargeFileBytes, TextFile.LargeFileBytes))
+            {
+                if (line[0] == '#') hasHeader |= line.StartsWith(Header, StringComparison.Ordinal);
+                else if (hasHeader) contract.Add(line, path, number);
+                else throw new UsageException($"'{path}' is no wire contract: it does not begin with '{Header}…'. Name {Shipped}.");
+            }
         }
 
         return contract;
@@ -32,14 +40,10 @@ internal sealed class WireContract
 
     private void Add(string line, string path, int number)
     {
-        if (number == 1 && !line.StartsWith("# wire contract ", StringComparison.Ordinal))
-            throw new UsageException(
-                $"'{path}' is no wire contract: its first line is not '# wire contract 2'. Name WireContract.Shipped.txt.");
-
-        // Lines of draws and states also begin with a star. Logs hold updates of removed kinds for ever.
-        var start = line.StartsWith(Removed, StringComparison.Ordinal) ? Removed.Length : 0;
-        if (line.Length == 0 || line[0] == '#' || line[start] == '*') return;
-        var kind = Unquote(line, start, out var end);
+        // Logs hold updates of removed kinds for ever. Other lines that begin with a star, such as those of draws and states, name no kind.
+        if (line.StartsWith(Removed, StringComparison.Ordinal)) line = line[Removed.Length..].TrimStart();
+        if (line.StartsWith('*')) return;
+        var kind = Unquote(line, out var end);
         var layout = end < 0 ? -1 : line.IndexOf(" [", end, StringComparison.Ordinal);
         if (kind is null || layout < 0 || Layout.Parse(line, layout + 1) is not { } read)
             throw new UsageException(
@@ -47,12 +51,12 @@ internal sealed class WireContract
         _kinds[kind] = read;
     }
 
-    private static string? Unquote(string line, int start, out int end)
+    private static string? Unquote(string line, out int end)
     {
         end = -1;
-        if (line[start] != '"') return null;
+        if (!line.StartsWith('"')) return null;
         var text = new StringBuilder();
-        for (var i = start + 1; i < line.Length; i++)
+        for (var i = 1; i < line.Length; i++)
         {
             if (line[i] == '"')
             {

@@ -1,0 +1,107 @@
+using System.Text;
+using ReleaseProgram;
+using Scuttlegen.Tool.Values;
+
+namespace Scuttlegen.Tool.Tests;
+
+/// <summary>Text files are read as people and their programs save them, within limits.</summary>
+public sealed class TextFileTests : IDisposable
+{
+    private static readonly Encoding[] Encodings =
+    [
+        new UTF8Encoding(true), Encoding.Unicode, Encoding.BigEndianUnicode, new UnicodeEncoding(false, false), Encoding.UTF32,
+    ];
+
+    private readonly Workplace _place = new();
+
+    private static string Invitation => Identities.Genesis.ToString();
+
+    public void Dispose() => _place.Dispose();
+
+    [Fact]
+    public void Lines_and_their_numbers_are_the_same_however_the_bytes_arrive()
+    {
+        var longLine = string.Concat(Enumerable.Repeat("ü😀", 3000));
+        var text = $"a\r\n\r\n \tb c\u00a0\r\ufeffd\n\n{longLine}\r\ne\r";
+        foreach (var (encoding, step) in Encodings.SelectMany(static encoding => new[] { (encoding, 1), (encoding, 100_000) }))
+        {
+            using var bytes = new Trickle([.. encoding.Preamble, .. encoding.GetBytes(text)], step);
+            using var reader = new TextLineReader(bytes, longLine.Length, bytes.Length);
+            var lines = new List<(string, int)>();
+            while (reader.ReadLine() is { IsEmpty: false } line) lines.Add((line.ToString(), reader.Number));
+            Assert.Equal([("a", 1), ("b c", 3), ("d", 4), (longLine, 6), ("e", 7)], lines);
+        }
+    }
+
+    [Fact]
+    public async Task A_key_file_may_have_been_saved_by_an_editor()
+    {
+        var file = _place["ann.key"];
+        var created = await Workplace.LinesOfAsync("keys", "create", file);
+        var text = await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken);
+        foreach (var encoding in Encodings)
+        {
+            _place.Write("ann.key", $"\n{text.ReplaceLineEndings(" \r\n").TrimEnd()}", encoding);
+            Assert.Equal(created, await Workplace.LinesOfAsync("keys", "show", file));
+        }
+
+        _place.Write("ann.key", text + text);
+        Assert.Contains("remove line 4", await Workplace.ErrorOfAsync(ExitCode.Failure, "keys", "show", file), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_invitation_is_found_in_a_mail_and_in_the_output_of_invite()
+    {
+        var wrapped = string.Join("\r\n> ", Invitation.Chunk(40).Select(static piece => new string(piece)));
+        string[] texts =
+        [
+            $"Use it with scuttlegen: \r\n> {wrapped}\r\n> Regards",
+            (await Workplace.RunAsync("genesis", "invite", Invitation, "--store", "board")).Output,
+            (await Workplace.RunAsync("genesis", "invite", Invitation, "--store", "board", "--json")).Output,
+        ];
+        foreach (var text in texts)
+        {
+            Assert.Equal(Identities.Genesis, GenesisText.Read(text));
+            Assert.Equal(Identities.Genesis, GenesisText.Read(_place.Write("mail.txt", text, Encoding.Unicode)));
+        }
+
+        var other = Genesis.Create(Identities.Genesis.Owner).ToString();
+        Assert.Contains("2 different", Assert.Throws<UsageException>(() => GenesisText.Read($"{Invitation}\n{other}")).Message);
+        Assert.Contains("not a valid", Assert.Throws<UsageException>(() => GenesisText.Read($"{Invitation}\n{other[..^1]}")).Message);
+    }
+
+    [Fact]
+    public void A_room_key_may_be_wrapped()
+    {
+        var digits = File.ReadAllText(_place.RoomKey(1));
+        using var keys = RoomKeys.Read([_place.Write("wrapped.key", digits.Insert(60, "\r\n"), Encoding.Unicode)]);
+        Assert.True(keys.Holds(RoomKeyId.Of(Convert.FromHexString(digits))));
+    }
+
+    [Fact]
+    public void A_contract_may_begin_with_empty_lines_and_have_lines_of_a_later_format()
+    {
+        const string Text = "\n# wire contract 3\n*ENUM*Shop.Level (Low=1)\n*REMOVED**ENUM*Shop.Old ()\n \"a\" Shop.A [V:text]\n";
+        Assert.NotNull(WireContract.Read([_place.Write("contract.txt", Text)]).Find("a"));
+        var bare = Assert.Throws<UsageException>(() => WireContract.Read([_place.Write("contract.txt", Text + "*REMOVED*")]));
+        Assert.Contains("line 6", bare.Message, StringComparison.Ordinal);
+        Assert.Throws<UsageException>(() => WireContract.Read([_place.Write("contract.txt", "# notes\n\"a\" Shop.A [V:text]")]));
+    }
+
+    [Theory]
+    [InlineData("4,194,304 characters", "log", "import", "new.db", "--store", "board", "--unsigned", "--input")]
+    [InlineData("16,777,216 bytes", "log", "show", "new.db", "--contract")]
+    [InlineData("16,777,216 bytes", "serve", "--config")]
+    [InlineData("65,536 bytes", "log", "show", "new.db", "--room-key")]
+    [InlineData("65,536 bytes", "genesis", "show")]
+    public async Task A_huge_file_is_refused_with_its_limit(string limit, params string[] arguments)
+    {
+        var file = _place.Write("huge.txt", new string('a', TextFile.LargeFileBytes + 1));
+        Assert.Contains(limit, await Workplace.ErrorOfAsync(ExitCode.Usage, [.. arguments, file]), StringComparison.Ordinal);
+    }
+
+    private sealed class Trickle(byte[] bytes, int step) : MemoryStream(bytes)
+    {
+        public override int Read(byte[] buffer, int offset, int count) => base.Read(buffer, offset, Math.Min(count, step));
+    }
+}
