@@ -140,11 +140,14 @@ public sealed class ServeTests : IDisposable
             await NatsServer.UntilAsync(() => IsArchivedAsync(ann));
         }
 
+        await File.WriteAllTextAsync(_place["serve.json"], """{ "natsInbox": "_INBOX.relay" }""", Cancel);
         await using var command = new RunningCommand(
-            "serve", "board", "--listen", "127.0.0.1:0", "--data", _place["data"], "--nats", nats.Url, "--nats-archive", "--json");
+            "serve", "board", "--listen", "127.0.0.1:0", "--data", _place["data"], "--nats", nats.Url, "--nats-archive", "--json",
+            "--config", _place["serve.json"]);
         var address = JsonSerializer.Deserialize<JsonElement>(await command.SeesAsync("\"started\"")).GetProperty("listen").GetString()!;
         await using var ben = await OpenAsync(3, _place["2.db"], o => o.UseTcp(dial: [address]));
         await Eventually.Holds(() => ben.State.Cards.Count == 1);
+        Assert.NotEqual(0, await nats.CountSubscriptionsAsync("_INBOX.relay."));
 
         static async Task<bool> IsArchivedAsync(BoardStore store)
         {
@@ -239,6 +242,7 @@ public sealed class ServeTests : IDisposable
     [InlineData(
         "Replicas takes a number from 1 to 5",
         """{ "nats": "nats://127.0.0.1:1", "natsArchive": { "replicas": 6 }, "stores": [{ "name": "board" }] }""")]
+    [InlineData("not '_INBOX.>'", """{ "natsInbox": "_INBOX.>", "stores": [{ "name": "board" }] }""")]
     [InlineData("The name is empty", """{ "stores": [{ "name": "" }] }""")]
     [InlineData("not 'notes.example'", """{ "origins": ["notes.example"], "stores": [{ "name": "board" }] }""")]
     [InlineData("not 'https://notes.example/'", """{ "origins": ["https://notes.example/"], "stores": [{ "name": "board" }] }""")]

@@ -100,6 +100,9 @@ internal sealed partial class StoreInspector
         json.WriteStartArray("problems");
         if (health.Fault is { } fault) json.WriteStringValue(fault.Message);
         if (health.Halt is { } halt) json.WriteStringValue(halt.Message);
+        if (health.MissingCut is { } missing) json.WriteStringValue(missing.Message);
+        if (health.UnreadableCut is { } cut) json.WriteStringValue(cut.Message);
+        if (health.UpgradeNeeded is { } upgrade) json.WriteStringValue(upgrade.Message);
         if (health.Disconnection is { } disconnection) json.WriteStringValue(disconnection.Message);
         json.WriteEndArray();
     }

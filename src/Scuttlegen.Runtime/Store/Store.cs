@@ -264,8 +264,10 @@ public abstract class Store<TState> : IInspectableStore, IObservable<TState>, ID
     /// </exception>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
     /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
+#pragma warning disable RS0027 // The other overload has no optional parameter, so no call that compiled before is ambiguous.
     public ValueTask<StateSnapshot> ExportStateAsync(CancellationToken cancellationToken = default) =>
         _driver.ExportStateAsync(giveUpUnreadable: false, cancellationToken);
+#pragma warning restore RS0027
 
     /// <inheritdoc cref="ExportStateAsync(CancellationToken)"/>
     /// <param name="giveUpUnreadable">

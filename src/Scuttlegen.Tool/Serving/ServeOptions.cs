@@ -50,6 +50,9 @@ internal sealed record ServeOptions
     /// <summary>A file with credentials for that server.</summary>
     public string? NatsCredentials { get; init; }
 
+    /// <summary>The prefix of the subjects on which that server answers. No other user should be allowed to read them.</summary>
+    public string NatsInbox { get; init; } = "_INBOX";
+
     /// <summary>How that server keeps the updates in JetStream; <see langword="null"/> if it keeps none.</summary>
     public NatsArchiveOptions? NatsArchive { get; init; }
 
@@ -71,6 +74,8 @@ internal sealed record ServeOptions
     {
         if (NatsCredentials is not null && !File.Exists(NatsCredentials))
             throw new UsageException($"There is no file '{NatsCredentials}' with NATS credentials.");
+        if (NatsInbox.Split('.').Any(static token => token.Length == 0 || token.Any(static c => c is '*' or '>' or <= ' ')))
+            throw new UsageException($"natsInbox takes a subject without wildcards or blanks, such as '_INBOX.relay', not '{NatsInbox}'.");
         if (NatsArchive is not null && Nats is null)
             throw new UsageException("The archive needs a NATS server. Name it, as in --nats nats://127.0.0.1:4222.");
 

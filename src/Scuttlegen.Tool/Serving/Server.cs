@@ -131,6 +131,7 @@ internal sealed class Server : IAsyncDisposable
             Url = url,
             Authentication = new NatsAuthOpts { CredsFile = options.NatsCredentials },
             Archive = options.NatsArchive,
+            ConfigureClient = client => client with { InboxPrefix = options.NatsInbox },
             LoggerFactory = log,
         });
         _parts.Add(nats);
