@@ -79,7 +79,7 @@ public sealed class PeerLogTests : IAsyncLifetime
         var error = await Workplace.ErrorOfAsync(ExitCode.Failure, [.. import, $"{transport.ListensOn}"]);
         Assert.Contains("The peer has 0 of 2 actions. Go on with --skip 1.", error, StringComparison.Ordinal);
 
-        var before = _board.State.Cards.Count();
+        var before = _board.State.Cards.Count;
         await Workplace.LinesOfAsync([.. import, Address]);
         await Eventually.Holds(() => _board.State.Cards[^1].Title == "c");
         Assert.Equal(["b", "c"], _board.State.Cards.Skip(before).Select(static card => card.Title));
