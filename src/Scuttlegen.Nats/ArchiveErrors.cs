@@ -70,8 +70,9 @@ internal static class ArchiveErrors
             _ when session?.FindRefusal($"Subscription to \"{session.InboxPrefix}.") is { } refusal => (
                 ArchiveProblem.NotPermitted,
                 refusal,
-                $"The peer's permissions must allow it to subscribe to {session.InboxPrefix}.>, or {nameof(NatsOpts.InboxPrefix)} in "
-                    + $"{nameof(NatsTransportOptions.ConfigureClient)} must name an inbox that they allow"),
+                $"The peer's permissions must allow it to subscribe to its inbox, which is {session.InboxPrefix}.>. Give it an inbox that "
+                    + $"no other user may read: {nameof(NatsOpts.InboxPrefix)} in {nameof(NatsTransportOptions.ConfigureClient)}, or "
+                    + "natsInbox in the configuration of scuttlegen serve"),
             NatsNoRespondersException => (
                 ArchiveProblem.NotEnabled,
                 "JetStream does not answer",

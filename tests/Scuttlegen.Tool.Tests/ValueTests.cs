@@ -92,7 +92,11 @@ public sealed class ValueTests
     [InlineData("rune", "\"abc\"", "one character")]
     [InlineData("block[float64]", "\"1,5\"", "an array of numbers")]
     [InlineData("block[float32]", "[1e40]", "too large")]
+    [InlineData("datetime", "\"2026-04-03T14:30:00.0000000+02:00\"", "holds no offset")]
     [InlineData("set[int32]", "[1,2,1]", "twice")]
+    [InlineData("set[decimal]", "[1.0,2,1.00]", "twice")]
+    [InlineData("set[float64]", "[0,-0.0]", "twice")]
+    [InlineData("map{datetimeoffset:int32}", """{"2026-04-23T14:30:00+02:00":1,"2026-04-23T12:30:00Z":2}""", "twice")]
     [InlineData("map{int32:text}", """{"1":"a","01":"b"}""", "twice")]
     [InlineData("[int32]", """[{"$cbor":"0102"},{"$cbor":""}]""", "one CBOR value")]
     [InlineData("[A:text?=\"a\", B:int32=1]", """{"B":2}""", "'A' is missing")]
@@ -106,7 +110,7 @@ public sealed class ValueTests
     [Theory]
     [InlineData("datetime", "2026-04-03 14:30", "2026-04-03T14:30:00.0000000")]
     [InlineData("datetime", "2026-04-03T14:30:00.25Z", "2026-04-03T14:30:00.2500000Z")]
-    [InlineData("datetime", "2026-04-03T14:30:00.0000000+05:45", "2026-04-03T14:30:00.0000000-00:00")] // a local time, exported by 0.2.0
+    [InlineData("datetime", "2026-04-03T14:30:00.0000000-00:00", "2026-04-03T14:30:00.0000000-00:00")]
     [InlineData("datetimeoffset", "2026-04-03T14:30:00Z", "2026-04-03T14:30:00.0000000+00:00")]
     [InlineData("datetimeoffset", "2026-04-03 14:30-04:00", "2026-04-03T14:30:00.0000000-04:00")]
     [InlineData("time", "9:30", "09:30:00.0000000")]
@@ -116,6 +120,19 @@ public sealed class ValueTests
     {
         var layout = LayoutOf(type);
         Assert.Equal($$"""{"V":"{{exported}}"}""", ActionJson.TryWrite(layout, Import(layout, $$"""{"V":"{{text}}"}""")));
+    }
+
+    [Fact]
+    public async Task A_local_time_in_an_export_of_0_2_0_keeps_its_clock_reading()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        using var place = new Workplace();
+        await File.WriteAllTextAsync(place["contract.txt"], "# wire contract 2\n\"met\" Met [V:datetime]\n", cancel);
+        await File.WriteAllTextAsync(
+            place["log.jsonl"], """{"stamp":"1","kind":"met","action":{"V":"2026-04-03T14:30:00.0000000+05:45"}}""", cancel);
+        var lines = new Logs.ActionLines(WireContract.Read([place["contract.txt"]]));
+        var (_, payload) = Assert.Single(lines.Read(place["log.jsonl"], static _ => { }, cancel));
+        Assert.Equal("""{"V":"2026-04-03T14:30:00.0000000-00:00"}""", ActionJson.TryWrite(LayoutOf("datetime"), payload));
     }
 
     [Fact]

@@ -63,6 +63,12 @@ internal sealed class Layout
 
     public LayoutNode Root { get; }
 
+    /// <summary>Whether the values come from an export, and not from a person or another program.</summary>
+    public bool IsForExported { get; private init; }
+
+    /// <summary>This layout for values from an export.</summary>
+    public Layout ForExported => field ??= new Layout(Root) { IsForExported = true };
+
     public static Layout? Parse(string text, int position) =>
         LayoutParser.Parse(text, position, out _) is { } root ? new Layout(root) : null;
 

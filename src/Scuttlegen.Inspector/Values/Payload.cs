@@ -71,7 +71,8 @@ internal static class Payload
     {
         if (Scalar.Find(layout.Resolve(type)) is { } scalar)
         {
-            scalar.Write(ref writer, text);
+            var isExportedTime = layout.IsForExported && layout.Resolve(type) is AtomNode { Text: "datetime" };
+            scalar.Write(ref writer, isExportedTime ? ScalarText.ForgetOffset(text) : text);
             return;
         }
 
@@ -110,7 +111,7 @@ internal static class Payload
                 // A number does not say what it counts: days or seconds, hexadecimal digits or decimal ones.
                 if (scalar.Form == ValueForm.Plain && json.ValueKind != JsonValueKind.String)
                     throw Unexpected(json, $"a value of the type {type.Describe()} in quotation marks");
-                scalar.Write(ref writer, json.ValueKind == JsonValueKind.String ? json.GetString()! : json.GetRawText());
+                WriteText(ref writer, layout, type, json.ValueKind == JsonValueKind.String ? json.GetString()! : json.GetRawText());
                 return;
             case RecordNode { IsUnion: true } union:
                 WriteCase(ref writer, layout, union, json);
@@ -238,7 +239,7 @@ internal static class Payload
             WriteJson(ref writer, layout, items.Items[0].Type, item);
         }
 
-        if (items.Word == "set") Sort(ref writer, starts, isMap: false);
+        if (items.Word == "set") Sort(ref writer, starts, layout.Resolve(items.Items[0].Type), isMap: false);
     }
 
     private static void WriteMap(ref CborWriter writer, Layout layout, GroupNode map, JsonElement json)
@@ -253,22 +254,35 @@ internal static class Payload
             WriteJson(ref writer, layout, map.Items[1].Type, entry.Value);
         }
 
-        Sort(ref writer, starts, isMap: true);
+        Sort(ref writer, starts, layout.Resolve(map.Items[0].Type), isMap: true);
     }
 
     /// <summary>Sorts the entries of a set or map. Different texts, such as 1 and 01, may have given the same key.</summary>
-    private static void Sort(ref CborWriter writer, List<int> starts, bool isMap)
+    private static void Sort(ref CborWriter writer, List<int> starts, LayoutNode? keyType, bool isMap)
     {
         if (starts.Count < 2) return;
         writer.SortEntries([.. starts]);
         var reader = new CborReader(writer.Written[starts[0]..]);
-        ReadOnlySpan<byte> previous = [];
+        var keys = new HashSet<object>();
         for (var left = starts.Count; left > 0; left--)
         {
-            var key = reader.SkipValue();
-            if (key.SequenceEqual(previous)) throw new FormatException($"The same {(isMap ? "key" : "item")} is there twice. Keep one.");
-            previous = key;
+            if (!keys.Add(ReadKey(reader.SkipValue(), keyType)))
+                throw new FormatException($"The same {(isMap ? "key" : "item")} is there twice. Keep one.");
             if (isMap) reader.SkipValue();
         }
+    }
+
+    /// <summary>A key as the application compares it. Some equal values have different bytes, such as the decimals 1.0 and 1.00.</summary>
+    private static object ReadKey(ReadOnlySpan<byte> bytes, LayoutNode? type)
+    {
+        var reader = new CborReader(bytes);
+        return (reader.TryReadNull() ? null : (type as AtomNode)?.Text) switch
+        {
+            "decimal" => reader.ReadDecimal(),
+            "float16" or "float32" or "float64" => reader.ReadDouble(),
+            "datetime" => reader.ReadDateTime(),
+            "datetimeoffset" => reader.ReadDateTimeOffset(),
+            _ => Convert.ToHexString(bytes),
+        };
     }
 }

@@ -99,12 +99,16 @@ internal static class ScalarText
         var (clock, kind) = trimmed.EndsWith('Z') ? (..^1, DateTimeKind.Utc) : (.., DateTimeKind.Unspecified);
         if (DateTime.TryParseExact(trimmed[clock], DateTimeForms, Invariant, DateTimeStyles.None, out var time))
             return DateTime.SpecifyKind(time, kind);
-        return trimmed is [.. var local, '+' or '-', _, _, ':', _, _]
-            && DateTime.TryParseExact(local, LocalForm, Invariant, DateTimeStyles.None, out time)
+        return trimmed.EndsWith(UnknownOffset, StringComparison.Ordinal)
+            && DateTime.TryParseExact(trimmed[..^UnknownOffset.Length], LocalForm, Invariant, DateTimeStyles.None, out time)
             ? DateTime.SpecifyKind(time, DateTimeKind.Local)
             : throw Refuse(
                 text, "a time in the form 2026-04-23T14:30:00Z for UTC, or without the Z for no zone. This member holds no offset");
     }
+
+    /// <summary>Turns a local time as 0.2.0 exported it, with the offset of its machine, into today's form.</summary>
+    public static string ForgetOffset(string exported) =>
+        exported is [.. var local, '+' or '-', _, _, ':', _, _] ? local + UnknownOffset : exported;
 
     /// <summary>The bytes of a local time do not say in which zone it is. So its offset is that of no machine.</summary>
     public static string Print(DateTime time) =>

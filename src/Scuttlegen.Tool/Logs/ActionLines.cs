@@ -37,7 +37,7 @@ internal sealed class ActionLines(WireContract contract)
             try
             {
                 using var json = JsonDocument.Parse(line, Payload.JsonOptions);
-                actions.Add(ReadAction(json.RootElement));
+                actions.Add(ReadAction(json.RootElement, inExport: false));
             }
             catch (Exception wrong) when (wrong is JsonException or FormatException or InvalidOperationException)
             {
@@ -49,13 +49,13 @@ internal sealed class ActionLines(WireContract contract)
         return actions;
     }
 
-    private (string Kind, byte[] Payload) ReadAction(JsonElement json)
+    private (string Kind, byte[] Payload) ReadAction(JsonElement json, bool inExport)
     {
         if (json.ValueKind != JsonValueKind.Object) throw new FormatException("An action must be an object.");
         if (json.TryGetProperty("roomKey", out _))
             throw new FormatException("This update was exported without --room-key, so its action is missing.");
         var kind = ReadKind(json);
-        var payload = ReadPayload(kind, json);
+        var payload = ReadPayload(kind, json, inExport || json.TryGetProperty("stamp", out _));
         return payload.Length <= WireLimits.MaxPayloadBytes
             ? (kind, payload)
             : throw new FormatException(
@@ -75,15 +75,15 @@ internal sealed class ActionLines(WireContract contract)
         return kind;
     }
 
-    private byte[] ReadPayload(string kind, JsonElement json)
+    private byte[] ReadPayload(string kind, JsonElement json, bool isExported)
     {
         var hasAction = json.TryGetProperty("action", out var action);
         var hasActions = json.TryGetProperty("actions", out var actions);
         var hasCbor = json.TryGetProperty("cbor", out var cbor);
         return (hasAction, hasActions, hasCbor) switch
         {
-            (true, false, false) => ActionJson.Read(FindLayout(kind), action),
-            (false, true, false) => JoinAll(kind, actions),
+            (true, false, false) => ActionJson.Read(isExported ? FindLayout(kind).ForExported : FindLayout(kind), action),
+            (false, true, false) => JoinAll(kind, actions, isExported),
             (false, false, true) => Payload.ReadRaw(cbor, "cbor"),
             (false, false, false) => throw new FormatException("The member 'action' is missing."),
             _ => throw new FormatException("A line may have only one of the members 'action', 'actions' and 'cbor'."),
@@ -94,7 +94,7 @@ internal sealed class ActionLines(WireContract contract)
         $"The kind '{kind}' is not in the wire contract. Check its spelling, and name the contract of the application with --contract.");
 
     /// <summary>Joins actions that were dispatched as one.</summary>
-    private byte[] JoinAll(string kind, JsonElement actions)
+    private byte[] JoinAll(string kind, JsonElement actions, bool isExported)
     {
         if (kind != ActionGroup.Kind) throw new FormatException($"A line with 'actions' has the kind '{ActionGroup.Kind}', not '{kind}'.");
         if (actions.ValueKind != JsonValueKind.Array || actions.GetArrayLength() < 2)
@@ -102,7 +102,7 @@ internal sealed class ActionLines(WireContract contract)
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);
         writer.WriteArrayHeader(actions.GetArrayLength());
-        foreach (var (part, payload) in actions.EnumerateArray().Select(ReadAction).ToList())
+        foreach (var (part, payload) in actions.EnumerateArray().Select(action => ReadAction(action, isExported)).ToList())
         {
             if (part[0] == '$') throw new FormatException($"The member 'actions' cannot hold an action of the kind '{part}'.");
             writer.WriteArrayHeader(2);
