@@ -69,7 +69,7 @@ public sealed partial class StreamTransport
     {
         // Yields first, because the caller holds the lock.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        await KeepDialledAsync(new DialledAddress(address)).ConfigureAwait(false);
+        await KeepDialledAsync(new DialledAddress(address, _options.TimeProvider)).ConfigureAwait(false);
         Interlocked.Decrement(ref _dials);
     }
 
@@ -126,21 +126,9 @@ public sealed partial class StreamTransport
 
     private async Task<StreamConnection> ConnectAsync(EndPoint address, string name, DialledAddress dialledFor, bool isReferred)
     {
-        using var timeout = new CancellationTokenSource(_options.ConnectTimeout, _options.TimeProvider);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _stop.Token);
-        Stream stream;
-        try
-        {
-            stream = address is WebSocketEndPoint webSocket
-                ? await ConnectAsync(webSocket, either.Token).ConfigureAwait(false)
-                : await ConnectAsync(address, either.Token).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException exception) when (!_stop.IsCancellationRequested)
-        {
-            throw new IOException(
-                string.Create(CultureInfo.InvariantCulture, $"no answer within {_options.ConnectTimeout.TotalSeconds:0.###} s"), exception);
-        }
-
+        var stream = OperatingSystem.IsBrowser() && dialledFor.Probe is { } probe
+            ? await probe.ConnectAsync(() => ConnectInTimeAsync(address), _stop.Token).ConfigureAwait(false)
+            : await ConnectInTimeAsync(address).ConfigureAwait(false);
         try
         {
             return Add(stream, _options.Dialled, name, dialledFor: dialledFor, isReferred: isReferred);
@@ -149,6 +137,23 @@ public sealed partial class StreamTransport
         {
             await stream.DisposeAsync().ConfigureAwait(false);
             throw;
+        }
+    }
+
+    private async Task<Stream> ConnectInTimeAsync(EndPoint address)
+    {
+        using var timeout = new CancellationTokenSource(_options.ConnectTimeout, _options.TimeProvider);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _stop.Token);
+        try
+        {
+            return address is WebSocketEndPoint webSocket
+                ? await WebSocketDialler.ConnectAsync(webSocket.Address, _options, either.Token).ConfigureAwait(false)
+                : await ConnectAsync(address, either.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException exception) when (!_stop.IsCancellationRequested)
+        {
+            throw new IOException(
+                string.Create(CultureInfo.InvariantCulture, $"no answer within {_options.ConnectTimeout.TotalSeconds:0.###} s"), exception);
         }
     }
 
@@ -167,35 +172,6 @@ public sealed partial class StreamTransport
         {
             socket.Dispose();
             throw;
-        }
-    }
-
-    private async Task<Stream> ConnectAsync(WebSocketEndPoint address, CancellationToken cancellationToken)
-    {
-        var socket = new ClientWebSocket();
-        try
-        {
-            Configure(socket.Options);
-            await socket.ConnectAsync(address.Address, cancellationToken).ConfigureAwait(false);
-            return socket.ToStream();
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
-
-    private void Configure(ClientWebSocketOptions webSocket)
-    {
-        try
-        {
-            _options.ConfigureWebSocket?.Invoke(webSocket);
-        }
-        catch (Exception exception)
-        {
-            // Users' code may throw anything. Report it as any other failure of this attempt, and go on dialling.
-            throw new IOException($"{nameof(StreamTransportOptions.ConfigureWebSocket)} threw {exception.GetType().Name}: {exception.Message}", exception);
         }
     }
 
