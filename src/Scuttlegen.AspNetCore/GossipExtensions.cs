@@ -62,6 +62,7 @@ public static class GossipExtensions
     /// <c>Scuttlegen.Browser</c>. The server only passes on offers and answers between pages of the same room. Authentication,
     /// authorization and other policies apply as to any endpoint.
     /// </summary>
+    /// <remarks>Rooms are kept in the memory of this process. So all pages of a room must reach the same instance of the server.</remarks>
     /// <param name="endpoints">The application.</param>
     /// <param name="pattern">The path of the endpoint. Its part <c>{room}</c> separates pages that should not meet.</param>
     /// <param name="options">Says who may use the endpoint, and how much.</param>

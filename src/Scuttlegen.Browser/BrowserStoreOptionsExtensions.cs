@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Scuttlegen.Browser;
 
 namespace Scuttlegen;
@@ -14,7 +15,10 @@ public static class BrowserStoreOptionsExtensions
     /// Each tab writes under a source of its own, and so needs a database of its own: the first tab uses <paramref name="name"/>, others
     /// use <c>name#tab-2</c>, <c>name#tab-3</c> and so on. When a tab closes or crashes, the next one takes its database.
     /// </para>
-    /// <para>Opening the store throws an <see cref="IndexedDbException"/> if the browser does not let the page keep data.</para>
+    /// <para>
+    /// Opening the store throws an <see cref="IndexedDbException"/> if the browser does not let the page keep data. It also asks for
+    /// persistent storage, and logs a warning if the browser refuses.
+    /// </para>
     /// </remarks>
     /// <param name="options">The store's options.</param>
     /// <param name="name">The name of the database. It is created if it is missing.</param>
@@ -36,7 +40,7 @@ public static class BrowserStoreOptionsExtensions
                 "UseIndexedDb works only in a page in a browser. Elsewhere, use UseSqlite of the package Scuttlegen.Sqlite.");
         }
 
-        return options with { StorageFactory = _ => new IndexedDbStorage(name) };
+        return options with { StorageFactory = o => new IndexedDbStorage(name, o.LoggerFactory.CreateLogger<IndexedDbStorage>()) };
     }
 
     /// <summary>

@@ -7,7 +7,7 @@ namespace Scuttlegen.AspNetCore;
 /// sent a text, or has left. To the server: a text for another member.
 /// </summary>
 /// <param name="Member">The number of the other member, which the server has given it.</param>
-/// <param name="Text">An offer or an answer of WebRTC. The server does not read it.</param>
+/// <param name="Text">An offer, an answer or an ICE candidate of WebRTC. The server does not read it.</param>
 /// <param name="HasLeft">Whether the other member has left.</param>
 internal sealed record Signal(
     int Member,

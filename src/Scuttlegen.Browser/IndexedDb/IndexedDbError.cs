@@ -5,7 +5,7 @@ public enum IndexedDbError
 {
     /// <summary>
     /// The browser does not let this page keep data. Some browsers refuse it in private windows, or if the user has blocked storage. Pages
-    /// must come over HTTPS or from <c>localhost</c>.
+    /// must come over HTTPS or from <c>localhost</c>. Or the browser lost its connection to the database, and cannot open it again.
     /// </summary>
     Unavailable,
 

@@ -31,7 +31,13 @@ internal static class IndexedDbErrors
                 IndexedDbError.InUse, "another tab keeps it open. Close the other tabs of this site, and reload the page"),
             "ReplacedError" => Create(
                 IndexedDbError.Replaced, "another tab took it over, because it runs a newer version of this page. Reload the page"),
-            "RemovedError" => Create(IndexedDbError.Removed, "it was deleted while it was open. Reload the page"),
+            "RemovedError" => Create(
+                IndexedDbError.Removed,
+                "it was deleted while it was open. If the browser or the user deleted all data of this site, the signing key is gone, "
+                + "too. Reload the page"),
+            "LostError" => Create(
+                IndexedDbError.Unavailable,
+                $"the browser lost its connection to it, and cannot open it again ({error.Message}). Reload the page"),
             "MissingError" => Create(IndexedDbError.Unavailable, "this browser has no IndexedDB"),
             "InsecureError" => Create(IndexedDbError.Unavailable, "the page must come over HTTPS or from localhost"),
             _ => Create(

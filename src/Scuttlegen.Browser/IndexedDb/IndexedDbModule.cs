@@ -20,6 +20,10 @@ internal static partial class IndexedDbModule
     [JSImport("open", Name)]
     public static partial Task<JSObject> OpenAsync(string name, int version);
 
+    /// <summary>Asks the browser not to evict the data of this site. Completes when the browser or the user has answered.</summary>
+    [JSImport("persist", Name)]
+    public static partial Task<bool> PersistAsync();
+
     /// <summary>Returns the names of all databases of this site, one in each line.</summary>
     [JSImport("list", Name)]
     public static partial Task<string> ListAsync();

@@ -1,11 +1,13 @@
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Logging;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Browser;
 
 /// <summary>Keeps a store's feeds in IndexedDB. Each tab of a page has a database of its own.</summary>
 /// <param name="name">The name of the first tab's database.</param>
-internal sealed class IndexedDbStorage(string name) : IFeedStorage, ICutStorage, ISavedStates
+/// <param name="logger">Is told if the browser may evict the database.</param>
+internal sealed class IndexedDbStorage(string name, ILogger logger) : IFeedStorage, ICutStorage, ISavedStates
 {
     // The names of the values in a database.
     private const string ReplaysName = "replays";
@@ -30,6 +32,9 @@ internal sealed class IndexedDbStorage(string name) : IFeedStorage, ICutStorage,
 
             if (_identity.Store != store) throw IndexedDbErrors.OtherStore(log.Name, _identity.Store, store);
             _log = log;
+
+            // The browser may ask the user, so the store does not wait for the answer.
+            _ = AskForPersistenceAsync();
             return _identity.Self;
         }
         catch
@@ -126,5 +131,10 @@ internal sealed class IndexedDbStorage(string name) : IFeedStorage, ICutStorage,
         _log?.Dispose();
         _log = null;
         return ValueTask.CompletedTask;
+    }
+
+    private async Task AskForPersistenceAsync()
+    {
+        if (!await IndexedDbModule.PersistAsync().ConfigureAwait(false)) logger.StorageNotPersistent(name);
     }
 }

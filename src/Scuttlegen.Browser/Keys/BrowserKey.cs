@@ -7,7 +7,8 @@ namespace Scuttlegen.Browser;
 /// </summary>
 /// <remarks>
 /// The key is kept in IndexedDB, so all scripts of the site can read it. If a page of the site runs a stranger's script, the stranger can
-/// write in this peer's name.
+/// write in this peer's name. If the data of the site is deleted, the key is lost, and the next visit creates another peer: see
+/// <see cref="RequestPersistenceAsync"/>.
 /// </remarks>
 public sealed class BrowserKey : IDisposable
 {
@@ -73,6 +74,22 @@ public sealed class BrowserKey : IDisposable
         key.Dispose();
         throw new InvalidOperationException(
             $"The database '{name}' holds the key of peer {kept.Peer} already, and a key is never overwritten. Use another name.");
+    }
+
+    /// <summary>
+    /// Asks the browser not to evict the data of this site, which includes keys and logs. A store with <c>UseIndexedDb</c> asks when it
+    /// opens. The browser is asked once for each page, and all callers get that answer.
+    /// </summary>
+    /// <param name="cancellationToken">Ends the wait. Firefox asks the user, who may never answer.</param>
+    /// <returns>
+    /// Whether only the user can delete the data. If not, offer the user a copy of the key (<see cref="ToKeyFile"/>).
+    /// </returns>
+    /// <exception cref="PlatformNotSupportedException">This is not a page in a browser.</exception>
+    public static async Task<bool> RequestPersistenceAsync(CancellationToken cancellationToken = default)
+    {
+        if (!OperatingSystem.IsBrowser()) throw NotInBrowser();
+        await IndexedDbModule.LoadAsync(cancellationToken).ConfigureAwait(false);
+        return await IndexedDbModule.PersistAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>

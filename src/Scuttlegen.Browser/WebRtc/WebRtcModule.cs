@@ -11,7 +11,14 @@ internal static partial class WebRtcModule
     public static Task LoadAsync() => JSHost.ImportAsync(Name, "../_content/Scuttlegen.Browser/webRtc.js");
 
     [JSImport("join", Name)]
-    public static partial Task<JSObject> JoinAsync(string url, string[] iceServers, int timeout);
+    public static partial JSObject Join(
+        string url,
+        int timeout,
+        [JSMarshalAs<JSType.Function>] Action askForIceServers,
+        [JSMarshalAs<JSType.Function<JSType.String>>] Action<string?> report);
+
+    [JSImport("giveIceServers", Name)]
+    public static partial void GiveIceServers(JSObject room, string[] iceServers);
 
     [JSImport("next", Name)]
     public static partial Task<JSObject?> NextAsync(JSObject room);

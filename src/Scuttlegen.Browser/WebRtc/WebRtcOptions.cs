@@ -10,6 +10,13 @@ public sealed record WebRtcOptions
     /// </summary>
     public ImmutableArray<IceServer> IceServers { get; init; } = [];
 
+    /// <summary>
+    /// Gets further servers before each attempt to connect with a page, such as TURN servers whose passwords expire. If it throws, returns
+    /// an invalid server or takes more than a quarter of <see cref="ConnectTimeout"/>, a warning is logged, and the attempt uses only
+    /// <see cref="IceServers"/>. Default <see langword="null"/>: there are no further servers.
+    /// </summary>
+    public Func<CancellationToken, Task<IEnumerable<IceServer>>>? FetchIceServers { get; init; }
+
     /// <summary>How long one attempt to connect with a page may take. Default 30 s; 1 s to 10 min.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
@@ -19,17 +26,6 @@ public sealed record WebRtcOptions
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(ConnectTimeout, TimeSpan.FromSeconds(1));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(ConnectTimeout, TimeSpan.FromMinutes(10));
+        IceServer.Validate(IceServers.IsDefault ? null : IceServers.AsEnumerable(), nameof(IceServers));
     }
-}
-
-/// <summary>
-/// A STUN server, which tells a page its public address, or a TURN server, which passes on what pages cannot send directly.
-/// </summary>
-/// <param name="Url">The address, such as <c>stun:stun.example:3478</c> or <c>turns:turn.example:5349</c>.</param>
-/// <param name="UserName">The user name at a TURN server.</param>
-/// <param name="Password">The password at a TURN server.</param>
-public sealed record IceServer(string Url, string UserName = "", string Password = "")
-{
-    /// <summary>The address, without the password.</summary>
-    public override string ToString() => Url;
 }

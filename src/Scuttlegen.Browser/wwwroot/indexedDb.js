@@ -2,6 +2,7 @@
 
 const LOG = 'log';       // what each append wrote, under ascending numbers
 const VALUES = 'values'; // everything else, by name
+const ID = 'database';   // the value that tells a database from an earlier one of its name; missing if version 0.2.0 or older created it
 
 const completed = request => new Promise((resolve, reject) => {
   request.onsuccess = () => resolve(request.result);
@@ -14,9 +15,79 @@ const committed = transaction => new Promise((resolve, reject) => {
   transaction.onabort = () => reject(transaction.error ?? new DOMException('The browser aborted the transaction.', 'AbortError'));
 });
 
-function begin(log, stores, mode, durability) {
-  if (log.lost) throw new DOMException('The database was closed.', log.lost);
-  return log.database.transaction(stores, mode, { durability });
+// Milliseconds before each further attempt, if the connection to a database is lost.
+const retryDelays = [0, 250, 1000];
+
+// A lost connection ends running transactions with the first two errors, and refuses new ones with the third.
+const isConnectionLost = error => ['UnknownError', 'AbortError', 'InvalidStateError'].includes(error.name);
+
+// Runs 'work' in a transaction, and returns its result when the transaction is committed. Browsers may drop the connection, as WebKit does
+// for tabs in the background. Then the database is opened again, and 'work' is repeated. The lost transaction may have been committed, so
+// doing 'work' twice must be harmless.
+async function transact(log, stores, mode, durability, work) {
+  for (let attempt = 0; ; attempt++) {
+    if (log.ended) throw new DOMException('The database was closed.', log.ended);
+    const connecting = log.connecting ??= connect(log);
+    try {
+      const transaction = (await connecting).transaction(stores, mode, { durability });
+      const [result] = await Promise.all([work(transaction, attempt > 0), committed(transaction)]);
+      return result;
+    } catch (error) {
+      if (log.ended) continue;
+      if (!isConnectionLost(error)) throw error;
+      if (log.connecting === connecting) disconnect(log);
+      if (attempt === retryDelays.length) throw new DOMException(error.message, 'LostError');
+      await new Promise(resolve => setTimeout(resolve, retryDelays[attempt]));
+    }
+  }
+}
+
+// A new database must not take the place of a deleted one: the store would append to a log that lacks its beginning.
+async function connect(log) {
+  const database = await openDatabase(log);
+  try {
+    const id = await completed(database.transaction(VALUES).objectStore(VALUES).get(ID)) ?? '';
+    if ((log.id ??= id) !== id) throw new DOMException('The database was deleted.', log.ended = 'RemovedError');
+    return database;
+  } catch (error) {
+    database.close();
+    throw error;
+  }
+}
+
+function openDatabase(log) {
+  return new Promise((resolve, reject) => {
+    const request = indexedDB.open(log.name, log.version);
+    request.onupgradeneeded = () => {
+      request.result.createObjectStore(LOG, { autoIncrement: true });
+      request.result.createObjectStore(VALUES).add(crypto.getRandomValues(new Uint32Array(4)).join('-'), ID);
+    };
+    request.onerror = () => reject(request.error);
+
+    // Another tab does not close its connection. The request stays open, so close the database if it succeeds after all.
+    let isGivenUp = false;
+    request.onblocked = () => {
+      isGivenUp = true;
+      reject(new DOMException('Another tab keeps the database open.', 'BlockedError'));
+    };
+    request.onsuccess = () => {
+      const database = request.result;
+      if (isGivenUp) return database.close();
+
+      // A newer version of this library, or somebody who deletes the database, waits for this.
+      database.onversionchange = ({ newVersion }) => {
+        log.ended = newVersion === null ? 'RemovedError' : 'ReplacedError';
+        database.close();
+      };
+      resolve(database);
+    };
+  });
+}
+
+function disconnect(log) {
+  // If connecting failed, there is nothing to close, and the transaction that waited for it has the error.
+  log.connecting?.then(database => database.close(), () => {});
+  log.connecting = null;
 }
 
 // Returns null if another tab holds the lock. The browser releases the lock when the tab closes or crashes.
@@ -34,65 +105,46 @@ export async function lock(name) {
 
 export const unlock = held => held.release();
 
-export function open(name, version) {
-  return new Promise((resolve, reject) => {
-    const request = indexedDB.open(name, version);
-    request.onupgradeneeded = () => {
-      request.result.createObjectStore(LOG, { autoIncrement: true });
-      request.result.createObjectStore(VALUES);
-    };
-    request.onerror = () => reject(request.error);
-
-    // Another tab does not close its connection. The request stays open, so close the database if it succeeds after all.
-    let isGivenUp = false;
-    request.onblocked = () => {
-      isGivenUp = true;
-      reject(new DOMException('Another tab keeps the database open.', 'BlockedError'));
-    };
-    request.onsuccess = () => {
-      const database = request.result;
-      if (isGivenUp) return database.close();
-      const log = { database, lost: null };
-
-      // A newer version of this library, or somebody who deletes the database, waits for this.
-      database.onversionchange = () => {
-        log.lost = 'ReplacedError';
-        database.close();
-      };
-      database.onclose = () => { log.lost = 'RemovedError'; };
-      resolve(log);
-    };
-  });
+export async function open(name, version) {
+  const log = { name, version, ended: null };
+  await (log.connecting = connect(log));
+  return log;
 }
+
+// Asks the browser not to evict the data of this site, once for each page. Firefox asks the user, who may never answer.
+let persisting;
+export const persist = () => persisting ??= navigator.storage?.persist?.().catch(() => false) ?? Promise.resolve(false);
 
 // Older browsers cannot list databases.
 export const list = async () => (await indexedDB.databases?.() ?? []).map(database => database.name).join('\n');
 
-export const close = log => log.database.close();
-
-export async function get(log, name) {
-  return { bytes: await completed(begin(log, VALUES, 'readonly').objectStore(VALUES).get(name)) ?? null };
+export function close(log) {
+  log.ended = 'ClosedError';
+  disconnect(log);
 }
 
-export async function put(log, name, bytes, isStrict) {
-  const transaction = begin(log, VALUES, 'readwrite', isStrict ? 'strict' : 'relaxed');
+export const get = (log, name) => transact(log, VALUES, 'readonly', 'default', async transaction =>
+  ({ bytes: await completed(transaction.objectStore(VALUES).get(name)) ?? null }));
+
+export const put = (log, name, bytes, isStrict) => transact(log, VALUES, 'readwrite', isStrict ? 'strict' : 'relaxed', transaction => {
   transaction.objectStore(VALUES).put(bytes, name);
-  await committed(transaction);
-}
+});
 
 // Adds one record.
-export async function append(log, bytes) {
-  const transaction = begin(log, LOG, 'readwrite', 'strict');
-  transaction.objectStore(LOG).add(bytes);
-  await committed(transaction);
-}
+export const append = (log, bytes) => transact(log, LOG, 'readwrite', 'strict', async (transaction, isRepeated) => {
+  const records = transaction.objectStore(LOG);
+  const last = isRepeated ? (await completed(records.openCursor(null, 'prev')))?.value : null;
+  if (!last || indexedDB.cmp(last, bytes) !== 0) records.add(bytes);
+});
 
 // Reads up to 'count' records after the one with the number 'after'. They come as one array, because each call from .NET costs time.
 // Before each record are its number and its length, 4 bytes each.
 export async function read(log, after, count) {
-  const records = begin(log, LOG, 'readonly').objectStore(LOG);
   const range = IDBKeyRange.lowerBound(after, true);
-  const [numbers, values] = await Promise.all([completed(records.getAllKeys(range, count)), completed(records.getAll(range, count))]);
+  const [numbers, values] = await transact(log, LOG, 'readonly', 'default', transaction => {
+    const records = transaction.objectStore(LOG);
+    return Promise.all([completed(records.getAllKeys(range, count)), completed(records.getAll(range, count))]);
+  });
   const bytes = new Uint8Array(values.reduce((sum, value) => sum + 8 + value.length, 0));
   const heads = new DataView(bytes.buffer);
   let end = 0;
@@ -107,8 +159,7 @@ export async function read(log, after, count) {
 
 // Replaces the cut, deletes the saved state, and replaces records, all or none. The records have the form that 'read' returns. An empty
 // one is deleted.
-export async function cut(log, bytes, changed) {
-  const transaction = begin(log, [LOG, VALUES], 'readwrite', 'strict');
+export const cut = (log, bytes, changed) => transact(log, [LOG, VALUES], 'readwrite', 'strict', transaction => {
   transaction.objectStore(VALUES).put(bytes, 'cut');
   transaction.objectStore(VALUES).delete('state');
   const records = transaction.objectStore(LOG), heads = new DataView(changed.buffer, changed.byteOffset, changed.length);
@@ -118,18 +169,17 @@ export async function cut(log, bytes, changed) {
     else records.put(changed.slice(start + 8, end), number);
     start = end;
   }
-  await committed(transaction);
-}
+});
 
 // Reads a text from a database of its own. Writes 'text' if there is none.
 export async function getOrAddText(database, version, name, text) {
   const log = await open(database, version);
   try {
-    const transaction = begin(log, VALUES, 'readwrite', 'strict'), values = transaction.objectStore(VALUES);
-    const found = await completed(values.get(name));
-    if (found === undefined) values.add(text, name);
-    await committed(transaction);
-    return found ?? text;
+    return await transact(log, VALUES, 'readwrite', 'strict', async transaction => {
+      const values = transaction.objectStore(VALUES), found = await completed(values.get(name));
+      if (found === undefined) values.add(text, name);
+      return found ?? text;
+    });
   } finally {
     close(log);
   }
