@@ -8,12 +8,13 @@ cd "$(dirname "$0")"
 configuration="${CONFIGURATION:-Release}"
 results="artifacts/test-results"
 
-# What the tests need besides the SDK: a server to gossip over, a database server, a browser, npm for the library that pages sign with, and a
+# What the tests need besides the SDK: a server to gossip over, a database server, two browsers, npm for the library that pages sign with, and a
 # linker for native programs.
 missing_packages() {
   PATH="$PATH:/usr/sbin" command -v nats-server >/dev/null || echo nats-server
   compgen -G "/usr/lib/postgresql/*/bin/postgres" >/dev/null || command -v postgres >/dev/null || echo postgresql
   command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
+  command -v firefox-esr >/dev/null || command -v firefox >/dev/null || echo firefox-esr
   command -v npm >/dev/null || echo npm
   command -v clang >/dev/null || command -v gcc >/dev/null || echo gcc libc6-dev
   [ -e /usr/include/zlib.h ] || echo zlib1g-dev

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Playwright;
 
 namespace Scuttlegen.Browser.Tests;
@@ -5,12 +6,15 @@ namespace Scuttlegen.Browser.Tests;
 /// <summary>A tab that shows the page.</summary>
 internal sealed class BoardTab(IPage page)
 {
+    private readonly ConcurrentQueue<string> _console = [];
+
     public IPage Page => page;
 
     /// <summary>Opens the page in a new tab, and waits until it shows the store, or why it cannot.</summary>
     public static async Task<BoardTab> OpenAsync(IBrowserContext user, PageServer server, string settings = "")
     {
         var tab = new BoardTab(await user.NewPageAsync());
+        tab.Page.Console += (_, message) => tab._console.Enqueue(message.Text);
         await tab.Page.GotoAsync($"{server.Address}{settings}");
         await tab.WaitUntilShownAsync();
         return tab;
@@ -34,6 +38,18 @@ internal sealed class BoardTab(IPage page)
         var leaving = page.GotoAsync("chrome://crash");
         await crash.Task.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
         await ((Task)leaving).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Waits until the page has written a text to the console. The page logs there if its address has <c>log</c>.</summary>
+    public Task LogsAsync(string text) => Eventually.Holds(
+        () => _console.Any(line => line.Contains(text, StringComparison.Ordinal)), () => string.Join('\n', _console));
+
+    /// <summary>Why the store counts as disconnected; empty if it does not.</summary>
+    public async Task<string> DisconnectionAsync()
+    {
+        // Typing makes the page render anew.
+        await page.FillAsync("#text", Guid.NewGuid().ToString());
+        return await page.Locator("#disconnection").TextContentAsync() ?? "";
     }
 
     public async Task ReloadAsync()

@@ -10,6 +10,9 @@ public sealed class Chromium : InstalledChromium
     /// <summary>Where the published page is.</summary>
     public string Page => Path.Combine(Folder.FullName, "page", "wwwroot");
 
+    /// <summary>The full path of a file of the repository.</summary>
+    public static string InRepository(string path) => Path.Combine(Metadatum("RepositoryRoot"), path);
+
     protected override async Task PrepareAsync()
     {
         var publishing = await Dotnet.RunAsync(

@@ -100,4 +100,73 @@ public sealed class StorageTests(Chromium chromium)
         var tab = await BoardTab.OpenAsync(user, server);
         Assert.StartsWith($"IndexedDbException: The database 'board' cannot be used: {reason}.", await tab.ProblemAsync(), StringComparison.Ordinal);
     }
+
+    /// <summary>WebKit closes the connections of a hidden tab, and aborts even transactions that are being committed.</summary>
+    [Fact]
+    public async Task A_lost_connection_is_opened_again_and_nothing_is_stored_twice()
+    {
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await chromium.NewUserAsync();
+        await user.AddInitScriptAsync("""
+            const add = IDBObjectStore.prototype.add;
+            IDBObjectStore.prototype.add = function (...values) {
+              const request = add.apply(this, values), { transaction } = this, loss = window.loss;
+              [window.database, window.loss] = [transaction.db, null];
+              if (loss) database.close();
+              if (loss === 'before commit') transaction.abort();
+              if (loss === 'after commit') transaction.addEventListener('complete', () => transaction.onabort(), { capture: true });
+              return request;
+            };
+            """);
+        var tab = await BoardTab.OpenAsync(user, server);
+        await tab.AddAsync("milk");
+        await tab.Page.EvaluateAsync("() => database.close()");
+        await tab.AddAsync("bread");
+        await tab.Page.EvaluateAsync("() => { loss = 'before commit'; }");
+        await tab.AddAsync("eggs");
+        await tab.Page.EvaluateAsync("() => { loss = 'after commit'; }");
+        await tab.AddAsync("salt");
+        Assert.Equal(4, await tab.Page.EvaluateAsync<int>("""
+            () => new Promise(resolve => indexedDB.open('board').onsuccess = ({ target }) =>
+              target.result.transaction('log').objectStore('log').count().onsuccess = ({ target }) => resolve(target.result))
+            """));
+
+        await tab.Page.EvaluateAsync("""
+            () => {
+              loss = 'before commit';
+              indexedDB.open = () => { throw new DOMException('The server is lost.', 'UnknownError'); };
+            }
+            """);
+        await tab.TryAddAsync("rice");
+        Assert.Contains("lost its connection to it, and cannot open it again", await tab.ProblemAsync(), StringComparison.Ordinal);
+        await tab.ReloadAsync();
+        Assert.Equal(["milk", "bread", "eggs", "salt"], await tab.CardsAsync());
+    }
+
+    [Fact]
+    public async Task A_store_stops_if_the_data_of_the_site_is_deleted_and_does_not_write_into_the_next_database()
+    {
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await chromium.NewUserAsync();
+        var evicted = await BoardTab.OpenAsync(user, server, "?signed&log");
+        await evicted.LogsAsync("The browser has not granted persistent storage. It may delete the database 'board'");
+        await evicted.AddAsync("milk");
+        await (await user.NewCDPSessionAsync(evicted.Page)).SendAsync(
+            "Storage.clearDataForOrigin",
+            new() { ["origin"] = server.Address.GetLeftPart(UriPartial.Authority), ["storageTypes"] = "all" });
+
+        var next = await BoardTab.OpenAsync(user, server, "?signed");
+        await evicted.TryAddAsync("bread");
+        Assert.Contains("it was deleted while it was open", await evicted.ProblemAsync(), StringComparison.Ordinal);
+        Assert.Empty(await next.CardsAsync());
+    }
+
+    [Fact]
+    public async Task Granted_persistence_is_reported_and_a_key_file_survives_an_editor()
+    {
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await chromium.NewUserAsync();
+        await user.AddInitScriptAsync("navigator.storage.persist = async () => true");
+        Assert.Equal("persistent True, same True", await BoardTab.CheckAsync(user, server, "key"));
+    }
 }

@@ -1,20 +1,70 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Net.WebSockets;
 using Microsoft.Playwright;
 
 namespace Scuttlegen.Browser.Tests;
 
 /// <summary>Pages that are connected with one another. The server only lets them find one another.</summary>
-public sealed class WebRtcTests(Chromium chromium)
+public sealed class WebRtcTests(Chromium chromium) : IDisposable
 {
     // Browsers offer the addresses of this machine's network. Here they reach one another over the loopback interface alone.
     private const string LoopbackOnly = """
-        const set = RTCPeerConnection.prototype.setRemoteDescription;
+        const isIPv6 = line => /^(a=)?candidate.*:.*:/.test(line);
+        const toLoopback = line => line.replace(/ \d+\.\d+\.\d+\.\d+ /, ' 127.0.0.1 ');
+        const { setRemoteDescription, addIceCandidate } = RTCPeerConnection.prototype;
         RTCPeerConnection.prototype.setRemoteDescription = function ({ type, sdp }) {
-          const lines = sdp.split('\r\n')
-            .filter(line => !/^a=candidate.*:.*:/.test(line))
-            .map(line => line.startsWith('a=candidate') ? line.replace(/ \d+\.\d+\.\d+\.\d+ /, ' 127.0.0.1 ') : line);
-          return set.call(this, { type, sdp: lines.join('\r\n') });
+          const lines = sdp.split('\r\n').filter(line => !isIPv6(line))
+            .map(line => line.startsWith('a=candidate') ? toLoopback(line) : line);
+          return setRemoteDescription.call(this, { type, sdp: lines.join('\r\n') });
+        };
+        RTCPeerConnection.prototype.addIceCandidate = async function (found) {
+          if (!isIPv6(found.candidate)) await addIceCandidate.call(this, { ...found, candidate: toLoopback(found.candidate) });
+        };
+        window.peers = [];
+        window.RTCPeerConnection = class extends RTCPeerConnection {
+          constructor(configuration) { super(configuration); peers.push(this); }
         };
         """;
+
+    // As if all candidates were found after the description is sent.
+    private const string LateCandidates = """
+        const described = Promise.withResolvers(), send = WebSocket.prototype.send;
+        WebSocket.prototype.send = function (text) {
+          send.call(this, text.replace(/a=candidate.*?\\\\r\\\\n/g, ''));
+          described.resolve();
+        };
+        Object.defineProperty(RTCPeerConnection.prototype, 'onicecandidate', {
+          set(handler) { this.addEventListener('icecandidate', event => described.promise.then(() => handler(event))); },
+        });
+        """;
+
+    // A STUN or TURN server that never answers.
+    private readonly UdpClient _silent = new(new IPEndPoint(IPAddress.Loopback, 0));
+
+    private string Silent => _silent.Client.LocalEndPoint!.ToString()!;
+
+    public void Dispose() => _silent.Dispose();
+
+    /// <summary>Opens a page without .NET. It imports a script as <c>rtc</c>, and keeps the result of joining as <c>room</c>.</summary>
+    private static async Task<IPage> JoinAsync(IBrowserContext user, PageServer server, string script, string join)
+    {
+        var page = await user.NewPageAsync();
+        await page.RouteAsync("**/script.js", route => route.FulfillAsync(new() { Path = Chromium.InRepository(script) }));
+        await page.GotoAsync(server.PlainFile.ToString());
+        await page.EvaluateAsync(
+            $"async url => {{ window.rtc = await import('/script.js'); window.room = await {join}; }}", $"{server.Signalling}");
+        return page;
+    }
+
+    private static Task<IPage> JoinAsReleasedAsync(IBrowserContext user, PageServer server) =>
+        JoinAsync(user, server, "tests/Scuttlegen.Browser.Tests/Scripts/webRtc-0.2.0.js", "rtc.join(url, [], 30000)");
+
+    private static Task<IPage> JoinAsCurrentAsync(IBrowserContext user, PageServer server) => JoinAsync(
+        user, server, "src/Scuttlegen.Browser/wwwroot/webRtc.js", "rtc.join(url, 30000, () => rtc.giveIceServers(room, []), () => {})");
+
+    private static Task<T> EvaluateAsync<T>(IPage page, string function) =>
+        page.EvaluateAsync<T>(function).WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
 
     private async Task<IBrowserContext> NewUserAsync()
     {
@@ -24,18 +74,19 @@ public sealed class WebRtcTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task Pages_converge_over_data_channels_and_need_the_server_only_to_meet()
+    public async Task Pages_converge_over_data_channels_despite_a_silent_stun_server_and_need_signalling_only_to_meet()
     {
         await using var server = await PageServer.StartAsync(chromium.Page);
         await using var ann = await NewUserAsync();
         await using var bob = await NewUserAsync();
-        var settings = $"?web-rtc={server.Signalling}";
+        var settings = $"?web-rtc={server.Signalling}&stun=stun:{Silent}";
         var first = await BoardTab.OpenAsync(ann, server, settings);
         var second = await BoardTab.OpenAsync(bob, server, settings);
         await first.AddAsync("milk");
         await second.AddAsync("bread");
         await first.ShowsAsync("milk", "bread");
         await second.ShowsAsync("milk", "bread");
+        Assert.Contains(Silent, await EvaluateAsync<string>(second.Page, "() => JSON.stringify(peers[0].getConfiguration().iceServers)"));
 
         // A page that is loaded again is another page for the others. It calls them.
         await second.ReloadAsync();
@@ -46,5 +97,100 @@ public sealed class WebRtcTests(Chromium chromium)
         await server.DisposeAsync();
         await second.AddAsync("salt");
         await first.ShowsAsync("milk", "bread", "eggs", "salt");
+    }
+
+    [Fact]
+    public async Task Pages_of_version_0_2_call_and_are_called()
+    {
+        const string Greeting = "async () => new TextDecoder().decode((await rtc.receive(await rtc.next(room))).data.slice(0, 8))";
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await NewUserAsync();
+        var called = await JoinAsReleasedAsync(user, server);
+        await BoardTab.OpenAsync(user, server, $"?web-rtc={server.Signalling}&stun=stun:{Silent}");
+        Assert.Equal("scuttgen", await EvaluateAsync<string>(called, Greeting));
+        await called.EvaluateAsync("() => rtc.leave(room)");
+
+        var calling = await JoinAsReleasedAsync(user, server);
+        Assert.Equal("scuttgen", await EvaluateAsync<string>(calling, Greeting));
+    }
+
+    [Fact]
+    public async Task Late_candidates_follow_the_description_and_a_large_write_waits_for_room()
+    {
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await chromium.NewUserAsync();
+        await user.AddInitScriptAsync(LoopbackOnly + LateCandidates);
+        var (ann, bob) = (await JoinAsCurrentAsync(user, server), await JoinAsCurrentAsync(user, server));
+        var sending = EvaluateAsync<int>(ann, """
+            async () => {
+              const connection = await rtc.next(room);
+              for (let i = 0; i < 200; i++) await rtc.send(connection, new Uint8Array(16384));
+              return connection.channel.bufferedAmount;
+            }
+            """);
+        Assert.Equal(200 * 16384, await EvaluateAsync<int>(bob, """
+            async () => {
+              const connection = await rtc.next(room);
+              let length = 0;
+              while (length < 200 * 16384) length += (await rtc.receive(connection)).data.length;
+              return length;
+            }
+            """));
+        Assert.InRange(await sending, 0, 1024 * 1024);
+    }
+
+    [Fact]
+    public async Task Failures_are_reported_and_each_attempt_renews_passwords_and_an_expiring_certificate()
+    {
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        using var mute = new ClientWebSocket();
+        await mute.ConnectAsync(server.Signalling, TestContext.Current.CancellationToken);
+        await using var user = await chromium.NewUserAsync();
+        await user.AddInitScriptAsync(LoopbackOnly + """
+            const generate = RTCPeerConnection.generateCertificate.bind(RTCPeerConnection);
+            window.certificates = 0;
+            RTCPeerConnection.generateCertificate = key => generate(certificates++ ? key : { ...key, expires: 3600000 });
+            """);
+        var tab = await BoardTab.OpenAsync(user, server, $"?log&impatient&web-rtc={server.Signalling}&turn=turn:{Silent}");
+        await tab.LogsAsync("FetchIceServers failed, so this attempt uses only IceServers: No password today.");
+        await tab.LogsAsync("A page was not connected: Connecting with another page failed: it took more than 1 s.");
+        await tab.Page.WaitForFunctionAsync(
+            "() => new Set(peers.map(peer => peer.getConfiguration().iceServers[0]?.credential)).size >= 3");
+        Assert.Equal(2, await tab.Page.EvaluateAsync<int>("() => certificates"));
+        Assert.StartsWith("Connecting with another page failed", await tab.DisconnectionAsync(), StringComparison.Ordinal);
+
+        var room = server.Signalling;
+        await server.DisposeAsync();
+        await tab.LogsAsync($"The signalling server {room} cannot be reached");
+    }
+
+    [Fact]
+    public async Task An_ice_server_is_refused_if_the_browser_would_refuse_it()
+    {
+        string[] servers =
+        [
+            "stun:localhost||", "stuns:127.0.0.1:5349||", "stun:[::1]||", "stun:[::1]:3478||", "turn:localhost?transport=tcp|ann|secret",
+            "turns:localhost:443|ann|secret", "||", "localhost:3478||", "http://localhost||", "stun:||", "stun://localhost||",
+            "stun:localhost:||", "stun:localhost:0||", "stun:localhost:65536||", "stun:ann@localhost||", "turn:localhost||",
+            "turn:localhost|ann|", "turn:localhost?transport=sctp|ann|secret",
+        ];
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await chromium.NewUserAsync();
+        await user.RouteAsync("**/ice-servers", route => route.FulfillAsync(new() { Body = string.Join('\n', servers) }));
+        var verdicts = (await BoardTab.CheckAsync(user, server, "ice-servers")).Split('\n');
+
+        // A connection without a description contacts no server.
+        var isAccepted = await user.Pages[0].EvaluateAsync<bool[]>(
+            """
+            servers => servers.map(line => line.split('|')).map(([urls, username, credential]) => {
+              try { new RTCPeerConnection({ iceServers: [{ urls, username, credential }] }).close(); return true; } catch { return false; }
+            })
+            """,
+            servers);
+        Assert.Equal(servers.Zip(isAccepted), servers.Zip(verdicts.Select(static verdict => verdict == "accepted")));
+        Assert.StartsWith(
+            "The server 'turn:localhost' of IceServers cannot be used: a TURN server needs a user name and a password.",
+            verdicts[^2],
+            StringComparison.Ordinal);
     }
 }

@@ -1,11 +1,14 @@
 using Scuttlegen;
 using Scuttlegen.Browser;
+using Scuttlegen.Streams;
 
 namespace BrowserPage;
 
 /// <summary>What the address of the page says about its store, such as <c>?tabs&amp;dial=ws://…</c>.</summary>
 internal sealed partial class PageSettings(Uri address)
 {
+    private static readonly TimeSpan Impatience = TimeSpan.FromSeconds(1);
+
     private readonly Dictionary<string, string> _values = address.Query
         .Split(['?', '&'], StringSplitOptions.RemoveEmptyEntries)
         .Select(static setting => setting.Split('=', 2))
@@ -22,6 +25,7 @@ internal sealed partial class PageSettings(Uri address)
             o = key is null ? o.AllowUnsigned() : o.UseBrowserKey(key);
             if (roomKeys is not null) o = o.UseBrowserRoomKeys(roomKeys);
             AddGenesis(ref o);
+            AddLog(ref o);
             var media = Media();
             AddNats(media);
             return media.Count == 0 ? o : o.UseTransports([.. media]);
@@ -32,10 +36,25 @@ internal sealed partial class PageSettings(Uri address)
     {
         List<Func<StoreOptions, StoreOptions>> media = [];
         if (_values.ContainsKey("tabs")) media.Add(static o => o.UseTabs());
-        if (_values.TryGetValue("dial", out var server)) media.Add(o => o.UseTcp(dial: [server]));
-        if (_values.TryGetValue("web-rtc", out var room)) media.Add(o => o.UseWebRtc(room));
+        if (_values.TryGetValue("dial", out var server)) media.Add(o => o.UseTcp(dial: [server], configure: Configure));
+        if (_values.TryGetValue("web-rtc", out var room)) media.Add(o => o.UseWebRtc(room, WebRtc()));
         return media;
     }
+
+    private StreamTransportOptions Configure(StreamTransportOptions tcp) => _values.ContainsKey("impatient")
+        ? tcp with { ConnectTimeout = Impatience, HandshakeTimeout = Impatience }
+        : tcp;
+
+    private WebRtcOptions WebRtc()
+    {
+        var webRtc = _values.ContainsKey("impatient") ? new WebRtcOptions { ConnectTimeout = Impatience } : new WebRtcOptions();
+        AddIceServers(ref webRtc);
+        return webRtc;
+    }
+
+    partial void AddIceServers(ref WebRtcOptions options);
+
+    partial void AddLog(ref StoreOptions options);
 
     partial void AddGenesis(ref StoreOptions options);
 

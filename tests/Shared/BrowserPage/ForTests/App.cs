@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.WebAssembly.Services;
+using Microsoft.Extensions.Logging;
 using Scuttlegen;
 
 namespace BrowserPage;
@@ -8,6 +9,9 @@ public partial class App
 {
     [Inject]
     private LazyAssemblyLoader Loader { get; set; } = null!;
+
+    [Inject]
+    private ILoggerFactory Log { get; set; } = null!;
 
     partial void Prepare(PageSettings settings, ref Task<string?> check) => check = CheckAsync(settings);
 
@@ -18,6 +22,7 @@ public partial class App
 
     private async Task<string?> CheckAsync(PageSettings settings)
     {
+        settings.Log = Log;
         if (settings.LazyAssemblies is [_, ..] lazy) await Loader.LoadAssembliesAsync(lazy);
         if (settings.Check is not { } check) return null;
         using var site = new HttpClient { BaseAddress = new Uri(Navigation.BaseUri) };

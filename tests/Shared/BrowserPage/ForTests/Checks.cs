@@ -17,6 +17,8 @@ internal static class Checks
         "transport" => CheckTransportAsync(),
         "signatures" => JudgeSignaturesAsync(read),
         "storage" => CheckStorageAsync(),
+        "ice-servers" => JudgeIceServersAsync(read),
+        "key" => CheckKeyAsync(),
         _ => throw new ArgumentException($"There is no check '{name}'.", nameof(name)),
     };
 
@@ -40,6 +42,30 @@ internal static class Checks
             var parts = line.Split(' ').Select(Convert.FromHexString).ToArray();
             return signer.Verify(new PeerId(parts[0]), parts[1], parts[2]) ? '1' : '0';
         }));
+    }
+
+    /// <summary>Says of each line of the file <c>ice-servers</c>, with address, user name and password, why it is refused.</summary>
+    private static async Task<string> JudgeIceServersAsync(Func<string, Task<string>> read) =>
+        string.Join('\n', (await read("ice-servers")).Split('\n').Select(static line => line.Split('|')).Select(static parts =>
+        {
+            try
+            {
+                new StoreOptions().UseWebRtc("ws://localhost/room", new() { IceServers = [new IceServer(parts[0], parts[1], parts[2])] });
+                return "accepted";
+            }
+            catch (ArgumentException refusal)
+            {
+                return refusal.Message;
+            }
+        }));
+
+    /// <summary>Says whether the storage is persistent, and whether the key file is still read after an editor has saved it.</summary>
+    private static async Task<string> CheckKeyAsync()
+    {
+        using var key = await BrowserKey.LoadOrCreateAsync();
+        var edited = $"\uFEFF{key.ToKeyFile().Replace("\n", " \r\n", StringComparison.Ordinal)}\r\n";
+        using var copy = await BrowserKey.ImportAsync(edited, "copy");
+        return $"persistent {await BrowserKey.RequestPersistenceAsync()}, same {copy.Peer == key.Peer}";
     }
 
     /// <summary>Writes to a storage, opens it again, and returns what it holds, before and after a cut.</summary>

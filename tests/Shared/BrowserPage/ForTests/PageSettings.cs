@@ -1,4 +1,6 @@
+using Microsoft.Extensions.Logging;
 using Scuttlegen;
+using Scuttlegen.Browser;
 
 namespace BrowserPage;
 
@@ -17,6 +19,27 @@ internal sealed partial class PageSettings
         : _values.ContainsKey("nats") ? ["NATS.Client.Core.wasm", "NATS.NKeys.wasm", "Scuttlegen.Nats.wasm"]
         : ShowsInspector ? ["Scuttlegen.Inspector.wasm"]
         : [];
+
+    /// <summary>Writes to the browser's console.</summary>
+    public ILoggerFactory Log { get; set; } = null!;
+
+    partial void AddLog(ref StoreOptions options)
+    {
+        if (_values.ContainsKey("log")) options = options with { LoggerFactory = Log };
+    }
+
+    /// <summary>Fetching fails the first time. From then on it gives the TURN server, each time with another password.</summary>
+    partial void AddIceServers(ref WebRtcOptions options)
+    {
+        if (_values.TryGetValue("stun", out var stun)) options = options with { IceServers = [new IceServer(stun)] };
+        if (!_values.TryGetValue("turn", out var turn)) return;
+        var calls = 0;
+        options = options with
+        {
+            FetchIceServers = _ => Task.FromResult<IEnumerable<IceServer>>(
+                ++calls == 1 ? throw new IOException("No password today.") : [new IceServer(turn, "ann", $"password {calls}")]),
+        };
+    }
 
     partial void AddGenesis(ref StoreOptions options)
     {
