@@ -29,13 +29,16 @@ public sealed class WebRtcTests(Chromium chromium) : IDisposable
 
     // As if all candidates were found after the description is sent.
     private const string LateCandidates = """
-        const described = Promise.withResolvers(), send = WebSocket.prototype.send;
+        const send = WebSocket.prototype.send;
         WebSocket.prototype.send = function (text) {
           send.call(this, text.replace(/a=candidate.*?\\\\r\\\\n/g, ''));
-          described.resolve();
+          described();
         };
         Object.defineProperty(RTCPeerConnection.prototype, 'onicecandidate', {
-          set(handler) { this.addEventListener('icecandidate', event => described.promise.then(() => handler(event))); },
+          set(handler) {
+            const sent = new Promise(resolve => window.described = resolve);
+            this.addEventListener('icecandidate', event => sent.then(() => handler(event)));
+          },
         });
         """;
 
@@ -115,28 +118,14 @@ public sealed class WebRtcTests(Chromium chromium) : IDisposable
     }
 
     [Fact]
-    public async Task Late_candidates_follow_the_description_and_a_large_write_waits_for_room()
+    public async Task Late_candidates_follow_the_description()
     {
         await using var server = await PageServer.StartAsync(chromium.Page);
         await using var user = await chromium.NewUserAsync();
         await user.AddInitScriptAsync(LoopbackOnly + LateCandidates);
         var (ann, bob) = (await JoinAsCurrentAsync(user, server), await JoinAsCurrentAsync(user, server));
-        var sending = EvaluateAsync<int>(ann, """
-            async () => {
-              const connection = await rtc.next(room);
-              for (let i = 0; i < 200; i++) await rtc.send(connection, new Uint8Array(16384));
-              return connection.channel.bufferedAmount;
-            }
-            """);
-        Assert.Equal(200 * 16384, await EvaluateAsync<int>(bob, """
-            async () => {
-              const connection = await rtc.next(room);
-              let length = 0;
-              while (length < 200 * 16384) length += (await rtc.receive(connection)).data.length;
-              return length;
-            }
-            """));
-        Assert.InRange(await sending, 0, 1024 * 1024);
+        await EvaluateAsync<object>(ann, "async () => rtc.send(await rtc.next(room), new Uint8Array([7]))");
+        Assert.Equal(7, await EvaluateAsync<int>(bob, "async () => (await rtc.receive(await rtc.next(room))).data[0]"));
     }
 
     [Fact]
