@@ -53,7 +53,7 @@ public sealed class ReleasedErasureTests
         AssertMerges(release, set, set.EraseHidden());
 
         var tree = ReplicatedTree<string>.Empty.Create(TreeNodeId.Trash, "gone", DotAt(1), At(1)).Value;
-        AssertMerges(release, tree, tree.EraseHidden("", At(2)));
+        AssertMerges(release, tree, tree.EraseHidden(""));
 
         var text = ReplicatedText.Empty.MergeDelta(ReplicatedText.Empty.Insert(0, "a", DotAt(1)).Value.Insert(1, "gone", DotAt(2)).Delta);
         AssertMerges(release, text, text.EraseHidden());

@@ -15,8 +15,9 @@ public sealed partial class ORMap<TKey, TValue> : IInnerMap<ORMap<TKey, TValue>>
     /// replicas erase concurrently, a key that only one of them has removed may stay in the bytes until the next erasure.
     /// </para>
     /// <para>
-    /// Reducers merge nothing, so in a store no count is dropped. There a later update that names an erased key writes it again. If that is
-    /// a removal which was observed before the erasure, it may take back counts that were made under the key since.
+    /// In a store, a later update that names an erased key writes it again, and its counts begin from zero. <b>Erase only keys that are no
+    /// longer in use</b>, in an action of its own. If a key is counted on concurrently with its erasure, a removal of that key may take
+    /// back too much or too little.
     /// </para>
     /// <para>Releases before 0.3.0 refuse to read a map in which keys were erased, and its deltas.</para>
     /// </remarks>

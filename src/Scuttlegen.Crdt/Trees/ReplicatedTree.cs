@@ -129,25 +129,24 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     /// no effect so far. Nothing below the root changes. O(n log n).
     /// </summary>
     /// <remarks>
-    /// The values are overwritten, so neither a stale replica nor an earlier write brings them back. A later write does. The nodes and
-    /// their moves stay, and hold only ids and stamps. A node that is restored, also concurrently, holds <paramref name="blank"/>.
+    /// Each value is overwritten directly after its own place in the order. So a stale replica does not bring it back, and a write that
+    /// would have replaced it still counts. The nodes and their moves stay, and hold only ids and stamps. A node that is restored, also
+    /// concurrently, holds <paramref name="blank"/>.
     /// </remarks>
     /// <param name="blank">What the nodes hold from now on, such as an empty string.</param>
-    /// <param name="stamp">
-    /// The erasure's place in the order, as for <see cref="Create"/>. A value that was written at or after it is overwritten, too, at the
-    /// next logical time.
-    /// </param>
-    /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
+    /// <exception cref="ArgumentNullException"><paramref name="blank"/> is <see langword="null"/>.</exception>
     /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>
-    public Mutation<ReplicatedTree<T>, ReplicatedTree<T>> EraseHidden(T blank, Stamp stamp)
+    public Mutation<ReplicatedTree<T>, ReplicatedTree<T>> EraseHidden(T blank)
     {
-        var erased = LWWRegister<T>.Empty.Set(blank, stamp).Value;
+        ArgumentNullException.ThrowIfNull(blank);
         var shown = new HashSet<TreeNodeId>(NamesBelow(TreeNodeId.Root));
         var values = Empty._values;
         foreach (var (node, held) in _values)
         {
-            if (shown.Contains(node)) continue;
-            values = values.Set(node, held.Stamp < stamp ? erased : held.Set(blank, stamp with { Time = checked(held.Stamp.Time + 1) }));
+            if (shown.Contains(node) || ValueCodec<T>.Default.Compare(held.Value, blank) == 0) continue;
+
+            // The default source sorts before all writers.
+            values = values.Set(node, held.Set(blank, new Stamp(checked(held.Stamp.Time + 1), default)));
         }
 
         var delta = new ReplicatedTree<T>(default, values, Timeline.Start);

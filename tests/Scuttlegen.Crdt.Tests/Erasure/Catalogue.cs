@@ -134,7 +134,7 @@ public static class CatalogueReducers
     }
 
     [Reducer]
-    public static Catalogue Erase(Catalogue state, HiddenErased action, ReplayContext context) => state with
+    public static Catalogue Erase(Catalogue state, HiddenErased action) => state with
     {
         RemoveWins = state.RemoveWins.EraseHidden(),
         LastWrites = state.LastWrites.EraseHidden(),
@@ -142,7 +142,7 @@ public static class CatalogueReducers
         Counts = state.Counts.EraseHidden(),
         WaitingText = state.WaitingText.EraseHidden(),
         WaitingList = state.WaitingList.EraseHidden(),
-        Tree = state.Tree.EraseHidden("", context.Stamp),
+        Tree = state.Tree.EraseHidden(""),
     };
 
     [Reducer]

@@ -107,18 +107,18 @@ public sealed class EraseHiddenTests
     }
 
     [Fact]
-    public void A_restored_node_of_a_tree_holds_the_blank()
+    public void A_restored_node_of_a_tree_holds_the_blank_unless_it_was_written_meanwhile()
     {
         var node = new TreeNodeId(Peers.Dot(0, 1));
         var created = Tree.Empty.Create(TreeNodeId.Root, Secret, node.Dot, Peers.Stamp(1, 0));
         var removed = created.Value.Remove(node, Peers.Stamp(2, 0));
-        var renamed = created.Value.SetValue(node, Secret, Peers.Stamp(4, 1));
-        var erased = AssertStaysErased(removed.Value.EraseHidden("", Peers.Stamp(5, 0)), removed, new(removed, created.Delta));
-        Assert.Equal(erased, erased.Merge(renamed));
-        Assert.Equal("", Assert.Single(erased.Move(node, TreeNodeId.Root, Peers.Stamp(3, 1)).Value).Value);
+        var erased = AssertStaysErased(removed.Value.EraseHidden(""), removed, new(removed, created.Delta));
+        Assert.Same(erased, erased.EraseHidden("").Value);
+        var restored = erased.Move(node, TreeNodeId.Root, Peers.Stamp(3, 1)).Value;
+        Assert.Equal("", Assert.Single(restored).Value);
 
-        // An erasure that follows a cut can have an earlier stamp than the value.
-        Assert.False(Holds(removed.Value.Merge(renamed).EraseHidden("", Peers.Stamp(3, 0)).Value));
+        // The earliest write that can have seen the erased value.
+        Assert.Equal("new", Assert.Single(restored.SetValue(node, "new", Peers.Stamp(2, 1)).Value).Value);
     }
 
     [Fact]

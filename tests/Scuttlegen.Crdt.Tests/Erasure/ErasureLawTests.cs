@@ -51,8 +51,7 @@ public sealed class ErasureLawTests
             tree.Create(NodeOf(tree, at), 1, by.NextDot(), by.NextStamp())),
         Mutator.Of(Keys, static (ReplicatedTree<int> tree, Author by, int at) =>
             NodeOf(tree, at) is { IsRoot: false } node ? tree.Remove(node, by.NextStamp()) : new(tree, ReplicatedTree<int>.Empty)),
-        Mutator.Of(static (ReplicatedTree<int> tree, Author by) =>
-            Unseen(tree, tree.EraseHidden(0, by.NextStamp()), static value => value)));
+        Mutator.Of(static (ReplicatedTree<int> tree, Author _) => Unseen(tree, tree.EraseHidden(-1), static value => value)));
 
     [Fact]
     public void Texts() => Check(
