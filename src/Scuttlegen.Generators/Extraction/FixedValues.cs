@@ -17,6 +17,9 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
     /// <summary>The text of <see langword="null"/> and <see langword="default"/>.</summary>
     public const string Null = "null";
 
+    /// <summary>How the text of a parameter of the constructor begins. Its position follows.</summary>
+    public const string Parameter = "parameter(";
+
     private const string Empty = "empty";
 
     // Static members may refer to each other in a circle.
@@ -146,7 +149,7 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
             IConversionOperation conversion => SpellConversion(conversion),
             IFieldReferenceOperation { Instance: null } reference => SpellStatic(reference.Field),
             IPropertyReferenceOperation { Instance: null } reference => SpellStatic(reference.Property),
-            IParameterReferenceOperation reference => $"parameter({reference.Parameter.Ordinal.ToString(CultureInfo.InvariantCulture)})",
+            IParameterReferenceOperation reference => $"{Parameter}{reference.Parameter.Ordinal.ToString(CultureInfo.InvariantCulture)})",
             ICollectionExpressionOperation collection => SpellItems(collection.Elements),
             IArrayCreationOperation { Initializer: { } items } => SpellItems(items.ElementValues),
             ITupleOperation tuple => SpellParts([.. tuple.Elements.Select(element => (Spell(element), element.Type))]),

@@ -43,6 +43,9 @@ internal static class InitialMembers
     {
         if (member is not { Missing: { } missing, ReadsField: false }) return member;
 
+        // An initializer that reads a parameter depends on the other members, and the initial state has other values for these.
+        if (missing.IsInitializer && missing.Text.Contains(FixedValues.Parameter)) return member;
+
         // The initial state may hold null in place of a record that the genesis creates.
         var holder = "initial_" + index.ToString(CultureInfo.InvariantCulture);
         var code = path.Length == 0

@@ -42,6 +42,7 @@ public sealed class AppendedTests
     public void An_older_snapshot_takes_the_members_of_the_initial_state_as_a_replay_does()
     {
         Assert.Equal(Tariff.Set(Tariff.Initial, new Before(3)), Read<TariffStore>([0x82, 3, 0x81, 0]));
+        Assert.Equal(2, Read<TariffStore>([0x82, 3, 0x81, 2]).Quota.Peak);
 
         static Tariff Read<TStore>(byte[] snapshot)
             where TStore : Runtime.ITableSource<Tariff>

@@ -95,7 +95,10 @@ public sealed partial record AfterWithConstructor
     public int Count { get; init; }
 }
 
-public sealed record Quota(int Used, int Most);
+public sealed record Quota(int Used, int Most)
+{
+    public int Peak { get; init; } = Used;
+}
 
 public sealed record Tariff(int A, Quota Quota, int Limit, int Free = 1)
 {
