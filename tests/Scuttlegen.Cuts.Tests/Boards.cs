@@ -1,4 +1,4 @@
-// Four versions of one application, which share a store.
+// Several versions of one application, which share a store.
 #pragma warning disable IDE0130
 using System.Collections.Immutable;
 
@@ -65,6 +65,10 @@ namespace Scuttlegen.Cuts.Tests.Second
 
     [GossipStore(typeof(Board), StateVersion = 1, Version = 2)]
     public sealed partial class BoardStore;
+
+    /// <summary>The same at version 3.</summary>
+    [GossipStore(typeof(Board), Name = "BoardStore", StateVersion = 1, Version = 3)]
+    public sealed partial class LaterStore;
 
     internal static class BoardReducers
     {

@@ -142,6 +142,20 @@ public sealed class OlderCutterTests
         Assert.Equal([null, "green"], newer.State.Cards.Select(static card => card.Note));
     }
 
+    /// <summary>The older peer has computed a lower minimum, but the snapshot is right.</summary>
+    [Fact]
+    public async Task A_snapshot_with_a_later_minimum_version_is_not_reported()
+    {
+        await using var owner = await Second.LaterStore.OpenAsync(_room.Join(1), Cancel);
+        await using var older = await Second.BoardStore.OpenAsync(_room.Join(2), Cancel);
+        var events = Pads.Listen(older);
+        owner.Dispatch(new MinimumVersionRaised(3));
+        await Eventually.Holds(() => older.State.Access.MinimumVersion == 2);
+        await owner.CutAsync(Pads.Everything, Cancel);
+        await Eventually.Holds(() => older.Statistics.UpdatesCut == 1);
+        Assert.Empty((await BoardRoom.AllAsync(older, events)).OfType<SnapshotSuspect>());
+    }
+
     /// <summary>A peer that has not seen the handover cannot tell such a cut from a valid one, so no peer may refuse it.</summary>
     [Fact]
     public async Task A_cut_by_a_former_cutter_is_accepted_and_reported()

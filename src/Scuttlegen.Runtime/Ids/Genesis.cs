@@ -112,8 +112,9 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
     /// <summary>Creates the genesis of a new store that begins with the state of another one.</summary>
     /// <remarks>
     /// Use this method if a store has no owner, or if the owner's key was lost or stolen. Take the state of the old store
-    /// (<see cref="Store{TState}.ExportStateAsync(CancellationToken)"/>), and give the new genesis to everybody who is to take part. The roles in the old
-    /// store's <see cref="AccessControl"/> are not taken over. Peers of version 0.1 cannot read such a genesis.
+    /// (<see cref="Store{TState}.ExportStateAsync(CancellationToken)"/>), and give the new genesis to everybody who is to
+    /// take part. The roles in the old store's <see cref="AccessControl"/> are not taken over. Peers of version 0.1 cannot read such a
+    /// genesis.
     /// </remarks>
     /// <param name="beginning">
     /// The state of the old store. Open the new store with this state (<see cref="StoreOptions.Beginning"/>) on at least one peer.

@@ -25,7 +25,8 @@ internal sealed class SnapshotReview<TState>(History<TState> history, CutChain? 
             return Suspect($"Peer {chain.SignerOf(first)} signed it, but the right to cut had passed to {former.Record.NextCutter}.");
 
         // The same build computes the same state, and a later version knows better than this one.
-        if (_table.IsKeeper || isPartial || chain.Record.Fingerprint == Fingerprint.Of(_table)) return null;
+        var isOfLaterVersion = isPartial || _table.MinimumVersionIn(state) > _table.LatestVersion;
+        if (_table.IsKeeper || isOfLaterVersion || chain.Record.Fingerprint == Fingerprint.Of(_table)) return null;
         try
         {
             return Compare(chain.Record, snapshot, state) is { } reason ? Suspect(reason) : null;
@@ -63,7 +64,8 @@ internal sealed class SnapshotReview<TState>(History<TState> history, CutChain? 
         }
 
         return HasOlderLayout(snapshot, state)
-            ? "An older version of the application has made it. Members that were added to the state since then have lost their values."
+            ? "An older version of the application has made it, so members that were added to the state since then have their defaults. "
+                + "This peer lacks some of the covered updates, and cannot check whether they had set these members."
             : null;
 
         bool IsCovered(LogEntry entry) => entry.Sequence > 0 && entry.Sequence <= ends.GetValueOrDefault(history.StampOf(in entry).Source);
