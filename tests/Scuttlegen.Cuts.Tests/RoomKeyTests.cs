@@ -76,8 +76,8 @@ public sealed class RoomKeyTests
         keys.Add(1);
         await Pads.AgreeAsync(owner, back);
 
-        // It could not read how late it is in the order, so its update stands before "c".
-        Assert.Equal(["a", "b", "d", "c"], owner.State.Lines);
+        // It could not read the snapshot, but its stored batch "c" told it how late it is in the order.
+        Assert.Equal(["a", "b", "c", "d"], owner.State.Lines);
         Assert.DoesNotContain(events(), static happened => happened is ForkDetected);
     }
 }

@@ -269,11 +269,12 @@ public abstract class Store<TState> : IInspectableStore, IObservable<TState>, ID
         _driver.ExportStateAsync(giveUpUnreadable: false, cancellationToken);
 #pragma warning restore RS0027
 
-    /// <inheritdoc cref="ExportStateAsync(CancellationToken)"/>
+    /// <summary>Exports the current state, even if it lacks data that this peer cannot read.</summary>
     /// <param name="giveUpUnreadable">
     /// Whether to export the state although it lacks data that this peer cannot read. The new store will not have that data.
     /// </param>
     /// <param name="cancellationToken">Cancels the call.</param>
+    /// <inheritdoc cref="ExportStateAsync(CancellationToken)" path="/exception"/>
     public ValueTask<StateSnapshot> ExportStateAsync(bool giveUpUnreadable, CancellationToken cancellationToken) =>
         _driver.ExportStateAsync(giveUpUnreadable, cancellationToken);
 
