@@ -47,6 +47,9 @@ install_missing
 eng/mutants.sh --check
 
 export CI="${CI:-true}"
+
+# Compilers and tests run for minutes at most. Profiling their code for a better compilation costs more than it saves.
+export DOTNET_TieredPGO=0
 rm -rf "$results"
 dotnet build Scuttlegen.sln --configuration "$configuration" --nologo --verbosity quiet
 echo "Built in $SECONDS s"

@@ -888,6 +888,8 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
         }
 
         public override global::Shop.Notes ReadState(ref global::Scuttlegen.Wire.CborReader reader) => GossipState.ReadNotes(ref reader);
+
+        public override bool IsOwnerIn(global::Shop.Notes state, global::Scuttlegen.PeerId peer) => state.Access.IsOwner(peer);
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
