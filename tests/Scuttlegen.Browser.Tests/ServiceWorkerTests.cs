@@ -38,4 +38,37 @@ public sealed class ServiceWorkerTests(Chromium chromium)
         await page.ReloadAsync();
         Assert.Equal("second", await page.TextContentAsync("body"));
     }
+
+    [Theory]
+    [InlineData(Board)]
+    [InlineData(Chat)]
+    public async Task An_error_of_the_application_is_shown_and_a_slow_page_is_kept_for_the_next_visit(string worker)
+    {
+        var (text, status, delay) = ("first", 200, Task.CompletedTask);
+        await using var server = await StubServer.StartAsync(async context =>
+        {
+            await (context.Request.Path == "/" ? delay : Task.CompletedTask);
+            var result = context.Request.Path == "/worker.js"
+                ? Results.File(Chromium.InRepository(worker), "text/javascript")
+                : Results.Text(text, "text/html", statusCode: status);
+            await result.ExecuteAsync(context);
+        });
+        await using var user = await chromium.NewUserAsync();
+        var page = await user.NewPageAsync();
+        await page.GotoAsync(server.Address.ToString());
+        await page.EvaluateAsync("() => navigator.serviceWorker.register('worker.js').then(() => navigator.serviceWorker.ready)");
+        await page.ReloadAsync();
+
+        (text, status) = ("broken", 500);
+        await page.ReloadAsync();
+        Assert.Equal("broken", await page.TextContentAsync("body"));
+
+        var slow = new TaskCompletionSource();
+        (text, status, delay) = ("second", 200, slow.Task);
+        await page.ReloadAsync();
+        Assert.Equal("first", await page.TextContentAsync("body"));
+        slow.SetResult();
+        await page.EvaluateAsync("async () => { while (await (await caches.match('/')).text() !== 'second'); }")
+            .WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
+    }
 }

@@ -249,7 +249,7 @@ class Room {
       onClose: wasOpen => {
         // The server will tell anew who is there, under other numbers. Open connections stay open.
         for (const number of this.#members.keys()) this.#forget(number);
-        if (!wasOpen) report(`${server} cannot be reached, or refuses this page. It is tried again every few seconds.`);
+        if (!wasOpen) report(`${server} cannot be reached, or refuses this page. It is tried again.`);
       },
     });
     this.#signalling.run().catch(error => report(`${server} cannot be dialled: ${error}`));

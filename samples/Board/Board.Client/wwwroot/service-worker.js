@@ -1,31 +1,32 @@
 // Answers from the server if it works, and else with what the server answered last.
 self.addEventListener('fetch', event => {
-  if (event.request.method === 'GET') event.respondWith(answer(event.request));
+  if (event.request.method === 'GET') event.respondWith(answer(event));
 });
 
 const patience = 3000;   // milliseconds that the server has for a file of which there is a copy
 const pause = 10_000;    // milliseconds for which copies are used at once after it has failed; else each file would wait anew
 let awayUntil = 0;
 
-async function answer(request) {
+async function answer(event) {
+  const { request } = event;
   const cache = await caches.open('board');
   const copy = await cache.match(request);
   if (!copy) return await fetchAndKeep(cache, request);
   if (Date.now() < awayUntil) return copy;
 
-  const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(), patience);
-  const response = await fetchAndKeep(cache, request, timeout.signal).catch(() => null);
-  clearTimeout(timer);
+  // A slow download goes on, so that the next visit has the new file.
+  const fetching = fetchAndKeep(cache, request).catch(() => null);
+  event.waitUntil(fetching);
+  const response = await Promise.race([fetching, new Promise(resolve => setTimeout(resolve, patience))]);
 
-  // A proxy answers with a code from 500 on if the server behind it is away.
-  if (response && response.status < 500) return response;
+  // A proxy answers with these codes if the server behind it is away.
+  if (response && ![502, 503, 504].includes(response.status)) return response;
   awayUntil = Date.now() + pause;
   return copy;
 }
 
-async function fetchAndKeep(cache, request, signal) {
-  const response = await fetch(request, { signal });
+async function fetchAndKeep(cache, request) {
+  const response = await fetch(request);
   if (response.ok) await cache.put(request, response.clone());
   return response;
 }
