@@ -84,7 +84,7 @@ internal static class ArchiveErrors
                 ArchiveProblem.Unreachable,
                 string.Create(CultureInfo.InvariantCulture, $"there was no answer within {options.Timeout.TotalSeconds:0.###} s"),
                 TriedAgain),
-            OperationCanceledException => (ArchiveProblem.Unreachable, "the connection was lost", TriedAgain),
+            OperationCanceledException or ObjectDisposedException => (ArchiveProblem.Unreachable, "the connection was lost", TriedAgain),
             IOException => (ArchiveProblem.Unreachable, exception.Message, TriedAgain),
             _ => (ArchiveProblem.Refused, exception.Message, TriedAgain),
         };

@@ -56,11 +56,25 @@ public sealed class ArchiveTests
             });
             await room.UntilAsync(() => ((IReadOnlyList<string>)peer.Titles).Count == 2 * round);
             await peer.DispatchAsync("""JobAdded {"Title":"covered"}""");
-            await peer.FlushAsync();
+            await NatsServer.UntilAsync(() => TryFlushAsync((Task)peer.FlushAsync()));
             Assert.Equal(round + 1, (long)await peer.CutAsync(forgets: true, givesUpUnreadable: false));
             await peer.DispatchAsync("""JobAdded {"Title":"after"}""");
             await peer.FlushAsync();
             await room.CloseAsync((object)peer);
+        }
+    }
+
+    /// <summary>A store connects in the background, and cannot flush before. Each release has its own type of exception.</summary>
+    private static async Task<bool> TryFlushAsync(Task flushing)
+    {
+        try
+        {
+            await flushing;
+            return true;
+        }
+        catch (Exception exception) when (exception.GetType().Name == nameof(TransportUnavailableException))
+        {
+            return false;
         }
     }
 

@@ -158,7 +158,7 @@ public sealed class CommutationTests
     [InlineData("state with { Visits = state.Visits.Reset() }", "what it writes to 'Visits' takes what was observed from the state instead of from the action, at 'state.Visits.Reset()'")]
     [InlineData("state with { Draft = state.Draft.Set(action.Text, Dot.From(context)) }", "what it writes to 'Draft' takes what was observed from the state instead of from the action, at *")]
     [InlineData("state with { Settings = state.Settings.EraseHidden() }", "what it writes to 'Settings' depends on the state, at *")]
-    [InlineData("state with { Outline = state.Outline.EraseHidden(action.Text, context.Stamp) }", "what it writes to 'Outline' depends *")]
+    [InlineData("state with { Outline = state.Outline.EraseHidden(action.Text) }", "what it writes to 'Outline' depends *")]
     [InlineData("state with { Likes = state.Likes.Increment(action.Of) }", "what it writes to 'Likes' counts for a source that may not be the update's own, at *")]
     [InlineData("state with { Likes = state.Likes.Increment(context.Source, (ulong)state.Sum) }", "what it writes to 'Likes' depends on the state, at *")]
     [InlineData("state with { Title = state.Title.Set(state.Text, context.Stamp) }", "what it writes to 'Title' depends on the state, at *")]
