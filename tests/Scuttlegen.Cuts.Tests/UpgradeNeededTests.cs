@@ -73,16 +73,16 @@ public sealed class UpgradeNeededTests
     public async Task The_minimum_is_still_known_after_a_restart(bool isCut)
     {
         var disk = new SavingDisk(BoardRoom.Peer(2));
-        await using (var owner = await Second.BoardStore.OpenAsync(_room.Join(1), Cancel))
+        await using (var owner = await Second.LaterStore.OpenAsync(_room.Join(1), Cancel))
         {
-            owner.Dispatch(new MinimumVersionRaised(2));
+            owner.Dispatch(new MinimumVersionRaised(3));
             if (isCut) await owner.CutAsync(Pads.Everything, Cancel);
-            await using var older = await First.BoardStore.OpenAsync(_room.Join(2, disk), Cancel);
+            await using var older = await Second.BoardStore.OpenAsync(_room.Join(2, disk), Cancel);
             await Eventually.Holds(() => older.Health.UpgradeNeeded is not null);
-            for (var i = 0; i < SavingDisk.UpdatesToSave; i++) older.Dispatch(new First.CardAdded("card", []));
+            for (var i = 0; i < SavingDisk.UpdatesToSave; i++) older.Dispatch(new Second.CardAdded("card", []));
         }
 
-        await using var reopened = await First.BoardStore.OpenAsync(_room.Join(2, disk), Cancel);
-        Assert.Equal(2, reopened.Health.UpgradeNeeded?.MinimumVersion);
+        await using var reopened = await Second.BoardStore.OpenAsync(_room.Join(2, disk), Cancel);
+        Assert.Equal(3, reopened.Health.UpgradeNeeded?.MinimumVersion);
     }
 }
