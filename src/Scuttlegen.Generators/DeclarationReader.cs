@@ -12,6 +12,7 @@ internal sealed class DeclarationReader
         [Attributes.Reducer, Attributes.Guard, Attributes.Verifier, Attributes.Signer, Attributes.Admission, Attributes.Upcast];
 
     private readonly Extractions<INamedTypeSymbol, ActionModel> _actions = new(Attributes.Action, ActionExtractor.Extract);
+    private readonly Extractions<INamedTypeSymbol, ActionModel> _presences = new(Attributes.Presence, ActionExtractor.ExtractPresence);
     private readonly Extractions<IMethodSymbol, ReducerModel> _reducers = new(Attributes.Reducer, ReducerExtractor.Extract);
     private readonly Extractions<INamedTypeSymbol, StoreModel> _stores = new(Attributes.Store, StoreExtractor.Extract);
     private readonly Extractions<IMethodSymbol, GuardModel> _guards = new(Attributes.Guard, GuardExtractor.Extract);
@@ -28,6 +29,7 @@ internal sealed class DeclarationReader
     private readonly Extractions<INamedTypeSymbol, SeenModel>[] _seenTypes =
     [
         new(Attributes.Action, SeenExtractor.OfType),
+        new(Attributes.Presence, SeenExtractor.OfType),
         new(Attributes.CrdtState, SeenExtractor.OfType),
         new(Attributes.Store, SeenExtractor.OfStore),
     ];
@@ -37,6 +39,7 @@ internal sealed class DeclarationReader
 
     public Declarations Read(Compilation compilation, CancellationToken cancellationToken) => new(
         _actions.Of(compilation, cancellationToken),
+        _presences.Of(compilation, cancellationToken),
         _reducers.Of(compilation, cancellationToken),
         _stores.Of(compilation, cancellationToken),
         new HookSet(

@@ -33,8 +33,8 @@ public sealed class GossipGenerator : IIncrementalGenerator
         // 1. All that is marked. A reader for each driver, not for each generator: an editor has one generator for many projects.
         var declared = context.CompilationProvider.Select(new DeclarationReader().Read).WithTrackingName(TrackingNames.Declarations);
 
-        // 2. Each action, by itself: its codec. One file has the codecs of the types that actions hold, each once.
-        var actions = declared.SelectMany(static (all, _) => all.Actions)
+        // 2. Each action and each type of presence, by itself: its codec. One file has the codecs of the types that they hold, each once.
+        var actions = declared.SelectMany(static (all, _) => all.Actions.Concat(all.Presences))
             .Select(static (action, _) => ActionEmitter.Emit(action))
             .WithTrackingName(TrackingNames.Actions);
         context.RegisterSourceOutput(actions, static (output, action) => Add(output, action.HintName + ActionSuffix, action.Source));

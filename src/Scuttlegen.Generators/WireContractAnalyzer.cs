@@ -73,7 +73,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
     private static void AnalyzeAction(SymbolAnalysisContext context, WireContract contract, Lazy<DeclaredActions> actions)
     {
         var type = (INamedTypeSymbol)context.Symbol;
-        if (Attributes.Find(type, Attributes.Action) is null || !actions.Value.ByType.TryGetValue(TypeNames.InText(type), out var action)) return;
+        if (Attributes.FindKind(type) is null || !actions.Value.ByType.TryGetValue(TypeNames.InText(type), out var action)) return;
 
         var kind = action.Facts.Kind;
         var declared = actions.Value.LayoutOf(action, contract.HasOldFormat);

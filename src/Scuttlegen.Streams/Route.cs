@@ -11,12 +11,17 @@ internal sealed class Route
     {
         _ways = ways;
         Broadcast = broadcast;
+        OnlyAsked =
+            [.. ways.Values.Where(static way => way.Giving is null).Select(static way => way.Asking).OfType<StreamConnection>().Distinct()];
         Siblings = siblings;
         MaxFrameBytes = maxFrameBytes;
     }
 
     /// <summary>Connections that together lead to every neighbour that takes updates, where possible once to each.</summary>
     public StreamConnection[] Broadcast { get; }
+
+    /// <summary>One-way connections to the neighbours that take no updates.</summary>
+    public StreamConnection[] OnlyAsked { get; }
 
     /// <summary>Other peers of the store at this end.</summary>
     public StreamLink[] Siblings { get; }

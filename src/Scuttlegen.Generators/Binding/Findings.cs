@@ -99,6 +99,7 @@ internal sealed class Findings
         if (Attributes.Find(type, Attributes.Action) is not null) _actionTypes.UnionWith(ActionExtractor.Supertypes(type));
         if (Attributes.Find(type, Attributes.Action) is not null
             && ActionExtractor.Extract(type, _compilation, ReportingAt(type)) is { } action) _actions[action.Facts.Type] = (action.Facts, type);
+        if (Attributes.Find(type, Attributes.Presence) is not null) ActionExtractor.ExtractPresence(type, _compilation, ReportingAt(type));
         if (Attributes.Find(type, Attributes.LocalAction) is { } local)
         {
             if (Attributes.Find(type, Attributes.Action) is not null)

@@ -38,7 +38,7 @@ internal sealed class LateDeclarations(
             if (!IsSeen(type, store, "nothing is generated for it")) return;
             if (SeenExtractor.StateOf(type) is { } state) CompareData(state, type, store);
         }
-        else if ((Attributes.Find(type, Attributes.Action) ?? Attributes.Find(type, Attributes.CrdtState)) is { } attribute
+        else if ((Attributes.FindKind(type) ?? Attributes.Find(type, Attributes.CrdtState)) is { } attribute
             && IsSeen(type, attribute, "it has no codec"))
         {
             if (!CompareData(type, type, attribute)) CompareParts(type, attribute);
@@ -107,7 +107,7 @@ internal sealed class LateDeclarations(
 
     /// <summary>Whether SCUT3001 advises a codec for the type already. Editors show that rule without a build.</summary>
     private bool IsReportedAsUnsent(INamedTypeSymbol type, INamedTypeSymbol owner) =>
-        Attributes.Find(owner, Attributes.Action) is not null && !LayoutExtractor.HasOwnCodec(type) && !type.IsAbstract
+        Attributes.FindKind(owner) is not null && !LayoutExtractor.HasOwnCodec(type) && !type.IsAbstract
         && new ObjectShape(type, owner, compilation).Unsent.Any(data => !data.IsMadeAgain && CodecAdvice.IsOutOfReach(data.Field));
 
     private List<(string Name, ISymbol Member)> LateData(INamedTypeSymbol type, SeenDeclaration declaration)

@@ -66,7 +66,7 @@ internal sealed class DeclaredActions
         cancellation.ThrowIfCancellationRequested();
         foreach (var member in container.GetMembers())
         {
-            if (member is INamedTypeSymbol type && Attributes.Find(type, Attributes.Action) is not null)
+            if (member is INamedTypeSymbol type && Attributes.FindKind(type) is not null)
             {
                 if (ActionExtractor.KindOf(type, Problems.Ignored) is { } kind) _kinds.Add(kind);
                 if (ActionExtractor.Extract(type, compilation, Problems.Ignored) is { } model) Add(model, type);

@@ -76,7 +76,7 @@ internal sealed class DeclaredLayout
             case (RecordNode { IsUnion: true } union, INamedTypeSymbol named):
                 return union with { Members = Annotate(union.Members, UnionShape.Of(named, within, Compilation)!.Cases, within) };
             case (RecordNode record, INamedTypeSymbol named):
-                return Annotate(record, named, Attributes.Find(named, Attributes.Action) is null ? within : named, Find(record.Word));
+                return Annotate(record, named, Attributes.FindKind(named) is null ? within : named, Find(record.Word));
             default:
                 return node;
         }

@@ -6,7 +6,7 @@ using Scuttlegen.Generators.Rules;
 
 namespace Scuttlegen.Generators.Extraction;
 
-/// <summary>Reads a <c>[GossipAction]</c> type into its model, or reports why there is none.</summary>
+/// <summary>Reads a <c>[GossipAction]</c> or <c>[Presence]</c> type into its model, or reports why there is none.</summary>
 internal static class ActionExtractor
 {
     private const int MaxKindBytes = 255;
@@ -30,6 +30,10 @@ internal static class ActionExtractor
             layout.Objects.ToEquatableArray(),
             SharesHelpers: !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)));
     }
+
+    /// <summary>Reads a <c>[Presence]</c> type, unless it is an action too, and so has its codec already.</summary>
+    public static ActionModel? ExtractPresence(INamedTypeSymbol type, Compilation compilation, Problems problems) =>
+        Attributes.Find(type, Attributes.Action) is null ? Extract(type, compilation, problems) : null;
 
     /// <summary>The facts of an action that another assembly declares, or <see langword="null"/> if it was built without its codec.</summary>
     public static ActionFacts? ExtractExternal(INamedTypeSymbol action, Compilation compilation)
@@ -161,7 +165,7 @@ internal static class ActionExtractor
 
     public static string? KindOf(INamedTypeSymbol action, Problems problems)
     {
-        var attribute = Attributes.Find(action, Attributes.Action);
+        var attribute = Attributes.FindKind(action);
         if (attribute is null) return null;
         var kind = attribute.ConstructorArguments.Length == 1 ? attribute.ConstructorArguments[0].Value as string : action.Name;
         var reason = kind switch

@@ -25,16 +25,22 @@ internal static class Attributes
     /// <summary>The one that is the CRDT library's.</summary>
     public const string CrdtState = "CrdtStateAttribute";
 
+    /// <summary>Marks a type that is encoded like an action, but never dispatched.</summary>
+    public const string Presence = "PresenceAttribute";
+
     /// <summary>The first attribute of that name, if any.</summary>
     public static AttributeData? Find(ISymbol symbol, string name)
     {
         foreach (var attribute in symbol.GetAttributes())
         {
-            if (attribute.AttributeClass is { } type && type.Name == name && type.Is(name == CrdtState ? Namespace + ".Crdt" : Namespace, name)) return attribute;
+            if (attribute.AttributeClass is { } type && type.Name == name && type.Is(NamespaceOf(name), name)) return attribute;
         }
 
         return null;
     }
+
+    /// <summary>The attribute that gives a type a kind and a codec: that of an action, or that of presence.</summary>
+    public static AttributeData? FindKind(ISymbol symbol) => Find(symbol, Action) ?? Find(symbol, Presence);
 
     /// <summary>The value that a user gave to a named argument, if any.</summary>
     public static object? Named(this AttributeData? attribute, string name) =>
@@ -63,4 +69,11 @@ internal static class Attributes
 
     public static Location? LocationOf(AttributeData? attribute) =>
         attribute?.ApplicationSyntaxReference is { } reference ? reference.SyntaxTree.GetLocation(reference.Span) : null;
+
+    private static string NamespaceOf(string attribute) => attribute switch
+    {
+        CrdtState => Namespace + ".Crdt",
+        Presence => Namespace + ".Sync",
+        _ => Namespace,
+    };
 }

@@ -193,7 +193,7 @@ internal sealed partial class LayoutExtractor
     {
         hasCodec = true;
         var name = TypeNames.InCode(type);
-        if (Attributes.Find(type, Attributes.Action) is not null)
+        if (Attributes.FindKind(type) is not null)
         {
             if (NoteRecursion(name)) return new CodecType(name, "^" + TypeNames.InText(type), "ActionCodec");
             if (LayOutNestedAction(type) is { } layout) return new CodecType(name, layout, "ActionCodec");
@@ -230,7 +230,7 @@ internal sealed partial class LayoutExtractor
     /// <summary>Whether the type is always written in one way, so that no declared codec is used for it.</summary>
     public static bool HasFixedForm(ITypeSymbol type) =>
         type is IArrayTypeSymbol || type.TypeKind == TypeKind.Enum || type.SpecialType == SpecialType.System_String || ScalarTypes.Find(type) is not null
-        || Attributes.Find(type, Attributes.Action) is not null
+        || Attributes.FindKind(type) is not null
         || (type is INamedTypeSymbol named && FindReadOnly(named) is not null)
         || IdentityExtractor.ImmutableCollections.Any(name => type.OriginalDefinition.Is(Collections, name));
 

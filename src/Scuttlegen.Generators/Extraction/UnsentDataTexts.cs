@@ -22,7 +22,7 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type)
                 field, new Fault($"it is private in '{Name(field.Owner)}', which another assembly declares", Wrap()));
         }
 
-        if (CodecAdvice.IsOutOfReach(field) && Attributes.Find(type, Attributes.Action) is null)
+        if (CodecAdvice.IsOutOfReach(field) && Attributes.FindKind(type) is null)
             return new UnsentData(field, new Fault($"another source generator adds it to '{Name(field.Owner)}'", CodecAdvice.For(type)));
 
         return new UnsentData(field, field.Symbol switch
@@ -89,5 +89,5 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type)
 
     private static string Name(INamedTypeSymbol owner) => TypeNames.Short(owner.WithNullableAnnotation(NullableAnnotation.NotAnnotated));
 
-    private string Wrap() => Attributes.Find(type, Attributes.Action) is null ? CodecAdvice.For(type) : DoNotDerive;
+    private string Wrap() => Attributes.FindKind(type) is null ? CodecAdvice.For(type) : DoNotDerive;
 }

@@ -13,8 +13,8 @@ internal sealed class Sender(long maxBytes, ILogger logger)
 {
     // As long as the transport accepts frames without delay, the thread that adds them also sends them. If a frame has to wait for the
     // transport, sending goes on later on another thread.
-    private readonly Channel<(TurnFrames Turn, long Size)> _waiting =
-        Channel.CreateUnbounded<(TurnFrames, long)>(
+    private readonly Channel<(TurnFrames Turn, long Size, bool IsEarly)> _waiting =
+        Channel.CreateUnbounded<(TurnFrames, long, bool)>(
             new UnboundedChannelOptions { SingleReader = true, AllowSynchronousContinuations = true });
 
     private long _waitingBytes;
@@ -34,14 +34,20 @@ internal sealed class Sender(long maxBytes, ILogger logger)
     /// Adds the frames of one turn of the driver's loop to the queue. If too many bytes wait already, the frames are dropped. Even then,
     /// <see cref="RunAsync"/> calls its <c>done</c> callback for the turn.
     /// </summary>
-    public void Add(TurnFrames turn)
+    public void Add(TurnFrames turn) => Add(turn, isEarly: false);
+
+    /// <summary>Adds frames of a turn that is still being stored. They may be lost, so the <c>done</c> callback is not called.</summary>
+    public void AddEarly(IReadOnlyCollection<(Source? Peer, byte[] Frame)> frames) =>
+        Add(new TurnFrames(frames, ReconciledPeers: [], DurableCount: 0, HasUnsent: false), isEarly: true);
+
+    private void Add(TurnFrames turn, bool isEarly)
     {
         if (Interlocked.Read(ref _waitingBytes) >= maxBytes) turn = turn with { Frames = [] };
 
         // Count 64 bytes for the turn itself, because even a turn without frames needs memory.
         var size = 64 + turn.Frames.Sum(static item => (long)item.Frame.Length);
         Interlocked.Add(ref _waitingBytes, size);
-        _waiting.Writer.TryWrite((turn, size));
+        _waiting.Writer.TryWrite((turn, size, isEarly));
     }
 
     /// <summary>Ends the queue: no more frames can be added. Those that wait are still sent.</summary>
@@ -55,13 +61,13 @@ internal sealed class Sender(long maxBytes, ILogger logger)
     /// <param name="abandoned">Cancelled when the store gives up sending. The frames that still wait are then dropped.</param>
     public async Task RunAsync(Func<ITransportLink?> link, Action<TurnFrames, Exception?> done, CancellationToken abandoned)
     {
-        await foreach (var (turn, size) in _waiting.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
+        await foreach (var (turn, size, isEarly) in _waiting.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
             var failure = link() is { } open && !abandoned.IsCancellationRequested
                 ? await SendAsync(open, turn, abandoned).ConfigureAwait(false)
                 : null;
             Interlocked.Add(ref _waitingBytes, -size);
-            done(turn, failure);
+            if (!isEarly) done(turn, failure);
         }
     }
 

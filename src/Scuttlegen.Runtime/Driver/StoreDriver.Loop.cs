@@ -37,6 +37,7 @@ internal sealed partial class StoreDriver<TState>
             (_framesProcessed, _storingSince) = (_framesReceived, _time.GetTimestamp());
         }
 
+        if (_turns.TakeEarlyFrames() is [_, ..] early) _sender.AddEarly(early);
         _notifier.TellImmediateSubscribers();
         await pauses.PauseIfDueAsync().ConfigureAwait(false);
         var beganStoring = _time.GetTimestamp();

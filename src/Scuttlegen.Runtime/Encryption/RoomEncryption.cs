@@ -138,22 +138,23 @@ internal sealed class RoomEncryption(StoreId store, IRoomCipher? cipher, HashSet
     /// <summary>Encrypts a snapshot or a message. The result is a nonce, then the ciphertext.</summary>
     /// <param name="purpose">Names what is encrypted. The result can be decrypted only for this purpose, and in this store.</param>
     /// <param name="plaintext">The bytes.</param>
+    /// <param name="author">If it is given, the result can be decrypted only for this source.</param>
     /// <returns>The result and its key; if the room has no key, <see langword="null"/> and the bytes as they are.</returns>
-    public (RoomKeyId? Key, byte[] Encrypted) Encrypt(string purpose, byte[] plaintext)
+    public (RoomKeyId? Key, byte[] Encrypted) Encrypt(string purpose, byte[] plaintext, Source? author = null)
     {
         if (cipher is null) return (null, plaintext);
         var key = cipher.CurrentKey;
         var encrypted = new byte[IRoomCipher.NonceSize + plaintext.Length + IRoomCipher.TagSize];
         var nonce = encrypted.AsSpan(0, IRoomCipher.NonceSize);
         cipher.DrawNonce(nonce);
-        cipher.Encrypt(key, nonce, AssociatedData(purpose), plaintext, encrypted.AsSpan(IRoomCipher.NonceSize));
+        cipher.Encrypt(key, nonce, AssociatedData(purpose, author), plaintext, encrypted.AsSpan(IRoomCipher.NonceSize));
         return (key, encrypted);
     }
 
     /// <summary>Decrypts a snapshot or a message. Without a <paramref name="key"/>, returns the bytes as they are.</summary>
     /// <returns>The plaintext; <see langword="null"/> if this peer does not have the key.</returns>
     /// <exception cref="WireFormatException">The bytes were not encrypted with this key, or for this purpose.</exception>
-    public ReadOnlyMemory<byte>? TryDecrypt(string purpose, RoomKeyId? key, ReadOnlyMemory<byte> encrypted)
+    public ReadOnlyMemory<byte>? TryDecrypt(string purpose, RoomKeyId? key, ReadOnlyMemory<byte> encrypted, Source? author = null)
     {
         if (key is not { } id) return encrypted;
         if (!Holds(id)) return null;
@@ -161,7 +162,7 @@ internal sealed class RoomEncryption(StoreId store, IRoomCipher? cipher, HashSet
         var plaintext = new byte[Math.Max(0, ciphertext.Length - IRoomCipher.NonceSize - IRoomCipher.TagSize)];
         return ciphertext.Length >= IRoomCipher.NonceSize + IRoomCipher.TagSize
             && cipher!.TryDecrypt(
-                id, ciphertext[..IRoomCipher.NonceSize], AssociatedData(purpose), ciphertext[IRoomCipher.NonceSize..], plaintext)
+                id, ciphertext[..IRoomCipher.NonceSize], AssociatedData(purpose, author), ciphertext[IRoomCipher.NonceSize..], plaintext)
             ? plaintext
             : throw new WireFormatException(WireFormatError.NotAllowed, 0, $"The {purpose} was not encrypted with the room key {id}");
     }
@@ -198,10 +199,11 @@ internal sealed class RoomEncryption(StoreId store, IRoomCipher? cipher, HashSet
         return inner;
     }
 
-    private byte[] AssociatedData(string purpose)
+    private byte[] AssociatedData(string purpose, Source? author = null)
     {
-        var id = new byte[StoreId.Size];
+        var id = new byte[StoreId.Size + (author is null ? 0 : Source.Size)];
         store.CopyTo(id);
+        author?.CopyTo(id.AsSpan(StoreId.Size));
         return [.. System.Text.Encoding.ASCII.GetBytes($"scuttlegen {purpose} 1"), .. id];
     }
 

@@ -81,6 +81,8 @@ internal sealed partial class FeedIntake
     /// <summary>The blocked authors, in ascending order.</summary>
     public ImmutableArray<PeerId> Blocked => [.. _blocked.Keys.Order()];
 
+    public bool IsBlocked(PeerId author) => _blocked.ContainsKey(author);
+
     /// <summary>The changes of feeds, in order, since the last call of <see cref="ClearChanges"/>.</summary>
     public List<FeedChange> Changes { get; } = [];
 

@@ -304,6 +304,9 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether a peer may write in a state; always if the state has no <see cref="AccessControl"/>.</summary>
     public virtual bool MayWriteIn(TState state, PeerId peer) => true;
 
+    /// <summary>The role of a peer in a state; that of a writer if the state has no <see cref="AccessControl"/>.</summary>
+    public virtual AccessRole RoleIn(TState state, PeerId peer) => AccessRole.Writer;
+
     /// <summary>Whether a state's <see cref="AccessControl"/> has removed a key, or revoked its person; never if it has none.</summary>
     public virtual bool IsRevokedIn(TState state, PeerId peer) => false;
 

@@ -12,7 +12,7 @@ internal sealed class TurnOutput
     private List<StoredProof>? _proofs;
     private Dictionary<Source, ulong>? _forgotten;
     private ChunkedList<StoredBatch>? _batches;
-    private List<(Source? Peer, byte[] Frame)>? _frames;
+    private List<(Source? Peer, byte[] Frame)>? _frames, _earlyFrames;
     private HashSet<Source>? _reconciledPeers;
     private List<StoreEvent>? _events;
 
@@ -44,6 +44,11 @@ internal sealed class TurnOutput
     /// <summary>The frames to send, in order. Each goes to one peer, or to all if its peer is <see langword="null"/>.</summary>
     public List<(Source? Peer, byte[] Frame)> Frames => _frames ??= [];
 
+    /// <summary>Frames that may be sent before anything is stored.</summary>
+    public List<(Source? Peer, byte[] Frame)> EarlyFrames => _earlyFrames ??= [];
+
+    public bool HasEarlyFrames => _earlyFrames is { Count: > 0 };
+
     /// <summary>
     /// Peers from which this peer has received all updates that it can accept now. The driver tells the transport
     /// (<see cref="ITransportLink.OnReconciled"/>).
@@ -63,7 +68,7 @@ internal sealed class TurnOutput
     {
         var taken = (TurnOutput)MemberwiseClone();
         (Self, _proofs, Cut, _forgotten, _batches, _frames, _reconciledPeers, _events) = (null, null, null, null, null, null, null, null);
-        ValuesBeforeCut = [];
+        (ValuesBeforeCut, _earlyFrames) = ([], null);
         return taken;
     }
 }

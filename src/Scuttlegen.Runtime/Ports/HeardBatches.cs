@@ -4,7 +4,8 @@ namespace Scuttlegen;
 
 /// <summary>
 /// Remembers which new batches arrived over a medium that reaches all its peers. When the store relays these batches, they are not sent
-/// over that medium again. If a peer on that medium has missed a batch, that peer pulls it. May be used from several threads.
+/// over that medium again. If a peer on that medium has missed a batch, that peer pulls it. Records of presence count as batches
+/// here. May be used from several threads.
 /// </summary>
 internal sealed class HeardBatches
 {
@@ -62,10 +63,10 @@ internal sealed class HeardBatches
 
             // Ignore the batches in other types of frames. The reply to a pull goes to one peer only, so the other peers may not have its
             // batches.
-            if (reader.ReadUInt32() != MessageType.Live || !readsBatches) return true;
+            var type = reader.ReadUInt32();
+            if (type is not (MessageType.Live or MessageType.Presence) || !readsBatches) return true;
             reader.ReadMessageHeader(1);
-            foreach (var section in BatchSection.ReadAll(ref reader))
-                batches.AddRange(section.Batches.Select(batch => (section.Source, batch.Header.LastSequence)));
+            batches = type == MessageType.Live ? ReadBatches(ref reader) : ReadPresence(ref reader);
             return true;
         }
         catch (WireFormatException)
@@ -73,5 +74,25 @@ internal sealed class HeardBatches
             // The store reads the frame, too, and reports the error.
             return false;
         }
+    }
+
+    private static List<(Source, ulong)> ReadBatches(ref CborReader reader) =>
+    [
+        .. BatchSection.ReadAll(ref reader)
+            .SelectMany(static section => section.Batches, static (section, batch) => (section.Source, batch.Header.LastSequence)),
+    ];
+
+    /// <summary>A record of presence is known by a hash. If two collide, a renewal makes up for the record that is not sent.</summary>
+    private static List<(Source, ulong)> ReadPresence(ref CborReader reader)
+    {
+        var records = new List<(Source, ulong)>();
+        for (var count = reader.ReadArrayHeader(); count > 0; count--)
+        {
+            var hash = default(HashCode);
+            hash.AddBytes(reader.ReadBytes());
+            records.Add((default, (uint)hash.ToHashCode()));
+        }
+
+        return records;
     }
 }

@@ -151,7 +151,7 @@ internal sealed class CutMaker<TState>(
             Bytes = written.CoveredBytes,
         };
         var bytes = record.ToBytes();
-        var signed = new SignedCut(bytes, _feeds.Signatures.SignCut(bytes));
+        var signed = new SignedCut(bytes, _feeds.Signatures.SignBytes(bytes));
 
         // A later cut in a signed store comes with the proof that this peer may make it. The first cut needs no proof, because the genesis
         // names the owner, who signs it. A store without signatures needs none, because every peer may cut the log.

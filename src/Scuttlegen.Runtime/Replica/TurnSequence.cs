@@ -71,11 +71,21 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
         return _storing = replica.TakeOutput();
     }
 
+    /// <summary>Takes the frames that may be sent while the turn is being stored. If nobody does, <see cref="Stored"/> returns them.</summary>
+    public (Source? Peer, byte[] Frame)[] TakeEarlyFrames()
+    {
+        if (_storing is not { HasEarlyFrames: true } output) return [];
+        (Source?, byte[])[] frames = [.. output.EarlyFrames];
+        output.EarlyFrames.Clear();
+        return frames;
+    }
+
     /// <summary>Notes that the output of the turn is durable, and starts the jobs that are due.</summary>
     /// <returns>The frames, which other peers may see only now.</returns>
     public TurnFrames Stored()
     {
         var output = _storing ?? throw new InvalidOperationException("No turn has ended since the last one was stored.");
+        output.Frames.InsertRange(0, TakeEarlyFrames());
         _storing = null;
         replica.Stored();
         StartJobs();

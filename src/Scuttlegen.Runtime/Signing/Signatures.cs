@@ -53,14 +53,18 @@ internal sealed class Signatures(StoreId store, ISigner? signer)
         return signer is null || signer.Verify(source.Peer, SignedMessage.OfSession(store, source, session, buffer).Bytes, signature);
     }
 
-    /// <summary>This peer's signature over a <see cref="CutRecord"/>; empty in a store without signatures.</summary>
-    public ReadOnlyMemory<byte> SignCut(ReadOnlySpan<byte> record)
+    /// <summary>This peer's signature over bytes that name their purpose and store; empty in a store without signatures.</summary>
+    public ReadOnlyMemory<byte> SignBytes(ReadOnlySpan<byte> record)
     {
         if (signer is null) return default;
         var signature = new byte[signer.SignatureSize];
         signer.Sign(record, signature);
         return signature;
     }
+
+    /// <summary>Whether a peer has signed bytes. Call this only if <see cref="AreRequired"/> is true.</summary>
+    public bool IsSignedBy(PeerId author, ReadOnlySpan<byte> record, ReadOnlySpan<byte> signature) =>
+        signer!.Verify(author, record, signature);
 
     /// <summary>Says why a <see cref="CutRecord"/> is not signed as this store requires; <see langword="null"/> if it is.</summary>
     /// <param name="record">The record.</param>

@@ -14,11 +14,14 @@ namespace Scuttlegen.Runtime;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OpenStore<TState>
 {
-    private OpenStore(StoreDriver<TState> driver, StoreSync<TState> sync) => (Driver, Sync) = (driver, sync);
+    private OpenStore(StoreDriver<TState> driver, StoreSync<TState> sync, StorePresence presence) =>
+        (Driver, Sync, Presence) = (driver, sync, presence);
 
     internal StoreDriver<TState> Driver { get; }
 
     internal StoreSync<TState> Sync { get; }
+
+    internal StorePresence Presence { get; }
 
     /// <summary>Called by generated code. Opens a store: reads the log from the storage, replays it and joins the transport.</summary>
     /// <exception cref="ArgumentException">
@@ -100,9 +103,10 @@ public sealed class OpenStore<TState>
             // slow there, and the caller is about to draw the state.
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
             var sync = new StoreSync<TState>(driver, tracker);
+            var presence = new StorePresence<TState>(driver, PresenceModule.AddTo(replica));
             await driver.StartAsync(StartServices(driver, sync, transport, logger), cancellationToken).ConfigureAwait(false);
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
-            return new OpenStore<TState>(driver, sync);
+            return new OpenStore<TState>(driver, sync, presence);
         }
         catch
         {

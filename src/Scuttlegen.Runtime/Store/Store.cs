@@ -18,13 +18,14 @@ namespace Scuttlegen;
 public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservable<TState>, IDisposable
 {
     private readonly StoreDriver<TState> _driver;
+    private readonly StorePresence _presence;
 
     /// <summary>Called by generated code.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     protected Store(OpenStore<TState> open)
     {
         ArgumentNullException.ThrowIfNull(open);
-        (_driver, StoreSync) = (open.Driver, open.Sync);
+        (_driver, StoreSync, _presence) = (open.Driver, open.Sync, open.Presence);
     }
 
     internal StoreDriver<TState> Driver => _driver;
@@ -32,6 +33,8 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     internal StoreSync<TState> StoreSync { get; }
 
     StoreSync ISyncedStore.Sync => StoreSync.Activate();
+
+    StorePresence ISyncedStore.Presence => _presence;
 
     /// <summary>The newest state. It includes every action that this peer has dispatched before.</summary>
     public TState State => _driver.State;

@@ -35,8 +35,10 @@ public static class StoreSyncExtensions
     }
 }
 
-/// <summary>A store with a sync status, whatever its state is.</summary>
+/// <summary>A store with a sync status and presence, whatever its state is.</summary>
 internal interface ISyncedStore
 {
     StoreSync Sync { get; }
+
+    StorePresence Presence { get; }
 }

@@ -18,7 +18,7 @@ public static class GossipFrame
             return reader.ReadUInt32() switch
             {
                 MessageType.Pull or MessageType.ChunkRequest or MessageType.Compare => GossipFrameUse.Asks,
-                MessageType.Greeting => GossipFrameUse.Greets,
+                MessageType.Greeting or MessageType.Presence => GossipFrameUse.Greets,
                 _ => GossipFrameUse.Tells,
             };
         }
@@ -45,7 +45,8 @@ public enum GossipFrameUse
     Asks,
 
     /// <summary>
-    /// The frame is a greeting. Two peers exchange greetings before one answers the other, so the frame must pass in both directions.
+    /// The frame must pass in both directions, and neither carries updates nor asks for any. It is a greeting, which two peers exchange
+    /// before one answers the other. Or it carries presence.
     /// </summary>
     Greets,
 }

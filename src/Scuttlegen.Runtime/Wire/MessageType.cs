@@ -2,7 +2,7 @@ namespace Scuttlegen.Wire;
 
 /// <summary>
 /// The types of messages between peers. A peer that receives an unknown type reports it if the number is odd, and ignores it if the number
-/// is even. The unused numbers up to 31 are reserved for messages about presence, such as who is online.
+/// is even. The unused numbers up to 31 are reserved for further messages about presence.
 /// </summary>
 internal static class MessageType
 {
@@ -38,6 +38,9 @@ internal static class MessageType
 
     /// <summary>Carries parts of a snapshot.</summary>
     public const uint Chunks = 15;
+
+    /// <summary>Carries records of presence. Peers of 0.1.0 and 0.2.0 ignore it.</summary>
+    public const uint Presence = 16;
 
     /// <summary>
     /// Helps to find the first update after which the states of two peers differ (<see cref="Wire.StateProbe"/>). Peers of 0.1.0 ignore it.
