@@ -1,0 +1,31 @@
+using Deque.AxeCore.Commons;
+using Deque.AxeCore.Playwright;
+using Microsoft.Playwright;
+using Xunit;
+
+namespace Scuttlegen.Tests.Shared;
+
+/// <summary>
+/// Checks a page with axe-core: <c>await page.AssertAccessibleAsync();</c> A test project links this file, and refers to the package
+/// Deque.AxeCore.Playwright.
+/// </summary>
+internal static class Accessibility
+{
+    /// <summary>Fails if what the page shows now has a serious or critical fault. The message names the rules and the elements.</summary>
+    public static async Task AssertAccessibleAsync(this IPage page)
+    {
+        // Else axe-core would describe each element that passes, too.
+        var result = await page.RunAxe(new AxeRunOptions { ResultTypes = [ResultType.Violations] });
+        var faults = result.Violations.Where(rule => rule.Impact is "serious" or "critical").Select(Describe).ToList();
+        Assert.True(faults.Count == 0, $"axe-core finds faults in {page.Url}:\n{string.Join('\n', faults)}");
+    }
+
+    private static string Describe(AxeResultItem rule) =>
+        $"{rule.Id} ({rule.Impact}): {rule.Help}{string.Concat(rule.Nodes.Select(Describe))}";
+
+    private static string Describe(AxeResultNode element)
+    {
+        var reasons = element.Any.Concat(element.All).Concat(element.None).Select(check => $"\n    {check.Message}");
+        return $"\n  {element.Html}{string.Concat(reasons)}";
+    }
+}
