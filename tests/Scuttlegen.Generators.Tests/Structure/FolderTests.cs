@@ -65,6 +65,7 @@ public sealed class FolderTests
             "Actions", "Archives", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload", "Ids",
             "Options", "Output", "Ports", "Replica", "Saving", "Sync", "Telemetry", "Wire",
         ],
+        ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Wire"],
     };
 
     private static readonly string[] Core =

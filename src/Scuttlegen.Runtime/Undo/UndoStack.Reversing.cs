@@ -1,0 +1,125 @@
+namespace Scuttlegen.Undo;
+
+/// <content>Undoes and redoes steps. Both reverse the last step of one list, and put the inverses on the other.</content>
+public sealed partial class UndoStack<TState>
+{
+    /// <summary>
+    /// Undoes the latest step, from its last update to its first. Rejected updates are dropped, and so is a step that has no others. If
+    /// others have left nothing to reverse, the step is used up without a dispatch.
+    /// </summary>
+    /// <remarks>If an inverse throws, the exception reaches the caller, and the stack drops that update.</remarks>
+    /// <returns>
+    /// Why an inverse would have no effect, such as the guard that refuses it. That inverse was not logged, and the rest of the step stays
+    /// on the stack. <see langword="null"/> if the step is undone, or if there is none.
+    /// </returns>
+    /// <exception cref="ActionRefusedException">An inverse does not belong to the store, or must be signed asynchronously.</exception>
+    /// <exception cref="StoreBusyException">Too many bytes still wait to be stored. The rest of the step stays on the stack.</exception>
+    /// <exception cref="StoreFaultedException">The store stopped.</exception>
+    /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
+    public UnappliedCause? Undo() => Call(() => Reverse(_undo, _redo));
+
+    /// <summary>Undoes the latest undo, by inverting its inverses.</summary>
+    /// <inheritdoc cref="Undo" path="/*[not(self::summary)]"/>
+    public UnappliedCause? Redo() => Call(() => Reverse(_redo, _undo));
+
+    private UnappliedCause? Reverse(List<Step> from, List<Step> to)
+    {
+        _latest = null;
+        if (FindStepThatCounts(from) is not { } step) return null;
+        var (inverses, isReversible) = (new Step(), true);
+        try
+        {
+            while (step.Count > 0)
+            {
+                var (notes, left) = (new List<object>(), 0);
+                DispatchAndRecord(_ => PrepareInverse(step, notes, out left), notes, inverse =>
+                {
+                    Shorten(step, left);
+                    if (inverse is null) return;
+                    if (inverses.Count == 0) Push(to, inverses);
+                    inverses.Add(inverse);
+
+                    // The other list must not skip an action that has no inverse.
+                    isReversible &= inverse.Actions.TrueForAll(recorded => _inverses.Has(recorded.Action));
+                    if (!isReversible) to.Clear();
+                });
+            }
+
+            return null;
+        }
+        catch (NothingToDispatchException stop)
+        {
+            return stop.Cause;
+        }
+        finally
+        {
+            if (step.Count == 0) _driver.Use(_ => from.Remove(step));
+        }
+    }
+
+    /// <summary>Drops the updates without effect from the last steps, until a step has some left.</summary>
+    private Step? FindStepThatCounts(List<Step> steps)
+    {
+        while (steps is [.., var step])
+        {
+            // Without an authority, the sync status learns of a refusal only some time later. So ask the history, without the lock.
+            var history = _driver.Use(replica =>
+                step.Exists(update => update.HistoryChanges != replica.HistoryChanges) ? replica.GetHistory() : null);
+            var verdicts = history is null ? [] : RecordedUpdate<TState>.Judge(history, step);
+            var isLeft = _driver.Use(replica =>
+            {
+                step.RemoveAll(update =>
+                    update.Stamp.Source != replica.Self || !verdicts.GetValueOrDefault(update.Stamp, MayCount(update)));
+                if (step.Count == 0) steps.Remove(step);
+                return step.Count > 0;
+            });
+            if (isLeft) return step;
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the actions of the next update that reverses a part of a step. Needs the store's lock.</summary>
+    /// <exception cref="NothingToDispatchException">Nothing is left to reverse, or the actions would have no effect.</exception>
+    private ActionGroup PrepareInverse(Step step, List<object> notes, out int left)
+    {
+        while (step is [.., var update])
+        {
+            Inversion? inversion = null;
+            try
+            {
+                // The source may have changed since the step was judged.
+                if (update.Stamp.Source == _replica.Self) inversion = _inverses.Invert(update, _replica, _driver.WallClock);
+            }
+            finally
+            {
+                // This also drops an update whose inverse throws. It would otherwise block all older steps.
+                if (inversion is not { Actions.Count: > 0 }) Shorten(step, 0);
+            }
+
+            if (inversion is not { Actions.Count: > 0 }) continue;
+            var group = _inverses.Kinds.Join(inversion.Actions);
+            if (_replica.FindObstacle(ActionGroup.KindIndex, group, _driver.WallClock) is { } cause)
+                throw new NothingToDispatchException(cause);
+            notes.AddRange(inversion.Notes);
+            left = inversion.Left;
+            return group;
+        }
+
+        throw new NothingToDispatchException(cause: null);
+    }
+
+    /// <summary>Keeps only the first actions of a step's last update.</summary>
+    private static void Shorten(Step step, int left)
+    {
+        var actions = step[^1].Actions;
+        actions.RemoveRange(left, actions.Count - left);
+        if (left == 0) step.RemoveAt(step.Count - 1);
+    }
+
+    /// <summary>The only way to leave the function that is given to <c>Dispatch</c> without an action.</summary>
+    private sealed class NothingToDispatchException(UnappliedCause? cause) : Exception
+    {
+        public UnappliedCause? Cause => cause;
+    }
+}
