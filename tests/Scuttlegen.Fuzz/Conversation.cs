@@ -1,6 +1,8 @@
 using Scuttlegen.Gossip;
+using Scuttlegen.Sync;
 using Scuttlegen.Tests;
 using Scuttlegen.Tests.Gossip;
+using Scuttlegen.Tests.Presence;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Fuzz;
@@ -49,6 +51,8 @@ internal sealed class Conversation
         var latecomer = Add(9);
         latecomer.Write(7);
         lab.Run(3);
+        PresenceModule.AddTo(a.Replica).Join(PresenceValue.Encode(new Pointer("here")));
+        lab.Run(0.01);
         StateProbes = [.. Diverge(a, b)];
         foreach (var peer in new[] { a, c }) peer.Replica.Leave();
         lab.Run(0.1);

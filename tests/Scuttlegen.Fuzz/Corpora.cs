@@ -1,5 +1,6 @@
 using Scuttlegen.Crdt;
 using Scuttlegen.Gossip;
+using Scuttlegen.Sync;
 using Scuttlegen.Tests;
 using Scuttlegen.Tests.Gossip;
 using Scuttlegen.Wire;
@@ -51,6 +52,7 @@ internal static class Corpora
             case MessageType.Compare: CompareMessage.Read(ref reader); break;
             case MessageType.Differences: DifferencesMessage.Read(ref reader); break;
             case MessageType.StateProbe: StateProbeMessage.Read(ref reader); break;
+            case MessageType.Presence: PresenceMessage.Read(ref reader); break;
             default: reader.SkipValue(); break;
         }
 

@@ -1,5 +1,7 @@
+using Scuttlegen.Sync;
 using Scuttlegen.Tests;
 using Scuttlegen.Tests.Gossip;
+using Scuttlegen.Tests.Presence;
 
 namespace Scuttlegen.Fuzz;
 
@@ -7,6 +9,7 @@ namespace Scuttlegen.Fuzz;
 internal sealed class FuzzedPeer
 {
     private readonly SynchronousDriver<Ledger> _driver;
+    private readonly PresenceModule _presence;
     private readonly SortedDictionary<string, long> _seen = new(StringComparer.Ordinal);
 
     public FuzzedPeer(LedgerTable table, Lab.Disk disk, StoreOptions options, Dice dice, Conversation conversation)
@@ -14,6 +17,7 @@ internal sealed class FuzzedPeer
         Disk = disk;
         Replica = new Replica<Ledger>(table, Lab.Store, disk.Self, options, new Random(dice.Below(int.MaxValue)), dice.Next, conversation.NewSigner(disk.Self.Peer), Conversation.Secret, conversation.NewCipher(dice.Below(1000)));
         disk.LoadInto(Replica);
+        _presence = PresenceModule.AddTo(Replica);
         Replica.Connected(TimeSpan.Zero);
         _driver = new SynchronousDriver<Ledger>(Replica, () => disk.Batches);
     }
@@ -32,7 +36,13 @@ internal sealed class FuzzedPeer
     /// <summary>How often what happened.</summary>
     public IReadOnlyDictionary<string, long> Seen => _seen;
 
-    public void Receive(byte[] frame, TimeSpan now) => _driver.Receive(frame, now);
+    public void Receive(byte[] frame, TimeSpan now)
+    {
+        _driver.Receive(frame, now);
+
+        // Presence is decrypted and decoded only when an application looks at it.
+        foreach (var shown in _presence.GetValues()) shown.Value.TryDecode<Pointer>(out _, out _);
+    }
 
     public void Dispatch(Dice dice) => Replica.Dispatch(LedgerTable.AddedKind, new Added(dice.Below(100)), dice.Below(1000));
 

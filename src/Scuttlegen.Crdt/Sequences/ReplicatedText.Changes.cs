@@ -37,13 +37,7 @@ public sealed partial class ReplicatedText
     public IReadOnlyList<Edit> PrepareEditsTo(string text, int? caret = null)
     {
         var packer = new TextEditPacker();
-        foreach (var difference in DifferencesTo(text, caret))
-        {
-            // Insertions come first: if dispatching stops half-way, the replaced text is still there.
-            if (difference.NewLength > 0) packer.Insert(PlaceOf(difference), text[difference.NewStart..difference.NewEnd]);
-            packer.Delete(PrepareDeletion(difference.OldStart, difference.OldLength));
-        }
-
+        foreach (var difference in DifferencesTo(text, caret)) Pack(packer, difference, text);
         return packer.Finish();
     }
 
@@ -77,6 +71,13 @@ public sealed partial class ReplicatedText
         }
 
         return new Edit(inserted, place, [.. deleted]);
+    }
+
+    // Insertions come first: if dispatching stops half-way, the replaced text is still there.
+    private void Pack(TextEditPacker packer, Difference difference, string text)
+    {
+        if (difference.NewLength > 0) packer.Insert(PlaceOf(difference), text[difference.NewStart..difference.NewEnd]);
+        packer.Delete(PrepareDeletion(difference.OldStart, difference.OldLength));
     }
 
     private List<Difference> DifferencesTo(string text, int? caret)

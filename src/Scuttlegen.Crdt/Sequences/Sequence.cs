@@ -39,7 +39,7 @@ internal partial struct Sequence<TSlice>
     /// <summary>What could not be integrated yet.</summary>
     public readonly WaitingPieces<TSlice> Waiting => _waiting;
 
-    private readonly Node Root => _root ?? Leaf<TSlice>.Empty;
+    public readonly Node Root => _root ?? Leaf<TSlice>.Empty;
 
     /// <summary>Whether nothing was changed since one was copied from the other.</summary>
     public readonly bool IsSameAs(in Sequence<TSlice> other) => Sharing.AreOne(_root, other._root) && _waiting.IsSameAs(other._waiting);
@@ -260,7 +260,7 @@ internal partial struct Sequence<TSlice>
     }
 
     /// <summary>The distance to the next integrated element of a run, <paramref name="count"/> if there is none, 0 if the first is one.</summary>
-    private readonly int DistanceToNext(Id first, int count)
+    public readonly int DistanceToNext(Id first, int count)
     {
         if (!TryGetElements(first.Author!, out var elements)) return count;
         var begin = first.Coordinate;

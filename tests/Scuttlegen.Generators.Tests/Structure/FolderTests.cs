@@ -58,12 +58,14 @@ public sealed class FolderTests
             "Actions", "Archives", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
             "Modules", "Order", "Ports", "Replica", "Wire",
         ],
+        ["Presence"] =
+            ["Actions", "Driver", "Encryption", "Events", "Feeds", "Generated", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
         ["HotReload"] = ["Driver"],
         ["Hosting"] = ["Driver", "Events", "History", "Ids", "Options", "Order", "Ports", "Replica", "Wire"],
         ["Store"] =
         [
             "Actions", "Archives", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload", "Ids",
-            "Options", "Output", "Ports", "Replica", "Saving", "Sync", "Telemetry", "Wire",
+            "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Telemetry", "Wire",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Wire"],
     };

@@ -1,0 +1,58 @@
+using Scuttlegen.Crdt;
+using Scuttlegen.Undo;
+
+namespace Scuttlegen.Editors;
+
+/// <summary>What an application says about the text of a box. See the parameters of <see cref="SharedTextBox{TState}"/>.</summary>
+internal sealed record TextBinding<TState>(Func<TState, ReplicatedText?> Text, Func<ReplicatedText.Edit, IGossipAction> Action)
+{
+    public UndoStack<TState>? Undo { get; init; }
+
+    public Func<TState, bool>? ReadOnly { get; init; }
+
+    public Func<PeerId, string?>? NameOf { get; init; }
+
+    public Action<ReplicatedText.Edit, UnappliedCause>? Refused { get; init; }
+}
+
+/// <summary>Reads a text from a store, and dispatches its edits.</summary>
+/// <param name="store">The store.</param>
+/// <param name="carets">The carets in that store.</param>
+internal sealed class StoreText<TState>(Store<TState> store, SharedCarets carets) : ISharedText
+{
+    private const int SearchedUpdates = 1024;
+
+    // Typing without a longer pause is one step of undo.
+    private static readonly TimeSpan TypingPause = TimeSpan.FromMilliseconds(500);
+
+    public required TextBinding<TState> Binding { get; set; }
+
+    public (ReplicatedText? Text, bool IsReadOnly) Read()
+    {
+        var state = store.State;
+        return Binding.Text(state) is { } text ? (text, Binding.ReadOnly?.Invoke(state) == true) : (null, true);
+    }
+
+    public UnappliedCause? TryDispatch(ReplicatedText.Edit edit, bool continues, out Dot dot)
+    {
+        dot = default;
+        IGossipAction[] action = [Binding.Action(edit)];
+        if (!store.CanDispatch(action, out var cause)) return cause;
+        var stamp = Binding.Undo?.Dispatch(action, continues ? TimeSpan.MaxValue : TypingPause) ?? store.Dispatch(action);
+
+        // The update is nearly always the last. If it is not found, as when it has just moved to a new source, any dot that is not in use
+        // will do: the next patch replaces these characters by equal ones.
+        var update = store.History.Backwards().Take(SearchedUpdates).FirstOrDefault(update => update.Stamp == stamp);
+        dot = update.Stamp == stamp ? new Dot(stamp.Source, update.Sequence, 0) : new Dot(stamp.Source, ulong.MaxValue - stamp.Time, 0);
+        return null;
+    }
+
+    public void Refuse(ReplicatedText.Edit edit, UnappliedCause cause) => Binding.Refused?.Invoke(edit, cause);
+
+    // If a guard refuses, the text stays as it is, which the user sees.
+    public void Run(Command command) => _ = command == Command.Undo ? Binding.Undo?.Undo() : Binding.Undo?.Redo();
+
+    public void Select(ReplicatedText text, Selection? selection) => carets.Select(text, selection);
+
+    public IReadOnlyList<Caret> FindCarets(ReplicatedText text) => carets.Find(text, Binding.NameOf);
+}
