@@ -108,7 +108,7 @@ export class CaretOverlay {
         }
     }
 
-    // While an input method composes, the box may be shorter than the indices expect.
+    // A script may have shortened the text without an event.
     #measure(start, end) {
         const range = new Range(), last = this.#text.length;
         range.setStart(this.#text, Math.min(start, last - 1));

@@ -43,9 +43,8 @@ export class Exchange {
 
     /** Call it when the user may have changed the text or the selection. */
     update() {
-        if (this.#isComposing) return;
         this.#read();
-        if (this.#waiting.length === 0 && (this.#hasNews || this.#unsent.length > 0)) this.#send({});
+        if (!this.#isComposing && this.#waiting.length === 0 && (this.#hasNews || this.#unsent.length > 0)) this.#send({});
     }
 
     /** Sends all changes now, without waiting for an answer. They then reach .NET before whatever the user does next. */
@@ -65,7 +64,6 @@ export class Exchange {
 
     /** While an input method composes a word, the text must stay as it is, and its parts must not be sent. */
     setComposing(isComposing) {
-        if (isComposing) this.#read();
         this.#isComposing = isComposing;
         if (isComposing) return;
         const held = this.#held;

@@ -31,7 +31,7 @@ public sealed class SeededExchangeTests
             var accepted = log.Where(static entry => !entry.IsRejected).ToList();
             var expected = accepted.SelectMany(static entry => LettersOf(entry.Edit.Text)).Except(accepted.SelectMany(static e => e.Deleted));
             var text = peers[0].Read().Text!.ToString();
-            Assert.True(expected.Order().SequenceEqual(LettersOf(text).Order()), $"Seed {seed}: {text}");
+            Assert.Equal($"Seed {seed}: {string.Concat(expected.Order())}", $"Seed {seed}: {string.Concat(LettersOf(text).Order())}");
             typing.AssertAllShow(text, seed);
             typing.AssertNothingLost(
                 log.SelectMany(static entry => LettersOf(entry.Edit.Text)), log.SelectMany(static entry => entry.Deleted), seed);
