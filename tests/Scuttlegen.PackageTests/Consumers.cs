@@ -9,7 +9,7 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     private string[] _lines = [];
 
     /// <summary>The kinds of applications that the templates create.</summary>
-    public static readonly string[] Kinds = ["console", "blazor", "server"];
+    public static readonly string[] Kinds = ["console", "blazor", "server", "offline"];
 
     /// <summary>What building all of them printed.</summary>
     public string Output { get; private set; } = "";
