@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 
 namespace Scuttlegen.Rooms;
 
@@ -28,4 +29,17 @@ public sealed record RoomAccess
 
     /// <summary>The application's own roles, in ordinal order.</summary>
     public ImmutableArray<string> Roles { get; }
+
+    /// <summary>Whether both values have the same role, name and roles.</summary>
+    public bool Equals(RoomAccess? other) =>
+        other is not null && Role == other.Role && Name == other.Name && Roles.SequenceEqual(other.Roles);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Role, Name, Roles.Length);
+
+    private bool PrintMembers(StringBuilder builder)
+    {
+        builder.Append("Role = ").Append(Role).Append(", Name = ").Append(Name).Append(", Roles = [").AppendJoin(", ", Roles).Append(']');
+        return true;
+    }
 }
