@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using System.Security.Claims;
 
 namespace Scuttlegen.Rooms;
@@ -10,6 +12,9 @@ namespace Scuttlegen.Rooms;
 /// <typeparam name="TState">The state of a room.</typeparam>
 public sealed class RoomHost<TState>
 {
+    // All connections share the database, so a list must not hold it for long.
+    private const int NamesPerQuery = 256;
+
     internal RoomHost(HostParts<TState> parts) => (Parts, Rooms) = (parts, new OpenRooms<TState>(parts, Sessions.NoteChanged));
 
     internal HostParts<TState> Parts { get; }
@@ -18,8 +23,37 @@ public sealed class RoomHost<TState>
 
     internal Sessions<TState> Sessions { get; } = new();
 
+    /// <summary>
+    /// Whether a room can have this name: 1 to 64 of the characters <c>a</c> to <c>z</c>, <c>0</c> to <c>9</c>, <c>-</c> and <c>_</c>,
+    /// beginning with a letter or a digit. If a name comes from a request, check it before <see cref="CreateAsync"/>.
+    /// </summary>
+    /// <param name="room">Any text.</param>
+    [SuppressMessage("Performance", "CA1822", Justification = "Callers have a host, and would have to name its state for a static call.")]
+    public bool IsValidName([NotNullWhen(true)] string? room) => RoomMessage.IsName(room);
+
+    /// <summary>Whether a room was created. This does not open it. Rooms are never deleted, so a positive answer stays true.</summary>
+    /// <param name="room">Any text.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    public Task<bool> ExistsAsync(string? room, CancellationToken cancellationToken = default) =>
+        Task.Run(() => IsValidName(room) && Rooms.FindVersion(room) is not null, cancellationToken);
+
+    /// <summary>
+    /// Lists the names of all rooms in ordinal order, whoever may enter them. This opens none. A room that is created meanwhile may be
+    /// missing.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the enumeration.</param>
+    public async IAsyncEnumerable<string> ListAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
+    {
+        var after = "";
+        while (await Task.Run(() => Parts.Rooms.FindNames(after, NamesPerQuery), cancellationToken).ConfigureAwait(false) is [_, ..] names)
+        {
+            foreach (var name in names) yield return name;
+            after = names[^1];
+        }
+    }
+
     /// <summary>Creates an empty room. Nothing else does, so users cannot fill the disk with invented names.</summary>
-    /// <param name="room">The name: 1 to 64 of the characters <c>a</c> to <c>z</c>, <c>0</c> to <c>9</c>, <c>-</c> and <c>_</c>.</param>
+    /// <param name="room">The name: see <see cref="IsValidName"/>.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>Whether the room is new. If not, it stays as it is.</returns>
     /// <exception cref="ArgumentException">No room can have this name.</exception>
@@ -41,7 +75,7 @@ public sealed class RoomHost<TState>
     /// </summary>
     /// <param name="room">The room's name.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <exception cref="KeyNotFoundException">There is no such room.</exception>
+    /// <exception cref="KeyNotFoundException">There is no such room: see <see cref="ExistsAsync"/>.</exception>
     /// <exception cref="IOException">The room cannot be opened, or too many rooms are in use.</exception>
     public async Task<TState> ReadAsync(string room, CancellationToken cancellationToken = default)
     {

@@ -54,6 +54,10 @@ internal sealed class RoomList(Database database)
 
     public void NoteResumed(string name) => database.Execute("UPDATE room SET resumes = 0, updates = 0 WHERE name = @0", name);
 
+    /// <summary>The next rooms after a name.</summary>
+    public List<string> FindNames(string after, int count) => database.Query(
+        "SELECT name FROM room WHERE name > @0 ORDER BY name LIMIT @1", static row => row.GetString(0), after, count);
+
     /// <summary>The next due rooms after a name.</summary>
     public List<string> FindDue(string after, int count) => database.Query(
         "SELECT name FROM room WHERE due > 0 AND name > @0 ORDER BY name LIMIT @1", static row => row.GetString(0), after, count);
