@@ -14,13 +14,11 @@ public sealed class PackageContentTests(Packages packages)
         "analyzers/dotnet/cs/Scuttlegen.Generators.dll",
     ];
 
-    private static readonly string[] StaticWebAssets =
+    private static readonly string[] EditorAssets =
+        ["staticwebassets/carets.js", "staticwebassets/changes.js", "staticwebassets/exchange.js", "staticwebassets/text-box.js"];
+
+    private static readonly string[] BrowserAssets =
     [
-        "build/Microsoft.AspNetCore.StaticWebAssetEndpoints.props",
-        "build/Microsoft.AspNetCore.StaticWebAssets.props",
-        "build/Scuttlegen.Browser.props",
-        "buildMultiTargeting/Scuttlegen.Browser.props",
-        "buildTransitive/Scuttlegen.Browser.props",
         "staticwebassets/indexedDb.js",
         "staticwebassets/inspector.js",
         "staticwebassets/libsodium.js",
@@ -49,6 +47,7 @@ public sealed class PackageContentTests(Packages packages)
             "Scuttlegen.Browser",
             "Scuttlegen.Crdt",
             "Scuttlegen.Ed25519",
+            "Scuttlegen.Editors",
             "Scuttlegen.Encryption",
             "Scuttlegen.EntityFrameworkCore",
             "Scuttlegen.Inspector",
@@ -75,6 +74,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Ed25519")]
     [InlineData("Scuttlegen.Encryption")]
     [InlineData("Scuttlegen.Inspector")]
+    [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
     [InlineData("Scuttlegen.Rooms")]
@@ -85,8 +85,18 @@ public sealed class PackageContentTests(Packages packages)
     {
         string[] expected = ["README.md", $"{package}.nuspec", $"lib/net10.0/{package}.dll", $"lib/net10.0/{package}.xml"];
         if (package == "Scuttlegen.Runtime") expected = [.. expected, .. Roslyn, .. Build];
-        if (package == "Scuttlegen.Browser") expected = [.. expected, .. StaticWebAssets];
+        if (package == "Scuttlegen.Browser") expected = [.. expected, .. BrowserAssets, .. PropsOfAssets()];
+        if (package == "Scuttlegen.Editors") expected = [.. expected, .. EditorAssets, .. PropsOfAssets()];
         Assert.Equal(expected.Order(StringComparer.Ordinal), packages.Files(package));
+
+        string[] PropsOfAssets() =>
+        [
+            "build/Microsoft.AspNetCore.StaticWebAssetEndpoints.props",
+            "build/Microsoft.AspNetCore.StaticWebAssets.props",
+            $"build/{package}.props",
+            $"buildMultiTargeting/{package}.props",
+            $"buildTransitive/{package}.props",
+        ];
     }
 
     [Theory]
@@ -103,6 +113,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Blazor", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Browser", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Inspector", "Scuttlegen.Runtime", "Scuttlegen.Streams")]
+    [InlineData("Scuttlegen.Editors", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Crdt")]
     [InlineData("Scuttlegen.Testing", "CsCheck", "Scuttlegen.Crdt")]
     public void A_package_depends_on_genuine_packages_alone(string package, params string[] dependencies)
     {
@@ -139,6 +150,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Ed25519")]
     [InlineData("Scuttlegen.Encryption")]
     [InlineData("Scuttlegen.Inspector")]
+    [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
     [InlineData("Scuttlegen.Rooms")]
@@ -170,6 +182,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Ed25519")]
     [InlineData("Scuttlegen.Encryption")]
     [InlineData("Scuttlegen.Inspector")]
+    [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
     [InlineData("Scuttlegen.Rooms")]

@@ -1,7 +1,7 @@
 namespace Scuttlegen;
 
 /// <summary>
-/// Marks a record, class or struct as an action that is reduced on this peer only, such as a moved cursor, a selection or a draft. The
+/// Marks a record, class or struct as an action that is reduced on this peer only, such as a filter, a selection or a draft. The
 /// action gets a <see cref="Stamp"/>, and so a place in the order, but is never gossiped, stored or encoded. So its members may be of any
 /// type.
 /// </summary>

@@ -30,6 +30,7 @@ public sealed partial class ExampleTests
     [InlineData("reference/events.md")]
     [InlineData("how-to/make-things-final.md")]
     [InlineData("how-to/people.md")]
+    [InlineData("how-to/presence.md")]
     [InlineData("how-to/protect.md")]
     [InlineData("how-to/sync-status.md")]
     [InlineData("how-to/test.md", "Simulated networks")]
@@ -41,16 +42,17 @@ public sealed partial class ExampleTests
         var examples = Example().Matches(text).Select(static example => example.Groups[1].Value).ToList();
         Assert.NotEmpty(examples);
 
-        // A page may declare stores of its own.
-        var declarations = examples.Where(static example => example.Contains("[GossipStore(", StringComparison.Ordinal)).ToList();
-        var declared = declarations.Count == 0 ? Board : string.Join('\n', declarations);
+        // A page may declare types of its own, and stores.
+        var declarations = examples.FindAll(Declaration().IsMatch);
+        var declared = string.Join('\n', declarations);
+        var stores = declared.Contains("[GossipStore(", StringComparison.Ordinal) ? "" : Board;
         foreach (var example in examples.Except(declarations))
         {
             var opening = example.Contains("var store = ", StringComparison.Ordinal)
                 ? ""
-                : $"await using var store = await {StoreName().Match(declared).Groups[1].Value}.OpenAsync();\n";
+                : $"await using var store = await {StoreName().Match(declared + stores).Groups[1].Value}.OpenAsync();\n";
             var program = $"using Scuttlegen;\nusing Scuttlegen.Testing;\n{example.Insert(Usings().Match(example).Length, opening)}";
-            var files = new Dictionary<string, string> { ["Board.cs"] = declared, ["Program.cs"] = program };
+            var files = new Dictionary<string, string> { ["Board.cs"] = stores, ["Types.cs"] = declared, ["Program.cs"] = program };
             var (_, findings) = await Compiler.CompileAsync(files, runAnalyzers: false, TestContext.Current.CancellationToken);
             Assert.Empty(findings);
         }
@@ -85,6 +87,9 @@ public sealed partial class ExampleTests
 
     [GeneratedRegex(@"\A(using [\w.]+;\n)*")]
     private static partial Regex Usings();
+
+    [GeneratedRegex(@"\[(GossipStore\(|Presence\])")]
+    private static partial Regex Declaration();
 
     [GeneratedRegex(@"partial class (\w+Store)")]
     private static partial Regex StoreName();
