@@ -10,7 +10,7 @@ namespace Scuttlegen.Rooms;
 /// authority. <see cref="RoomsExtensions.AddRooms"/> registers it. All members may be called from any thread.
 /// </summary>
 /// <typeparam name="TState">The state of a room.</typeparam>
-public sealed class RoomHost<TState>
+public sealed partial class RoomHost<TState>
 {
     // All connections share the database, so a list must not hold it for long.
     private const int NamesPerQuery = 256;

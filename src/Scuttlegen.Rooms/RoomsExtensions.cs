@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -8,7 +9,11 @@ namespace Scuttlegen.Rooms;
 /// <summary>Makes an ASP.NET Core application the host of many rooms.</summary>
 public static class RoomsExtensions
 {
-    /// <summary>Registers a <see cref="RoomHost{TState}"/>. The state needs a property of the type <see cref="AccessControl"/>.</summary>
+    /// <summary>
+    /// Registers a <see cref="RoomHost{TState}"/>. The host writes its users into the state's property of the type
+    /// <see cref="AccessControl"/>. Without such a property, rooms have no owner, persons or authority, and the host only keeps and relays
+    /// their updates.
+    /// </summary>
     /// <typeparam name="TStore">The store of a room.</typeparam>
     /// <typeparam name="TState">Its state.</typeparam>
     /// <param name="services">The application's services.</param>
@@ -17,7 +22,7 @@ public static class RoomsExtensions
     /// Sets the host's key, for example with <c>UseEd25519("server.key")</c>, and other options of each room. It gets the room's name in
     /// <see cref="StoreOptions.Room"/>. The host sets the storage, the transport and the genesis itself.
     /// </param>
-    /// <exception cref="InvalidOperationException">The state has no access control, or its rooms are registered already.</exception>
+    /// <exception cref="InvalidOperationException">The rooms of this state are registered already.</exception>
     public static RoomsBuilder<TState> AddRooms<TStore, TState>(
         this IServiceCollection services,
         Func<Func<StoreOptions, StoreOptions>, CancellationToken, ValueTask<TStore>> open,
@@ -44,11 +49,16 @@ public static class RoomsExtensions
     /// Maps the endpoint to which the <see cref="RoomSet{TStore}"/> of each device connects. Only signed-in users get in, with the claim
     /// <c>sub</c> or <c>ClaimTypes.NameIdentifier</c>. A connection is closed when its sign-in expires.
     /// </summary>
+    /// <remarks>
+    /// If the state has no <see cref="AccessControl"/>, the path names the room, as in <c>/gossip/{room}</c>, and each store connects with
+    /// <c>UseWebSocket</c>. Then <see cref="RoomsBuilder{TState}.Authorize"/> is also asked about anonymous users, and only its role
+    /// counts. The host knows no devices, so a changed answer takes up to five minutes.
+    /// </remarks>
     /// <typeparam name="TState">The state of a room.</typeparam>
     /// <param name="endpoints">The application.</param>
     /// <param name="pattern">The path of the endpoint.</param>
     /// <param name="allowedOrigins">The origins of other sites whose pages may connect, such as <c>https://app.example</c>.</param>
-    /// <exception cref="InvalidOperationException">The rooms are not registered, or a setting is missing.</exception>
+    /// <exception cref="InvalidOperationException">The rooms are not registered, or a setting or <c>{room}</c> is missing.</exception>
     /// <exception cref="IOException">The folder or the key cannot be opened.</exception>
     public static IEndpointConventionBuilder MapRooms<TState>(
         this IEndpointRouteBuilder endpoints, string pattern, params IEnumerable<string> allowedOrigins)
@@ -56,9 +66,20 @@ public static class RoomsExtensions
         ArgumentNullException.ThrowIfNull(endpoints);
         var host = endpoints.ServiceProvider.GetService<RoomHost<TState>>()
             ?? throw new InvalidOperationException($"Call AddRooms for '{typeof(TState).Name}' before builder.Build().");
+        var hasOwner = host.Parts.Settings.HasOwner;
+        if (!hasOwner && RoutePatternFactory.Parse(pattern).GetParameter(PeersEndpoint<TState>.Parameter) is null)
+        {
+            throw new InvalidOperationException(
+                $"A host writes its users into the state of each room. Give '{typeof(TState).Name}' a public property of the type "
+                + $"{nameof(AccessControl)}, and begin it with {nameof(AccessControl)}.{nameof(AccessControl.Initial)}. For rooms without "
+                + "users, put {room} into the path.");
+        }
+
         var pipeline = endpoints.CreateApplicationBuilder();
         pipeline.UseWebSockets();
-        pipeline.Run(new RoomsEndpoint<TState>(host, [.. allowedOrigins], endpoints.ServiceProvider).AnswerAsync);
+        pipeline.Run(hasOwner
+            ? new RoomsEndpoint<TState>(host, [.. allowedOrigins], endpoints.ServiceProvider).AnswerAsync
+            : new PeersEndpoint<TState>(host, [.. allowedOrigins], endpoints.ServiceProvider).AnswerAsync);
         return endpoints.Map(pattern, pipeline.Build()).WithDisplayName($"Rooms at {pattern}");
     }
 

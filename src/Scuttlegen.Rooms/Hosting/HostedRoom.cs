@@ -59,7 +59,7 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
     public static async Task<HostedRoom<TState>> OpenAsync(HostParts<TState> host, string name, Action<string> changed)
     {
         var listed = host.Rooms.BeginOpening(name);
-        if (listed.Genesis.Owner != host.Key)
+        if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
         var (room, path) = (new HostedRoom<TState>(host, listed, changed), host.PathOf(name));
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -78,7 +78,7 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
         StoreOptions Configure(StoreOptions options) => room.Attach(
             host.Configure(options with { Room = name }).UseSqlite(path).UseTransport(_ => room.Transport)
                 with
-            { Room = name, Genesis = listed.Genesis });
+            { Room = name, Genesis = host.Settings.HasOwner ? listed.Genesis : null });
     }
 
     /// <inheritdoc cref="RoomMembers{TState}.UpdateAsync"/>
@@ -131,8 +131,7 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
 
         // If something keeps the authority from resuming, the room still opens, and its health says why.
         if (_listed.Resumes) await ResumeAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var access = _host.Settings.AccessIn(Store.State);
-        foreach (var key in _host.Devices.RemovedIn(Name).Where(key => !access.IsRemoved(key)))
+        foreach (var key in _host.Devices.RemovedIn(Name).Where(key => !_host.Settings.AccessIn(Store.State).IsRemoved(key)))
             await UpdateMemberAsync(key, known: null, stop).ConfigureAwait(false);
         _loops = [FollowAsync(stop), _members.RunAsync(Store, stop), .. _projections.Select(loop => loop.RunAsync(stop))];
         if (!Effects.IsEmpty) _loops = [.. _loops, RunEffectsAsync(stop)];

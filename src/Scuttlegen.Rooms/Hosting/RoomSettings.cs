@@ -9,6 +9,10 @@ namespace Scuttlegen.Rooms;
 internal sealed record RoomSettings<TState>(
     Func<Func<StoreOptions, StoreOptions>, CancellationToken, Task<Store<TState>>> Open, Func<StoreOptions, StoreOptions> Configure)
 {
+    private readonly PropertyInfo? _access = Array.Find(
+        typeof(TState).GetProperties(BindingFlags.Public | BindingFlags.Instance),
+        static property => property.PropertyType == typeof(AccessControl));
+
     public string? Folder { get; set; }
 
     public Func<ClaimsPrincipal, string, IServiceProvider, Task<RoomAccess?>>? Authorize { get; set; }
@@ -21,21 +25,17 @@ internal sealed record RoomSettings<TState>(
 
     public TimeSpan IdleTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Returns the slice of a state that says who may write.</summary>
-    public Func<TState, AccessControl> AccessIn { get; } = FindAccess();
+    /// <summary>Peers create rooms by connecting while the host has fewer than this.</summary>
+    public int MaxOnDemand { get; set; }
+
+    /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
+    public bool HasOwner => _access is not null;
 
     /// <summary>Changes with the projections, and with the code that computes the state; empty if there are no projections.</summary>
     public string ProjectionBuild => Projections.Count == 0
         ? ""
         : $"{typeof(TState).Module.ModuleVersionId} {string.Join(' ', Projections.Select(static projection => projection.Build))}";
 
-    private static Func<TState, AccessControl> FindAccess()
-    {
-        var properties = typeof(TState).GetProperties(BindingFlags.Public | BindingFlags.Instance);
-        return Array.Find(properties, static property => property.PropertyType == typeof(AccessControl)) is { } access
-            ? state => (AccessControl)access.GetValue(state)!
-            : throw new InvalidOperationException(
-                $"A host writes its users into the state of each room. Give '{typeof(TState).Name}' a public property of the type "
-                + $"{nameof(AccessControl)}, and begin it with {nameof(AccessControl)}.{nameof(AccessControl.Initial)}.");
-    }
+    /// <summary>Returns the slice of a state that says who may write. Needs <see cref="HasOwner"/>.</summary>
+    public AccessControl AccessIn(TState state) => (AccessControl)_access!.GetValue(state)!;
 }

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Scuttlegen.AspNetCore;
+using Scuttlegen.Streams;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Connects ordinary stores to rooms without access control. Each WebSocket takes part in the room that its path names.</summary>
+internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArray<string> allowedOrigins, IServiceProvider services)
+{
+    public const string Parameter = "room";
+
+    private readonly HostParts<TState> _parts = host.Parts;
+    private readonly WebSocketGate _gate = new(
+        "This address is for Scuttlegen stores, which connect to it with a WebSocket.",
+        allowedOrigins,
+        closesOnExpiry: true,
+        services,
+        host.Parts.Logger);
+
+    public Task AnswerAsync(HttpContext context) => _gate.AdmitAsync(context, AdmitAsync);
+
+    private async Task AdmitAsync(HttpContext context, Admission admission)
+    {
+        var room = context.GetRouteValue(Parameter) as string ?? "";
+        AccessRole? role;
+        OpenRooms<TState>.Use? use;
+        try
+        {
+            role = RoomMessage.IsName(room) ? await AuthorizeAsync(context, room, admission.Ended).ConfigureAwait(false) : null;
+            use = role is not null && (host.Rooms.FindVersion(room) is not null || _parts.TryCreateOnDemand(room))
+                ? await host.Rooms.UseAsync(room, isVisit: true, admission.Ended).ConfigureAwait(false)
+                : null;
+        }
+        catch (Exception failure)
+        {
+            // Authorize is the application's code, and may throw anything. The peer is not told what.
+            if (!admission.Ended.IsCancellationRequested) _parts.Logger.RoomNotEntered(failure, room, admission.Remote);
+            await WebSocketGate.RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, "The host cannot open the room now.")
+                .ConfigureAwait(false);
+            return;
+        }
+
+        // A forbidden room looks like one that does not exist.
+        using (use)
+        {
+            if (use is not null) await ServeAsync(context, admission, use.Room, role).ConfigureAwait(false);
+            else await WebSocketGate.RefuseAsync(context, StatusCodes.Status404NotFound, "There is no such room.").ConfigureAwait(false);
+        }
+    }
+
+    private async Task ServeAsync(HttpContext context, Admission admission, HostedRoom<TState> room, AccessRole? role)
+    {
+        var transport = new StreamTransport(new() { Referrals = false, TimeProvider = _parts.Time, LoggerFactory = _parts.Loggers });
+        await using var closing = transport.ConfigureAwait(false);
+        var dropped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var visitor = await room.Transport.AddAsync(transport, role == AccessRole.Writer, () => dropped.TrySetResult())
+            .ConfigureAwait(false);
+        await using var leaving = visitor.ConfigureAwait(false);
+        var socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
+        var closed = transport.AddConnection(socket.ToStream(), remote: admission.Remote).Closed;
+
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(admission.Ended);
+        var watching = WatchAccessAsync(context, room.Name, role, end.Token);
+        await Task.WhenAny(closed, dropped.Task, watching).ConfigureAwait(false);
+        await end.CancelAsync().ConfigureAwait(false);
+        await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Completes when the user's role has changed. The connection then ends, and the peer asks again.</summary>
+    private async Task WatchAccessAsync(HttpContext context, string room, AccessRole? role, CancellationToken end)
+    {
+        using var timer = new PeriodicTimer(HostParts<TState>.RecheckInterval, _parts.Time);
+        while (await timer.WaitForNextTickAsync(end).ConfigureAwait(false))
+        {
+            try
+            {
+                if (await AuthorizeAsync(context, room, end).ConfigureAwait(false) != role) return;
+            }
+            catch (Exception failure) when (!end.IsCancellationRequested)
+            {
+                _parts.Logger.AccessNotChecked(failure, room);
+            }
+        }
+    }
+
+    private async Task<AccessRole?> AuthorizeAsync(HttpContext context, string room, CancellationToken cancellationToken) =>
+        (await _parts.AuthorizeAsync(new SignedInUser(default, context.User), room, cancellationToken).ConfigureAwait(false)).Access?.Role;
+}

@@ -1,0 +1,57 @@
+using Scuttlegen.Sqlite;
+
+namespace Scuttlegen.Rooms;
+
+public sealed partial class RoomHost<TState>
+{
+    /// <summary>
+    /// Creates a room from the SQLite log of a store that ran without a host. The host works with a copy, so the file keeps its updates.
+    /// A room with an authority then pauses as after a restore, until <see cref="ResumeAsync"/> is called.
+    /// </summary>
+    /// <param name="room">The room's name. It must have been the store's <see cref="StoreOptions.Room"/>.</param>
+    /// <param name="path">The log. No store may have it open.</param>
+    /// <param name="genesis">
+    /// The store's genesis, whose owner is the host's key; <see langword="null"/> if the state has no <see cref="AccessControl"/>.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the call. There is then no such room.</param>
+    /// <returns>Whether the room is new. If not, it stays as it is, so a server can call this method at each start.</returns>
+    /// <exception cref="ArgumentException">No room can have this name, or the genesis does not suit the host.</exception>
+    /// <exception cref="IOException">The log is missing, open, damaged, or that of another store or room.</exception>
+    public async Task<bool> ImportAsync(string room, string path, Genesis? genesis = null, CancellationToken cancellationToken = default)
+    {
+        RoomMessage.CheckName(room);
+        ArgumentException.ThrowIfNullOrEmpty(path);
+        if (!Parts.Settings.HasOwner && genesis is not null)
+            throw new ArgumentException($"'{typeof(TState).Name}' has no access control, so its rooms have no genesis.", nameof(genesis));
+        if (Parts.Settings.HasOwner && genesis?.Owner != Parts.Key)
+            throw new ArgumentException($"Pass the store's genesis. Its owner must be the host's key, {Parts.Key}.", nameof(genesis));
+        if (Parts.Rooms.FindVersion(room) is not null) return false;
+
+        // If the list of rooms was lost, an earlier copy may hold newer updates. So it is only checked, and never replaced.
+        var copy = Parts.PathOf(room);
+        var isCopied = File.Exists(copy);
+        if (!isCopied && !File.Exists(path)) throw new FileNotFoundException($"There is no log '{path}'.", path);
+        var log = new SqliteFeedStorage(isCopied ? copy : path);
+        await using (log.ConfigureAwait(false))
+        {
+            await log.OpenAsync(await FindIdAsync(room, genesis, cancellationToken).ConfigureAwait(false), cancellationToken)
+                .ConfigureAwait(false);
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            if (!isCopied) await log.BackupAsync(copy, cancellationToken).ConfigureAwait(false);
+        }
+
+        var isNew = Parts.Rooms.Add(room, genesis ?? Genesis.Create(Parts.Key, room), isDue: Parts.Settings.Projections.Count > 0);
+        if (isNew) Sessions.NoteChanged(room);
+        return isNew;
+    }
+
+    /// <summary>The id depends on the store's name, which only an open store tells. So this opens an empty one in memory.</summary>
+    private async Task<StoreId> FindIdAsync(string room, Genesis? genesis, CancellationToken cancellationToken)
+    {
+        var store = await Parts.Settings.Open(Configure, cancellationToken).ConfigureAwait(false);
+        await using (store.ConfigureAwait(false)) return store.StoreId;
+
+        StoreOptions Configure(StoreOptions options) =>
+            options with { Room = room, Genesis = genesis, SignerFactory = Parts.Configure(options).SignerFactory };
+    }
+}

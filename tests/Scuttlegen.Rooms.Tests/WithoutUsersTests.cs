@@ -1,0 +1,146 @@
+using System.Net;
+using System.Net.WebSockets;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Scuttlegen.Sync;
+using static Scuttlegen.Rooms.Tests.Company;
+
+namespace Scuttlegen.Rooms.Tests;
+
+[GossipAction("scribbled")]
+public sealed partial record Scribbled(string Text);
+
+public sealed record Wall(string Text)
+{
+    public static Wall Initial { get; } = new("");
+}
+
+[GossipStore(typeof(Wall), Name = "wall", StateVersion = 1)]
+public sealed partial class WallStore
+{
+    [Reducer]
+    public static Wall Add(Wall wall, Scribbled action) => new(wall.Text + action.Text);
+}
+
+/// <summary>Rooms whose state has no access control. Ordinary stores connect to them, without a sign-in.</summary>
+public sealed class WithoutUsersTests : IAsyncDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("scuttlegen-rooms-").FullName;
+    private readonly ManualTime _time = new();
+    private WebApplication? _application;
+    private volatile Func<string, AccessRole?> _roleIn = static _ => AccessRole.Writer;
+
+    private RoomHost<Wall> Host => _application!.Services.GetRequiredService<RoomHost<Wall>>();
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_application is not null)
+        {
+            await _application.StopAsync();
+            await _application.DisposeAsync();
+        }
+
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task The_host_keeps_each_rooms_updates_for_peers_that_come_later()
+    {
+        await StartAsync(maxRooms: 2);
+        await using (var ann = await ConnectAsync("ann", "hall"))
+        {
+            ann.Dispatch(new Scribbled("hello"));
+            await Waiting.UntilAsync(() => ann.Sync.Status.PendingCount == 0);
+            Assert.Equal(ann.Source, Assert.Single(Host.PeersIn("hall")).Source);
+            Assert.Empty(Host.PeersIn("yard"));
+        }
+
+        await using var bob = await ConnectAsync("bob", "hall");
+        await Waiting.UntilAsync(() => bob.State.Text == "hello");
+        await using var eve = await ConnectAsync("eve", "yard");
+        await eve.Sync.WhenUpToDateAsync(Soon);
+        Assert.Equal("", eve.State.Text);
+    }
+
+    [Fact]
+    public async Task No_room_is_created_beyond_the_limit_or_for_a_refused_peer()
+    {
+        _roleIn = static room => room switch { "secret" => null, "broken" => throw new TimeoutException(), _ => AccessRole.Writer };
+        await StartAsync(maxRooms: 1);
+        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("secret"));
+        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("No.Name"));
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await KnockAsync("broken"));
+        Assert.Equal(HttpStatusCode.SwitchingProtocols, await KnockAsync("hall"));
+        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("yard"));
+        Assert.Equal(HttpStatusCode.SwitchingProtocols, await KnockAsync("hall"));
+    }
+
+    [Fact]
+    public async Task A_reader_cannot_write_until_the_next_check_makes_it_a_writer()
+    {
+        _roleIn = static _ => AccessRole.Reader;
+        await StartAsync(maxRooms: null);
+        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("hall"));
+        await Host.CreateAsync("hall", Soon);
+        await using var ann = await ConnectAsync("ann", "hall");
+        await ann.Sync.WhenUpToDateAsync(Soon);
+        await ann.DispatchAsync(new Scribbled("a"), Soon);
+        await ann.FlushAsync(Soon);
+        await Host.DispatchAsync("hall", new Scribbled("h"), Soon);
+        await Waiting.UntilAsync(() => ann.State.Text.Length == 2);
+        Assert.Equal("h", (await Host.ReadAsync("hall", Soon)).Text);
+
+        _roleIn = static _ => AccessRole.Writer;
+        _time.Recheck();
+        await Waiting.UntilAsync(async () => (await Host.ReadAsync("hall", Soon)).Text.Length == 2);
+    }
+
+    [Fact]
+    public async Task A_path_without_the_room_says_what_is_missing()
+    {
+        var mistake = await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync(maxRooms: null, "/walls"));
+        Assert.Contains("AccessControl", mistake.Message, StringComparison.Ordinal);
+    }
+
+    private async Task StartAsync(int? maxRooms, string pattern = "/walls/{room}")
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        var rooms = builder.Services.AddRoutingCore().AddSingleton<TimeProvider>(_time)
+            .AddRooms<WallStore, Wall>(WallStore.OpenAsync, o => o.UseEd25519(Path.Combine(_folder, "server.key")))
+            .UseSqliteFolder(_folder)
+            .Authorize((_, room, _) => Task.FromResult(_roleIn(room) is { } role ? new RoomAccess(role, "Anybody") : null));
+        if (maxRooms is { } limit) rooms.CreateOnDemand(limit);
+        _application = builder.Build();
+        _application.MapRooms<Wall>(pattern);
+        await _application.StartAsync();
+    }
+
+    private Uri AddressOf(string room) => new($"ws://{new Uri(_application!.Urls.Single()).Authority}/walls/{room}");
+
+    private ValueTask<WallStore> ConnectAsync(string name, string room) => WallStore.OpenAsync(
+        o => o.UseEd25519(Path.Combine(_folder, $"{name}.key")).UseWebSocket(AddressOf(room).ToString()) with { Room = room }, Soon);
+
+    private async Task<HttpStatusCode> KnockAsync(string room)
+    {
+        using var socket = new ClientWebSocket { Options = { CollectHttpResponseDetails = true } };
+        await socket.ConnectAsync(AddressOf(room), Soon).ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        return socket.HttpStatusCode;
+    }
+
+    /// <summary>The system's clock, but the test says when access is checked again.</summary>
+    private sealed class ManualTime : TimeProvider
+    {
+        private Action? _rechecks;
+
+        public void Recheck() => _rechecks!();
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            if (dueTime == HostParts<Wall>.RecheckInterval) _rechecks += () => callback(state);
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
+    }
+}
