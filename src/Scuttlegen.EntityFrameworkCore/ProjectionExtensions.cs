@@ -1,8 +1,12 @@
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>Projects the states of rooms into tables of Entity Framework Core.</summary>
+/// <summary>Projects the states of rooms, or of one store, into tables of Entity Framework Core.</summary>
 public static class ProjectionExtensions
 {
     /// <summary>
@@ -28,8 +32,59 @@ public static class ProjectionExtensions
         ArgumentNullException.ThrowIfNull(project);
         return rooms.AddProjection(
             $"{typeof(TRow).FullName} {typeof(TRow).Module.ModuleVersionId} {project.Method.Module.ModuleVersionId}",
-            room => new TableProjection<TState, TContext, TRow>(room, table, project));
+            room => new TableProjection<TState, TContext, TRow>(room, table, state => project(room, state)));
     }
+
+    /// <summary>
+    /// Keeps a table equal to a function of one store's state, in a server that is no host of rooms. It works like <see cref="Project"/>,
+    /// but all rows belong to the store, so they need no property <c>Room</c>. Register the store first, and call
+    /// <see cref="UseProjections"/> in its options.
+    /// </summary>
+    /// <param name="services">The application's services.</param>
+    /// <param name="name">
+    /// The name of the health check that this method adds. The check is degraded while the table cannot be written, and has the cause as
+    /// its exception. The projection then tries again every two seconds.
+    /// </param>
+    /// <param name="table">Chooses the table, as in <c>(Office db) => db.Findings</c>.</param>
+    /// <param name="project">Gets the state, and returns all rows.</param>
+    /// <param name="prepare">
+    /// Runs before the rows are read: at the start, and after each failure. Create or migrate the database here if the server should also
+    /// start while the database is away.
+    /// </param>
+    public static IServiceCollection AddProjection<TState, TContext, TRow>(
+        this IServiceCollection services,
+        string name,
+        Func<TContext, DbSet<TRow>> table,
+        Func<TState, IEnumerable<TRow>> project,
+        Func<TContext, CancellationToken, Task>? prepare = null)
+        where TContext : DbContext
+        where TRow : class
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        ArgumentNullException.ThrowIfNull(table);
+        ArgumentNullException.ThrowIfNull(project);
+        services.TryAddSingleton<ProjectedStore<TState>>();
+        services.AddKeyedSingleton(name, (provider, _) =>
+            new ProjectionService<TState>(name, new TableProjection<TState, TContext, TRow>("", table, project, prepare), provider));
+        services.AddSingleton<IHostedService>(Find);
+        services.AddHealthChecks().Add(new HealthCheckRegistration(name, Find, HealthStatus.Degraded, tags: null));
+        return services;
+
+        ProjectionService<TState> Find(IServiceProvider provider) => provider.GetRequiredKeyedService<ProjectionService<TState>>(name);
+    }
+
+    /// <summary>
+    /// Lets one store feed the tables of <see cref="AddProjection"/>. If the store has an authority, this peer is that authority, as a
+    /// host is for its rooms.
+    /// </summary>
+    /// <typeparam name="TState">The state of the store.</typeparam>
+    /// <param name="options">The store's options.</param>
+    /// <param name="services">The application's services.</param>
+    /// <exception cref="InvalidOperationException">No projection of this state is registered.</exception>
+    public static StoreOptions UseProjections<TState>(this StoreOptions options, IServiceProvider services) =>
+        services.GetService<ProjectedStore<TState>>()?.AttachTo(options)
+            ?? throw new InvalidOperationException($"Call AddProjection for '{typeof(TState).Name}' before builder.Build().");
 
     /// <summary>
     /// Adds the table <c>ProjectionMark</c> to a model. For each projection and room, it says how many updates are behind the rows. So a
@@ -50,7 +105,7 @@ public static class ProjectionExtensions
 
 /// <summary>Commits together with the rows of a room.</summary>
 /// <param name="Projection">The name of the rows' type.</param>
-/// <param name="Room">The room's name.</param>
+/// <param name="Room">The room's name; empty for a store outside a host.</param>
 /// <param name="Updates">How many updates are behind the rows.</param>
 /// <param name="Token">Changes with each write, so that two writers cannot overwrite each other.</param>
 internal sealed record ProjectionMark(string Projection, string Room, long Updates, Guid Token);

@@ -5,8 +5,15 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Scuttlegen.Rooms;
 
 /// <summary>Keeps the rows of one open room equal to its state. It reads them once, and again after a failure.</summary>
+/// <param name="room">The room's name; empty for a store outside a host, to which all rows belong.</param>
+/// <param name="findTable">Chooses the table.</param>
+/// <param name="project">Returns the rows of a state.</param>
+/// <param name="prepare">Runs before the rows are read.</param>
 internal sealed class TableProjection<TState, TContext, TRow>(
-    string room, Func<TContext, DbSet<TRow>> findTable, Func<string, TState, IEnumerable<TRow>> project) : IRoomProjection<TState>
+    string room,
+    Func<TContext, DbSet<TRow>> findTable,
+    Func<TState, IEnumerable<TRow>> project,
+    Func<TContext, CancellationToken, Task>? prepare = null) : IRoomProjection<TState>
     where TContext : DbContext
     where TRow : class
 {
@@ -14,6 +21,10 @@ internal sealed class TableProjection<TState, TContext, TRow>(
 
     // What the database holds; null if that is not known.
     private (HashSet<TRow> Rows, ProjectionMark? Mark)? _stored;
+
+    private bool HasAllRows => room.Length == 0;
+
+    private string Owner => HasAllRows ? "store" : $"room '{room}'";
 
     public async Task WriteAsync(TState state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken)
     {
@@ -28,9 +39,10 @@ internal sealed class TableProjection<TState, TContext, TRow>(
         var isBehind = updates < mark?.Updates;
         if (isBehind && !isResumed)
         {
+            var remedy = HasAllRows ? "Set Updates to 0 in the table ProjectionMark" : "Call ResumeAsync of the host";
             throw new InvalidOperationException(
-                $"The room '{room}' has {updates} updates, but its rows of '{type.ShortName()}' come from {mark!.Updates}. The rows stay "
-                + "until the room has caught up. Call ResumeAsync of the host if the updates are lost.");
+                $"The {Owner} has {updates} updates, but its rows of '{type.ShortName()}' come from {mark!.Updates}. The rows stay "
+                + $"until it has caught up. {remedy} if the updates are lost.");
         }
 
         var rows = Project(state, type, keys);
@@ -47,11 +59,12 @@ internal sealed class TableProjection<TState, TContext, TRow>(
         _stored = (rows, mark);
     }
 
-    private static IEntityType Check(IEntityType type)
+    private IEntityType Check(IEntityType type)
     {
         var fault =
             type.Model.FindEntityType(typeof(ProjectionMark)) is null ? "its context does not call AddProjectionMarks in OnModelCreating"
-            : type.FindProperty(RoomProperty)?.PropertyInfo?.PropertyType != typeof(string) ? "it has no string property Room"
+            : !HasAllRows && type.FindProperty(RoomProperty)?.PropertyInfo?.PropertyType != typeof(string)
+                ? "it has no string property Room"
             : type.FindPrimaryKey()?.Properties.Any(static key => key.IsShadowProperty()) != false ? "its class has no key"
             : type.GetComplexProperties().Any() || type.GetNavigations().Any(static link => link.TargetEntityType.IsOwned())
                 ? "it has complex properties or owned types, whose changes would be missed"
@@ -68,7 +81,12 @@ internal sealed class TableProjection<TState, TContext, TRow>(
         {
             var isKnown = stored.TryGetValue(row, out var before);
             kept += isKnown ? 1 : 0;
-            if (!isKnown || !values.Equals(row, before)) table.Entry(row).State = isKnown ? EntityState.Modified : EntityState.Added;
+            if (isKnown && values.Equals(row, before)) continue;
+            var entry = table.Entry(row);
+            entry.State = isKnown ? EntityState.Modified : EntityState.Added;
+
+            // An interceptor or an override of SaveChangesAsync can then see what changes.
+            if (isKnown) entry.OriginalValues.SetValues(before!);
         }
 
         if (kept == stored.Count) return;
@@ -77,12 +95,12 @@ internal sealed class TableProjection<TState, TContext, TRow>(
 
     private HashSet<TRow> Project(TState state, IEntityType type, RowComparer<TRow> keys)
     {
-        var (rows, roomOf) = (new HashSet<TRow>(keys), type.FindProperty(RoomProperty)!.GetGetter());
-        foreach (var row in project(room, state))
+        var (rows, roomOf) = (new HashSet<TRow>(keys), HasAllRows ? null : type.FindProperty(RoomProperty)!.GetGetter());
+        foreach (var row in project(state))
         {
-            if (!room.Equals(roomOf.GetClrValueUsingContainingEntity(row) as string, StringComparison.Ordinal))
+            if (roomOf is not null && !room.Equals(roomOf.GetClrValueUsingContainingEntity(row) as string, StringComparison.Ordinal))
                 throw new InvalidOperationException($"A row of '{type.ShortName()}' for the room '{room}' names another room.");
-            if (!rows.Add(row)) throw new InvalidOperationException($"Two rows of '{type.ShortName()}' in the room '{room}' have one key.");
+            if (!rows.Add(row)) throw new InvalidOperationException($"Two rows of '{type.ShortName()}' in the {Owner} have one key.");
         }
 
         return rows;
@@ -91,12 +109,14 @@ internal sealed class TableProjection<TState, TContext, TRow>(
     private async Task<(HashSet<TRow> Rows, ProjectionMark? Mark)> ReadAsync(
         TContext database, DbSet<TRow> table, RowComparer<TRow> keys, CancellationToken cancellationToken)
     {
+        if (prepare is not null) await prepare(database, cancellationToken).ConfigureAwait(false);
+
         // The mark comes first. If somebody writes in between, its token is then out of date.
         var name = table.EntityType.ShortName();
         var mark = await database.Set<ProjectionMark>().AsNoTracking()
             .SingleOrDefaultAsync(mark => mark.Projection == name && mark.Room == room, cancellationToken).ConfigureAwait(false);
-        var rows = await table.AsNoTracking().IgnoreQueryFilters().Where(row => EF.Property<string>(row, RoomProperty) == room)
-            .ToHashSetAsync(keys, cancellationToken).ConfigureAwait(false);
-        return (rows, mark);
+        var rows = table.AsNoTracking().IgnoreQueryFilters();
+        if (!HasAllRows) rows = rows.Where(row => EF.Property<string>(row, RoomProperty) == room);
+        return (await rows.ToHashSetAsync(keys, cancellationToken).ConfigureAwait(false), mark);
     }
 }
