@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Scuttlegen;
 
 namespace ServerPeer.Tests;
@@ -41,8 +42,14 @@ internal sealed class RunningServer : IAsyncDisposable
         "--Peer:Folder", folder,
     ];
 
-    public T Get<T>()
-        where T : notnull => _application.Services.GetRequiredService<T>();
+    /// <summary>Waits until the health check of the table says something.</summary>
+    public Task TableSaysAsync(string part)
+    {
+        var health = _application.Services.GetRequiredService<HealthCheckService>();
+        return Waiting.UntilAsync(async () => (await AskAsync()).Contains(part, StringComparison.Ordinal), AskAsync);
+
+        async Task<string> AskAsync() => HealthAnswer.Describe((await health.CheckHealthAsync()).Entries["table"]);
+    }
 
     public async ValueTask DisposeAsync()
     {

@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Scuttlegen;
-using ServerPeer.Table;
 
 namespace ServerPeer.Tests;
 
@@ -45,14 +44,14 @@ public sealed class TableTests(PostgreSqlServer postgreSql)
     {
         using var folder = new TemporaryFolder();
         var table = await TestTable.CreateAsync(isPostgreSql, postgreSql, folder);
-        long version;
+        TestTable.Mark before;
         await using (var server = SampleProcess.StartProject(
             "ServerPeer/ServerPeer", [.. RunningServer.Arguments(folder.Path), .. table.Arguments]))
         {
             using var visitor = new Visitor(await server.ListensAsync());
             await visitor.BookAsync("first", 10);
             await table.HasAsync(("first", BookingStatus.Confirmed));
-            (version, _) = await table.ReadPlaceAsync("second");
+            before = await table.ReadMarkAsync("second");
             await using var held = await table.HoldAsync();
             await visitor.BookAsync("second", 11);
             await table.IsInTransactionAsync();
@@ -60,33 +59,15 @@ public sealed class TableTests(PostgreSqlServer postgreSql)
             await server.ExitAsync();
         }
 
-        // A database may still end a transaction whose client is gone. Then the row is there, and the place says so.
-        var (reached, hasRow) = await table.ReadPlaceAsync("second");
-        Assert.Equal(hasRow ? version + 1 : version, reached);
+        // A database may still end a transaction whose client is gone. Then the row is there, and the mark says so.
+        var after = await table.ReadMarkAsync("second");
+        Assert.Equal(after.HasRow, after.Token != before.Token);
         await using var again = await RunningServer.StartAsync(folder.Path, table.Arguments);
         await table.HasAsync(("first", BookingStatus.Confirmed), ("second", BookingStatus.Confirmed));
     }
 
     [Fact]
-    public async Task A_server_that_starts_again_writes_nothing_twice()
-    {
-        using var folder = new TemporaryFolder();
-        var table = await TestTable.CreateAsync(isPostgreSql: false, postgreSql, folder);
-        await using (var server = await RunningServer.StartAsync(folder.Path))
-        {
-            server.Store.Dispatch(Tea("tea"));
-            await table.HasAsync(("tea", BookingStatus.Confirmed));
-        }
-
-        await using var context = table.Open();
-        var place = await context.Place.SingleAsync(Cancel);
-        await using var again = await RunningServer.StartAsync(folder.Path);
-        await Waiting.UntilAsync(() => again.Get<TableProjection>().Place is not null);
-        Assert.Equal(place, again.Get<TableProjection>().Place);
-    }
-
-    [Fact]
-    public async Task A_row_whose_update_was_lost_with_the_log_is_removed()
+    public async Task A_restart_writes_nothing_and_an_empty_log_deletes_no_rows_until_the_operator_accepts_the_loss()
     {
         using var folder = new TemporaryFolder();
         var table = await TestTable.CreateAsync(isPostgreSql: false, postgreSql, folder);
@@ -96,33 +77,38 @@ public sealed class TableTests(PostgreSqlServer postgreSql)
             await table.HasAsync(("lost", BookingStatus.Confirmed));
         }
 
+        var before = await table.ReadMarkAsync("lost");
+        await using (var server = await RunningServer.StartAsync(folder.Path)) await server.TableSaysAsync("follows the log. Updates: 2.");
+        Assert.Equal(before, await table.ReadMarkAsync("lost"));
+
         string[] logs = [.. Directory.GetFiles(folder.Path, "server.db*"), .. Directory.GetFiles(folder.Path, "caretaker.db*")];
         foreach (var log in logs) File.Delete(log);
         await using var again = await RunningServer.StartAsync(folder.Path);
+        await again.TableSaysAsync("The store has 0 updates");
+        await table.HasAsync(("lost", BookingStatus.Confirmed));
+
+        await table.ExecuteAsync("""UPDATE "ProjectionMark" SET "Updates" = 0""");
         await table.HasAsync();
         await using var context = table.Open();
         Assert.Null((await context.Corrections.SingleAsync(Cancel)).Became);
     }
 
-    [Fact]
-    public async Task The_table_follows_a_log_that_was_cut_meanwhile()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_database_of_an_earlier_version_keeps_its_rows_beside_an_empty_log(bool isPostgreSql)
     {
         using var folder = new TemporaryFolder();
-        var table = await TestTable.CreateAsync(isPostgreSql: false, postgreSql, folder);
-        await using var store = await BookingStore.OpenAsync(o => o.AllowUnsigned(), Cancel);
-        store.Dispatch(Tea("before"));
-        using (var projection = table.Follow(store))
+        var table = await TestTable.CreateAsync(isPostgreSql, postgreSql, folder);
+        await using (var context = table.Open())
         {
-            await projection.StartAsync(Cancel);
-            await table.HasAsync(("before", BookingStatus.Requested));
-            await projection.StopAsync(Cancel);
+            context.Add(new Booking(Guid.NewGuid(), "Blue", Day, 10, "old", BookingStatus.Requested, PeerId.NewRandom(), null));
+            await context.SaveChangesAsync(Cancel);
         }
 
-        store.Dispatch(Tea("after", hour: 11));
-        Assert.NotNull(await store.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero }, Cancel));
-        using var again = table.Follow(store);
-        await again.StartAsync(Cancel);
-        await table.HasAsync(("before", BookingStatus.Requested), ("after", BookingStatus.Requested));
-        await again.StopAsync(Cancel);
+        await table.ExecuteAsync("""DROP TABLE "ProjectionMark" """);
+        await using var server = await RunningServer.StartAsync(folder.Path, table.Arguments);
+        await server.TableSaysAsync("The store has 0 updates");
+        await table.HasAsync(("old", BookingStatus.Requested));
     }
 }

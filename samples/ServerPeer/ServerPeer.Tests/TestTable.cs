@@ -1,6 +1,4 @@
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.Extensions.Logging.Abstractions;
 using ServerPeer.Table;
 
 namespace ServerPeer.Tests;
@@ -26,9 +24,11 @@ internal abstract class TestTable
 
     public TableContext Open() => new(Options);
 
-    /// <summary>Lets the table follow a store without a server around it.</summary>
-    public TableProjection Follow(BookingStore store) =>
-        new(store, new PooledDbContextFactory<TableContext>(Options), TimeProvider.System, NullLogger<TableProjection>.Instance);
+    public async Task ExecuteAsync(string sql)
+    {
+        await using var context = Open();
+        await context.Database.ExecuteSqlRawAsync(sql, Cancel);
+    }
 
     public async Task<Dictionary<string, BookingStatus>> ReadAsync()
     {
@@ -36,13 +36,13 @@ internal abstract class TestTable
         return await context.Bookings.ToDictionaryAsync(booking => booking.Title, booking => booking.Status, Cancel);
     }
 
-    /// <summary>Reads in one statement how many transactions were written, and whether a row is there.</summary>
-    public async Task<(long Version, bool HasRow)> ReadPlaceAsync(string title)
+    /// <summary>Reads in one statement the token of the last transaction, and whether a row is there.</summary>
+    public async Task<Mark> ReadMarkAsync(string title)
     {
         await using var context = Open();
-        var read = context.Place.Select(place => new { place.Version, HasRow = context.Bookings.Any(booking => booking.Title == title) });
-        var found = await read.SingleAsync(Cancel);
-        return (found.Version, found.HasRow);
+        return await context.Database.SqlQuery<Mark>(
+            $"""SELECT "Token", EXISTS (SELECT 1 FROM "Bookings" WHERE "Title" = {title}) AS "HasRow" FROM "ProjectionMark" """)
+            .SingleAsync(Cancel);
     }
 
     /// <summary>Waits until the table has these rows, and no others.</summary>
@@ -69,6 +69,8 @@ internal abstract class TestTable
         }
     }
 
+    internal sealed record Mark(Guid Token, bool HasRow);
+
     private sealed class InSqlite(string path) : TestTable
     {
         public override async Task<DbContext> HoldAsync()
@@ -76,7 +78,7 @@ internal abstract class TestTable
             var reader = Open();
             await reader.Database.OpenConnectionAsync(Cancel);
             await reader.Database.ExecuteSqlRawAsync("BEGIN", Cancel);
-            await reader.Place.ToListAsync(Cancel);
+            await reader.Bookings.ToListAsync(Cancel);
             return reader;
         }
 
@@ -93,7 +95,7 @@ internal abstract class TestTable
         {
             var locker = Open();
             await locker.Database.BeginTransactionAsync(Cancel);
-            await locker.Database.ExecuteSqlRawAsync("LOCK TABLE \"Place\" IN EXCLUSIVE MODE", Cancel);
+            await locker.Database.ExecuteSqlRawAsync("LOCK TABLE \"ProjectionMark\" IN EXCLUSIVE MODE", Cancel);
             return locker;
         }
 

@@ -39,7 +39,17 @@ public enum BookingStatus
 
 /// <summary>One booking, and one row of the table.</summary>
 public sealed record Booking(
-    Guid Id, string Room, DateOnly Day, int Hour, string Title, BookingStatus Status, PeerId BookedBy, PeerId? ConfirmedBy);
+    Guid Id, string Room, DateOnly Day, int Hour, string Title, BookingStatus Status, PeerId BookedBy, PeerId? ConfirmedBy)
+{
+    /// <summary>Whether new actions can turn this booking into <paramref name="next"/>. Other changes come from late updates.</summary>
+    public bool CanBecome(Booking next) => (Status, next.Status) switch
+    {
+        (BookingStatus.Requested, BookingStatus.Confirmed or BookingStatus.Cancelled) =>
+            next == this with { Status = next.Status, ConfirmedBy = next.ConfirmedBy },
+        (BookingStatus.Confirmed, BookingStatus.Cancelled) => next == this with { Status = next.Status },
+        _ => false,
+    };
+}
 
 /// <param name="Bookings">All bookings that there ever were. Their status only moves on, and none disappears.</param>
 /// <param name="Taken">Which booking has which hour.</param>

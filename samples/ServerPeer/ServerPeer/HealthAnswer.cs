@@ -7,5 +7,10 @@ internal static class HealthAnswer
 {
     public static Task WriteAsync(HttpContext context, HealthReport report) =>
         context.Response.WriteAsJsonAsync(report.Entries.ToDictionary(
-            entry => entry.Key, entry => new { Status = entry.Value.Status.ToString(), entry.Value.Description }));
+            entry => entry.Key, entry => new { Status = entry.Value.Status.ToString(), Description = Describe(entry.Value) }));
+
+    public static string Describe(HealthReportEntry entry) => entry.Exception?.GetBaseException().Message is { } cause
+        && entry.Description?.Contains(cause, StringComparison.Ordinal) != true
+            ? $"{entry.Description} {cause}"
+            : $"{entry.Description}";
 }

@@ -5,6 +5,7 @@ using Npgsql;
 using OpenTelemetry.Metrics;
 using Scuttlegen;
 using Scuttlegen.AspNetCore;
+using Scuttlegen.Rooms;
 using Scuttlegen.Streams;
 using ServerPeer.Table;
 
@@ -26,8 +27,7 @@ internal static class Server
         builder.Services.AddRazorComponents();
         builder.Services.AddHealthChecks()
             .AddStoreCheck<BookingStore>()
-            .AddStoreCheck<BookingStore>(Caretaker.Name, serviceKey: Caretaker.Name)
-            .AddCheck<TableCheck>("table");
+            .AddStoreCheck<BookingStore>(Caretaker.Name, serviceKey: Caretaker.Name);
         builder.Services.AddScuttlegenInstrumentation();
         builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddPrometheusExporter());
 
@@ -57,7 +57,7 @@ internal static class Server
             ];
             if (peer.Listen is not null || peer.Dial.Length > 0) media.Add(o => o.UseTcp(peer.Listen, peer.Dial));
             if (peer.Nats is { } url) media.Add(o => o.UseNats(url));
-            return Keep(o, "server").UseTransports([.. media]);
+            return Keep(o, "server").UseTransports([.. media]).UseProjections<Schedule>(provider);
         });
         services.AddKeyedBookingStore(Caretaker.Name, (_, o) => Keep(o, Caretaker.Name).UseTransport(inside.Connect()));
 
@@ -68,14 +68,16 @@ internal static class Server
     private static void AddTable(IServiceCollection services, string? postgreSql, string file)
     {
         if (!string.IsNullOrEmpty(postgreSql)) CheckConnection(postgreSql);
-        services.AddDbContextFactory<TableContext>(options =>
+        services.AddDbContext<TableContext>(options =>
         {
             if (string.IsNullOrEmpty(postgreSql)) options.UseSqlite($"Data Source={file}");
             else options.UseNpgsql(postgreSql);
         });
-        services.AddSingleton(TimeProvider.System);
-        services.AddSingleton<TableProjection>();
-        services.AddHostedService(provider => provider.GetRequiredService<TableProjection>());
+        services.AddProjection(
+            TableContext.Check,
+            (TableContext database) => database.Bookings,
+            (Schedule schedule) => schedule.Bookings.Values,
+            prepare: (database, cancellationToken) => database.PrepareAsync(cancellationToken));
     }
 
     /// <summary>A text that is no connection string would never work, unlike a server that cannot be reached now.</summary>
