@@ -1,19 +1,34 @@
-using Chat.Server;
-using Scuttlegen.AspNetCore;
+using Chat;
+using Scuttlegen;
+using Scuttlegen.Rooms;
 
 var builder = WebApplication.CreateBuilder(args);
-builder.Services.AddSingleton<Rooms>();
+var folder = Directory.CreateDirectory(builder.Configuration["Folder"] ?? "rooms").FullName;
 
-// A store warns of updates that it cannot read. Here that is the point. And every page asks every two seconds who is there.
+// The host keeps the updates for people who are offline. It has no room keys, so it holds only ciphertext. Anybody can begin a room.
+builder.Services.AddRooms<ChatStore, Room>(ChatStore.OpenAsync, o => o.UseEd25519(Path.Combine(folder, "server.key")))
+    .UseSqliteFolder(folder)
+    .Authorize((_, room, _) => Task.FromResult(IsId(room) ? new RoomAccess(AccessRole.Writer, "Anybody") : null))
+    .CreateOnDemand(maxRooms: 1000);
+
+// A store warns of updates that it cannot read. Here that is the point.
 builder.Logging.AddFilter("Scuttlegen.chat", LogLevel.Error).AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
 
 var app = builder.Build();
-var rooms = app.Services.GetRequiredService<Rooms>();
-app.MapStaticAssets();
-app.MapGossip("/gossip/{room}", new GossipEndpointOptions
+var rooms = app.Services.GetRequiredService<RoomHost<Room>>();
+
+// Earlier versions kept each room in a file ID.db.
+foreach (var log in Directory.GetFiles(folder, "*.db"))
 {
-    FindTransport = context => rooms.OpenAsync((string)context.GetRouteValue("room")!),
-});
-app.MapGet("/rooms/{room}/people", (string room) => string.Join('\n', rooms.PeopleIn(room)));
+    if (Path.GetFileNameWithoutExtension(log) is var room && IsId(room)) await rooms.ImportAsync(room, log);
+}
+
+app.MapStaticAssets();
+app.MapRooms<Room>("/gossip/{room}");
+
+// Pages and terminals of earlier versions ask here who is there.
+app.MapGet("/rooms/{room}/people", (string room) => string.Join('\n', rooms.PeersIn(room).Select(peer => peer.Source.Peer).Distinct()));
 app.MapFallbackToFile("index.html");
 await app.RunAsync();
+
+static bool IsId(string room) => room.Length == 2 * RoomKeyId.Size && room.All(char.IsAsciiHexDigitLower);

@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.Playwright;
 using Scuttlegen;
 using Scuttlegen.Ed25519;
+using Scuttlegen.Encryption;
 using Scuttlegen.Tests;
 
 namespace Chat.Tests;
@@ -15,6 +16,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
     public async Task Two_people_talk_also_offline_and_nobody_else_reads_it()
     {
         await using var browser = await chromium.NewUserAsync();
+        var oldRoom = await StoreAsEarlierServersDidAsync("from the old days");
         await using var server = SampleProcess.StartProject(
             "Chat/Chat.Server", "--urls", "http://127.0.0.1:0", "--folder", Folder("server"));
         var alice = await browser.NewPageAsync();
@@ -46,9 +48,10 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         Assert.Equal(seenByAlice, await ListAsync(bob));
 
         await ReadsNothingAsync(invitation, updates: 7);
+        await HoldsAsync(Invitation.Parse($"{invitation.Server}{oldRoom}")!, "from the old days");
         server.Kill();
         await server.ExitAsync();
-        Assert.All(Directory.EnumerateFiles(Folder("server")), HoldsNoPlainText);
+        Assert.All(Directory.EnumerateFiles(Folder("server"), "*", SearchOption.AllDirectories), HoldsNoPlainText);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
@@ -91,6 +94,29 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
             TestContext.Current.CancellationToken);
         await Eventually.Holds(() => eve.History.Count == updates);
         Assert.Equal(Room.Initial, eve.State);
+    }
+
+    /// <returns>The part of the room's link that begins with the <c>#</c>.</returns>
+    private async Task<string> StoreAsEarlierServersDidAsync(string message)
+    {
+        var (invitation, folder) = (Invitation.ToNewRoom(new Uri("http://localhost")), Directory.CreateDirectory(Folder("server")));
+        using var key = RoomKey.Import(invitation.Key.Span);
+        await using var store = await ChatStore.OpenAsync(
+            o => (o with { Room = invitation.Room })
+                .UseEd25519($"{folder}/server.key").UseSqlite($"{folder}/{invitation.Room}.db").UseRoomKey(key),
+            TestContext.Current.CancellationToken);
+        store.Dispatch(new Said(message));
+        return new Uri(invitation.ToString()).Fragment;
+    }
+
+    private static async Task HoldsAsync(Invitation invitation, string message)
+    {
+        using var key = Ed25519Key.Create();
+        using var roomKey = RoomKey.Import(invitation.Key.Span);
+        await using var member = await ChatStore.OpenAsync(
+            o => (o with { Room = invitation.Room }).UseEd25519(key).UseRoomKey(roomKey).UseWebSocket(invitation.Gossip.ToString()),
+            TestContext.Current.CancellationToken);
+        await Eventually.Holds(() => member.State.Messages.Values.Any(said => said.Text == message));
     }
 
     private static void HoldsNoPlainText(string file)
