@@ -1,16 +1,25 @@
 using Scuttlegen;
 using Scuttlegen.Browser;
+using Scuttlegen.Sync;
+using Scuttlegen.Undo;
 
 namespace Chat.Browser;
 
 /// <summary>A room that this page takes part in.</summary>
-internal sealed class OpenRoom : IAsyncDisposable
+public sealed class OpenRoom : IAsyncDisposable
 {
     private readonly BrowserRoomKeys _keys;
 
-    private OpenRoom(ChatStore store, BrowserRoomKeys keys) => (Store, _keys) = (store, keys);
+    private OpenRoom(ChatStore store, BrowserRoomKeys keys) =>
+        (Store, Undo, Presence, _keys) = (store, MessageUndo.For(store), store.Join(new Here()), keys);
 
     public ChatStore Store { get; }
+
+    /// <summary>Changes of messages go through this stack.</summary>
+    public UndoStack<Room> Undo { get; }
+
+    /// <summary>Tells the others that this page is there, and knows who else is.</summary>
+    public PresenceSlot<Here> Presence { get; }
 
     /// <summary>The person at this browser.</summary>
     public PeerId Me => Store.Source.Peer;

@@ -6,7 +6,6 @@ using Scuttlegen.Browser;
 var builder = WebAssemblyHostBuilder.CreateDefault(args);
 builder.RootComponents.Add<App>("#app");
 builder.RootComponents.Add<HeadOutlet>("head::after");
-builder.Services.AddSingleton(new HttpClient { Timeout = TimeSpan.FromSeconds(10) });
 builder.Services.AddSingleton<Notebook>();
 builder.Services.AddSingleton(await BrowserKey.LoadOrCreateAsync());
 await builder.Build().RunAsync();

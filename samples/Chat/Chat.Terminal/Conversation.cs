@@ -1,30 +1,28 @@
-using System.Collections.Immutable;
 using Scuttlegen;
+using Scuttlegen.Sync;
+using Scuttlegen.Undo;
 
 namespace Chat.Terminal;
 
 /// <summary>Does what a person types: a command that begins with a slash, or something to say.</summary>
 internal sealed class Conversation(ChatStore store, Invitation invitation)
 {
-    public const string Help = "/edit TEXT and /delete change your last message. /name NAME, /room NAME, /people, /list, /invite, /quit";
+    public const string Help =
+        "/edit TEXT and /delete change your last message. /undo, /redo, /name NAME, /room NAME, /people, /list, /invite, /quit";
+
+    private readonly UndoStack<Room> _undo = MessageUndo.For(store);
 
     public ChatStore Store => store;
 
     public Invitation Invitation => invitation;
 
-    /// <summary>Who is there; <see langword="null"/> while the server cannot be reached.</summary>
-    public ImmutableHashSet<PeerId>? Present { get; private set; }
+    /// <summary>Tells the others that this person is there, until the store closes.</summary>
+    public PresenceSlot<Here> Presence { get; } = store.Join(new Here());
 
-    /// <summary>Keeps <see cref="Present"/> up to date.</summary>
-    public async Task WatchPeopleAsync(Action changed, CancellationToken cancellationToken)
-    {
-        using var http = new HttpClient();
-        await foreach (var present in Presence.WatchAsync(http, invitation, cancellationToken))
-        {
-            Present = present;
-            changed();
-        }
-    }
+    /// <summary>The names of those who are there; <see langword="null"/> while the server cannot be reached.</summary>
+    public string? People => store.Sync.Status.Phase == SyncPhase.Offline
+        ? null
+        : string.Join(", ", Presence.Others.Select(other => other.Key).Union([store.Source.Peer]).Select(store.State.NameOf).Order());
 
     /// <returns>The answer, for this person only; empty if there is none.</returns>
     public string Execute(string line)
@@ -41,20 +39,24 @@ internal sealed class Conversation(ChatStore store, Invitation invitation)
                     store.Dispatch(new RoomNamed(rest));
                     return "";
                 case "/edit" or "/delete" when store.State.LastMessageOf(store.Source.Peer) is { } last:
-                    if (command == "/edit") store.Dispatch(new Edited(last, rest));
-                    else store.Dispatch(new Deleted(last));
+                    if (command == "/edit") _undo.Dispatch(new Edited(last, rest));
+                    else _undo.Dispatch(new Deleted(last));
                     return "";
                 case "/edit" or "/delete":
                     return "You have not said anything yet.";
+                case "/undo":
+                    return _undo.CanUndo ? _undo.Undo()?.Message ?? "" : "There is nothing to undo.";
+                case "/redo":
+                    return _undo.CanRedo ? _undo.Redo()?.Message ?? "" : "There is nothing to redo.";
                 case "/people":
-                    return Present is null ? "You are offline." : string.Join(", ", Present.Select(store.State.NameOf).Order());
+                    return People ?? "You are offline.";
                 case "/list":
                     return string.Join('\n', store.State.Messages.Select(entry => Describe(entry.Key, entry.Value)));
                 case "/invite":
                     return invitation.ToString();
                 default:
                     if (line.StartsWith('/')) return Help;
-                    store.Dispatch(new Said(line));
+                    _undo.Dispatch(new Said(line));
                     return "";
             }
         }

@@ -16,9 +16,9 @@ internal sealed class FullScreen(Conversation conversation, IAnsiConsole console
     {
         // The keys that are pressed; null where only the room has changed.
         var events = Channel.CreateUnbounded<ConsoleKeyInfo?>();
-        using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var subscription = conversation.Store.Subscribe(_ => events.Writer.TryWrite(null));
-        var watching = conversation.WatchPeopleAsync(() => events.Writer.TryWrite(null), leaving.Token);
+        using var people = conversation.Presence.SubscribeToOthers(_ => events.Writer.TryWrite(null));
+        using var status = conversation.Store.Sync.Subscribe(_ => events.Writer.TryWrite(null));
         new Thread(() => ReadKeys(events.Writer)) { IsBackground = true }.Start();
 
         // If there is not enough room, the oldest lines are left out.
@@ -31,8 +31,6 @@ internal sealed class FullScreen(Conversation conversation, IAnsiConsole console
                 screen.UpdateTarget(Draw());
             }
         });
-        await leaving.CancelAsync();
-        await watching;
     }
 
     private static void ReadKeys(ChannelWriter<ConsoleKeyInfo?> events)
@@ -63,6 +61,7 @@ internal sealed class FullScreen(Conversation conversation, IAnsiConsole console
                 break;
         }
 
+        if (new Here(IsTyping: _draft is [not '/', ..]) is var now && now != conversation.Presence.Value) conversation.Presence.Set(now);
         return true;
     }
 
@@ -70,11 +69,11 @@ internal sealed class FullScreen(Conversation conversation, IAnsiConsole console
     {
         var room = conversation.Store.State;
         var newest = room.Messages.Skip(room.Messages.Count - console.Profile.Height);
-        var people = conversation.Present is { } present ? string.Join(", ", present.Select(room.NameOf).Order()) : "offline";
-        var title = Printable.From($"{(room.Name is "" ? "Unnamed room" : room.Name)} · {people}");
+        var unsent = Room.MessagesIn(conversation.Store.Sync.Status.Pending);
+        var title = Printable.From($"{(room.Name is "" ? "Unnamed room" : room.Name)} · {conversation.People ?? "offline"}");
         List<IRenderable> rows =
         [
-            .. newest.Select(entry => DrawMessage(room, entry.Key, entry.Value)),
+            .. newest.Select(entry => DrawMessage(room, entry.Key, entry.Value, unsent.Contains(entry.Key))),
             new Rule(Markup.Escape(title)) { Justification = Justify.Left, Style = Style.Parse("grey") },
         ];
         if (_answer != "") rows.Add(new Text(Printable.From(_answer), Style.Parse("grey")));
@@ -82,13 +81,14 @@ internal sealed class FullScreen(Conversation conversation, IAnsiConsole console
         return new Rows(rows);
     }
 
-    private Paragraph DrawMessage(Room room, Stamp stamp, Message message)
+    private Paragraph DrawMessage(Room room, Stamp stamp, Message message, bool isUnsent)
     {
         var author = stamp.Source.Peer;
         return new Paragraph()
             .Append($"{message.SaidAt.ToLocalTime():HH:mm} ", Style.Parse("grey"))
             .Append(Printable.From(room.NameOf(author)), Style.Parse(author == conversation.Store.Source.Peer ? "bold blue" : "bold green"))
             .Append($"  {Printable.Indent(Printable.From(message.Text))}")
-            .Append(message.IsEdited ? " (edited)" : "", Style.Parse("grey"));
+            .Append(message.IsEdited ? " (edited)" : "", Style.Parse("grey"))
+            .Append(isUnsent ? " (not sent yet)" : "", Style.Parse("grey"));
     }
 }

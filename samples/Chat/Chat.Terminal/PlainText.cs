@@ -10,8 +10,6 @@ internal static class PlainText
     public static async Task RunAsync(Conversation conversation, CancellationToken cancellationToken)
     {
         var shown = ImmutableSortedDictionary<Stamp, Message>.Empty;
-        using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var watching = conversation.WatchPeopleAsync(static () => { }, leaving.Token);
         using (conversation.Store.Subscribe(room => Show(room.Messages)))
         {
             Console.WriteLine($"You are in the room {conversation.Invitation}");
@@ -23,9 +21,6 @@ internal static class PlainText
 
             await SendAsync(conversation.Store, cancellationToken);
         }
-
-        await leaving.CancelAsync();
-        await watching;
 
         // Prints what is new or has changed.
         void Show(ImmutableSortedDictionary<Stamp, Message> messages)

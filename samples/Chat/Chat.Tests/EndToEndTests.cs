@@ -30,24 +30,36 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bob.SeesAsync("alice: <script>hello</script>");
         await bob.SayAsync("hello alice");
         await SeesAsync(alice, "hello alice");
+        await alice.Locator(".present").GetByText("bob").WaitForAsync();
+        var invitation = Invitation.Parse(alice.Url)!;
+        Assert.Equal(2, await CountPeopleAsEarlierPagesDidAsync(invitation));
 
         await browser.SetOfflineAsync(true);
         await alice.GetByText("You are offline.").WaitForAsync();
-        var invitation = Invitation.Parse(alice.Url)!;
-        await IsAloneAsync(invitation);
         await SayAsync(alice, "in the tunnel");
+        await alice.Locator(".message", new() { HasText = "in the tunnel" }).GetByText("not sent yet").WaitForAsync();
+        await alice.Locator(".absent").GetByText("bob").WaitForAsync();
+        await alice.AssertAccessibleAsync();
         await bob.SayAsync("where are you?");
         await bob.SayAsync("/edit where are you, alice?");
 
         await browser.SetOfflineAsync(false);
         await bob.SeesAsync("alice: in the tunnel");
         await SeesAsync(alice, "where are you, alice?");
+        await alice.GetByText("not sent yet").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+
+        await SayAsync(alice, "wrong room");
+        await bob.SeesAsync("alice: wrong room");
+        await alice.GetByText("Undo").ClickAsync();
+        await SayAsync(alice, "sorry");
+        await bob.SeesAsync("alice: sorry");
 
         var seenByAlice = await alice.Locator(".text").AllTextContentsAsync();
-        Assert.Equal(4, seenByAlice.Count);
+        Assert.Equal(5, seenByAlice.Count);
         Assert.Equal(seenByAlice, await ListAsync(bob));
+        await alice.Locator(".absent").GetByText("bob").WaitForAsync();
 
-        await ReadsNothingAsync(invitation, updates: 7);
+        await ReadsNothingAsync(invitation, updates: 10);
         await HoldsAsync(Invitation.Parse($"{invitation.Server}{oldRoom}")!, "from the old days");
         server.Kill();
         await server.ExitAsync();
@@ -75,14 +87,11 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         return terminal.Output.Skip(before).Select(line => line.Split(": ", 2)[1].Replace(" (edited)", "", StringComparison.Ordinal));
     }
 
-    /// <summary>Waits until only one person is connected to the server.</summary>
-    private static async Task IsAloneAsync(Invitation invitation)
+    private static async Task<int> CountPeopleAsEarlierPagesDidAsync(Invitation invitation)
     {
-        using var http = new HttpClient();
-        await foreach (var present in Presence.WatchAsync(http, invitation, TestContext.Current.CancellationToken))
-        {
-            if (present is { Count: 1 }) return;
-        }
+        using var http = new HttpClient { BaseAddress = invitation.Server };
+        var people = await http.GetStringAsync($"/rooms/{invitation.Room}/people", TestContext.Current.CancellationToken);
+        return people.Split('\n').Select(PeerId.Parse).Count();
     }
 
     /// <summary>Gets all updates of the room from the server, as anybody can who knows its id.</summary>

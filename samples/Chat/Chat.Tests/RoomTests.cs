@@ -53,8 +53,27 @@ public sealed class RoomTests
         var foreign = own with { Source = new Source(Alice, 1) };
         Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Edited(foreign, "changed")));
         Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Deleted(foreign)));
+        Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Restored(foreign, store.State.Messages[own])));
         store.Dispatch(new Deleted(own));
         Assert.Empty(store.State.Messages);
+    }
+
+    [Fact]
+    public async Task Undo_and_redo_bring_back_each_earlier_form_of_a_message_in_its_place()
+    {
+        await using var store = await ChatStore.OpenAsync(o => o.AllowUnsigned(), TestContext.Current.CancellationToken);
+        var undo = MessageUndo.For(store);
+        var message = undo.Dispatch(new Said("helo"));
+        store.Dispatch(new Said("later"));
+        undo.Dispatch(new Edited(message, "hello"));
+        undo.Dispatch(new Deleted(message));
+
+        Assert.Equal(["hello* later", "helo later", "later"], Repeat(undo.Undo));
+        Assert.Equal(["helo later", "hello* later", "later"], Repeat(undo.Redo));
+
+        List<string> Repeat(Func<UnappliedCause?> step) => [.. Enumerable.Range(0, 3).Select(_ => step()?.Message ?? Describe())];
+
+        string Describe() => string.Join(' ', store.State.Messages.Values.Select(said => said.Text + (said.IsEdited ? "*" : "")));
     }
 
     [Theory]

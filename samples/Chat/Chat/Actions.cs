@@ -17,6 +17,12 @@ public sealed partial record Edited(Stamp Message, string Text);
 [GossipAction]
 public sealed partial record Deleted(Stamp Message);
 
+/// <summary>Undoes an edit or a deletion. The message keeps its place and its time.</summary>
+/// <param name="Message">The stamp of the update that said it.</param>
+/// <param name="Earlier">The message as it was.</param>
+[GossipAction]
+public sealed partial record Restored(Stamp Message, Message Earlier);
+
 /// <summary>Gives the author a name.</summary>
 [GossipAction]
 public sealed partial record Introduced(string Name);

@@ -14,6 +14,14 @@ public sealed record Room(string Name, ImmutableSortedDictionary<PeerId, string>
     public static Room Initial { get; } =
         new("", ImmutableSortedDictionary<PeerId, string>.Empty, ImmutableSortedDictionary<Stamp, Message>.Empty);
 
+    /// <summary>The messages that some of these updates have said or changed.</summary>
+    public static IReadOnlySet<Stamp> MessagesIn(IEnumerable<Update> updates) => updates.Select(update => update.Action switch
+    {
+        Edited edited => edited.Message,
+        Restored restored => restored.Message,
+        _ => update.Stamp,
+    }).ToHashSet();
+
     /// <returns>The stamp of the newest message of a person; <see langword="null"/> if there is none.</returns>
     public Stamp? LastMessageOf(PeerId person)
     {

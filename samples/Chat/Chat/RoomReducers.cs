@@ -18,6 +18,10 @@ public static class RoomReducers
     public static Room Delete(Room state, Deleted action) => state with { Messages = state.Messages.Remove(action.Message) };
 
     [Reducer]
+    public static Room Restore(Room state, Restored action) =>
+        state with { Messages = state.Messages.SetItem(action.Message, action.Earlier) };
+
+    [Reducer]
     public static Room Introduce(Room state, Introduced action, ReplayContext context) =>
         state with { Names = state.Names.SetItem(context.Source.Peer, action.Name) };
 

@@ -21,6 +21,11 @@ public static class RoomRules
     [Verifier]
     public static bool IsOwn(Deleted action, Update update) => action.Message.Source.Peer == update.Source.Peer;
 
+    /// <summary>A message with a stamp from the future would stay below all that is said later.</summary>
+    [Verifier]
+    public static bool IsOwn(Restored action, Update update) =>
+        action.Message.Source.Peer == update.Source.Peer && action.Message < update.Stamp && IsText(action.Earlier.Text, MaxTextLength);
+
     [Verifier]
     public static bool IsName(Introduced action, Update update) => IsText(action.Name, MaxNameLength) && !action.Name.Any(char.IsControl);
 
