@@ -9,6 +9,7 @@ internal static class Screen
     private const string Help = """
         start TITLE    begins an inspection. The other commands change the newest one
         tick NUMBER    ticks an item of the checklist
+        undo, redo     takes your last tick back, or makes it again
         find TITLE     adds a finding
         assign USER    assigns the newest finding
         close          closes the inspection
@@ -23,20 +24,32 @@ internal static class Screen
         using var content = store.Subscribe(_ => print(store.State));
         print(store.State);
         using var status = store.Sync.Subscribe(PrintChanges<SyncStatus>(Describe));
+        using var me = store.Join(new Viewing());
+        var printViewers = PrintChanges<IEnumerable<string>>(names => [$"Also here: {string.Join(", ", names.DefaultIfEmpty("nobody"))}"]);
+        me.SubscribeToOthers(_ => printViewers(Viewing.NamesOfOthers(store, me)));
+        var undo = SiteUndo.For(store);
         while (await Console.In.ReadLineAsync() is { } line and not "quit")
         {
             if (line == "dismiss")
             {
                 foreach (var rejected in store.Sync.Status.Rejected) await rejected.DismissAsync();
             }
-            else if (Parse(line, store.State.Inspections.LastOrDefault()) is { } action)
+            else if (line is "undo" or "redo")
             {
-                await store.DispatchAsync([action]);
-                Console.WriteLine($"Saved on this device: {line}");
+                if ((line == "undo" ? undo.Undo() : undo.Redo()) is { } refusal) Console.WriteLine(refusal.Message);
+            }
+            else if (Parse(line, store.State.Inspections.LastOrDefault()) is not { } action)
+            {
+                Console.WriteLine(Help);
+            }
+            else if (action is ItemTicked)
+            {
+                undo.Dispatch(action);
             }
             else
             {
-                Console.WriteLine(Help);
+                await store.DispatchAsync([action]);
+                Console.WriteLine($"Saved on this device: {line}");
             }
         }
     }

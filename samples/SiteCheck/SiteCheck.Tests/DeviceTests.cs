@@ -80,6 +80,49 @@ public sealed class DeviceTests(Company company)
     }
 
     [Fact]
+    public async Task Names_appear_and_vanish_as_people_open_and_close_a_site()
+    {
+        var site = await company.NewSiteAsync();
+        await using var inspector = await Device.OpenAsync(company, "inspector", site);
+        using var me = inspector.Store.Join(new Viewing());
+        using var otherWindow = inspector.Store.Join(new Viewing());
+        await using (var manager = await Device.OpenAsync(company, "manager", site))
+        {
+            var slot = manager.Store.Join(new Viewing());
+            await inspector.UntilAsync(() => Viewing.NamesOfOthers(inspector.Store, me).SequenceEqual(["manager"]));
+            await manager.UntilAsync(() => slot.Others.Length == 2);
+            Assert.Equal(["inspector"], Viewing.NamesOfOthers(manager.Store, slot));
+        }
+
+        await inspector.UntilAsync(() => !Viewing.NamesOfOthers(inspector.Store, me).Any());
+    }
+
+    [Fact]
+    public async Task Undo_takes_back_ones_own_edits_and_keeps_a_colleagues()
+    {
+        var site = await company.NewSiteAsync();
+        await using var inspector = await Device.OpenAsync(company, "inspector", site);
+        var (inspection, finding) = await inspector.StartAsync();
+        var undo = SiteUndo.For(inspector.Store);
+        undo.Dispatch(new ItemTicked(inspection, 0, IsDone: true));
+        undo.Dispatch(new FindingRated(inspection, finding, Severity.Minor, Severity.Major));
+        var last = undo.Dispatch(new NotesEdited(inspection, finding, inspector.Inspection.Findings[0].Notes.PrepareInsert(0, "North")));
+        await inspector.Store.Sync.WhenConfirmedAsync(last, Cancellation);
+        await using var manager = await Device.OpenAsync(company, "manager", site);
+        manager.Store.Dispatch(new NotesEdited(inspection, finding, manager.Inspection.Findings[0].Notes.PrepareInsert(0, "Paint it.")));
+        manager.Store.Dispatch(new FindingRated(inspection, finding, Severity.Major, Severity.Critical));
+        await inspector.UntilAsync(() => inspector.Inspection.Findings[0].Severity == Severity.Critical);
+
+        while (undo.CanUndo) Assert.Null(undo.Undo());
+        await manager.UntilAsync(() => !manager.Inspection.Checklist[0].IsDone);
+        Assert.Equal("Paint it.", manager.Inspection.Findings[0].Notes.ToString());
+        Assert.Equal(Severity.Critical, manager.Inspection.Findings[0].Severity);
+
+        Assert.Null(await inspector.AskAsync(new InspectionClosed(inspection)));
+        Assert.Contains(nameof(SiteRules.IsOpen), undo.Redo()?.DecidedBy, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_subcontractor_gets_only_the_own_site_and_cannot_close_an_inspection()
     {
         var other = await company.NewSiteAsync();

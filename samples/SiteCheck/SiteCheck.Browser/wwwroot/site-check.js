@@ -33,3 +33,13 @@ document.addEventListener('compositionend', event => {
   composing = null;
   event.target.dispatchEvent(new Event('input', { bubbles: true }));
 });
+
+// Ctrl+Z undoes in the inspection that has the focus. Boxes for text handle the keys themselves.
+document.addEventListener('keydown', event => {
+  if (!(event.ctrlKey || event.metaKey) || event.altKey || event.target.matches('textarea, input:not([type=checkbox])')) return;
+  const name = { z: event.shiftKey ? 'redo' : 'undo', y: 'redo' }[event.key.toLowerCase()];
+  const button = name && event.target.closest('fieldset')?.querySelector(`.${name}`);
+  if (!button) return;
+  event.preventDefault();
+  button.click();
+});
