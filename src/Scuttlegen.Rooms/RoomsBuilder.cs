@@ -72,22 +72,6 @@ public sealed class RoomsBuilder<TState>
         return this;
     }
 
-    /// <summary>
-    /// Creates a room when the first peer that <see cref="Authorize"/> lets in connects to it. Only for a state without
-    /// <see cref="AccessControl"/>.
-    /// </summary>
-    /// <param name="maxRooms">No room is created this way once the host has so many, so that invented names cannot fill the disk.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The number is below 1.</exception>
-    /// <exception cref="InvalidOperationException">The state has access control.</exception>
-    public RoomsBuilder<TState> CreateOnDemand(int maxRooms)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(maxRooms, 1);
-        if (Settings.HasOwner)
-            throw new InvalidOperationException($"'{typeof(TState).Name}' has access control, so create its rooms with CreateAsync.");
-        Settings.MaxOnDemand = maxRooms;
-        return this;
-    }
-
     /// <summary>Adds a projection. For tables, use <c>Project</c> of the package <c>Scuttlegen.EntityFrameworkCore</c>.</summary>
     /// <param name="build">Identifies the projection and its code. If it changes, the host slowly opens and projects all rooms.</param>
     /// <param name="create">Gets the name of a room that opens.</param>

@@ -47,7 +47,7 @@ public sealed class WithoutUsersTests : IAsyncDisposable
     [Fact]
     public async Task The_host_keeps_each_rooms_updates_for_peers_that_come_later()
     {
-        await StartAsync(maxRooms: 2);
+        await StartAsync();
         await using (var ann = await ConnectAsync("ann", "hall"))
         {
             ann.Dispatch(new Scribbled("hello"));
@@ -64,25 +64,22 @@ public sealed class WithoutUsersTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task No_room_is_created_beyond_the_limit_or_for_a_refused_peer()
+    public async Task A_forbidden_room_looks_like_one_that_does_not_exist()
     {
-        _roleIn = static room => room switch { "secret" => null, "broken" => throw new TimeoutException(), _ => AccessRole.Writer };
-        await StartAsync(maxRooms: 1);
-        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("secret"));
-        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("No.Name"));
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, await KnockAsync("broken"));
+        _roleIn = static room => room switch { "yard" => null, "broken" => throw new TimeoutException(), _ => AccessRole.Writer };
+        await StartAsync();
         Assert.Equal(HttpStatusCode.SwitchingProtocols, await KnockAsync("hall"));
         Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("yard"));
-        Assert.Equal(HttpStatusCode.SwitchingProtocols, await KnockAsync("hall"));
+        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("attic"));
+        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("No.Name"));
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await KnockAsync("broken"));
     }
 
     [Fact]
     public async Task A_reader_cannot_write_until_the_next_check_makes_it_a_writer()
     {
         _roleIn = static _ => AccessRole.Reader;
-        await StartAsync(maxRooms: null);
-        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("hall"));
-        await Host.CreateAsync("hall", Soon);
+        await StartAsync();
         await using var ann = await ConnectAsync("ann", "hall");
         await ann.Sync.WhenUpToDateAsync(Soon);
         await ann.DispatchAsync(new Scribbled("a"), Soon);
@@ -99,22 +96,22 @@ public sealed class WithoutUsersTests : IAsyncDisposable
     [Fact]
     public async Task A_path_without_the_room_says_what_is_missing()
     {
-        var mistake = await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync(maxRooms: null, "/walls"));
+        var mistake = await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync("/walls"));
         Assert.Contains("AccessControl", mistake.Message, StringComparison.Ordinal);
     }
 
-    private async Task StartAsync(int? maxRooms, string pattern = "/walls/{room}")
+    private async Task StartAsync(string pattern = "/walls/{room}")
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
-        var rooms = builder.Services.AddRoutingCore().AddSingleton<TimeProvider>(_time)
+        builder.Services.AddRoutingCore().AddSingleton<TimeProvider>(_time)
             .AddRooms<WallStore, Wall>(WallStore.OpenAsync, o => o.UseEd25519(Path.Combine(_folder, "server.key")))
             .UseSqliteFolder(_folder)
             .Authorize((_, room, _) => Task.FromResult(_roleIn(room) is { } role ? new RoomAccess(role, "Anybody") : null));
-        if (maxRooms is { } limit) rooms.CreateOnDemand(limit);
         _application = builder.Build();
         _application.MapRooms<Wall>(pattern);
         await _application.StartAsync();
+        foreach (var room in new[] { "hall", "yard" }) await Host.CreateAsync(room);
     }
 
     private Uri AddressOf(string room) => new($"ws://{new Uri(_application!.Urls.Single()).Authority}/walls/{room}");

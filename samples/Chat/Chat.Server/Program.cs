@@ -5,11 +5,10 @@ using Scuttlegen.Rooms;
 var builder = WebApplication.CreateBuilder(args);
 var folder = Directory.CreateDirectory(builder.Configuration["Folder"] ?? "rooms").FullName;
 
-// The host keeps the updates for people who are offline. It has no room keys, so it holds only ciphertext. Anybody can begin a room.
+// The host keeps the updates for people who are offline. It has no room keys, so it holds only ciphertext.
 builder.Services.AddRooms<ChatStore, Room>(ChatStore.OpenAsync, o => o.UseEd25519(Path.Combine(folder, "server.key")))
     .UseSqliteFolder(folder)
-    .Authorize((_, room, _) => Task.FromResult(IsId(room) ? new RoomAccess(AccessRole.Writer, "Anybody") : null))
-    .CreateOnDemand(maxRooms: 1000);
+    .Authorize((_, room, services) => AdmitAsync(room, services.GetRequiredService<RoomHost<Room>>()));
 
 // A store warns of updates that it cannot read. Here that is the point.
 builder.Logging.AddFilter("Scuttlegen.chat", LogLevel.Error).AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
@@ -30,5 +29,13 @@ app.MapRooms<Room>("/gossip/{room}");
 app.MapGet("/rooms/{room}/people", (string room) => string.Join('\n', rooms.PeersIn(room).Select(peer => peer.Source.Peer).Distinct()));
 app.MapFallbackToFile("index.html");
 await app.RunAsync();
+
+// A room begins when its first member connects. Anybody can do that, so there must be a limit.
+static async Task<RoomAccess?> AdmitAsync(string room, RoomHost<Room> rooms)
+{
+    if (!IsId(room)) return null;
+    if (!await rooms.ExistsAsync(room) && await rooms.ListAsync().CountAsync() < 1000) await rooms.CreateAsync(room);
+    return new RoomAccess(AccessRole.Writer, "Anybody");
+}
 
 static bool IsId(string room) => room.Length == 2 * RoomKeyId.Size && room.All(char.IsAsciiHexDigitLower);

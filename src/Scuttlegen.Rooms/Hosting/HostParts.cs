@@ -61,15 +61,6 @@ internal sealed class HostParts<TState> : IDisposable
     public string PathOf(string room) =>
         Path.Combine(Settings.Folder!, Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(room)), 0, 1), $"room-{room}.db");
 
-    /// <summary>Creates a room for a peer that asks for it, if the application allows that.</summary>
-    /// <returns>Whether the room exists now.</returns>
-    public bool TryCreateOnDemand(string room) => Settings.MaxOnDemand > 0 && _database.InTransaction(() =>
-    {
-        if (_database.Query("SELECT count(*) FROM room", static row => row.GetInt64(0))[0] < Settings.MaxOnDemand)
-            Rooms.Add(room, Genesis.Create(Key, room), isDue: false);
-        return Rooms.FindVersion(room) is not null;
-    });
-
     public bool Verify(PeerId key, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)
     {
         lock (_signer) return _signer.Verify(key, message, signature);

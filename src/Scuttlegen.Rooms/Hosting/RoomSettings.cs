@@ -25,9 +25,6 @@ internal sealed record RoomSettings<TState>(
 
     public TimeSpan IdleTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Peers create rooms by connecting while the host has fewer than this.</summary>
-    public int MaxOnDemand { get; set; }
-
     /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
     public bool HasOwner => _access is not null;
 
