@@ -52,7 +52,7 @@ internal sealed class SharedCarets(IGossipStore store, ILogger logger) : IDispos
         else _own.Set(value);
     }
 
-    public IReadOnlyList<Caret> Find(ReplicatedText text, Func<PeerId, string?>? nameOf)
+    public IReadOnlyList<Caret> Find(ReplicatedText text, Func<PeerId, string?>? nameOf, Func<PeerId, int>? hueOf)
     {
         var (carets, found) = (new List<Caret>(), new Dictionary<(PeerId, ulong), CaretPresence>());
         foreach (var (key, newest) in _viewer?.Slot?.Others ?? [])
@@ -60,7 +60,7 @@ internal sealed class SharedCarets(IGossipStore store, ILogger logger) : IDispos
             // Presence is faster than updates. Until the characters of a selection have arrived, the former one stays.
             var value = IsIn(text, newest) ? newest : _found.GetValueOrDefault((key, newest.Box));
             if (value is null || value.Box == _box || !IsIn(text, value) || !found.TryAdd((key, value.Box), value)) continue;
-            carets.Add(new Caret(text.IndexOf(value.Anchor), text.IndexOf(value.Head), nameOf?.Invoke(key), HueOf(key)));
+            carets.Add(new Caret(text.IndexOf(value.Anchor), text.IndexOf(value.Head), nameOf?.Invoke(key), (hueOf ?? HueOf)(key)));
         }
 
         _found = found;

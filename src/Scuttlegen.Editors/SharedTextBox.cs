@@ -56,7 +56,11 @@ public sealed class SharedTextBox<TState> : ComponentBase, IAsyncDisposable
     [Parameter]
     public Func<PeerId, string?>? NameOf { get; set; }
 
-    /// <summary>Called with each edit that would have no effect, and with the reason. It is not dispatched, and vanishes from the box.</summary>
+    /// <summary>Returns the hue of a key's caret, from 0 to 359. Default <see langword="null"/>: it is derived from the key.</summary>
+    [Parameter]
+    public Func<PeerId, int>? HueOf { get; set; }
+
+    /// <summary>Gets each edit that would have no effect, with the reason. It is not dispatched, and vanishes from the box.</summary>
     [Parameter]
     public EventCallback<(ReplicatedText.Edit Edit, UnappliedCause Cause)> OnRefused { get; set; }
 
@@ -87,6 +91,7 @@ public sealed class SharedTextBox<TState> : ComponentBase, IAsyncDisposable
             Undo = Undo,
             ReadOnly = ReadOnly,
             NameOf = NameOf,
+            HueOf = HueOf,
             Refused = (edit, cause) => Start(() => OnRefused.InvokeAsync((edit, cause))),
         };
         if (_session is { } former && (former.Store != Store || former.IsSingleLine != SingleLine)) Start(() => DisposeAsync().AsTask());

@@ -12,6 +12,8 @@ internal sealed record TextBinding<TState>(Func<TState, ReplicatedText?> Text, F
 
     public Func<PeerId, string?>? NameOf { get; init; }
 
+    public Func<PeerId, int>? HueOf { get; init; }
+
     public Action<ReplicatedText.Edit, UnappliedCause>? Refused { get; init; }
 }
 
@@ -54,5 +56,5 @@ internal sealed class StoreText<TState>(Store<TState> store, SharedCarets carets
 
     public void Select(ReplicatedText text, Selection? selection) => carets.Select(text, selection);
 
-    public IReadOnlyList<Caret> FindCarets(ReplicatedText text) => carets.Find(text, Binding.NameOf);
+    public IReadOnlyList<Caret> FindCarets(ReplicatedText text) => carets.Find(text, Binding.NameOf, Binding.HueOf);
 }

@@ -101,7 +101,7 @@ public sealed class PresenceSlotTests
         var other = new InMemoryNetwork();
         await using var ann = await OpenAsync();
         await using var near = await OpenAsync();
-        await using var bridge = await OpenAsync(options => Connect(options).UseTransport(other.Connect()));
+        await using var bridge = await OpenAsync(options => options.UseTransports(Connect, o => o.UseTransport(other.Connect())));
         await using var bob = await OpenAsync(options => options.UseTransport(other.Connect()));
         var senders = new ConcurrentQueue<Source>();
         var probe = new Shared.Probe { Handle = NoteSender };
@@ -135,7 +135,7 @@ public sealed class PresenceSlotTests
     {
         for (var steps = 0; !condition(); steps++)
         {
-            Assert.True(steps < 100_000, "The condition did not hold in time.");
+            Assert.True(steps < 20_000, "The condition did not hold in time.");
             _time.Advance(TimeSpan.FromMilliseconds(50));
             foreach (var store in _stores.Where(static store => store.Driver.IsUsable)) await store.Driver.TakeTurnAsync();
         }
