@@ -57,7 +57,8 @@ internal sealed record Patch(int Number, IReadOnlyList<TextChange> Changes, bool
 /// <param name="Head">The index of the caret.</param>
 /// <param name="Name">The user's name, if it is known.</param>
 /// <param name="Hue">The user's colour, from 0 to 359.</param>
-internal sealed record Caret(int Anchor, int Head, string? Name, int Hue);
+/// <param name="Place">Changes when the user moves the caret, but not when text is inserted before it.</param>
+internal sealed record Caret(int Anchor, int Head, string? Name, int Hue, int Place);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

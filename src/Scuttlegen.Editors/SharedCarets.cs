@@ -60,7 +60,8 @@ internal sealed class SharedCarets(IGossipStore store, ILogger logger) : IDispos
             // Presence is faster than updates. Until the characters of a selection have arrived, the former one stays.
             var value = IsIn(text, newest) ? newest : _found.GetValueOrDefault((key, newest.Box));
             if (value is null || value.Box == _box || !IsIn(text, value) || !found.TryAdd((key, value.Box), value)) continue;
-            carets.Add(new Caret(text.IndexOf(value.Anchor), text.IndexOf(value.Head), nameOf?.Invoke(key), (hueOf ?? HueOf)(key)));
+            var (anchor, head) = (text.IndexOf(value.Anchor), text.IndexOf(value.Head));
+            carets.Add(new Caret(anchor, head, nameOf?.Invoke(key), (hueOf ?? HueOf)(key), HashCode.Combine(value.Box, value.Head)));
         }
 
         _found = found;

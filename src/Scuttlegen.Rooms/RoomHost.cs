@@ -100,6 +100,17 @@ public sealed partial class RoomHost<TState>
         return await use.Room.DispatchAsync(action, cancellationToken).ConfigureAwait(false);
     }
 
+    /// <summary>Replaces the old updates of one room by a snapshot now. See <see cref="Store{TState}.CutAsync"/>.</summary>
+    /// <returns>The cut; <see langword="null"/> if there was nothing new to cover.</returns>
+    /// <exception cref="CutRefusedException">The log cannot be cut. The message says why.</exception>
+    /// <exception cref="KeyNotFoundException">There is no such room.</exception>
+    public async Task<LogCut?> CutAsync(string room, CutOptions? options = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(room);
+        using var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
+        return await use.Room.Store.CutAsync(options, cancellationToken).ConfigureAwait(false);
+    }
+
     /// <summary>The devices with which a user has connected and that are not removed, the last connected one first.</summary>
     /// <param name="user">A user with the claim <c>sub</c> or <see cref="ClaimTypes.NameIdentifier"/>, from the usual issuer.</param>
     /// <param name="cancellationToken">Cancels the call.</param>

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Security.Claims;
+using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -81,6 +82,46 @@ public sealed class RoomsBuilder<TState>
         ArgumentNullException.ThrowIfNull(build);
         ArgumentNullException.ThrowIfNull(create);
         Settings.Projections.Add((build, create));
+        return this;
+    }
+
+    /// <summary>Keeps the attachments of all rooms in a folder, which is created if it is missing.</summary>
+    /// <exception cref="ArgumentException"><paramref name="path"/> is empty.</exception>
+    public RoomsBuilder<TState> UseAttachmentFolder(string path)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(path);
+        var folder = Path.GetFullPath(path);
+        Settings.CreateFileStorage = () => new FolderStorage(folder);
+        return this;
+    }
+
+    /// <summary>Keeps the attachments of all rooms in any storage, such as that of the package <c>Scuttlegen.S3</c>.</summary>
+    /// <param name="storage">The storage, which no other host may use. The caller disposes it.</param>
+    public RoomsBuilder<TState> UseAttachments(IKeyValueStorage storage)
+    {
+        ArgumentNullException.ThrowIfNull(storage);
+        Settings.CreateFileStorage = () => storage;
+        return this;
+    }
+
+    /// <summary>Changes the limits of attachments. Each file counts as at least 32 KiB.</summary>
+    /// <param name="maxFileBytes">The length of one file. Default 100 MiB.</param>
+    /// <param name="maxPersonBytes">The length of all files that one user has uploaded, in all rooms. Default 10 GiB.</param>
+    /// <param name="maxRoomBytes">The length of all files of one room. Default 10 GiB.</param>
+    /// <param name="keepRemovedFiles">
+    /// How long a file stays after the room has last named it, or after its last upload. Default 7 days. Raise it to the age of the oldest
+    /// backup that you would restore.
+    /// </param>
+    /// <exception cref="ArgumentOutOfRangeException">A value is negative.</exception>
+    public RoomsBuilder<TState> LimitAttachments(
+        long? maxFileBytes = null, long? maxPersonBytes = null, long? maxRoomBytes = null, TimeSpan? keepRemovedFiles = null)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(maxFileBytes ?? 0, nameof(maxFileBytes));
+        ArgumentOutOfRangeException.ThrowIfNegative(maxPersonBytes ?? 0, nameof(maxPersonBytes));
+        ArgumentOutOfRangeException.ThrowIfNegative(maxRoomBytes ?? 0, nameof(maxRoomBytes));
+        ArgumentOutOfRangeException.ThrowIfLessThan(keepRemovedFiles ?? TimeSpan.Zero, TimeSpan.Zero, nameof(keepRemovedFiles));
+        var (file, person, room, keep) = Settings.FileLimits;
+        Settings.FileLimits = new(maxFileBytes ?? file, maxPersonBytes ?? person, maxRoomBytes ?? room, keepRemovedFiles ?? keep);
         return this;
     }
 }

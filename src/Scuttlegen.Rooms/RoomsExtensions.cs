@@ -80,7 +80,10 @@ public static class RoomsExtensions
         pipeline.Run(hasOwner
             ? new RoomsEndpoint<TState>(host, [.. allowedOrigins], endpoints.ServiceProvider).AnswerAsync
             : new PeersEndpoint<TState>(host, [.. allowedOrigins], endpoints.ServiceProvider).AnswerAsync);
-        return endpoints.Map(pattern, pipeline.Build()).WithDisplayName($"Rooms at {pattern}");
+        var group = endpoints.MapGroup(pattern);
+        group.Map("", pipeline.Build()).WithDisplayName($"Rooms at {pattern}");
+        new FilesEndpoint<TState>(host).MapAt(group, hasOwner ? "{room}/files" : "files");
+        return group;
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using Scuttlegen.Rooms;
 using Scuttlegen.Streams;
 
 namespace Scuttlegen;
@@ -78,6 +79,26 @@ public static class StreamStoreOptionsExtensions
         ArgumentNullException.ThrowIfNull(address);
         var server = new WebSocketEndPoint(TcpAddress.ParseWebSocket(address, nameof(address))) { AccessTokenProvider = accessToken };
         return UseOwnTransport(options, new StreamTransportOptions { Dial = [server] }, configure);
+    }
+
+    /// <summary>
+    /// Uploads and fetches attachments at a room of a host, for a store that connects there with <see cref="UseWebSocket"/>. The stores of
+    /// a <c>RoomSet</c> do not need this.
+    /// </summary>
+    /// <param name="options">The store's options.</param>
+    /// <param name="address">The address of the room, as for <see cref="UseWebSocket"/>.</param>
+    /// <param name="accessToken">Gets a bearer token before each request. A browser sends its cookies without it.</param>
+    /// <exception cref="ArgumentException">The address is invalid.</exception>
+    public static StoreOptions UseAttachmentHost(
+        this StoreOptions options, string address, Func<CancellationToken, Task<string?>>? accessToken = null)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        ArgumentNullException.ThrowIfNull(address);
+        var room = TcpAddress.ParseWebSocket(address, nameof(address));
+#pragma warning disable CA2000 // Without options of its own, it uses the connections that all stores share.
+        var client = new AttachmentClient(room, accessToken, configure: null, options.TimeProvider);
+#pragma warning restore CA2000
+        return options with { AttachmentServer = client.ForRoom(name: null) };
     }
 
     private static StoreOptions UseOwnTransport(

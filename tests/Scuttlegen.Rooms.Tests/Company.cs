@@ -31,6 +31,8 @@ internal sealed class Company(string? folder = null) : IAsyncDisposable
 
     public Func<StoreOptions, StoreOptions> ConfigureRooms { get; set; } = static options => options;
 
+    public Func<StoreOptions, StoreOptions> ConfigureDevices { get; set; } = static options => options;
+
     /// <summary>Connects the devices with each other, if it is set.</summary>
     public InMemoryNetwork? Nearby { get; set; }
 
@@ -124,7 +126,7 @@ internal sealed class Company(string? folder = null) : IAsyncDisposable
     public StoreOptions OptionsOf(string device, string room, StoreOptions options)
     {
         var files = Directory.CreateDirectory(Path.Combine(Folder, device)).FullName;
-        return options.UseEd25519(Path.Combine(files, "key")).UseSqlite(Path.Combine(files, room + ".db"));
+        return ConfigureDevices(options).UseEd25519(Path.Combine(files, "key")).UseSqlite(Path.Combine(files, room + ".db"));
     }
 
     public async Task<string> CheckHealthAsync()

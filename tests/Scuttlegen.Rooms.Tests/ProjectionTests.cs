@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Scuttlegen.Sync;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -62,6 +63,31 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         await ShowsAsync("harbour rust 0");
         await _company.Host.ResumeAsync(Soon);
         await ShowsAsync();
+    }
+
+    [Fact]
+    public async Task After_a_downgrade_the_rows_stay_as_the_later_version_has_written_them()
+    {
+        await CreateDatabaseAsync("SQLite");
+        await StartAsync(Office.RowsOf);
+        await _company.Host.DispatchAsync("harbour", new Found("rust"), Soon);
+        await ShowsAsync("harbour rust 0");
+        var (log, key) = (_company.Host.Parts.PathOf("harbour"), Path.Combine(_company.Folder, "server.key"));
+        var genesis = _company.Host.Rooms.List().Single(static room => room.Name == "harbour").Genesis;
+        await _company.StopAsync();
+        var options = new StoreOptions { Room = "harbour", Genesis = genesis, IsAuthority = true };
+        await using (var later = await LaterSiteStore.OpenAsync(_ => options.UseEd25519(key).UseSqlite(log)))
+        {
+            await later.Sync.ResumeAsync(Soon);
+            Assert.Null(await later.Sync.WhenConfirmedAsync(later.Dispatch(new Painted()), Soon));
+        }
+
+        await using (var office = new Office(_database.Options)) await office.Database.ExecuteSqlAsync($"UPDATE Findings SET Report = 7", Soon);
+        await StartAsync(Office.RowsOf);
+        using var use = await _company.Host.Rooms.UseAsync("harbour", isVisit: true, Soon);
+        await _company.HealthSaysAsync("needs an upgrade");
+        await Waiting.UntilAsync(() => !use.Room.IsBusy);
+        await ShowsAsync("harbour rust 7");
     }
 
     [Fact]

@@ -208,6 +208,28 @@ public sealed class RoomTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_folder_that_is_marked_as_restored_pauses_and_a_device_can_be_removed_again_before_its_work_counts()
+    {
+        await _company.StartAsync("harbour");
+        await using var lost = _company.Device("ann-phone");
+        await using var harbour = await lost.OpenAsync("harbour", Soon);
+        await harbour.Store.DecideAsync(new Found("rust"));
+        await _company.StopAsync();
+        await harbour.Store.DispatchAsync(new Found("by the thief"), Soon);
+
+        var marker = Path.Combine(_company.Folder, "sites", "restored");
+        await File.WriteAllTextAsync(marker, "", Soon);
+        await _company.StartAsync();
+        await _company.HealthSaysAsync("because it was restored");
+        var store = _company.Host.Rooms.List()[0].Store;
+        await Waiting.UntilAsync(() => store.Statistics.LogBytes == harbour.Store.Statistics.LogBytes);
+        await _company.Host.RemoveDeviceAsync(harbour.Store.Source.Peer, Soon);
+        await _company.Host.ResumeAsync(Soon);
+        await Waiting.UntilAsync(() => store.History.Unapplied().Any());
+        Assert.Equal(("rust by ann", false), ($"{await _company.Host.ReadAsync("harbour", Soon)}", File.Exists(marker)));
+    }
+
+    [Fact]
     public async Task The_inspector_lists_the_open_rooms()
     {
         await _company.StartAsync("harbour", "mill");

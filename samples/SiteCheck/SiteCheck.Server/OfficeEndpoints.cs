@@ -17,7 +17,8 @@ internal static class OfficeEndpoints
         var manager = api.MapGroup("").RequireAuthorization(policy => policy.RequireRole(DemoSignIn.Manager));
         manager.MapGet("/findings", (string text, Office office) => office.Findings
             .Where(row => EF.Functions.Like(row.Title + " " + row.Notes, $"%{text}%")).OrderByDescending(row => row.Severity).Take(100));
-        manager.MapPut("/sites/{site}", (string site, RoomHost<Site> rooms) => rooms.CreateAsync(site));
+        manager.MapPut("/sites/{site}", async (string site, RoomHost<Site> rooms) =>
+            rooms.IsValidName(site) ? Results.Ok(await rooms.CreateAsync(site)) : Results.BadRequest());
         manager.MapDelete("/devices/{key}", (PeerId key, RoomHost<Site> rooms) => rooms.RemoveDeviceAsync(key));
         manager.MapPost("/resume", (RoomHost<Site> rooms) => rooms.ResumeAsync());
     }

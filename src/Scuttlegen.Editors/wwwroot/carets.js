@@ -10,6 +10,9 @@ const copiedStyles = [
 // Gives the place after the last character a rectangle, also on an empty line.
 const zeroWidthSpace = '\u200b';
 
+// A name covers text, so it shows only for so long after its caret has appeared or moved.
+const nameMilliseconds = 3000;
+
 export class CaretOverlay {
     #box;
     #overlay;
@@ -34,7 +37,11 @@ export class CaretOverlay {
 
     show(carets) {
         if (carets.length === 0 && this.#carets.length === 0) return;
-        this.#carets = carets;
+        const now = performance.now();
+        this.#carets = carets.map(caret => ({
+            ...caret,
+            movedAt: this.#carets.find(former => former.place === caret.place)?.movedAt ?? now,
+        }));
         this.redraw();
     }
 
@@ -73,8 +80,7 @@ export class CaretOverlay {
         if (this.#text.data !== box.value + zeroWidthSpace) this.#text.data = box.value + zeroWidthSpace;
     }
 
-    #createMarks({ anchor, head, name, hue }, origin) {
-        const colour = `hsl(${hue} 80% 27%)`;
+    #createMarks({ anchor, head, name, hue, movedAt }, origin) {
         const marks = anchor === head ? [] : this.#measure(Math.min(anchor, head), Math.max(anchor, head))
             .filter(line => line.bottom > origin.top && line.top < origin.bottom)
             .map(line => place('shared-selection', line, { width: `${line.width}px`, background: `hsl(${hue} 80% 50% / 25%)` }));
@@ -82,7 +88,7 @@ export class CaretOverlay {
         const [line] = this.#measure(head, head + 1).slice(-1);
         if (!line) return marks;
         const left = this.#copy.style.direction === 'rtl' ? line.right : line.left;
-        const caret = place('shared-caret', { left, top: line.top, height: line.height }, { width: '2px', background: colour });
+        const caret = place('shared-caret', { left, top: line.top, height: line.height }, { width: '2px', background: `hsl(${hue} 80% 42%)` });
         caret.dataset.index = head;
         if (name) {
             const label = caret.appendChild(document.createElement('span'));
@@ -94,8 +100,9 @@ export class CaretOverlay {
             const position = line.top - origin.top >= 14 ? { bottom: '100%', ...side } : { top: 0, left: '100%' };
             Object.assign(label.style, position, {
                 position: 'absolute', padding: '0 3px', font: '11px/14px system-ui, sans-serif', whiteSpace: 'nowrap',
-                color: 'white', background: colour,
+                color: 'white', background: `hsl(${hue} 80% 27%)`,
             });
+            label.animate({ opacity: 0 }, { delay: movedAt + nameMilliseconds - performance.now(), duration: 200, fill: 'forwards' });
         }
         return [...marks, caret];
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Scuttlegen.AspNetCore;
 using Scuttlegen.Streams;
@@ -18,11 +17,8 @@ internal sealed class RoomsEndpoint<TState>(RoomHost<TState> host, ImmutableArra
 
     public Task AnswerAsync(HttpContext context)
     {
-        var issued = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.IssuedUtc;
-        var isSignedIn = context.User.Identities.Any(static identity => identity.IsAuthenticated);
-        if (isSignedIn && SignedInUser.Of(context.User, issued) is { } user)
-            return _gate.AdmitAsync(context, (_, admission) => ServeAsync(context, admission, user));
-        if (isSignedIn) host.Parts.Logger.UserWithoutId();
+        if (SignedInUser.Of(context) is { } user) return _gate.AdmitAsync(context, (_, admission) => ServeAsync(context, admission, user));
+        if (SignedInUser.IsSignedIn(context.User)) host.Parts.Logger.UserWithoutId();
         return WebSocketGate.RefuseAsync(context, StatusCodes.Status401Unauthorized, "Sign in first.");
     }
 

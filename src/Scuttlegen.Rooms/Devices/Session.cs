@@ -30,6 +30,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly HashSet<string> _changed = [];
     private readonly ITimer _versions;
     private ITransportLink _link = null!;
+    private volatile bool _isAccepted;
 
     public Session(HostParts<TState> host, OpenRooms<TState> rooms, Sessions<TState> sessions, SignedInUser user, string remote)
     {
@@ -43,6 +44,11 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     public PeerId Key { get; private set; }
 
     public string Remote => _remote;
+
+    /// <summary>Whether a ticket is that of this connection, and the host has accepted its device.</summary>
+    public bool HasTicket(string ticket) =>
+        _isAccepted && !_stop.IsCancellationRequested
+        && CryptographicOperations.FixedTimeEquals(Encoding.ASCII.GetBytes(Convert.ToHexStringLower(_challenge)), Encoding.ASCII.GetBytes(ticket));
 
     /// <summary>Serves the device until its connection ends.</summary>
     /// <param name="stream">The WebSocket.</param>
@@ -132,6 +138,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
             return;
         }
 
+        _isAccepted = true;
         var interval = HostParts<TState>.RecheckInterval;
         using var rechecks = _host.Time.CreateTimer(_ => Add(_rooms.RecheckAsync), null, interval, interval);
         await foreach (var work in _work.Reader.ReadAllAsync(_stop.Token).ConfigureAwait(false))

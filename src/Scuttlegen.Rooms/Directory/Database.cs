@@ -28,6 +28,19 @@ internal sealed class Database : IDisposable
         CREATE INDEX device_of_person ON device (person);
         CREATE TABLE member (person BLOB NOT NULL, room TEXT NOT NULL, PRIMARY KEY (person, room)) STRICT, WITHOUT ROWID;
         CREATE INDEX member_of_room ON member (room);
+        CREATE TABLE file (
+          room TEXT NOT NULL,
+          reference TEXT NOT NULL,
+          person BLOB NOT NULL,
+          bytes INTEGER NOT NULL,
+          state INTEGER NOT NULL,
+          unnamed_since INTEGER,
+          PRIMARY KEY (room, reference)
+        ) STRICT, WITHOUT ROWID;
+        CREATE INDEX file_of_person ON file (person, bytes) WHERE state = 0;
+        CREATE INDEX file_to_delete ON file (state) WHERE state IN (1, 2);
+        CREATE TABLE file_scan (room TEXT PRIMARY KEY, version BLOB NOT NULL, next_at INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+        CREATE INDEX next_file_scan ON file_scan (next_at);
         """;
 
     private readonly Lock _gate = new();

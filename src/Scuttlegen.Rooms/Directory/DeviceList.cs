@@ -67,15 +67,16 @@ internal sealed class DeviceList(Database database)
     public List<PeerId> RemovedIn(string room) => database.Query(
         "SELECT key FROM member JOIN device USING (person) WHERE room = @0 AND is_removed", static row => new PeerId((byte[])row[0]), room);
 
+    /// <summary>Whether a device of the user was removed after this sign-in. Its thief may have the cookie or token.</summary>
+    public bool NeedsFreshSignIn(SignedInUser user) =>
+        database.Query("SELECT removed_at FROM person WHERE id = @0 AND removed_at NOT NULL", static row => row.GetInt64(0), user.Person)
+            is [var removedAt] && !(user.SignedInAt?.ToUnixTimeSeconds() > removedAt);
+
     private DeviceRefusal? FindRefusal(PeerId key, SignedInUser user)
     {
         if (Find(key) is var (person, isRemoved))
             return isRemoved ? DeviceRefusal.Removed : person != user.Person ? DeviceRefusal.OfAnotherUser : null;
         if (DevicesOf(user.Person).Length >= MaxDevices) return DeviceRefusal.TooMany;
-
-        // The thief of a removed device has its cookie or token, and would register another key with that.
-        var removals = database.Query(
-            "SELECT removed_at FROM person WHERE id = @0 AND removed_at NOT NULL", static row => row.GetInt64(0), user.Person);
-        return removals is [var removedAt] && !(user.SignedInAt?.ToUnixTimeSeconds() > removedAt) ? DeviceRefusal.NeedsFreshSignIn : null;
+        return NeedsFreshSignIn(user) ? DeviceRefusal.NeedsFreshSignIn : null;
     }
 }

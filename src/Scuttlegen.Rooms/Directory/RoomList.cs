@@ -52,6 +52,9 @@ internal sealed class RoomList(Database database)
     /// <summary>Lets each room resume when it is next open. That is soon, or the consent would cover later changes too.</summary>
     public void ResumeAll() => database.Execute("UPDATE room SET resumes = 1, due = due + 1");
 
+    /// <summary>Lets each room pause when it is next open, as one does that has lost updates.</summary>
+    public void NoteRestored() => database.Execute("UPDATE room SET resumes = 0, updates = @0", long.MaxValue);
+
     public void NoteResumed(string name) => database.Execute("UPDATE room SET resumes = 0, updates = 0 WHERE name = @0", name);
 
     /// <summary>The next rooms after a name.</summary>

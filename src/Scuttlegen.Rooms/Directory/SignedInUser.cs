@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Security.Claims;
 using System.Security.Cryptography;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Http;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Rooms;
@@ -25,12 +27,17 @@ internal sealed record SignedInUser(PeerId Person, ClaimsPrincipal Claims, DateT
         return new PeerId(SHA256.HashData(writer.Written));
     }
 
-    /// <param name="user">The user of a request.</param>
-    /// <param name="issued">When the cookie or token was issued. A renewal changes that, so the claim <c>auth_time</c> comes first.</param>
-    /// <returns>The user; <see langword="null"/> if no claim identifies one.</returns>
-    public static SignedInUser? Of(ClaimsPrincipal user, DateTimeOffset? issued) => PersonOf(user) is { } person
-        ? new SignedInUser(person, user, FindTime(user, "auth_time") ?? FindTime(user, "iat") ?? issued)
-        : null;
+    public static bool IsSignedIn(ClaimsPrincipal user) => user.Identities.Any(static identity => identity.IsAuthenticated);
+
+    /// <summary>The user of a request; <see langword="null"/> if nobody is signed in, or no claim identifies the user.</summary>
+    public static SignedInUser? Of(HttpContext context)
+    {
+        // A renewal changes when the cookie or token was issued, so the claim auth_time comes first.
+        var (user, issued) = (context.User, context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.IssuedUtc);
+        return IsSignedIn(user) && PersonOf(user) is { } person
+            ? new SignedInUser(person, user, FindTime(user, "auth_time") ?? FindTime(user, "iat") ?? issued)
+            : null;
+    }
 
     public static SignedInUser FromBytes(PeerId person, byte[] claims)
     {

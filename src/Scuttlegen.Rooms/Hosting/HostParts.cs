@@ -28,7 +28,15 @@ internal sealed class HostParts<TState> : IDisposable
         Directory.CreateDirectory(settings.Folder);
         _database = new Database(Path.Combine(settings.Folder, "rooms.db"));
         (Rooms, Devices) = (new RoomList(_database), new DeviceList(_database));
+        Files = settings.CreateFileStorage is { } create
+            ? new HostFiles(new FileList(_database), create(), settings.FileLimits, Time)
+            : null;
         Rooms.NoteProjections(settings.ProjectionBuild);
+
+        // Nothing else shows that a snapshot was restored, or that the files were overwritten.
+        var restored = Path.Combine(settings.Folder, "restored");
+        if (File.Exists(restored)) Rooms.NoteRestored();
+        File.Delete(restored);
     }
 
     /// <summary>How long an answer of <c>Authorize</c> holds.</summary>
@@ -39,6 +47,9 @@ internal sealed class HostParts<TState> : IDisposable
     public RoomList Rooms { get; }
 
     public DeviceList Devices { get; }
+
+    /// <summary>The attachments; <see langword="null"/> if the host keeps none.</summary>
+    public HostFiles? Files { get; }
 
     public TimeProvider Time { get; }
 

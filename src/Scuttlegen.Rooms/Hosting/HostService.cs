@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>Runs the sweeper while the application runs, reports the host's metrics, and closes the rooms at the end.</summary>
+/// <summary>Runs the sweeper and the collector of files, reports the host's metrics, and closes the rooms at the end.</summary>
 internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
 {
     private readonly RoomHost<TState> _host;
@@ -43,6 +43,7 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
         base.Dispose();
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        new Sweeper<TState>(_host.Parts, _host.Rooms).RunAsync(stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.WhenAll(
+        new Sweeper<TState>(_host.Parts, _host.Rooms).RunAsync(stoppingToken),
+        _host.Parts.Files is { } files ? new FileCollector<TState>(_host, files).RunAsync(stoppingToken) : Task.CompletedTask);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Scuttlegen.Attachments;
 using Scuttlegen.Runtime;
 
 namespace Scuttlegen.Rooms;
@@ -44,6 +45,9 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
 
     /// <summary>Whether no update, effect or projection waits.</summary>
     public bool IsDone => IsSettled && Volatile.Read(ref _updates) == DurableUpdates && _projections.TrueForAll(static loop => loop.IsDone);
+
+    /// <summary>Whether no update or effect waits, and the authority is not paused.</summary>
+    public bool IsQuiet => IsSettled && Store.Health.AuthorityPause is null;
 
     /// <summary>Says why an effect or a projection fails, if one does.</summary>
     public string? Failure =>
@@ -95,6 +99,18 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
 
     public async Task<TState> ReadAsync(CancellationToken cancellationToken) =>
         (await ReadDurableAsync(known: -1, cancellationToken).ConfigureAwait(false)).State;
+
+    /// <summary>Finds the files that the room needs.</summary>
+    /// <returns>The files; <see langword="null"/> if the host cannot read everything, or an update or an effect may need others.</returns>
+    public async Task<IReadOnlySet<Attachment>?> FindFilesAsync(CancellationToken cancellationToken)
+    {
+        if (!IsQuiet) return null;
+        var files = await FindNamedFilesAsync(cancellationToken).ConfigureAwait(false);
+        return IsQuiet ? files : null;
+    }
+
+    /// <inheritdoc cref="StoreHost{TState}.Decrypt"/>
+    public Stream OpenFile(AttachmentPieces pieces, IDisposable owned) => Decrypt(pieces, owned);
 
     /// <summary>Lets the authority and the projections go on, although the room may have lost updates.</summary>
     public async Task ResumeAsync(CancellationToken cancellationToken)
@@ -151,7 +167,8 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
 
     private void Offer((TState State, long Updates) durable)
     {
-        _projections.ForEach(loop => loop.Offer(durable.State, durable.Updates));
+        // After a downgrade, the tables stay as the later version has written them.
+        if (!IsTooOld) _projections.ForEach(loop => loop.Offer(durable.State, durable.Updates));
         Volatile.Write(ref _updates, durable.Updates);
     }
 }

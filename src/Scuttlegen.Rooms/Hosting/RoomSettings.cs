@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Security.Claims;
+using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -20,6 +21,11 @@ internal sealed record RoomSettings<TState>(
     public List<(string Name, Type Action, Func<EffectCall<TState>, Task> Handle)> Effects { get; } = [];
 
     public List<(string Build, Func<string, IRoomProjection<TState>> Create)> Projections { get; } = [];
+
+    /// <summary>Creates the storage of attachments, if the host keeps any.</summary>
+    public Func<IKeyValueStorage>? CreateFileStorage { get; set; }
+
+    public FileLimits FileLimits { get; set; } = new();
 
     public int MaxOpen { get; set; } = 1000;
 

@@ -25,4 +25,10 @@ internal static partial class RoomsLog
 
     [LoggerMessage(4107, LogLevel.Error, "A user was refused. " + SignedInUser.NoId)]
     public static partial void UserWithoutId(this ILogger logger);
+
+    [LoggerMessage(4120, LogLevel.Error, "Unused files were not deleted. It is tried again. The room, if any, is '{Room}'.")]
+    public static partial void FilesNotCollected(this ILogger logger, Exception exception, string? room);
+
+    [LoggerMessage(4121, LogLevel.Error, "A request for a file of the room '{Room}' has failed.")]
+    public static partial void FileRequestFailed(this ILogger logger, Exception exception, string room);
 }

@@ -54,6 +54,15 @@ internal sealed partial class StoreDriver<TState>
         }
     }
 
+    /// <summary>Calls a function with each stored batch. Nothing is stored meanwhile.</summary>
+    public async Task VisitLogAsync(Action<StoredBatch> visit, CancellationToken cancellationToken) => await _storage.ReadAsync(
+        batch =>
+        {
+            visit(batch);
+            return false;
+        },
+        cancellationToken).ConfigureAwait(false);
+
     private async ValueTask<LogCut?> MakeCutAsync(CutOptions options, CancellationToken cancellationToken)
     {
         ThrowIfReentrant();

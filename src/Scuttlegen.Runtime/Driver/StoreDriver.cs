@@ -107,6 +107,9 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
 
     public StoreOptions Options { get; }
 
+    /// <summary>The room's keys, which any thread may use; <see langword="null"/> if it has none.</summary>
+    public IRoomCipher? Cipher => _cipher;
+
     /// <summary>The public type of the store, which exceptions name.</summary>
     public required Type StoreType { get; init; }
 

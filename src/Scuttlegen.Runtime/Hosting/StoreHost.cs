@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Attachments;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Runtime;
@@ -26,6 +27,9 @@ public abstract class StoreHost<TState>
     /// <summary>How many updates the state has that <see cref="ReadDurableAsync"/> would return now.</summary>
     protected long DurableUpdates => Driver.Use(Count);
 
+    /// <summary>Whether the confirmed state ends early, because this version of the application cannot read an accepted update.</summary>
+    protected bool IsTooOld => Driver.Use(static replica => replica.Order?.Shown.Unreadable is not null);
+
     /// <summary>Whether an effect is making its first attempt at an action.</summary>
     protected bool IsEffectRunning => _effects?.IsRunning == true;
 
@@ -36,6 +40,7 @@ public abstract class StoreHost<TState>
     protected internal abstract ImmutableArray<(string Name, Type Action)> Effects { get; }
 
     /// <summary>How many updates the store had decided when it was last open. The authority pauses if its log has fewer.</summary>
+    /// <remarks><see cref="long.MaxValue"/> says that the log was restored from a backup.</remarks>
     protected internal abstract long KnownUpdates { get; }
 
     private StoreDriver<TState> Driver => _driver ?? throw new InvalidOperationException("The store is not open yet.");
@@ -86,6 +91,18 @@ public abstract class StoreHost<TState>
     }
 
     /// <summary>
+    /// Finds the files that the confirmed state names. Without an authority, finds those that the snapshot or any stored update names.
+    /// </summary>
+    /// <returns>The files; <see langword="null"/> if this build cannot read everything.</returns>
+    protected async Task<IReadOnlySet<Attachment>?> FindNamedFilesAsync(CancellationToken cancellationToken) =>
+        await NamedFiles.FindAsync(Driver, cancellationToken).ConfigureAwait(false);
+
+    /// <summary>Opens a file as a seekable stream, and decrypts it with the store's room key.</summary>
+    /// <param name="pieces">The file.</param>
+    /// <param name="owned">Is disposed with the stream.</param>
+    protected Stream Decrypt(AttachmentPieces pieces, IDisposable owned) => new AttachmentStream(pieces, ChunkCipher.Of(Driver), owned);
+
+    /// <summary>
     /// Whether the authority may decide the updates of an author now. If not, they stay pending. It is called under the store's lock, in
     /// each turn while such updates wait, so it must return at once.
     /// </summary>
@@ -104,7 +121,8 @@ public abstract class StoreHost<TState>
     /// <exception cref="InvalidOperationException">The host has effects, but the store has no authority.</exception>
     internal void Prepare(Replica<TState> replica)
     {
-        replica.Order?.MayConfirm = MayConfirm;
+        // The answer must be that of the moment of deciding. A device may be removed while the authority is paused.
+        replica.Order?.MayConfirm = author => replica.Authority?.Pause.FindReason() is null && MayConfirm(author);
         if (Effects.IsEmpty) return;
         var order = replica.Order ?? throw new InvalidOperationException(
             $"The effect '{Effects[0].Name}' needs final updates, but the store '{replica.Table.StoreName}' has no authority. "
@@ -116,7 +134,12 @@ public abstract class StoreHost<TState>
     internal async Task LoadAsync(StoreDriver<TState> driver, IFeedStorage storage, ILogger logger, CancellationToken cancellationToken)
     {
         var (decided, authority) = driver.Use(static replica => ((long?)replica.Order?.Chain.End.Position, replica.Authority));
-        if (decided < KnownUpdates) authority!.Pause.Restored($"it had decided {KnownUpdates} updates, but its log has {decided}");
+        if (decided < KnownUpdates)
+        {
+            authority!.Pause.Restored(
+                KnownUpdates == long.MaxValue ? "it was restored" : $"it had decided {KnownUpdates} updates, but its log has {decided}");
+        }
+
         var values = storage as IKeyValueStorage
             ?? throw new InvalidOperationException($"The storage of a host must implement {nameof(IKeyValueStorage)}.");
         if (!Effects.IsEmpty)

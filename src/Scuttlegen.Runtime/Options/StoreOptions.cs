@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Buffers;
 using System.Collections.Immutable;
 using System.Globalization;
@@ -153,6 +154,19 @@ public sealed record StoreOptions
     public int MaxInboxBytes { get; init; } = 32 * 1024 * 1024;
 
     /// <summary>
+    /// How many bytes of attachments this store keeps on the device. Beyond that, it evicts the files that were used longest ago, but none
+    /// that is pinned, being read or not uploaded yet. Default 1 GiB; not negative.
+    /// </summary>
+    public long MaxAttachmentBytes { get; init; } = 1024 * 1024 * 1024;
+
+    /// <summary>
+    /// Where attachments are uploaded and fetched. A <c>RoomSet</c> sets it, and so does <c>UseAttachmentHost</c>. Default
+    /// <see langword="null"/>: files stay on this device.
+    /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Attachments.IAttachmentServer? AttachmentServer { get; init; }
+
+    /// <summary>
     /// Whether to check that reducers commute if they declare it (<see cref="ReducerAttribute.Commutes"/>). The store can apply late
     /// updates of such reducers to the newest state, without a replay of the updates that follow them. With this option it also replays,
     /// and raises <see cref="CommutationBroken"/> if the two states differ. This is slow, so use it for tests and debugging. Default
@@ -226,6 +240,7 @@ public sealed record StoreOptions
         }
 
         Option.Require(MaxPendingBytes >= 64 * 1024, nameof(MaxPendingBytes), "at least 65,536 bytes", MaxPendingBytes);
+        Option.Require(MaxAttachmentBytes >= 0, nameof(MaxAttachmentBytes), "not negative", MaxAttachmentBytes);
         Option.Require(MaxPendingSignings >= 1, nameof(MaxPendingSignings), "at least 1", MaxPendingSignings);
         Option.Require(MaxInboxBytes >= 1024 * 1024, nameof(MaxInboxBytes), "at least 1,048,576 bytes", MaxInboxBytes);
         Option.Require(

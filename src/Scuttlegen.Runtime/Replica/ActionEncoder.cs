@@ -49,5 +49,5 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     private static ActionRefusedException TooLarge(string kind, int bytes) => new(
         kind,
         $"The action '{kind}' has {bytes} bytes, but an update holds at most {WireLimits.MaxPayloadBytes}. "
-            + "Split it, or refer to large content by its hash.");
+            + "Split it, or add large content as an attachment.");
 }

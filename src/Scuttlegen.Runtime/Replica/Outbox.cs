@@ -99,9 +99,14 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
         }
     }
 
+    /// <summary>Gets the payload of each newly dispatched update.</summary>
+    public Action<ReadOnlySpan<byte>>? Added { get; set; }
+
     /// <summary>Adds a newly dispatched update.</summary>
     public void Add(string kind, ulong time, long wallClock, ReadOnlySpan<byte> payload)
     {
+        Added?.Invoke(payload);
+
         // New updates cannot share a batch with updates that are written again.
         if (_builder.Origin is not null) Seal();
         if (_builder.IsEmpty) _builder.Version = version;

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Attachments;
 using Scuttlegen.Storage;
 using Scuttlegen.Sync;
 
@@ -14,14 +15,16 @@ namespace Scuttlegen.Runtime;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OpenStore<TState>
 {
-    private OpenStore(StoreDriver<TState> driver, StoreSync<TState> sync, StorePresence presence) =>
-        (Driver, Sync, Presence) = (driver, sync, presence);
+    private OpenStore(StoreDriver<TState> driver, StoreSync<TState> sync, StorePresence presence, StoreAttachments<TState> attachments) =>
+        (Driver, Sync, Presence, Attachments) = (driver, sync, presence, attachments);
 
     internal StoreDriver<TState> Driver { get; }
 
     internal StoreSync<TState> Sync { get; }
 
     internal StorePresence Presence { get; }
+
+    internal StoreAttachments<TState> Attachments { get; }
 
     /// <summary>Called by generated code. Opens a store: reads the log from the storage, replays it and joins the transport.</summary>
     /// <exception cref="ArgumentException">
@@ -104,9 +107,14 @@ public sealed class OpenStore<TState>
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
             var sync = new StoreSync<TState>(driver, tracker);
             var presence = new StorePresence<TState>(driver, PresenceModule.AddTo(replica));
-            await driver.StartAsync(StartServices(driver, sync, transport, logger), cancellationToken).ConfigureAwait(false);
+            var attachments = new StoreAttachments<TState>(driver, sync, storage, logger);
+            await driver.StartAsync(StartServices(driver, sync, transport, logger).Prepend(attachments), cancellationToken)
+                .ConfigureAwait(false);
+
+            // Go on with the uploads of earlier sessions.
+            if (options.AttachmentServer is not null && storage is IKeyValueStorage) _ = attachments.Store;
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
-            return new OpenStore<TState>(driver, sync, presence);
+            return new OpenStore<TState>(driver, sync, presence, attachments);
         }
         catch
         {

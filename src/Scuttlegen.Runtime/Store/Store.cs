@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
+using Scuttlegen.Attachments;
 using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 
@@ -19,13 +20,14 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
 {
     private readonly StoreDriver<TState> _driver;
     private readonly StorePresence _presence;
+    private readonly StoreAttachments<TState> _attachments;
 
     /// <summary>Called by generated code.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     protected Store(OpenStore<TState> open)
     {
         ArgumentNullException.ThrowIfNull(open);
-        (_driver, StoreSync, _presence) = (open.Driver, open.Sync, open.Presence);
+        (_driver, StoreSync, _presence, _attachments) = (open.Driver, open.Sync, open.Presence, open.Attachments);
     }
 
     internal StoreDriver<TState> Driver => _driver;
@@ -35,6 +37,8 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     StoreSync ISyncedStore.Sync => StoreSync.Activate();
 
     StorePresence ISyncedStore.Presence => _presence;
+
+    AttachmentStore ISyncedStore.Attachments => _attachments.Store;
 
     /// <summary>The newest state. It includes every action that this peer has dispatched before.</summary>
     public TState State => _driver.State;

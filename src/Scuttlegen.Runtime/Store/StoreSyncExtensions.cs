@@ -35,10 +35,12 @@ public static class StoreSyncExtensions
     }
 }
 
-/// <summary>A store with a sync status and presence, whatever its state is.</summary>
+/// <summary>A store with a sync status, presence and attachments, whatever its state is.</summary>
 internal interface ISyncedStore
 {
     StoreSync Sync { get; }
 
     StorePresence Presence { get; }
+
+    Attachments.AttachmentStore Attachments { get; }
 }

@@ -42,6 +42,12 @@ internal sealed class StoreSync<TState> : StoreSync
         return this;
     }
 
+    /// <summary>Lets the status count pending files. Needs the lock, with which the function is called too.</summary>
+    public void CountFiles(Func<(int Count, string? Refusal)> count) => _tracker.CountFiles = count;
+
+    /// <summary>Notes that the status has changed between two turns.</summary>
+    public void NoteChange() => Locked(Signal);
+
     /// <summary>Lets an archive count as the other side.</summary>
     public void Follow(Archiver archiver)
     {
@@ -87,8 +93,10 @@ internal sealed class StoreSync<TState> : StoreSync
         if (_tracker.IsAuthority && _hasArchive)
             await WaitUntilAsync(() => _tracker.Contact.IsArchiveRead, cancellationToken).ConfigureAwait(false);
 
-        await WaitUntilAsync(() => ReadStatus() is { Phase: SyncPhase.UpToDate, PendingCount: 0 } && _tracker.IsApplied, cancellationToken)
-            .ConfigureAwait(false);
+        await WaitUntilAsync(() => IsDone(ReadStatus()), cancellationToken).ConfigureAwait(false);
+
+        bool IsDone(SyncStatus status) => status is { Phase: SyncPhase.UpToDate, PendingCount: 0 } && _tracker.IsApplied
+            && (status is { PendingFiles: 0 } or { FileRefusal: not null } || _driver.Options.AttachmentServer is null);
     }
 
     public override async Task<UnappliedCause?> WhenConfirmedAsync(Stamp stamp, CancellationToken cancellationToken = default)

@@ -45,6 +45,15 @@ public sealed class SyncStatus
     public int PendingCount => _pending.Count;
 
     /// <summary>
+    /// The number of attachments that may be only on this device. A file is pending until the host has all of it. If an update names it,
+    /// it is also pending for as long as any update is.
+    /// </summary>
+    public int PendingFiles { get; internal init; }
+
+    /// <summary>Why a pending file was not uploaded, such as a limit of the host; <see langword="null"/> if none was refused.</summary>
+    public string? FileRefusal { get; internal init; }
+
+    /// <summary>
     /// The rejected updates of this peer's key that were not dismissed, in stamp order. They survive restarts and cuts of the log. Without
     /// an authority, these are the updates that a guard refuses now: an update leaves the list if a late update makes it count again.
     /// </summary>
@@ -56,5 +65,6 @@ public sealed class SyncStatus
     /// <summary>Whether two statuses differ in nothing but <see cref="LastContact"/>.</summary>
     internal bool IsLike(SyncStatus? other) => other is not null
         && (Phase, Detail, HasSynced, _pending) == (other.Phase, other.Detail, other.HasSynced, other._pending)
+        && (PendingFiles, FileRefusal) == (other.PendingFiles, other.FileRefusal)
         && Rejected == other.Rejected;
 }

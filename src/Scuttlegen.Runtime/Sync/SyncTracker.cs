@@ -70,6 +70,9 @@ internal sealed class SyncTracker<TState> : Module
 
     public Rejections<TState> Rejections { get; }
 
+    /// <summary>Returns the number of pending files, and why the host refuses one.</summary>
+    public Func<(int Count, string? Refusal)>? CountFiles { get; set; }
+
     /// <summary>Whether the store can ever be up to date.</summary>
     public bool CanSync { get; }
 
@@ -177,7 +180,11 @@ internal sealed class SyncTracker<TState> : Module
     {
         Update();
         var (phase, detail) = ChoosePhase(health, isOpen);
-        var status = new SyncStatus(phase, detail, _hasSynced, Contact.LastContact, _pending.GetPending(), Rejections.Listed);
+        var (files, refusal) = CountFiles?.Invoke() ?? default;
+        var status = new SyncStatus(phase, detail, _hasSynced, Contact.LastContact, _pending.GetPending(), Rejections.Listed)
+        {
+            PendingFiles = files, FileRefusal = refusal,
+        };
         return _status = status.IsLike(_status) && status.LastContact == _status!.LastContact ? _status : status;
     }
 

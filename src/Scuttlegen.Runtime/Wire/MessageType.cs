@@ -2,7 +2,7 @@ namespace Scuttlegen.Wire;
 
 /// <summary>
 /// The types of messages between peers. A peer that receives an unknown type reports it if the number is odd, and ignores it if the number
-/// is even. The unused numbers up to 31 are reserved for further messages about presence.
+/// is even. The unused numbers up to 31 are reserved for further messages about presence, and 40 to 48 for attachments.
 /// </summary>
 internal static class MessageType
 {

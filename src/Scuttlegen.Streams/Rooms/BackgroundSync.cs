@@ -86,6 +86,9 @@ internal sealed class BackgroundSync<TStore>
                 using var watch = lease.Store.Sync.Subscribe(status =>
                     stalled.CancelAfter(status.Phase is SyncPhase.CatchingUp or SyncPhase.UpToDate ? Timeout.InfiniteTimeSpan : Patience));
                 await lease.Store.Sync.WhenUpToDateAsync(either.Token).ConfigureAwait(false);
+
+                // A refused file stays pending, and would open the room again at once.
+                if (lease.Store.Sync.Status.FileRefusal is not null) _failedAt[room.Name] = _time.GetTimestamp();
                 if (version is not null) await room.CaughtUpAsync(version).ConfigureAwait(false);
             }
         }

@@ -89,7 +89,8 @@ internal sealed class DeviceRoom<TStore>(
         try
         {
             var status = sync.Status;
-            await WriteAsync(_record! with { Pending = status.PendingCount, Rejected = status.Rejected.Length }).ConfigureAwait(false);
+            await WriteAsync(_record! with { Pending = status.PendingCount + status.PendingFiles, Rejected = status.Rejected.Length })
+                .ConfigureAwait(false);
         }
         finally
         {

@@ -21,6 +21,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     private HashSet<string> _watched = [];
     private ITransportLink? _link;
     private byte[]? _challenge;
+    private string? _ticket;
 
     // The transport reports a refusal only once, however often the host repeats it.
     private (ConnectionRefusal Refusal, string Reason)? _refused;
@@ -43,6 +44,15 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 
     /// <summary>Whether the key was proved on the present connection, and the host has not refused it.</summary>
     public bool IsConnected { get; private set; }
+
+    /// <summary>Shows in HTTP requests that they come from this device: the present connection's challenge, if there is a connection.</summary>
+    public string? Ticket
+    {
+        get
+        {
+            lock (_gate) return IsConnected ? _ticket : null;
+        }
+    }
 
     public async Task StartAsync()
     {
@@ -159,7 +169,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         var proof = new byte[PeerId.Size + _signer.SignatureSize];
         _signer.Peer.CopyTo(proof);
         _signer.Sign(RoomMessage.ToSign(challenge, _host), proof.AsSpan(PeerId.Size));
-        (IsConnected, _refused) = (true, null);
+        (IsConnected, _refused, _ticket) = (true, null, Convert.ToHexStringLower(challenge));
         Send(new RoomMessage(RoomMessageType.Proof, Content: proof));
         foreach (var room in _seats.Keys) Send(new RoomMessage(RoomMessageType.Open, room));
         foreach (var room in _watched) Send(new RoomMessage(RoomMessageType.Watch, room));

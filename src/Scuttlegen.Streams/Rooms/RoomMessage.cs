@@ -48,6 +48,9 @@ internal enum RoomMessageType : uint
 /// <param name="Content">Depends on the type. A refusal holds a sentence in UTF-8.</param>
 internal readonly record struct RoomMessage(RoomMessageType Type, string Room = "", ReadOnlyMemory<byte> Content = default)
 {
+    /// <summary>The header with which a request for a file names the challenge of its device's connection.</summary>
+    public const string TicketHeader = "Scuttlegen-Connection";
+
     /// <summary>How many rooms one connection may have open, and how many it may watch.</summary>
     public const int MaxOpen = 64, MaxWatched = 1024;
 

@@ -10,7 +10,7 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// The rooms of a host (<c>MapRooms</c>) on one device, over one connection. A room that was open here once also opens offline. The set
-/// sends the pending updates of closed rooms by itself. It connects when it is first used. All members may be called from any thread.
+/// sends the pending updates and files of closed rooms by itself. It connects when it is first used. Any thread may call its members.
 /// </summary>
 /// <typeparam name="TStore">The store of a room.</typeparam>
 public sealed class RoomSet<TStore> : IAsyncDisposable
@@ -24,6 +24,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     private readonly StoreOptions _indexOptions;
     private readonly ILogger _logger;
     private readonly HostConnection _connection;
+    private readonly AttachmentClient _files;
     private readonly BackgroundSync<TStore> _background;
     private readonly ConcurrentDictionary<string, DeviceRoom<TStore>> _rooms = [];
     private readonly CancellationTokenSource _stop = new();
@@ -64,6 +65,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         var signer = _indexOptions.SignerFactory?.Invoke(_indexOptions) ?? throw new ArgumentException(
             "A device proves its key to the host. Give it one, with UseEd25519 or UseBrowserKey.", nameof(configure));
         _connection = new HostConnection(options, host.Address.IdnHost, signer);
+        _files = new AttachmentClient(host.Address, accessToken, options.ConfigureWebSocket, time) { GetTicket = () => _connection.Ticket };
         _logger = loggers.CreateLogger("Scuttlegen.Rooms");
         _background = new BackgroundSync<TStore>(_connection, () => _rooms.Values, time, _logger);
     }
@@ -122,8 +124,8 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the rooms of this device, open or closed, with their numbers of pending updates and of rejected ones that are not dismissed.
-    /// Works offline.
+    /// Lists the rooms of this device, open or closed, with their numbers of pending updates and files, and of rejected updates that are not
+    /// dismissed. Works offline.
     /// </summary>
     /// <exception cref="IOException">A storage cannot be opened.</exception>
     public async Task<ImmutableArray<(string Room, int Pending, int Rejected)>> ListAsync(CancellationToken cancellationToken = default)
@@ -135,7 +137,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
             // After a crash, only the log knows the numbers.
             if (room is { Store: null, Record.Pending: RoomRecord.Unknown })
                 await (await room.LeaseAsync(cancellationToken).ConfigureAwait(false)).DisposeAsync().ConfigureAwait(false);
-            if (room.Store?.Sync.Status is { } status) list.Add((room.Name, status.PendingCount, status.Rejected.Length));
+            if (room.Store?.Sync.Status is { } status) list.Add((room.Name, status.PendingCount + status.PendingFiles, status.Rejected.Length));
             else if (room.Record is { } record) list.Add((room.Name, Math.Max(record.Pending, 0), record.Rejected));
         }
 
@@ -219,7 +221,11 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         return room;
 
         ValueTask<TStore> Open(Genesis genesis, ITransport transport, CancellationToken cancellationToken) => _open(
-            o => Add(_configure(name, o with { Room = name }), transport) with { Room = name, Genesis = genesis }, cancellationToken);
+            o => Add(_configure(name, o with { Room = name }), transport) with
+            {
+                Room = name, Genesis = genesis, AttachmentServer = _files.ForRoom(name),
+            },
+            cancellationToken);
     }
 
     /// <summary>Adds the host to the transport that the application has set, if any.</summary>
@@ -253,6 +259,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         finally
         {
             await _connection.DisposeAsync().ConfigureAwait(false);
+            _files.Dispose();
             if (_starting is { IsCompletedSuccessfully: true })
                 await ((IFeedStorage)await _starting.ConfigureAwait(false)).DisposeAsync().ConfigureAwait(false);
         }

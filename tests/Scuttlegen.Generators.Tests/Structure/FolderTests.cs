@@ -60,12 +60,13 @@ public sealed class FolderTests
         ],
         ["Presence"] =
             ["Actions", "Driver", "Encryption", "Events", "Feeds", "Generated", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
+        ["Attachments"] = ["Driver", "Encryption", "Generated", "History", "Ids", "Options", "Ports", "Replica", "Sync", "Wire"],
         ["HotReload"] = ["Driver"],
-        ["Hosting"] = ["Driver", "Events", "History", "Ids", "Options", "Order", "Ports", "Replica", "Wire"],
+        ["Hosting"] = ["Attachments", "Driver", "Events", "History", "Ids", "Options", "Order", "Ports", "Replica", "Wire"],
         ["Store"] =
         [
-            "Actions", "Archives", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload", "Ids",
-            "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Telemetry", "Wire",
+            "Actions", "Archives", "Attachments", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload",
+            "Ids", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Telemetry", "Wire",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Wire"],
     };

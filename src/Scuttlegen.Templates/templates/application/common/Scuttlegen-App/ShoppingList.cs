@@ -33,7 +33,7 @@ public static class ShoppingRules
 
 /// <summary>Keeps the list. A source generator writes its members.</summary>
 /// <remarks>
-/// Raise Version when a new rule begins, and StateVersion when the members of the state change. With each release, run
+/// Raise Version when a new rule begins, and StateVersion when you change or remove a member of the state. With each release, run
 /// <c>dotnet build -t:ShipWireContract</c>: later builds then report changes that would break stored data.
 /// OrdersByClock lets the later of two offline edits win. It cannot be switched off once updates were written.
 /// </remarks>

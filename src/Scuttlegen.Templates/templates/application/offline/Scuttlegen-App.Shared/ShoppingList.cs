@@ -40,7 +40,7 @@ public static class ShoppingRules
 
 /// <summary>Keeps one list. A source generator writes its members.</summary>
 /// <remarks>
-/// Raise Version when a new rule begins, and StateVersion when the members of the state change. With each release, run
+/// Raise Version when a new rule begins, and StateVersion when you change or remove a member of the state. With each release, run
 /// <c>dotnet build -t:ShipWireContract</c> in this project: later builds then report changes that would break stored data.
 /// </remarks>
 [GossipStore(typeof(ShoppingList), Name = "shopping", Version = 1, StateVersion = 1, HasAuthority = true)]

@@ -1,0 +1,206 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Rendering;
+using Microsoft.JSInterop;
+using Scuttlegen.Attachments;
+
+namespace Scuttlegen.Blazor;
+
+/// <summary>
+/// Shows an attachment from the store's own copy, also offline and in an encrypted room:
+/// <c>&lt;AttachmentView Store="store" File="photo" Name="Rust on the crane" /&gt;</c>. A raster image is shown at once. Any other file is a
+/// button that loads it, and then a player or a link that saves it. The bytes decide what the file is, so uploaded HTML never runs.
+/// </summary>
+/// <remarks>
+/// While the file is not available, the component says why in a <c>span</c> with the class <c>attachment</c> and the attribute
+/// <c>data-state</c>, and tries again. It needs an interactive page.
+/// </remarks>
+public sealed class AttachmentView : ComponentBase, IAsyncDisposable
+{
+    // Larger images wait for a click, as other files do.
+    private const long MostBytesUnasked = 20 * 1024 * 1024;
+
+    private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(250), LongestPause = TimeSpan.FromSeconds(10);
+
+    private Showing? _showing;
+
+    /// <summary>The store whose state names the file.</summary>
+    [Parameter, EditorRequired]
+    public IGossipStore Store { get; set; } = null!;
+
+    /// <summary>The file.</summary>
+    [Parameter, EditorRequired]
+    public Attachment File { get; set; }
+
+    /// <summary>The description of an image, and the name under which a file is saved. It is shown as text.</summary>
+    [Parameter, EditorRequired]
+    public string Name { get; set; } = "";
+
+    /// <summary>Further attributes of the image, player or link, such as <c>class</c>.</summary>
+    [Parameter(CaptureUnmatchedValues = true)]
+    public IReadOnlyDictionary<string, object>? AdditionalAttributes { get; set; }
+
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
+
+    [Inject]
+    private IServiceProvider Services { get; set; } = null!;
+
+    /// <summary>Ends loading, and frees the browser's copy.</summary>
+    public ValueTask DisposeAsync() => Interlocked.Exchange(ref _showing, null)?.DisposeAsync() ?? default;
+
+    /// <inheritdoc/>
+    protected override Task OnParametersSetAsync()
+    {
+        if (_showing is { } shown && shown.Store == Store && shown.File == File) return Task.CompletedTask;
+        return Interlocked.Exchange(ref _showing, new Showing(this, Store, File))?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    }
+
+    /// <inheritdoc/>
+    protected override Task OnAfterRenderAsync(bool firstRender) => _showing?.StartAsync() ?? Task.CompletedTask;
+
+    /// <inheritdoc/>
+    protected override void BuildRenderTree(RenderTreeBuilder builder)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        switch (_showing)
+        {
+            case { Address: { } address, Type: { } type }:
+                var element = type.Split('/')[0] switch { "image" => "img", "audio" => "audio", "video" => "video", _ => "a" };
+                builder.OpenElement(0, element);
+                builder.AddMultipleAttributes(1, AdditionalAttributes);
+                builder.AddAttribute(2, element == "a" ? "href" : "src", address);
+                builder.AddAttribute(3, element switch { "a" => "download", "img" => "alt", _ => "aria-label" }, Name);
+                builder.AddAttribute(4, "controls", element is "audio" or "video");
+                if (element == "a") builder.AddContent(5, Name);
+                builder.CloseElement();
+                break;
+            case { WaitsForClick: true } waiting:
+                builder.OpenElement(6, "button");
+                builder.AddAttribute(7, "type", "button");
+                builder.AddAttribute(8, "class", "attachment");
+                builder.AddAttribute(9, "onclick", EventCallback.Factory.Create(this, waiting.Click));
+                builder.AddContent(10, $"{Name} ({DescribeLength()})");
+                builder.CloseElement();
+                break;
+            case { } loading:
+                builder.OpenElement(11, "span");
+                builder.AddAttribute(12, "class", "attachment");
+                builder.AddAttribute(13, "data-state", loading.Unavailable?.ToString() ?? "Loading");
+                builder.AddContent(14, $"{Name} ({Describe(loading)})");
+                builder.CloseElement();
+                break;
+        }
+    }
+
+    private static string Describe(Showing loading) => loading.Unavailable switch
+    {
+        null => loading.Percent > 0 ? $"loading, {loading.Percent} %" : "loading",
+        AttachmentUnavailableReason.Offline => "not available offline",
+        AttachmentUnavailableReason.NotArrived => "not uploaded yet",
+        AttachmentUnavailableReason.Deleted => "deleted",
+        AttachmentUnavailableReason.Refused => "no access",
+        AttachmentUnavailableReason.MissingKey => "the key is missing",
+        _ => "damaged",
+    };
+
+    private string DescribeLength() => File.Length < 1_000_000
+        ? string.Create(CultureInfo.CurrentCulture, $"{Math.Ceiling(File.Length / 1e3)} kB")
+        : string.Create(CultureInfo.CurrentCulture, $"{File.Length / 1e6:0.#} MB");
+
+    /// <summary>Loads one file into the browser.</summary>
+    private sealed class Showing(AttachmentView view, IGossipStore store, Attachment file) : IAsyncDisposable
+    {
+        private readonly CancellationTokenSource _stop = new();
+        private readonly TaskCompletionSource _clicked = new();
+        private Task? _loading;
+
+        public IGossipStore Store => store;
+
+        public Attachment File => file;
+
+        public string? Type { get; private set; }
+
+        public string? Address { get; private set; }
+
+        public int Percent { get; private set; }
+
+        public AttachmentUnavailableReason? Unavailable { get; private set; }
+
+        public bool WaitsForClick { get; private set; }
+
+        public void Click() => _clicked.TrySetResult();
+
+        public Task StartAsync() => _loading is null ? _loading = LoadAsync(_stop.Token) : Task.CompletedTask;
+
+        public async ValueTask DisposeAsync()
+        {
+            await _stop.CancelAsync();
+
+            // Blazor has reported a failure of loading already.
+            await (_loading ?? Task.CompletedTask).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            _stop.Dispose();
+            try
+            {
+                if (Address is not null) await view.Js.InvokeVoidAsync("URL.revokeObjectURL", Address);
+            }
+            catch (JSDisconnectedException)
+            {
+                // The page has gone, and its copy with it.
+            }
+        }
+
+        private async Task LoadAsync(CancellationToken stop)
+        {
+            var time = view.Services.GetService(typeof(TimeProvider)) as TimeProvider ?? TimeProvider.System;
+            for (var pause = ShortestPause; Address is null; pause = pause * 2 < LongestPause ? pause * 2 : LongestPause)
+            {
+                try
+                {
+                    await ReadAsync(stop);
+                    view.StateHasChanged();
+                }
+                catch (AttachmentUnavailableException unavailable)
+                {
+                    Unavailable = unavailable.Reason;
+                    view.StateHasChanged();
+                    if (unavailable.Reason is AttachmentUnavailableReason.Deleted or AttachmentUnavailableReason.Damaged) return;
+                    await Task.Delay(pause, time, stop);
+                }
+                catch (Exception ended) when (ended is ObjectDisposedException or JSDisconnectedException)
+                {
+                    // The store or the page has closed, so this component is about to go.
+                    return;
+                }
+            }
+        }
+
+        private async Task ReadAsync(CancellationToken stop)
+        {
+            await using var stream = store.Attachments.OpenRead(file);
+            (Type, Unavailable) = (await MediaTypes.FindAsync(stream, stop), null);
+            WaitsForClick = !(Type.StartsWith("image/", StringComparison.Ordinal) && file.Length <= MostBytesUnasked);
+            if (WaitsForClick && !_clicked.Task.IsCompleted)
+            {
+                view.StateHasChanged();
+                await _clicked.Task.WaitAsync(stop);
+            }
+
+            // The file goes to the browser in parts, so .NET never holds all of it.
+            WaitsForClick = false;
+            await using var parts = await view.Js.InvokeConstructorAsync("Array", stop);
+            while (stream.Position < stream.Length)
+            {
+                var part = new byte[Math.Min(1024 * 1024, stream.Length - stream.Position)];
+                await stream.ReadExactlyAsync(part, stop);
+                await parts.InvokeVoidAsync("push", stop, part);
+                Percent = (int)(100 * stream.Position / stream.Length);
+                view.StateHasChanged();
+            }
+
+            await using var blob = await view.Js.InvokeConstructorAsync("Blob", stop, [parts, new Dictionary<string, string> { ["type"] = Type }]);
+            Address = await view.Js.InvokeAsync<string>("URL.createObjectURL", CancellationToken.None, blob);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+namespace Scuttlegen.Rooms;
+
+/// <summary>Scans each changed room with files once a day, and deletes the files that it has not named for too long.</summary>
+internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles files)
+{
+    private const int MostAtOnce = 64;
+
+    // A room in which work is waiting, or whose scan has failed, is scanned again after this time.
+    private const long RetrySeconds = 60 * 60;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+
+    /// <summary>Runs until it is stopped.</summary>
+    public async Task RunAsync(CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(Interval, host.Parts.Time);
+        while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
+            await TryAsync(room: null, () => CollectAsync(stop), stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Does all that is due.</summary>
+    public async Task CollectAsync(CancellationToken stop)
+    {
+        while (files.List.FindDueScans(files.Now, files.Limits, MostAtOnce) is [_, ..] scans)
+        {
+            foreach (var scan in scans)
+            {
+                files.List.PlanScan(scan.Room, files.Now + RetrySeconds);
+                await TryAsync(scan.Room, () => ScanAsync(scan, stop), stop).ConfigureAwait(false);
+            }
+        }
+
+        while (files.List.FindDeletions(MostAtOnce) is [_, ..] deletions)
+        {
+            foreach (var (room, file) in deletions) await files.DeleteAsync(room, file, stop).ConfigureAwait(false);
+        }
+    }
+
+    private async Task ScanAsync(FileScan scan, CancellationToken stop)
+    {
+        var began = files.Now;
+        if (scan.HasExpired || !scan.Version.AsSpan().SequenceEqual(host.Rooms.FindVersion(scan.Room)))
+        {
+            using var use = await host.Rooms.UseAsync(scan.Room, isVisit: false, stop).ConfigureAwait(false);
+            var version = use.Room.Version;
+            var named = await use.Room.FindFilesAsync(stop).ConfigureAwait(false);
+            if (named is not null) files.List.NoteScan(scan.Room, version, named, files.Limits, began);
+            else if (!use.Room.IsQuiet) return;
+        }
+
+        files.List.PlanScan(scan.Room, began + FileScan.IntervalSeconds);
+    }
+
+    private async Task TryAsync(string? room, Func<Task> work, CancellationToken stop)
+    {
+        try
+        {
+            await work().ConfigureAwait(false);
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            host.Parts.Logger.FilesNotCollected(failure, room);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+using System.Globalization;
+using Scuttlegen.Attachments;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>The limits of a host's attachments. See <see cref="RoomsBuilder{TState}.LimitAttachments"/>.</summary>
+internal sealed record FileLimits(long FileBytes, long PersonBytes, long RoomBytes, TimeSpan KeepRemoved)
+{
+    public FileLimits()
+        : this(100L << 20, 10L << 30, 10L << 30, TimeSpan.FromDays(7))
+    {
+    }
+}
+
+/// <summary>What has become of a file on the host. The numbers are stored.</summary>
+internal enum FileState
+{
+    /// <summary>It counts against the limits, and pieces may be uploaded.</summary>
+    Reserved = 0,
+
+    /// <summary>Its pieces are being deleted.</summary>
+    Deleting = 1,
+
+    /// <summary>Its pieces are being erased.</summary>
+    Erasing = 2,
+
+    /// <summary>Nothing named it. It may be uploaded again.</summary>
+    Deleted = 3,
+
+    /// <summary>It may never be uploaded again.</summary>
+    Erased = 4,
+}
+
+/// <summary>
+/// The reservations of files, and when their rooms are scanned next. Times are seconds since 1970. <c>unnamed_since</c> is the time of the
+/// first scan that did not find the file. A reservation clears it, so the period of keeping begins again.
+/// </summary>
+internal sealed class FileList(Database database)
+{
+    // Each file takes a row, a folder and a block, however short it is.
+    private const long LeastBytes = 32 * 1024;
+
+    // So long, a reader learns that a file was deleted, and not that it has yet to arrive.
+    private const long RememberDeletedSeconds = 365L * 24 * 60 * 60;
+
+    public FileState? Find(string room, Attachment file) => database.Query<FileState?>(
+        "SELECT state FROM file WHERE room = @0 AND reference = @1", static row => (FileState)row.GetInt32(0), room, file.ToString())
+        .SingleOrDefault();
+
+    /// <summary>Reserves the whole length of a file, unless it is reserved already, or was erased.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="file">The file.</param>
+    /// <param name="person">The uploader; <see langword="null"/> for a user without an id, who has no limit of their own.</param>
+    /// <param name="limits">The limits.</param>
+    /// <param name="now">The time.</param>
+    /// <returns>The state of the file, or the limit that it exceeds.</returns>
+    public (FileState? State, string? Excess) Reserve(string room, Attachment file, PeerId? person, FileLimits limits, long now) =>
+        database.InTransaction<(FileState?, string?)>(() =>
+        {
+            var (state, bytes) = (Find(room, file), Math.Max(file.Length, LeastBytes));
+            if (state is not (null or FileState.Reserved or FileState.Deleted)) return (state, null);
+            if (state != FileState.Reserved && FindExcess(room, file.Length, bytes, person, limits) is { } excess) return (state, excess);
+            database.Execute(
+                """
+                INSERT INTO file VALUES (@0, @1, @2, @3, 0, NULL)
+                ON CONFLICT DO UPDATE SET person = iif(state = 0, person, @2), state = 0, unnamed_since = NULL
+                """,
+                room,
+                file.ToString(),
+                person ?? default,
+                bytes);
+
+            // No room has an empty version, so the next scan is not left out.
+            database.Execute(
+                "INSERT INTO file_scan VALUES (@0, x'', @1) ON CONFLICT DO UPDATE SET version = x''",
+                room,
+                now + FileScan.IntervalSeconds);
+            return (FileState.Reserved, null);
+        });
+
+    /// <summary>The rooms whose scan is due.</summary>
+    public List<FileScan> FindDueScans(long now, FileLimits limits, int count) => database.Query(
+        """
+        SELECT room, version, EXISTS (SELECT 1 FROM file WHERE file.room = file_scan.room AND state = 0 AND unnamed_since <= @1)
+        FROM file_scan WHERE next_at <= @0 ORDER BY next_at LIMIT @2
+        """,
+        static row => new FileScan(row.GetString(0), (byte[])row[1], row.GetBoolean(2)),
+        now,
+        now - (long)limits.KeepRemoved.TotalSeconds,
+        count);
+
+    public void PlanScan(string room, long at) => database.Execute("UPDATE file_scan SET next_at = @1 WHERE room = @0", room, at);
+
+    /// <summary>Notes which files a room names, and begins to delete those that it has not named for too long.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="version">Its version before the scan.</param>
+    /// <param name="named">The files that the scan has found.</param>
+    /// <param name="limits">The limits.</param>
+    /// <param name="began">When the scan began.</param>
+    public void NoteScan(string room, byte[] version, IReadOnlySet<Attachment> named, FileLimits limits, long began) =>
+        database.InTransaction(() =>
+        {
+            var expired = began - (long)limits.KeepRemoved.TotalSeconds;
+            var files = database.Query(
+                "SELECT reference, unnamed_since FROM file WHERE room = @0 AND state = 0",
+                static row => (Reference: row.GetString(0), Since: row.IsDBNull(1) ? (long?)null : row.GetInt64(1)),
+                room);
+            foreach (var (reference, since) in files)
+            {
+                var change = (named.Contains(Attachment.Parse(reference)), since) switch
+                {
+                    (true, not null) => "unnamed_since = NULL",
+                    (false, null) => "unnamed_since = @2",
+                    (false, _) when since <= expired => "state = 1, unnamed_since = @2",
+                    _ => null,
+                };
+                if (change is not null) database.Execute($"UPDATE file SET {change} WHERE room = @0 AND reference = @1", room, reference, began);
+            }
+
+            database.Execute("DELETE FROM file WHERE room = @0 AND state = 3 AND unnamed_since < @1", room, began - RememberDeletedSeconds);
+            return database.Execute("UPDATE file_scan SET version = @1 WHERE room = @0", room, version);
+        });
+
+    /// <summary>Refuses all further uploads of a file, also if it was never reserved.</summary>
+    public void BeginErasing(string room, Attachment file) => database.Execute(
+        "INSERT INTO file VALUES (@0, @1, x'', 0, 2, NULL) ON CONFLICT DO UPDATE SET state = 2", room, file.ToString());
+
+    /// <summary>The files whose pieces still have to be deleted.</summary>
+    public List<(string Room, Attachment File)> FindDeletions(int count) => database.Query(
+        "SELECT room, reference FROM file WHERE state IN (1, 2) LIMIT @0",
+        static row => (row.GetString(0), Attachment.Parse(row.GetString(1))),
+        count);
+
+    public void NoteDeleted(string room, Attachment file) => database.Execute(
+        "UPDATE file SET state = state + 2 WHERE room = @0 AND reference = @1 AND state IN (1, 2)", room, file.ToString());
+
+    private string? FindExcess(string room, long length, long bytes, PeerId? person, FileLimits limits) =>
+        length > limits.FileBytes ? Describe("A file", limits.FileBytes)
+        : Sum("room", room) + bytes > limits.RoomBytes ? Describe("The files of a room", limits.RoomBytes)
+        : person is { } id && Sum("person", id) + bytes > limits.PersonBytes ? Describe("The files of a user", limits.PersonBytes)
+        : null;
+
+    private static string Describe(string what, long bytes) =>
+        string.Create(CultureInfo.InvariantCulture, $"{what} may have at most {bytes:N0} bytes.");
+
+    private long Sum(string column, object value) =>
+        database.Query($"SELECT ifnull(sum(bytes), 0) FROM file WHERE {column} = @0 AND state = 0", static row => row.GetInt64(0), value)[0];
+}
+
+/// <summary>A room whose files are due to be looked at.</summary>
+/// <param name="Room">The room.</param>
+/// <param name="Version">Its version at the last scan; empty if files were reserved since.</param>
+/// <param name="HasExpired">Whether it has not named some file for too long.</param>
+internal sealed record FileScan(string Room, byte[] Version, bool HasExpired)
+{
+    public const long IntervalSeconds = 24 * 60 * 60;
+}

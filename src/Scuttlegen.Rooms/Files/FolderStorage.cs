@@ -1,0 +1,114 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using Scuttlegen.Storage;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Keeps each piece of an attachment in a file, <c>room/reference/piece</c>. It takes only the keys of <see cref="HostFiles"/>, and their
+/// prefixes up to the last slash. A piece is written under another name first, so a crash leaves all of it or nothing.
+/// </summary>
+internal sealed class FolderStorage : IKeyValueStorage
+{
+    private readonly string _root, _unfinished;
+
+    // A folder is not removed while a piece is moved into it.
+    private readonly Lock _folders = new();
+
+    /// <exception cref="IOException">The folder cannot be created.</exception>
+    public FolderStorage(string root)
+    {
+        // No room has this name.
+        (_root, _unfinished) = (root, Directory.CreateDirectory(Path.Combine(root, "_unfinished")).FullName);
+        foreach (var left in Directory.EnumerateFiles(_unfinished)) File.Delete(left);
+    }
+
+    public async ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
+    {
+        try
+        {
+            return await File.ReadAllBytesAsync(Path.Combine(_root, key), cancellationToken).ConfigureAwait(false);
+        }
+        catch (IOException missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default) =>
+        new(Task.Run(() => Write(Path.Combine(_root, key), value.Span), cancellationToken));
+
+    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default) =>
+        new(Task.Run(() => Delete(Path.Combine(_root, key)), cancellationToken));
+
+    public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default)
+    {
+        var folder = Path.Combine(_root, prefix);
+        string[] files;
+        lock (_folders) files = Directory.Exists(folder) ? Directory.GetFiles(folder) : [];
+
+        // A piece that was just moved here may not be durable yet.
+        if (files.Length > 0) Flush(folder);
+        return new([.. files.Select(file => prefix + Path.GetFileName(file)).Order(StringComparer.Ordinal)]);
+    }
+
+    /// <summary>Makes the names in a folder durable. .NET has no call for that. On Windows, the file system's journal has to do.</summary>
+    private static void Flush(string folder)
+    {
+        if (OperatingSystem.IsWindows()) return;
+        var descriptor = Open(Encoding.UTF8.GetBytes(folder + '\0'), flags: 0);
+        if (descriptor < 0) throw new IOException($"The folder '{folder}' cannot be opened: {Marshal.GetLastPInvokeErrorMessage()}");
+        using var handle = new Microsoft.Win32.SafeHandles.SafeFileHandle(descriptor, ownsHandle: true);
+        RandomAccess.FlushToDisk(handle);
+    }
+
+#pragma warning disable SYSLIB1054 // The generated call would need unsafe code.
+    [DllImport("libc", EntryPoint = "open", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Open(byte[] path, int flags);
+#pragma warning restore SYSLIB1054
+
+    private void Write(string path, ReadOnlySpan<byte> bytes)
+    {
+        var (unfinished, folder) = (Path.Combine(_unfinished, Guid.NewGuid().ToString("n")), Path.GetDirectoryName(path)!);
+        try
+        {
+            using (var file = File.OpenHandle(unfinished, FileMode.CreateNew, FileAccess.Write))
+            {
+                RandomAccess.Write(file, bytes, fileOffset: 0);
+                RandomAccess.FlushToDisk(file);
+            }
+
+            lock (_folders)
+            {
+                if (!Directory.Exists(folder)) CreateFolder(folder);
+                File.Move(unfinished, path, overwrite: true);
+            }
+
+            Flush(folder);
+        }
+        finally
+        {
+            File.Delete(unfinished);
+        }
+    }
+
+    private void CreateFolder(string folder)
+    {
+        Flush(Directory.CreateDirectory(folder).Parent!.FullName);
+        Flush(_root);
+    }
+
+    private void Delete(string path)
+    {
+        var folder = new DirectoryInfo(Path.GetDirectoryName(path)!);
+        lock (_folders)
+        {
+            if (!folder.Exists) return;
+            File.Delete(path);
+            var isEmpty = !folder.EnumerateFileSystemInfos().Any();
+            if (isEmpty) folder.Delete();
+            Flush(isEmpty ? folder.Parent!.FullName : folder.FullName);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+using System.Globalization;
+using Scuttlegen.Attachments;
+using Scuttlegen.Storage;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// The attachments of a host. The storage holds only verified pieces, under the keys <c>room/reference/piece</c>. The reservations are in the
+/// host's database. Several threads may call this class at a time.
+/// </summary>
+internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLimits limits, TimeProvider time)
+{
+    // Each holds up to a piece of hashes for each level.
+    private const int MaxRecent = 16;
+
+    private readonly Lock _gate = new();
+
+    // The files in recent use. Each request for a piece would otherwise read and verify its hashes again.
+    private readonly Dictionary<(string Room, Attachment File), StoredPieces> _recent = [];
+
+    // The writes and deletions that are under way. A deletion waits for those of its file, so that no piece is left behind.
+    private readonly List<(string Room, Attachment File, Task Ended)> _running = [];
+
+    public FileList List => list;
+
+    public FileLimits Limits => limits;
+
+    public long Now => time.GetUtcNow().ToUnixTimeSeconds();
+
+    public AttachmentPieces PiecesOf(string room, Attachment file)
+    {
+        lock (_gate)
+        {
+            if (_recent.TryGetValue((room, file), out var pieces)) return pieces;
+            if (_recent.Count == MaxRecent) _recent.Clear();
+            return _recent[(room, file)] = new StoredPieces(list, storage, room, file);
+        }
+    }
+
+    /// <summary>Lists the pieces that the storage lacks. It is asked each time, so a lost piece is never reported as there.</summary>
+    public async Task<IEnumerable<int>> FindMissingAsync(string room, Attachment file, CancellationToken cancellationToken)
+    {
+        var held = (await storage.ListKeysAsync(PrefixOf(room, file), cancellationToken).ConfigureAwait(false)).ToHashSet();
+        return Enumerable.Range(0, PiecesOf(room, file).Count).Where(piece => !held.Contains(KeyOf(room, file, piece)));
+    }
+
+    /// <summary>Stores a verified piece, if its file is reserved.</summary>
+    public Task<bool> TryWriteAsync(string room, Attachment file, int piece, ReadOnlyMemory<byte> bytes) => RunAsync(room, file, async _ =>
+    {
+        if (list.Find(room, file) != FileState.Reserved) return false;
+        await storage.WriteValueAsync(KeyOf(room, file, piece), bytes).ConfigureAwait(false);
+        return true;
+    });
+
+    /// <summary>Deletes the pieces of a file that the list has marked.</summary>
+    public Task DeleteAsync(string room, Attachment file, CancellationToken cancellationToken) => RunAsync(room, file, async earlier =>
+    {
+        await earlier.ConfigureAwait(false);
+
+        // An earlier deletion may have ended, and the file may have been reserved again.
+        if (list.Find(room, file) is not (FileState.Deleting or FileState.Erasing)) return false;
+        foreach (var key in await storage.ListKeysAsync(PrefixOf(room, file), cancellationToken).ConfigureAwait(false))
+            await storage.DeleteValueAsync(key, cancellationToken).ConfigureAwait(false);
+        list.NoteDeleted(room, file);
+        return true;
+    });
+
+    private static string PrefixOf(string room, Attachment file) => $"{room}/{file}/";
+
+    private static string KeyOf(string room, Attachment file, int piece) => PrefixOf(room, file) + piece.ToString(CultureInfo.InvariantCulture);
+
+    /// <param name="room">The room.</param>
+    /// <param name="file">The file.</param>
+    /// <param name="work">Gets a task that completes when all earlier work on the file has ended.</param>
+    private async Task<bool> RunAsync(string room, Attachment file, Func<Task, Task<bool>> work)
+    {
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Task earlier;
+        lock (_gate)
+        {
+            earlier = Task.WhenAll(_running.Where(other => other.Room == room && other.File == file).Select(static other => other.Ended));
+            _running.Add((room, file, ended.Task));
+        }
+
+        try
+        {
+            return await work(earlier).ConfigureAwait(false);
+        }
+        finally
+        {
+            lock (_gate) _running.Remove((room, file, ended.Task));
+            ended.SetResult();
+        }
+    }
+
+    private sealed class StoredPieces(FileList list, IKeyValueStorage storage, string room, Attachment file) : AttachmentPieces(file)
+    {
+        public override async Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken)
+        {
+            if (await storage.ReadValueAsync(KeyOf(room, File, piece), cancellationToken).ConfigureAwait(false) is not { } bytes)
+            {
+                throw list.Find(room, File) is null or FileState.Reserved
+                    ? new AttachmentUnavailableException(AttachmentUnavailableReason.NotArrived, "The file has not arrived yet.")
+                    : new AttachmentUnavailableException(AttachmentUnavailableReason.Deleted, "The file was deleted.");
+            }
+
+            return await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)
+                ? bytes
+                : throw new AttachmentUnavailableException(
+                    AttachmentUnavailableReason.Damaged, $"The stored piece '{KeyOf(room, File, piece)}' is damaged. Restore it from a backup.");
+        }
+    }
+}

@@ -1,0 +1,53 @@
+using Scuttlegen.Attachments;
+
+namespace Scuttlegen.Rooms;
+
+/// <content>Reads and erases attachments.</content>
+public sealed partial class RoomHost<TState>
+{
+    private HostFiles Files => Parts.Files
+        ?? throw new InvalidOperationException("The host keeps no attachments. Call UseAttachmentFolder after AddRooms.");
+
+    /// <summary>
+    /// Opens an attachment as a seekable stream, for example for a mail. Each read is verified, and throws an
+    /// <see cref="AttachmentUnavailableException"/> if its part of the file has not arrived yet. An effect that throws is tried again.
+    /// </summary>
+    /// <param name="room">The room's name.</param>
+    /// <param name="file">The file. An encrypted one needs the room key on the host, and keeps the room open until it is disposed.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <exception cref="ArgumentException">No room can have this name.</exception>
+    /// <exception cref="InvalidOperationException">The host keeps no attachments.</exception>
+    /// <exception cref="KeyNotFoundException">The file is encrypted, and there is no such room.</exception>
+    public async Task<Stream> OpenAttachmentAsync(string room, Attachment file, CancellationToken cancellationToken = default)
+    {
+        RoomMessage.CheckName(room);
+        var pieces = Files.PiecesOf(room, file);
+        if (!file.IsEncrypted) return pieces.OpenRead();
+        var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
+        return use.Room.OpenFile(pieces, owned: use);
+    }
+
+    /// <summary>Deletes an attachment from the host at once, and refuses further uploads of it. Copies on devices stay.</summary>
+    /// <param name="room">The room's name.</param>
+    /// <param name="file">The file.</param>
+    /// <param name="cancellationToken">Ends the wait. An erasure that has begun is finished later.</param>
+    /// <returns>
+    /// <see langword="false"/> if nothing was done, because the room may still need the file: it names the file, an update or an effect is
+    /// waiting, or the host cannot read everything.
+    /// </returns>
+    /// <exception cref="InvalidOperationException">The host keeps no attachments.</exception>
+    /// <exception cref="KeyNotFoundException">There is no such room.</exception>
+    public async Task<bool> EraseAsync(string room, Attachment file, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(room);
+        var files = Files;
+        using (var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false))
+        {
+            if ((await use.Room.FindFilesAsync(cancellationToken).ConfigureAwait(false))?.Contains(file) != false) return false;
+        }
+
+        files.List.BeginErasing(room, file);
+        await files.DeleteAsync(room, file, cancellationToken).ConfigureAwait(false);
+        return true;
+    }
+}

@@ -1,0 +1,57 @@
+using System.Collections.Concurrent;
+using System.ComponentModel;
+
+namespace Scuttlegen.Attachments;
+
+/// <summary>
+/// The pieces of one file, wherever they are kept, and their verification. Devices and hosts derive from this class; applications do not use
+/// it. Several threads may call it at a time.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public abstract class AttachmentPieces
+{
+    // The verified piece of each level that was used last for its hashes.
+    private readonly ConcurrentDictionary<int, (int Piece, byte[] Bytes)> _hashes = [];
+
+    /// <summary>Creates the object for a file.</summary>
+    protected AttachmentPieces(Attachment file) => (File, Layout) = (file, new FileLayout(file.Length, file.IsEncrypted));
+
+    /// <summary>The file.</summary>
+    public Attachment File { get; }
+
+    /// <summary>The number of pieces. Those with hashes come first.</summary>
+    public int Count => Layout.PieceCount;
+
+    internal FileLayout Layout { get; }
+
+    /// <summary>The size of a piece, in bytes.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The file has no such piece.</exception>
+    public int SizeOf(int piece)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(piece);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(piece, Count);
+        return Layout.SizeOf(piece);
+    }
+
+    /// <summary>Returns a piece that <see cref="IsGenuineAsync"/> has accepted.</summary>
+    /// <exception cref="AttachmentUnavailableException">The piece is not available.</exception>
+    public abstract Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken);
+
+    /// <summary>Whether bytes are this piece of this file. Reads the pieces that hold its hashes.</summary>
+    /// <exception cref="AttachmentUnavailableException">A piece with hashes is not available.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The file has no such piece.</exception>
+    public async Task<bool> IsGenuineAsync(int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    {
+        if (bytes.Length != SizeOf(piece)) return false;
+        var level = Layout.Locate(piece).Level;
+        var hashes = FileLayout.HashBlocks(bytes.Span, Layout.BlockBytesOf(level));
+        if (level == Layout.TopLevel) return File.HasId(Layout.ComputeId(hashes));
+        var (parent, offset) = Layout.FindHashes(piece);
+        if (!_hashes.TryGetValue(level + 1, out var known) || known.Piece != parent)
+            _hashes[level + 1] = known = (parent, await ReadAsync(parent, cancellationToken).ConfigureAwait(false));
+        return known.Bytes.AsSpan(offset, hashes.Length).SequenceEqual(hashes);
+    }
+
+    /// <summary>Opens a file that is not encrypted as a seekable stream. Reading an encrypted one throws.</summary>
+    public Stream OpenRead() => new AttachmentStream(this, cipher: null);
+}

@@ -1,0 +1,44 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Storage;
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Attachments;
+
+/// <summary>Connects attachments to a store. A store without a host for them does nothing for them until they are first used.</summary>
+internal sealed class StoreAttachments<TState> : IStoreService
+{
+    private readonly Lazy<AttachmentStore> _store;
+    private volatile Uploader? _uploader;
+
+    public StoreAttachments(StoreDriver<TState> driver, StoreSync<TState> sync, IFeedStorage storage, ILogger logger)
+    {
+        _store = new Lazy<AttachmentStore>(() =>
+        {
+            var values = storage as IKeyValueStorage
+                ?? throw new InvalidOperationException($"Attachments need a storage that implements {nameof(IKeyValueStorage)}.");
+            var options = driver.Options;
+            var cache = new FileCache(values, options.MaxAttachmentBytes, options.TimeProvider, logger);
+            var uploader = new Uploader(cache, options.AttachmentServer, new AttachmentOwner<TState>(driver, sync), options.TimeProvider, logger);
+
+            // With the lock, either closing finds the uploader, or it is never started.
+            driver.Use(replica =>
+            {
+                driver.ThrowIfUnusable();
+                (replica.Parts.Own.Outbox.Added, _uploader) = (uploader.NoteDispatched, uploader);
+                sync.CountFiles(() => uploader.Pending);
+                uploader.Start();
+                return uploader;
+            });
+            var chunks = ChunkCipher.Of(driver);
+            return new AttachmentStore(cache, uploader, options.AttachmentServer, chunks, driver.ThrowIfUnusable);
+        });
+    }
+
+    public AttachmentStore Store => _store.Value;
+
+    public void ConnectionChanged(bool isConnected) => _uploader?.ConnectionChanged(isConnected);
+
+    public ValueTask FinishAsync(CancellationToken cancellationToken) => _uploader?.FinishAsync(cancellationToken) ?? default;
+
+    public ValueTask DisposeAsync() => _uploader?.DisposeAsync() ?? default;
+}

@@ -1,0 +1,145 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.WebSockets;
+using System.Text;
+using Scuttlegen.Attachments;
+using Scuttlegen.Storage;
+using static Scuttlegen.Attachments.AttachmentUnavailableReason;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Uploads and fetches the pieces of files at a host, over HTTP. <c>docs/protocol/attachments.md</c> has the requests.</summary>
+internal sealed class AttachmentClient : IDisposable
+{
+    // Three pieces at a time still pass a line of 100 kbit/s.
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromMinutes(5);
+
+    private static readonly Lazy<HttpClient> OfAllStores = new(static () => CreateClient(configure: null));
+
+    private readonly Uri _address;
+    private readonly Func<CancellationToken, Task<string?>>? _accessToken;
+    private readonly TimeProvider _time;
+    private readonly Lazy<HttpClient> _http;
+
+    /// <param name="address">The address of the host's WebSocket.</param>
+    /// <param name="accessToken">Gets a bearer token.</param>
+    /// <param name="configure">Configures that WebSocket. Requests use the same cookies, credentials, proxy and certificates.</param>
+    /// <param name="time">Measures timeouts.</param>
+    public AttachmentClient(
+        Uri address, Func<CancellationToken, Task<string?>>? accessToken, Action<ClientWebSocketOptions>? configure, TimeProvider time)
+    {
+        (_address, _accessToken, _time) = (address, accessToken, time);
+        _http = configure is null ? OfAllStores : new(() => CreateClient(configure), LazyThreadSafetyMode.PublicationOnly);
+    }
+
+    /// <summary>Returns the ticket of the device's connection, if it is connected. Without this function, requests have no ticket.</summary>
+    public Func<string?>? GetTicket { get; init; }
+
+    /// <param name="name">The room's name; <see langword="null"/> if the address has it.</param>
+    public IAttachmentServer ForRoom(string? name) => new Room(this, name is null ? "files" : $"{name}/files");
+
+    public void Dispose()
+    {
+        if (_http != OfAllStores && _http.IsValueCreated) _http.Value.Dispose();
+    }
+
+    private static HttpClient CreateClient(Action<ClientWebSocketOptions>? configure)
+    {
+#pragma warning disable CA2000 // The client owns its handler.
+        var client = OperatingSystem.IsBrowser() ? new HttpClient() : new HttpClient(CreateHandler(configure));
+#pragma warning restore CA2000
+        (client.Timeout, client.MaxResponseContentBufferSize) = (Timeout.InfiniteTimeSpan, IKeyValueStorage.MaxValueBytes);
+        return client;
+    }
+
+    [System.Runtime.Versioning.UnsupportedOSPlatform("browser")]
+    private static SocketsHttpHandler CreateHandler(Action<ClientWebSocketOptions>? configure)
+    {
+        using var socket = new ClientWebSocket();
+        var (options, defaultProxy) = (socket.Options, socket.Options.Proxy);
+        configure?.Invoke(options);
+        return new SocketsHttpHandler
+        {
+            // A redirect leads to a page for signing in.
+            AllowAutoRedirect = false,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+            UseCookies = options.Cookies is not null,
+            CookieContainer = options.Cookies ?? new CookieContainer(),
+            Credentials = options.UseDefaultCredentials ? CredentialCache.DefaultCredentials : options.Credentials,
+            UseProxy = options.Proxy is not null,
+            Proxy = options.Proxy == defaultProxy ? null : options.Proxy,
+            SslOptions = new()
+            {
+                ClientCertificates = options.ClientCertificates,
+                RemoteCertificateValidationCallback = options.RemoteCertificateValidationCallback,
+            },
+        };
+    }
+
+    private static AttachmentUnavailableException Failure(HttpMethod method, HttpStatusCode status, string text) => (int)status switch
+    {
+        404 when method == HttpMethod.Get => new(NotArrived, "The file has not arrived at the host yet."),
+        410 => new(Deleted, "The host has deleted the file."),
+        401 or (>= 300 and < 400) => new(Refused, "The host wants a sign-in."),
+        408 or 409 or 429 or >= 500 => new(Offline, $"The host cannot handle the file now (status {(int)status})."),
+        _ => new(Refused, $"The host refuses the file (status {(int)status}). {text[..Math.Min(text.Length, 300)]}".TrimEnd()),
+    };
+
+    private async Task<byte[]> SendAsync(HttpMethod method, string path, HttpContent? content, CancellationToken cancellationToken)
+    {
+        var ticket = GetTicket?.Invoke();
+        if (GetTicket is not null && ticket is null) throw new AttachmentUnavailableException(Offline, "The host is not connected.");
+        var address = $"http{_address.GetLeftPart(UriPartial.Path)["ws".Length..].TrimEnd('/')}/{path}{_address.Query}";
+        using var request = new HttpRequestMessage(method, address) { Content = content };
+        request.Headers.Add("X-Requested-With", "XMLHttpRequest");
+        if (ticket is not null) request.Headers.Add(RoomMessage.TicketHeader, ticket);
+        using var timeout = new CancellationTokenSource(RequestTimeout, _time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        HttpResponseMessage response;
+        try
+        {
+            if (_accessToken is not null && await _accessToken(either.Token).ConfigureAwait(false) is { Length: > 0 } token)
+                request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+            response = await _http.Value.SendAsync(request, either.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The function for the token is the application's code, and may throw anything.
+            throw new AttachmentUnavailableException(Offline, $"The host was not reached: {failure.Message}", failure);
+        }
+
+        using (response)
+        {
+            var body = await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
+            return response.IsSuccessStatusCode ? body : throw Failure(method, response.StatusCode, Encoding.UTF8.GetString(body));
+        }
+    }
+
+    private sealed class Room(AttachmentClient client, string path) : IAttachmentServer
+    {
+        private const string Missing = "missing";
+
+        // A captive portal may answer anything with 200. So an empty answer does not mean that the file is complete.
+        public async Task<IReadOnlyList<int>> ReserveAsync(Attachment file, CancellationToken cancellationToken)
+        {
+            var answer = await client.SendAsync(HttpMethod.Post, $"{path}/{file}", content: null, cancellationToken).ConfigureAwait(false);
+            var words = Encoding.ASCII.GetString(answer).Split(' ');
+            var pieces = words[1..].Select(static word => int.TryParse(word, CultureInfo.InvariantCulture, out var piece) ? piece : -1).ToList();
+            return words[0] == Missing && !pieces.Contains(-1)
+                ? pieces
+                : throw new AttachmentUnavailableException(Offline, "The answer is not that of a host for attachments.");
+        }
+
+        public async Task WritePieceAsync(Attachment file, int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+        {
+            using var content = new ReadOnlyMemoryContent(bytes);
+            await client.SendAsync(HttpMethod.Put, PathOf(file, piece), content, cancellationToken).ConfigureAwait(false);
+        }
+
+        public Task<byte[]> ReadPieceAsync(Attachment file, int piece, CancellationToken cancellationToken) =>
+            client.SendAsync(HttpMethod.Get, PathOf(file, piece), content: null, cancellationToken);
+
+        private string PathOf(Attachment file, int piece) => FormattableString.Invariant($"{path}/{file}/{piece}");
+    }
+}
