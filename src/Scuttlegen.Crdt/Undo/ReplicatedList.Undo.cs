@@ -43,9 +43,10 @@ public sealed partial class ReplicatedList<T>
 
     private Edit? Restore(IdRun[] removed, ReplicatedList<T> before, ReplicatedList<T> after, SequenceUndo undo)
     {
-        // An edit inserts in one place only. So take the first removed items that were neighbours, and still are.
+        // An edit inserts in one place only. So take the first removed items that were neighbours, and still are. Items may have moved
+        // after the edit was prepared, and each needs its left neighbour back first.
         var (stretch, gap, bytes) = (new List<Found>(), 0, 0);
-        foreach (var item in before.FindAll(removed.SelectMany(undo.NotRestored)))
+        foreach (var item in before.FindAll(removed.SelectMany(undo.NotRestored)).OrderBy(static item => item.Index))
         {
             var index = _sequence.IndexOf(item.Position, behind: false);
             if (index < 0 || after.Find(item.Id) is not null || Find(item.Id) is not null) continue;

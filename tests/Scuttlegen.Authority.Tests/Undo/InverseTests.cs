@@ -122,6 +122,20 @@ public sealed class InverseTests
     }
 
     [Fact]
+    public async Task Items_that_moved_after_their_removal_was_prepared_return_in_their_later_order()
+    {
+        await using var ann = await Author.OpenAsync();
+        ann.Stack.Dispatch(new Listed(ann.Sheet.List.PrepareInsert(0, "a", "b", "c", "d")));
+        var removal = ann.Sheet.List.PrepareRemove(1, 2);
+        ann.Stack.Dispatch(new Listed(ann.Sheet.List.PrepareMove(2, 1)));
+        ann.Stack.Dispatch(new Listed(removal));
+        ann.Stack.Dispatch(new Listed(ann.Sheet.List.PrepareRemove(0, 2)));
+        ann.Undo();
+        ann.Undo();
+        Assert.Equal(["a", "c", "b", "d"], ann.Sheet.List);
+    }
+
+    [Fact]
     public async Task A_node_does_not_follow_its_former_parent_into_the_trash()
     {
         await using var ann = await Author.OpenAsync();

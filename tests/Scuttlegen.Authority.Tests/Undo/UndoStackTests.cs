@@ -194,6 +194,25 @@ public sealed class UndoStackTests
     }
 
     [Fact]
+    public async Task Another_thread_waits_until_the_whole_step_is_undone()
+    {
+        await using var ann = await Author.OpenAsync();
+        for (var amount = 1; amount <= 2; amount++) ann.Stack.Dispatch(new Paid(amount), Pause);
+        var other = new Thread(() => ann.Stack.Dispatch(new Paid(7)));
+        using var subscription = ann.Store.Subscribe(
+            desk =>
+            {
+                if (desk.Balance != 1) return;
+                other.Start();
+                SpinWait.SpinUntil(() => other.ThreadState is ThreadState.WaitSleepJoin or ThreadState.Stopped);
+            },
+            Delivery.Immediate);
+        ann.Undo();
+        other.Join();
+        Assert.Equal([1, 2, -2, -1, 7], ann.Store.History.Select(static update => ((Paid)update.Action!).Amount));
+    }
+
+    [Fact]
     public async Task Threads_share_a_stack()
     {
         await using var ann = await Author.OpenAsync();

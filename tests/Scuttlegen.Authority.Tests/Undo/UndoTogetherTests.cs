@@ -47,6 +47,26 @@ public sealed class UndoTogetherTests
     }
 
     [Fact]
+    public async Task A_withdrawal_that_a_late_update_refuses_is_dropped_before_the_sync_status_knows_it()
+    {
+        await using var bob = await OpenAsync(Room.Server, hasAuthority: false);
+        await using var ann = await OpenAsync(Ann, hasAuthority: false);
+        var undo = ann.NewStack();
+        var undone = new TaskCompletionSource<UnappliedCause?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        bob.Dispatch([new Paid(10)]);
+        await Eventually.Holds(() => ann.State.Balance == 10);
+        _room[Ann].Disconnect();
+        bob.Dispatch([new Paid(-8)]);
+        ann.Dispatch([new Painted("red")]);
+        undo.Dispatch(new Paid(-7));
+
+        using var subscription = ann.Subscribe(_ => undone.TrySetResult(undo.Undo()), Delivery.Immediate);
+        _room[Ann].Reconnect();
+        Assert.Null(await undone.Task.WaitAsync(Cancel));
+        Assert.Equal(2, ann.State.Balance);
+    }
+
+    [Fact]
     public async Task An_offline_undo_in_a_closed_record_is_rejected_and_its_redo_is_dropped()
     {
         await using var server = await OpenAsync(Room.Server, hasAuthority: true);
