@@ -24,7 +24,7 @@ public sealed partial class ActionTests(Chromium chromium)
         Assert.Empty(travellers.Ann.State.Items);
         await page.GetByLabel("Number").FillAsync("7");
         await page.Locator("#dispatch [type=submit]").ClickAsync();
-        await Expect(page.Locator("#updates [role=option]")).ToContainTextAsync("Number: 7, Title: Tent");
+        await Expect(page.Locator("#updates [role=option]")).ToContainTextAsync("Number: Tent (7), Title: Tent");
         Assert.Equal(new Item("Tent"), travellers.Ann.State.Items[7]);
     }
 
@@ -36,7 +36,7 @@ public sealed partial class ActionTests(Chromium chromium)
         var page = await travellers.OpenAsync(chromium);
         var rows = page.Locator("#updates [role=option]");
         await Expect(rows).ToContainTextAsync("2 actions");
-        await Expect(rows).ToContainTextAsync("ItemAdded Number: 1, Title: Tent; SeasonChosen Season: Winter");
+        await Expect(rows).ToContainTextAsync("ItemAdded Number: Tent (1), Title: Tent; SeasonChosen Season: Winter");
 
         // The filter finds each of them.
         await page.GetByLabel("Kind", new() { Exact = true }).SelectOptionAsync("GoalSet");

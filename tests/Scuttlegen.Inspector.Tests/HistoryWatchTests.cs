@@ -15,8 +15,8 @@ public sealed class HistoryWatchTests
         for (var amount = 0; amount < 1200; amount++) travellers.Ann.Dispatch(new MoneyPaid(amount));
         await travellers.MeetAgainAsync();
         var watch = new HistoryWatch(store.GetHistory());
-        var filter = new UpdateFilter("MoneyPaid", travellers.Ben.Source, null, null);
-        var filtered = new FilteredPlaces(store, filter);
+        var filter = new UpdateFilter("MoneyPaid", travellers.Ben.Source, null, null, Search: null, Folds: false);
+        var filtered = Filter(store, filter);
         for (var round = 1; round <= 4; round++)
         {
             var former = travellers.Ann.History.Select(static update => update.Stamp).ToList();
@@ -35,8 +35,8 @@ public sealed class HistoryWatchTests
             var known = former.ToHashSet();
             foreach (var stamp in travellers.Ann.History.Select(static update => update.Stamp).Where(stamp => !known.Contains(stamp)))
                 Assert.Equal(former.Count(earlier => earlier > stamp), watch.FindLate(stamp)?.Passed ?? 0);
-            var fresh = new FilteredPlaces(store, filter);
-            fresh.Follow(watch);
+            var fresh = Filter(store, filter);
+            fresh.Follow(watch, isTimeUp: static () => false);
             Assert.Equal(fresh.Places, filtered.Places);
             Assert.Equal(150 * round * (round + 1), filtered.Places.Count);
         }
@@ -44,7 +44,7 @@ public sealed class HistoryWatchTests
         void Follow()
         {
             filtered.Forget(watch.Follow(store.GetHistory(), DateTimeOffset.UnixEpoch));
-            filtered.Follow(watch);
+            filtered.Follow(watch, isTimeUp: static () => false);
         }
     }
 
@@ -60,4 +60,7 @@ public sealed class HistoryWatchTests
         Assert.Same(Trip.Initial, travellers.Ann.State);
         Assert.NotEqual(0, changes);
     }
+
+    private static FilteredPlaces Filter(StoreInspection store, UpdateFilter filter) =>
+        new(store, filter, new KeyStrokes(store, new ContractLayouts(store.Contract)), getText: static (_, _, _) => "");
 }

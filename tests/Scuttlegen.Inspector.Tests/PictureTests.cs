@@ -39,7 +39,7 @@ public sealed class PictureTests(Chromium chromium)
             Locale = "en-GB",
         });
         await Expect(page.Locator("#updates [role=option]")).ToHaveCountAsync(11);
-        await page.Locator("#updates [role=option]").Filter(new() { HasText = "Number: 1, By: Ben" }).ClickAsync();
+        await page.Locator("#updates [role=option]").Filter(new() { HasText = "Number: Tent (1), By: Ben" }).ClickAsync();
         await Expect(page.Locator("#changes")).ToContainTextAsync("Taker");
         await page.ScreenshotAsync(new() { Path = Path.Combine(Repository, "docs/images/inspector.png") });
     }

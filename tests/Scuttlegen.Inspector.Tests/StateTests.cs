@@ -15,7 +15,7 @@ public sealed class StateTests(Chromium chromium)
         travellers.Ann.Dispatch(new ItemTaken(1, "Ann"));
         var page = await travellers.OpenAsync(chromium);
         var (tree, changes) = (page.Locator("#tree"), page.Locator("#changes"));
-        await Expect(changes).ToContainTextAsync("Items › 1 › Taker");
+        await Expect(changes).ToContainTextAsync("Items › Tent (1) › Taker");
         await Expect(changes.Locator("del")).ToHaveTextAsync("null");
         await Expect(changes.Locator("ins")).ToHaveTextAsync("Ann");
         await Expect(tree).ToContainTextAsync("summer");

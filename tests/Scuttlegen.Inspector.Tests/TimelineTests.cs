@@ -119,7 +119,7 @@ public sealed class TimelineTests(Chromium chromium)
             var first = question.GetNumber("first", 0, Total);
             var source = $"{new string('a', 64)}.{new string('b', 16)}";
             var rows = Enumerable.Range(first, question.GetNumber("count", 0, 200)).Where(static place => place < Total)
-                .Select(place => new { place, stamp = $"{place}-{source}", at = 0, kind = "MoneyPaid", text = "Amount: 1" });
+                .Select(place => new { place, stamp = $"{place}-{source}", at = 0, kind = "MoneyPaid", words = "Amount: 1" });
             var answer = new { version = 1, total = Total, matches = Total, first, index = near, rows };
             await route.FulfillAsync(new() { ContentType = "application/json", Body = JsonSerializer.Serialize(answer) });
         }

@@ -110,13 +110,15 @@ async function connect() {
 
 async function open(store) {
     chooseStore(store);
-    const { name, peer, kinds, localKinds, slices } = await ask('store');
+    const { name, peer, hasKeyStrokes, kinds, localKinds, slices } = await ask('store');
     document.title = [peer, name, 'Inspector'].filter(Boolean).join(' – ');
     find('peer').textContent = peer ? `peer ${peer}` : '';
     document.body.classList.remove('waiting');
     isOpen = true;
     fill('kind', [...kinds, ...localKinds]);
     fill('slice', slices);
+    find('fold').hidden = !hasKeyStrokes;
+    find('filters').elements.fold.disabled = !hasKeyStrokes;
     await dispatch.open(kinds);
     chosen = null;
     await follow(readFilters());
@@ -153,7 +155,8 @@ function listen() {
     find('later').addEventListener('click', () => select(chosen + 1));
     find('notice').addEventListener('click', () => showPane('peers'));
     find('now').addEventListener('click', () => select(null));
-    find('filters').addEventListener('change', () => attempt(() => timeline.filter(readFilters())));
+    find('filters').addEventListener('input', () => attempt(() => timeline.filter(readFilters())));
+    find('find').addEventListener('input', () => attempt(() => state.search()));
     find('filters').addEventListener('submit', event => event.preventDefault());
     narrow.addEventListener('change', showFirstPane);
     find('store').addEventListener('change', event => attempt(() => open(Number(event.target.value))));

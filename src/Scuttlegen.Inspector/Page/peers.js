@@ -10,7 +10,7 @@ const RULES = { Equal: 'the same', Different: 'others', Unknown: 'not known' };
 // something is wrong. Calls `select` with the place of an update that a person wants to see.
 export const showPeers = latest(async (done, select) => {
     const answer = await ask('peers');
-    introduce(answer.self, answer.peers);
+    introduce(answer.self, answer.peers, answer.feeds);
     const notice = answer.divergence ? 'Different states were found' : answer.problems.length > 0 ? 'The store has a problem' : '';
     done(
         answer.feeds.map(feed => feed.source),

@@ -1,12 +1,13 @@
-// The state after an update, what that update changed, and why a value is as it is.
+// The state after an update, what that update changed, and the search in the state.
 
 import { ask, latest } from './ask.js';
 import { authorOf, badge } from './authors.js';
 import { count, element, find, moment, place as number, time } from './dom.js';
 import { showActions } from './action.js';
+import { describeChange, explain } from './reason.js';
 import { NoAnswer } from './send.js';
 import { showTest } from './test.js';
-import { Tree } from './tree.js';
+import { Tree, whyButton } from './tree.js';
 
 const UNREADABLE = ['UnknownKind', 'Undecodable', 'MissingRoomKey'];
 
@@ -63,6 +64,27 @@ export class State {
         this.#list(changes ?? [], changes && update);
         if (problem) find('tree').replaceChildren(element('p', { class: 'note idle' }, `This state cannot be shown. ${problem}`));
         else this.#tree.show(value, changes);
+        await this.search();
+    });
+
+    // While somebody searches, the values that match take the place of the tree.
+    search = latest(async () => {
+        const search = find('find').value.trim();
+        const { hits = [], complete, problem } = search ? await orProblem(ask('find', { place: this.#place, search })) : {};
+        find('tree').hidden = Boolean(search);
+        find('hits').hidden = !search;
+        const items = hits.map(({ path, way, text }) =>
+            element(
+                'li',
+                {},
+                element('span', { class: 'path' }, way),
+                element('code', {}, text),
+                whyButton(() => this.#explain(path, way.split(' › ').at(-1))),
+            ),
+        );
+        const found = count(hits.length, 'match', 'matches');
+        const note = problem ?? (complete ? found : `The search stopped after ${found}. There may be more.`);
+        find('hits').replaceChildren(element('p', { class: 'none', role: 'status' }, note), element('ul', {}, ...items));
     });
 
     #describe(update, actions) {
@@ -122,64 +144,12 @@ export class State {
                 : element(
                       'ul',
                       {},
-                      ...changes.map(change =>
-                          element(
-                              'li',
-                              {},
-                              element('span', { class: 'path' }, change.names.join(' › ') || 'The state'),
-                              change.before !== undefined && element('del', {}, change.before || '""'),
-                              change.after !== undefined && element('ins', {}, change.after || '""'),
-                          ),
-                      ),
+                      ...changes.map(change => element('li', {}, ...describeChange(change.words))),
                   ),
         );
     }
 
-    async #explain(path, name) {
-        const dialog = find('reason');
-        dialog.replaceChildren(element('p', {}, `Looking for the update that set ${name} …`));
-        dialog.showModal();
-        let answer = { next: { place: this.#place, path } };
-        let hasSkipped = false;
-        while (dialog.open && answer.next) {
-            hasSkipped ||= answer.next.stride > 1;
-            answer = await ask('why', answer.next).catch(error => ({ problem: error.message }));
-            if (answer.next)
-                dialog.firstChild.textContent = `Looking for the update that set ${name}, before update ${number(answer.next.place + 1)} …`;
-        }
-        if (!dialog.open) return;
-        const close = element('button', { onclick: () => dialog.close() }, 'Close');
-        const skipped = 'To save time, the search skipped some updates. These may have changed the value and changed it back.';
-        const doubt = hasSkipped ? [element('p', { class: 'none' }, skipped)] : [];
-        if (answer.setBy === undefined) {
-            const unchanged = this.isCut
-                ? `No update after the snapshot has changed ${name}. It is as in the snapshot.`
-                : `No update has changed ${name}. It is as in the initial state.`;
-            const text = answer.problem ? `The update cannot be found. ${answer.problem}` : unchanged;
-            dialog.replaceChildren(element('p', {}, text), ...doubt, close);
-            return;
-        }
-        const {
-            rows: [update],
-        } = await ask('updates', { first: answer.setBy, count: 1 });
-        dialog.replaceChildren(
-            element('h2', {}, `Why ${name} is so`),
-            element('p', {}, `Update ${number(answer.setBy)} gave it this value:`),
-            element('p', { class: 'found' }, element('b', {}, update.kind), ' ', update.text),
-            element('p', { class: 'meta' }, badge(authorOf(update.stamp)), element('time', {}, moment(update.at))),
-            ...doubt,
-            element(
-                'button',
-                {
-                    autofocus: true,
-                    onclick: () => {
-                        dialog.close();
-                        this.#select(answer.setBy);
-                    },
-                },
-                'Show this update',
-            ),
-            close,
-        );
+    #explain(path, name) {
+        return explain({ place: this.#place, path, name, isCut: this.isCut }, this.#select);
     }
 }

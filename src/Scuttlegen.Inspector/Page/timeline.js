@@ -19,6 +19,9 @@ export class Timeline {
     #matches = 0;
     #version = 0;
     #chosen = null;
+
+    // How far a search of a long log has come; undefined when it is done.
+    #searched;
     #filter = {};
     #choose;
 
@@ -44,11 +47,15 @@ export class Timeline {
         const answer = await ask('updates', { ...filter, selected });
 
         // If somebody has chosen another filter meanwhile, this runs again.
-        if (answer.version === this.#version || filter !== this.#filter) return;
+        if (filter !== this.#filter || (answer.version === this.#version && this.#searched === undefined)) return;
+        this.#searched = answer.searched;
+
+        // The last block may have got more rows.
+        if (answer.version === this.#version) this.#blocks.delete(Math.floor(this.#matches / BLOCK));
         const follows = this.#scroller.isAtEnd || this.#version === 0;
         this.#version = answer.version;
         this.#list.style.setProperty('--places', `${place(answer.total - 1).length}ch`);
-        this.#resize(answer.matches, answer.covered);
+        this.#resize(answer);
         if (follows && this.#matches > 0) this.#scroller.show(this.#matches - 1);
 
         // A cut or a fork may have taken the chosen update away.
@@ -58,6 +65,7 @@ export class Timeline {
         else if (isKnown) Object.assign(this.#chosen, { place: answer.selected, index: answer.index });
         this.show();
         this.changed(answer, isGone ? null : this.#chosen?.place);
+        if (this.#searched !== undefined) await this.follow();
     });
 
     // Changes which updates are shown. What is given as an empty text lets all through.
@@ -82,12 +90,13 @@ export class Timeline {
         this.show();
     });
 
-    #resize(matches, covered) {
+    #resize({ matches, covered, searched, total }) {
         this.#matches = matches;
         this.#scroller.resize(matches);
-        const isFiltered = Object.keys(this.#filter).length > 0;
-        find('found').value = isFiltered ? count(matches, 'match', 'matches') : '';
-        find('none').hidden = matches > 0;
+        const isFiltered = Object.keys(this.#filter).some(name => name !== 'fold');
+        const progress = searched === undefined ? '' : `${Math.floor((100 * searched) / total)} % read …`;
+        find('found').value = [isFiltered && count(matches, 'match', 'matches'), progress].filter(Boolean).join(', ');
+        find('none').hidden = matches > 0 || searched !== undefined;
         find('none').textContent = isFiltered
             ? 'No update matches the filter.'
             : `There are no updates ${covered > 0 ? 'after the snapshot' : 'yet'}. They appear here at once.`;
@@ -109,8 +118,9 @@ export class Timeline {
         for (let index = from; index < to; index++) {
             const block = this.#blocks.get(Math.floor(index / BLOCK));
             const update = block?.rows[index % BLOCK];
-            const isChosen = update !== undefined && this.#chosen?.place === update.place;
-            if (isChosen && block.version === this.#version) this.#chosen = { ...update, index };
+            const chosen = this.#chosen?.place;
+            const isChosen = update !== undefined && chosen >= (update.from ?? update.place) && chosen <= update.place;
+            if (isChosen && chosen === update.place && block.version === this.#version) this.#chosen = { ...update, index };
 
             // Scrolling moves most rows, and changes nothing else in them.
             const known = former.get(index);
@@ -158,6 +168,12 @@ export class Timeline {
 
     #row(update, index, isChosen) {
         const marks = [
+            update.from !== undefined &&
+                element(
+                    'span',
+                    { class: 'mark', title: `Updates ${place(update.from)} to ${place(update.place)}` },
+                    count(update.place - update.from + 1, 'key'),
+                ),
             update.diverges &&
                 element('span', { class: 'mark idle', title: 'Another peer has a different state since this update' }, 'states differ'),
             update.cause &&
@@ -186,7 +202,7 @@ export class Timeline {
             element('time', { title: day(update.at) }, time(update.at)),
             badge(authorOf(update.stamp)),
             element('b', {}, update.kind),
-            element('span', { class: 'text', title: update.text }, update.text),
+            element('span', { class: 'text', title: `${update.words}\n${update.text}` }, update.words),
             ...marks,
         );
     }

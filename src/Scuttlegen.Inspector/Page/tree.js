@@ -5,6 +5,8 @@ import { count, element } from './dom.js';
 
 const OPEN_BELOW = 13;
 
+export const whyButton = onclick => element('button', { class: 'why', title: 'Which update set this?', onclick }, 'Why?');
+
 export class Tree {
     #root;
     #ask;
@@ -33,7 +35,7 @@ export class Tree {
         const focused = this.#root.contains(document.activeElement) ? document.activeElement : null;
         const path = focused?.closest('li').dataset.path;
         if (path === undefined) return () => {};
-        const kind = focused.matches('.why') ? '.why' : 'summary';
+        const kind = focused.matches('.why') ? ':scope > .why' : 'summary';
         return () => {
             const item = [...this.#root.querySelectorAll('li')].find(li => li.dataset.path === path);
             item?.querySelector(kind)?.focus({ preventScroll: true });
@@ -69,19 +71,8 @@ export class Tree {
     #item(part, path) {
         const key = JSON.stringify(path);
         const isChanged = this.#changed.has(key);
-        const why = this.#why && element(
-            'button',
-            {
-                class: 'why',
-                title: 'Which update set this?',
-                onclick: event => {
-                    event.preventDefault();
-                    this.#why(path, part.name);
-                },
-            },
-            'Why?',
-        );
-        const name = element('span', { class: 'name', title: part.name }, part.name);
+        const why = this.#why && whyButton(() => this.#why(path, part.title ?? part.name));
+        const name = element('span', { class: 'name', title: part.name }, part.title ?? part.name);
         const attributes = { class: isChanged ? 'changed' : undefined, 'data-path': key };
         if (!this.#isBranch(part)) return element('li', attributes, name, this.#leaf(part), why);
 
@@ -95,7 +86,6 @@ export class Tree {
                 name,
                 element('span', { class: 'type' }, this.#describe(part)),
                 element('span', { class: 'brief' }, this.#brief(part)),
-                why,
             ),
         );
         const fill = async () => {
@@ -107,10 +97,13 @@ export class Tree {
             fill();
         });
         fill();
-        return element('li', attributes, details);
+
+        // Screen readers do not find a button inside a summary.
+        return element('li', attributes, details, why);
     }
 
     #leaf(value) {
+        if (value.meaning !== undefined) return element('span', { class: 'value meaning', title: value.text }, value.meaning);
         return element('span', { class: `value ${value.form}`, title: value.type }, value.text ?? 'empty');
     }
 
@@ -120,16 +113,17 @@ export class Tree {
     }
 
     // What is in a record, while it is closed.
-    #brief({ form, parts = [] }) {
+    #brief({ form, title, parts = [] }) {
         if (form !== 'record') return '';
         return parts
-            .filter(part => part.text && part.form !== 'null' && part.text !== 'false')
-            .map(part => part.text)
+            .filter(part => part.text && part.form !== 'null' && part.text !== 'false' && part.name !== 'Id')
+            .map(part => part.meaning ?? part.text)
+            .filter(text => !title?.startsWith(text))
             .join(', ')
             .slice(0, 80);
     }
 
-    #isBranch({ form, count: parts }) {
-        return ['record', 'list', 'set', 'map'].includes(form) && parts > 0;
+    #isBranch({ form, meaning, count: parts }) {
+        return meaning === undefined && ['record', 'list', 'set', 'map'].includes(form) && parts > 0;
     }
 }

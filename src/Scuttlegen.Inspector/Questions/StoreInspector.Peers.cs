@@ -34,10 +34,12 @@ internal sealed partial class StoreInspector
 
         json.WriteEndArray();
         json.WriteStartArray("feeds");
+        FollowNames();
         foreach (var feed in _store.GetFeeds().Where(static feed => feed.LastSequence > 0))
         {
             json.WriteStartObject();
             json.WriteString("source", feed.Source.ToString());
+            if (_names.Find(feed.Source) is { } person) json.WriteString("person", person);
             json.WriteNumber("updates", feed.LastSequence);
             json.WriteNumber("bytes", feed.Bytes);
             if (feed.FrozenAt is { } frozenAt) json.WriteNumber("forkedAfter", frozenAt);

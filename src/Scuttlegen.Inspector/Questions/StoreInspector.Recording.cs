@@ -40,7 +40,7 @@ internal sealed partial class StoreInspector
         for (var place = first; place < first + Math.Min(count, 50); place++)
         {
             var update = history[place];
-            var line = $"    // {Scalar.Print(place + 1)} {NameOf(update, null)} {Describe(history, place, update)}";
+            var line = $"    // {Scalar.Print(place + 1)} {NameOf(update, null)} {Describe(update, ReadActions(history, place))}";
             code.AppendLine(line.ReplaceLineEndings(" ").TrimEnd());
         }
 

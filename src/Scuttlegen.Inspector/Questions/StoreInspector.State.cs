@@ -17,7 +17,7 @@ internal sealed partial class StoreInspector
             ?? throw new FormatException("There is no such value at this place.");
         json.WriteNumber("place", count - 1);
         json.WritePropertyName("value");
-        ValueJson.Write(json, value, question.GetNumber("skip", 0, int.MaxValue));
+        ValueJson.Write(json, value, question.GetNumber("skip", 0, int.MaxValue), GetWording());
     }
 
     private void ShowChanges(JsonElement question, Utf8JsonWriter json)
@@ -33,7 +33,7 @@ internal sealed partial class StoreInspector
             var changes = history.EncodeStep(place) is var (before, after)
                 ? Change.Between(StateValue.Read(before, _layouts.State), StateValue.Read(after, _layouts.State))
                 : Change.Between(StateAfter(history, place), StateAfter(history, place + 1));
-            foreach (var change in changes.Take(Most)) ValueJson.Write(json, change);
+            foreach (var change in changes.Take(Most)) ValueJson.Write(json, change, GetWording());
         }
 
         json.WriteEndArray();

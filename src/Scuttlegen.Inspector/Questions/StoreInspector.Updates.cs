@@ -11,7 +11,8 @@ internal sealed partial class StoreInspector
     private void ListUpdates(JsonElement question, Utf8JsonWriter json)
     {
         var history = _watch.History;
-        var places = FindPlaces(UpdateFilter.Read(question));
+        var rows = FindRows(question);
+        var places = rows?.Places;
         var matches = places?.Count ?? history.Count;
         var first = question.GetNumber("first", 0, matches);
         var count = question.GetNumber("count", 0, Math.Min(MaxRows, matches - first));
@@ -20,6 +21,7 @@ internal sealed partial class StoreInspector
         json.WriteNumber("covered", _health.Statistics.UpdatesCut);
         if (history.ConfirmedCount is { } confirmed) json.WriteNumber("pending", history.Count - confirmed);
         json.WriteNumber("matches", matches);
+        if (rows?.Seen < history.Count) json.WriteNumber("searched", rows.Seen);
         json.WriteNumber("first", first);
         if (question.TryGetProperty("near", out _))
             json.WriteNumber("index", IndexOf(places, question.GetNumber("near", 0, history.Count)));
@@ -31,17 +33,37 @@ internal sealed partial class StoreInspector
 
         json.WriteStartArray("rows");
         int[] shown = [.. Enumerable.Range(first, count).Select(index => places?[index] ?? index)];
-        foreach (var (place, cause) in shown.Zip(_causes.Find(history, shown))) WriteRow(json, history, place, cause);
+        if (count > 0) FollowNames();
+        var (causes, started) = (_causes.Find(history, shown), _time.GetTimestamp());
+        foreach (var (index, cause) in causes.Index())
+        {
+            var (place, from) = (shown[index], rows?.Firsts[first + index] ?? shown[index]);
+            json.WriteStartObject();
+            json.WriteString("words", SayRow(history, from, place, started));
+            if (from < place) json.WriteNumber("from", from);
+
+            // A run must not hide a key stroke without effect.
+            var earlier = from < place ? history.Judge(from, place - from).FirstOrDefault(static cause => cause is not null) : null;
+            WriteRow(json, history, place, cause ?? earlier);
+            json.WriteEndObject();
+        }
+
         json.WriteEndArray();
     }
 
-    /// <summary>The places of the updates that a filter lets through; <see langword="null"/> for all.</summary>
-    private List<int>? FindPlaces(UpdateFilter filter)
+    /// <summary>The rows that a question's filter lets through; <see langword="null"/> for one row for each update.</summary>
+    private FilteredPlaces? FindRows(JsonElement question)
     {
+        var filter = UpdateFilter.Read(question);
         if (filter.IsEmpty) return null;
-        if (_filtered?.Filter != filter) _filtered = new FilteredPlaces(_store, filter);
-        _filtered.Follow(_watch);
-        return _filtered.Places;
+        if (_filtered?.Filter != filter) _filtered = new FilteredPlaces(_store, filter, _strokes, GetSearchText);
+
+        // Searching and folding read each action. In a long log, the page asks again and again until they are done.
+        var started = _time.GetTimestamp();
+        var mayPause = filter.Search is not null || filter.Folds;
+        var onlyRows = mayPause && question.GetNumber("count", 0, MaxRows) > 0 && _filtered.Seen > 0;
+        _filtered.Follow(_watch, () => mayPause && (onlyRows || _time.GetElapsedTime(started) > LongestAnswer));
+        return _filtered;
     }
 
     /// <summary>The index of the first match at or after a place.</summary>
@@ -59,14 +81,13 @@ internal sealed partial class StoreInspector
     private void WriteRow(Utf8JsonWriter json, HistoryInspection history, int place, UnappliedCause? cause)
     {
         var update = history[place];
-        json.WriteStartObject();
         json.WriteNumber("place", place);
         json.WriteString("stamp", update.Stamp.ToString());
 
         // What this peer cannot read has no time here.
         if (update.Timestamp > DateTimeOffset.UnixEpoch) json.WriteNumber("at", update.Timestamp.ToUnixTimeMilliseconds());
         json.WriteString("kind", NameOf(update, cause));
-        json.WriteString("text", Describe(history, place, update));
+        json.WriteString("text", Describe(update, ReadActions(history, place)));
         json.WriteStartArray("kinds");
         foreach (var part in update.GetParts()) json.WriteStringValue(part.Kind ?? cause?.Kind);
         json.WriteEndArray();
@@ -86,8 +107,6 @@ internal sealed partial class StoreInspector
             json.WriteNumber("arrived", late.At.ToUnixTimeMilliseconds());
             json.WriteNumber("passed", late.Passed);
         }
-
-        json.WriteEndObject();
     }
 
     private static string Explain(UnappliedCause cause) =>
@@ -111,7 +130,7 @@ internal sealed partial class StoreInspector
             json.WriteStartObject();
             json.WriteString("kind", action.Kind);
             json.WritePropertyName("value");
-            ValueJson.Write(json, value, question.GetNumber("skip", 0, int.MaxValue));
+            ValueJson.Write(json, value, question.GetNumber("skip", 0, int.MaxValue), GetWording(), action.Kind);
             json.WriteEndObject();
         }
 
@@ -119,17 +138,18 @@ internal sealed partial class StoreInspector
     }
 
     /// <summary>The members of an action in one line, or a line for each of several actions.</summary>
-    private string Describe(HistoryInspection history, int place, Update update)
+    private static string Describe(Update update, IEnumerable<(string Kind, Value Action)> values)
     {
         const int Most = 20;
-        var actions = history.EncodeActions(place);
-        if (actions.IsEmpty) return update.Action?.ToString() ?? "";
-        if (actions is [var action]) return Describe(action);
-        var lines = actions.Take(Most).Select(action => $"{action.Kind} {Describe(action)}".TrimEnd());
-        return string.Join(";\n", actions.Length > Most ? lines.Append($"and {actions.Length - Most} more") : lines);
+        var actions = values.ToList();
+        if (actions.Count == 0) return update.Action?.ToString() ?? "";
+        if (actions is [var only]) return Summary.Of(only.Action);
+        var lines = actions.Take(Most).Select(static action => $"{action.Kind} {Summary.Of(action.Action)}".TrimEnd());
+        return string.Join(";\n", actions.Count > Most ? lines.Append($"and {actions.Count - Most} more") : lines);
     }
 
-    private string Describe(EncodedAction action) => Summary.Of(CborValue.Read(action.Value, _layouts.OfKind(action.Kind)));
+    private List<(string Kind, Value Action)> ReadActions(HistoryInspection history, int place) =>
+        [.. history.EncodeActions(place).Select(action => (action.Kind, CborValue.Read(action.Value, _layouts.OfKind(action.Kind))))];
 
     private static string NameOf(Update update, UnappliedCause? cause) =>
         update.Action is ActionGroup group ? $"{group.Count} actions"

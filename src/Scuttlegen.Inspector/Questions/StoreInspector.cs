@@ -14,6 +14,7 @@ internal sealed partial class StoreInspector : IDisposable
     private readonly TimeProvider _time;
     private readonly ContractLayouts _layouts;
     private readonly HistoryWatch _watch;
+    private readonly KeyStrokes _strokes;
     private readonly KnownCauses _causes = new();
     private readonly IDisposable _subscription;
     private readonly Lock _gate = new();
@@ -26,6 +27,7 @@ internal sealed partial class StoreInspector : IDisposable
     {
         (_health, _store, _time) = (store, store.Inspect(), time);
         _layouts = new ContractLayouts(_store.Contract);
+        _strokes = new KeyStrokes(_store, _layouts);
         _watch = new HistoryWatch(_store.GetHistory());
 
         // Note late updates when they arrive, also while no page is open. Never let the store's own loop wait for an answer to the page.
@@ -70,6 +72,12 @@ internal sealed partial class StoreInspector : IDisposable
                 case "why":
                     FindReason(question, json);
                     return;
+                case "outcome":
+                    ShowOutcome(question, json);
+                    return;
+                case "find":
+                    SearchState(question, json);
+                    return;
                 case "form":
                     DescribeForm(question, json);
                     return;
@@ -88,6 +96,7 @@ internal sealed partial class StoreInspector : IDisposable
         json.WriteString("name", Name);
         json.WriteString("peer", _store.PeerName);
         json.WriteString("self", _health.Source.ToString());
+        json.WriteBoolean("hasKeyStrokes", !_strokes.AreAbsent);
         WriteNames("kinds", _store.Kinds);
         WriteNames("localKinds", _store.LocalKinds);
         WriteNames("slices", _store.Slices);

@@ -29,7 +29,7 @@ internal sealed class CborValue : Value
     public override string Type => _layout switch
     {
         RecordNode record => ShortName(record.Word),
-        GroupNode { Word: ObjectValue.Codec } codec => ShortName(codec.Items[0].Type.Print()),
+        GroupNode { Word: ObjectValue.Codec } => ShortName(CodecType),
         AtomNode atom => atom.Text,
         _ => "",
     };
@@ -44,6 +44,11 @@ internal sealed class CborValue : Value
             return Scalar.Find(_layout) is { } scalar ? scalar.Read(ref reader) : Scalar.ReadUnknown(ref reader);
         }
     }
+
+    /// <summary>The full name of its type, if that has a codec of its own; else empty.</summary>
+    public string CodecType => _layout is GroupNode { Word: ObjectValue.Codec } codec ? codec.Items[0].Type.Print() : "";
+
+    public ReadOnlyMemory<byte> Bytes => _bytes;
 
     /// <summary>The value itself if it is of an enum: the contract describes only its number.</summary>
     private Enum? Enum => _whole.Objects.GetValueOrDefault(_start) as Enum;
@@ -93,7 +98,7 @@ internal sealed class CborValue : Value
         if (value._layout is RecordNode { IsUnion: true } union) return value.ReadCase(union);
         var hasCodec = value._layout is GroupNode { Word: ObjectValue.Codec };
         var shown = hasCodec && whole.Objects.TryGetValue(start, out var written)
-            ? ObjectValue.TryRead(written, value.Type, value._bytes)
+            ? ObjectValue.TryRead(written, value.CodecType, value._bytes)
             : null;
         return shown is null ? value : shown;
     }

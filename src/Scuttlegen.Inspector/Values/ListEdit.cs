@@ -12,6 +12,20 @@ internal readonly record struct ListEdit(Part[] Old, Part[] New, int First)
         return new ListEdit(old, now, first);
     }
 
+    /// <summary>Finds the item whose move explains the whole difference of two lists; <see langword="null"/> if there is none.</summary>
+    public static (Value Item, int From, int To)? FindMove(Value before, Value after)
+    {
+        if (before.Form != ValueForm.List || after.Form != ValueForm.List) return null;
+        var (old, now, first) = Between([.. before.Parts], [.. after.Parts]);
+        if (old.Length != now.Length || old.Length < 2) return null;
+        var last = first + old.Length - 1;
+        return AreSame([.. old[1..], old[0]]) ? (old[0].Value, first, last)
+            : AreSame([old[^1], .. old[..^1]]) ? (old[^1].Value, last, first)
+            : null;
+
+        bool AreSame(Part[] moved) => moved.Zip(now).All(static pair => pair.First.Value.IsSameAs(pair.Second.Value));
+    }
+
     /// <summary>
     /// Finds the index that an item of the second list had in the first one. Returns <see langword="null"/> if the item is new.
     /// </summary>

@@ -1,5 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Scuttlegen.Inspector;
@@ -17,12 +19,14 @@ internal sealed class ObjectValue : Value
     private const string Seen = "value";
     private const string State = "state";
 
+    private static readonly JsonSerializerOptions Options = CreateOptions();
+
     private readonly JsonElement _json;
     private readonly ReadOnlyMemory<byte> _bytes;
 
     private ObjectValue(JsonElement json, string type, ReadOnlyMemory<byte> bytes)
     {
-        (_json, Type, _bytes) = (WithoutState(json), type, bytes);
+        (_json, CodecType, _bytes) = (WithoutState(json), type, bytes);
         Form = _json.ValueKind switch
         {
             JsonValueKind.Object => ValueForm.Record,
@@ -36,7 +40,15 @@ internal sealed class ObjectValue : Value
 
     public override ValueForm Form { get; }
 
-    public override string Type { get; }
+    public override string Type => field ??= ShortName(CodecType);
+
+    /// <summary>The full name of its type; empty for a part of an object.</summary>
+    public string CodecType { get; }
+
+    public ReadOnlyMemory<byte> Bytes => _bytes;
+
+    /// <summary>The object itself; <see langword="null"/> for a part of an object.</summary>
+    public object? Object { get; private init; }
 
     public override string Text => HasParts ? "" : Form == ValueForm.Text ? _json.GetString()! : _json.GetRawText();
 
@@ -53,13 +65,14 @@ internal sealed class ObjectValue : Value
 
     /// <summary>Reads an object; <see langword="null"/> if its type has no JSON.</summary>
     /// <param name="value">The object.</param>
-    /// <param name="type">The name of its type for people.</param>
+    /// <param name="type">The full name of its type.</param>
     /// <param name="bytes">Its canonical bytes, by which it is compared. If there are none, its JSON is compared.</param>
     public static ObjectValue? TryRead(object value, string type, ReadOnlyMemory<byte> bytes)
     {
         try
         {
-            return new ObjectValue(JsonSerializer.SerializeToElement(value, GetOptions().GetTypeInfo(value.GetType())), type, bytes);
+            var json = JsonSerializer.SerializeToElement(value, Options.GetTypeInfo(value.GetType()));
+            return new ObjectValue(json, type, bytes) { Object = value };
         }
         catch (Exception exception) when (
             exception is NotSupportedException or InvalidOperationException or JsonException or ArgumentException)
@@ -80,6 +93,13 @@ internal sealed class ObjectValue : Value
     public override bool IsSameAs(Value other) => other is ObjectValue same
         && (_bytes.IsEmpty ? JsonElement.DeepEquals(_json, same._json) : _bytes.Span.SequenceEqual(same._bytes.Span));
 
+    /// <summary>A list in which one item has moved differs as a whole. Else all items on the way would count as changed.</summary>
+    public override (IEnumerable<Part> Before, IEnumerable<Part> After)? Align(Value before) =>
+        ListEdit.FindMove(before, this) is null ? base.Align(before) : null;
+
+    /// <summary>What the object shows, without its type.</summary>
+    public ObjectValue WithoutCodec() => Inner(_json);
+
     private static ObjectValue Inner(JsonElement json) => new(json, "", default);
 
     private static JsonElement WithoutState(JsonElement json) =>
@@ -90,5 +110,7 @@ internal sealed class ObjectValue : Value
 
     [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Types without JSON are shown as bytes.")]
     [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "Types without JSON are shown as bytes.")]
-    private static JsonSerializerOptions GetOptions() => JsonSerializerOptions.Default;
+    private static JsonSerializerOptions CreateOptions() => RuntimeFeature.IsDynamicCodeSupported
+        ? new(JsonSerializerOptions.Default) { Converters = { new JsonStringEnumConverter() } }
+        : JsonSerializerOptions.Default;
 }

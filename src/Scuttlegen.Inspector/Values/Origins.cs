@@ -23,6 +23,17 @@ internal static class Origins
         return Find(old, now, rest) is { } inner ? [formerKey, .. inner] : null;
     }
 
+    /// <summary>Finds the keys that led to a part before a change that has set it; <see langword="null"/> if the part is new.</summary>
+    public static string[]? FindReplaced(Value before, Value after, string[] path)
+    {
+        if (path is not [var key, .. var rest]) return path;
+        var formerKey = after.Form == ValueForm.List && before.Form == ValueForm.List ? FindFormerKey(before, after, key) : key;
+        if (formerKey is null || before.Form != after.Form) return null;
+        return (before.Find([formerKey]), after.Find([key])) is ({ } old, { } now) && FindReplaced(old, now, rest) is { } inner
+            ? [formerKey, .. inner]
+            : null;
+    }
+
     private static string? FindFormerKey(Value before, Value after, string key) =>
         ListEdit.Between([.. before.Parts], [.. after.Parts]).FindFormerIndex(int.Parse(key, CultureInfo.InvariantCulture)) is { } index
             ? Scalar.Print(index)

@@ -4,6 +4,15 @@ namespace Scuttlegen.Inspector;
 internal static class Summary
 {
     private static readonly ValuePrinter Printer = new(maxLength: 160, static text => text);
+    private static readonly ValuePrinter NamePrinter = new(maxLength: 40, static text => text);
+    private static readonly ValuePrinter WholePrinter = new(maxLength: int.MaxValue, static text => text);
+
+    public static string Shorten(string text) => Printer.Shorten(text);
+
+    public static string ShortenName(string text) => NamePrinter.Shorten(text);
+
+    /// <summary>A value in one line of any length.</summary>
+    public static string OfAll(Value value) => WholePrinter.Print(value);
 
     public static string Of(Value value) => value.Form == ValueForm.Record ? Printer.PrintParts(value) : Printer.Print(value);
 

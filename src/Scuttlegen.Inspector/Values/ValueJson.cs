@@ -17,16 +17,18 @@ internal static class ValueJson
     /// <param name="json">Where to write.</param>
     /// <param name="value">The value.</param>
     /// <param name="skip">How many of its parts the page has already.</param>
-    public static void Write(Utf8JsonWriter json, Value value, int skip = 0)
+    /// <param name="wording">Finds the titles and meanings of the parts.</param>
+    /// <param name="kind">The kind of the action that the value belongs to; empty for a state.</param>
+    public static void Write(Utf8JsonWriter json, Value value, int skip, Wording wording, string kind = "")
     {
         var left = MaxTotal;
         json.WriteStartObject();
-        WriteMembers(json, value, skip, ref left);
+        WriteMembers(json, value, skip, wording, kind, ref left);
         json.WriteEndObject();
     }
 
-    /// <summary>Writes a change as an object.</summary>
-    public static void Write(Utf8JsonWriter json, Change change)
+    /// <summary>Writes a change as an object. With a wording, its member <c>words</c> says the same for people.</summary>
+    public static void Write(Utf8JsonWriter json, Change change, Wording? wording = null)
     {
         json.WriteStartObject();
         json.WriteStartArray("names");
@@ -35,13 +37,27 @@ internal static class ValueJson
         json.WriteStartArray("path");
         foreach (var part in change.Path) json.WriteStringValue(part.Key);
         json.WriteEndArray();
-        var (before, after) = Summary.Of(change);
-        if (before is not null) json.WriteString("before", before);
-        if (after is not null) json.WriteString("after", after);
+        WriteSides(json, Summary.Of(change));
+        if (wording is not null) WriteWords(json, change, wording);
         json.WriteEndObject();
     }
 
-    private static void WriteMembers(Utf8JsonWriter json, Value value, int skip, ref int left)
+    /// <summary>Writes the member <c>words</c>: the way to a change, and the values before and after it.</summary>
+    public static void WriteWords(Utf8JsonWriter json, Change change, Wording wording)
+    {
+        json.WriteStartObject("words");
+        json.WriteString("way", wording.Describe(change.Path));
+        WriteSides(json, wording.Describe(change));
+        json.WriteEndObject();
+    }
+
+    private static void WriteSides(Utf8JsonWriter json, (string? Before, string? After) sides)
+    {
+        if (sides.Before is { } before) json.WriteString("before", before);
+        if (sides.After is { } after) json.WriteString("after", after);
+    }
+
+    private static void WriteMembers(Utf8JsonWriter json, Value value, int skip, Wording wording, string kind, ref int left)
     {
         json.WriteString("form", NameOf(value.Form));
         if (value.Type.Length > 0) json.WriteString("type", value.Type);
@@ -60,7 +76,9 @@ internal static class ValueJson
             json.WriteStartObject();
             json.WriteString("name", part.Name ?? part.Key);
             json.WriteString("key", part.Key);
-            WriteMembers(json, part.Value, 0, ref left);
+            if (wording.FindTitle(part) is { } title) json.WriteString("title", title);
+            if (wording.FindMeaning(part.Value, part.Key, kind) is { } meaning) json.WriteString("meaning", meaning);
+            WriteMembers(json, part.Value, 0, wording, kind, ref left);
             json.WriteEndObject();
         }
 
