@@ -66,9 +66,13 @@ public sealed partial record Sheet(
     ORMap<int, ORSet<int>> Files,
     LWWMap<int, int> Prices);
 
-public sealed record Desk(Sheet Sheet, string Colour, int Balance, bool IsLocked, bool IsFrozen)
+public sealed record Look(string Colour);
+
+public sealed record Desk(Sheet Sheet, Look Look, int Balance, bool IsLocked, bool IsFrozen)
 {
-    public static Desk Initial { get; } = new(Sheet.Empty, "white", 0, IsLocked: false, IsFrozen: false);
+    public static Desk Initial { get; } = new(Sheet.Empty, new Look("white"), 0, IsLocked: false, IsFrozen: false);
+
+    public string Colour => Look.Colour;
 
     public string Shown => Sheet.Text.ToString();
 }
@@ -140,7 +144,7 @@ public static class DeskRules
     public static Sheet Merge(Sheet sheet, Merged action) => sheet.Merge(action.Sheet);
 
     [Reducer]
-    public static Desk Paint(Desk desk, Painted action) => desk with { Colour = action.Colour };
+    public static Look Paint(Look look, Painted action) => new(action.Colour);
 
     [Reducer]
     public static Desk Pay(Desk desk, Paid action) => desk with { Balance = unchecked(desk.Balance + action.Amount) };
