@@ -66,7 +66,8 @@ public sealed class WordTests
         await using var store = await OfficeStore.OpenAsync(
             options => options.UseSigner(_ => new TestSigner(owner)) with
             {
-                Genesis = Genesis.Create(owner, "office"), StorageFactory = _ => new InMemoryFeedStorage(owner),
+                Genesis = Genesis.Create(owner, "office"),
+                StorageFactory = _ => new InMemoryFeedStorage(owner),
             },
             TestContext.Current.CancellationToken);
         store.Dispatch(new PersonSet(new Person(owner, "Cleo", [])));

@@ -22,7 +22,9 @@ internal sealed class Author(DeskStore store, FakeTimeProvider clock) : IAsyncDi
         var store = await DeskStore.OpenAsync(
             options => options with
             {
-                TimeProvider = clock, StorageFactory = _ => new InMemoryFeedStorage(Room.Peer(number)), MaxPendingBytes = 1 << 26,
+                TimeProvider = clock,
+                StorageFactory = _ => new InMemoryFeedStorage(Room.Peer(number)),
+                MaxPendingBytes = 1 << 26,
             },
             TestContext.Current.CancellationToken);
         return new Author(store, clock);
