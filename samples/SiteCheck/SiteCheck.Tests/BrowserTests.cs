@@ -1,11 +1,14 @@
 using Microsoft.Playwright;
 using Scuttlegen;
+using Scuttlegen.Sync;
 
 namespace SiteCheck.Tests;
 
 /// <summary>An inspector works in Chromium, and has a laptop too. It is one story, because each start of the page is costly.</summary>
 public sealed class BrowserTests(Chromium chromium, Company company)
 {
+    private static readonly float Patience = (float)Wait.Patience.TotalMilliseconds;
+
     [Fact]
     public async Task The_page_works_offline_in_two_tabs_and_after_its_sign_in_has_expired()
     {
@@ -17,15 +20,16 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         var page = await browser.NewPageAsync();
         await page.GotoAsync(company.Address);
         await ClickAsync(page, "inspector");
+        await page.Locator("body[data-opens-offline]").WaitForAsync();
         await ClickAsync(page, site);
         await page.GetByText("Rust on the railing").WaitForAsync();
-        await page.Locator("body[data-opens-offline]").WaitForAsync();
 
         // The sign-in expires while the page is offline.
         await browser.APIRequest.PostAsync($"{company.Address}/demo/cookie/inspector?seconds=0");
         await browser.SetOfflineAsync(true);
         await ShowsAsync(page, "Offline", pending: 0);
         await page.GetByLabel("Notes").FillAsync("North side");
+        await ShowsAsync(page, "Offline", pending: 1);
         await AddAsync(page, "Loose plank");
         await page.ReloadAsync();
         await ClickAsync(page, site);
@@ -39,6 +43,8 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await laptop.UntilAsync(() => laptop.Inspection.Findings is [_, { Title: "Loose plank", Author: "inspector" }]);
         Assert.Equal("North side", laptop.Inspection.Findings[0].Notes.ToString());
 
+        await UndoBesideAColleagueAsync(page, site);
+
         var tab = await browser.NewPageAsync();
         await tab.GotoAsync(company.Address);
         await ClickAsync(tab, site);
@@ -48,6 +54,26 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await ClickAsync(page, "Close for good");
         await laptop.UntilAsync(() => laptop.Store.State.Find(inspection)!.Report is not null);
         await page.GetByText($"Report {laptop.Inspection.Report}").WaitForAsync();
+    }
+
+    private async Task UndoBesideAColleagueAsync(IPage page, string site)
+    {
+        var notes = page.GetByLabel("Notes").First;
+        await using (var manager = await Device.OpenAsync(company, "manager", site))
+        {
+            manager.Store.Join(new Viewing());
+            await page.GetByText("Also here: manager").WaitForAsync();
+            await notes.FillAsync("North side, top");
+            await manager.UntilAsync(() => manager.Inspection.Findings[0].Notes.ToString() == "North side, top");
+            var finding = manager.Inspection.Findings[0];
+            manager.Store.Dispatch(new NotesEdited(manager.Inspection.Id, finding.Id, finding.Notes.PrepareInsert(0, "Paint it. ")));
+            await Assertions.Expect(notes).ToHaveValueAsync("Paint it. North side, top", new() { Timeout = Patience });
+            await page.AssertAccessibleAsync();
+            await notes.PressAsync("Control+z");
+            await manager.UntilAsync(() => manager.Inspection.Findings[0].Notes.ToString() == "Paint it. North side");
+        }
+
+        await page.GetByText("Also here").WaitForAsync(new() { State = WaitForSelectorState.Detached });
     }
 
     private static Task ClickAsync(IPage page, string button) =>
@@ -62,6 +88,6 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         var box = page.GetByLabel("New finding");
         await box.FillAsync(finding);
         await box.PressAsync("Enter");
-        await Assertions.Expect(box).ToBeEmptyAsync(new() { Timeout = (float)Wait.Patience.TotalMilliseconds });
+        await Assertions.Expect(box).ToBeEmptyAsync(new() { Timeout = Patience });
     }
 }

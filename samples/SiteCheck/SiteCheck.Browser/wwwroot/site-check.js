@@ -1,18 +1,11 @@
 // What a browser lets only scripts do.
 window.siteCheck = {
-  // No text while an input method is still composing a character: nobody may interrupt it.
-  readBox: box => box === composing ? null : box.value,
-
-  readSelection: box => [box.selectionStart, box.selectionEnd],
-
-  writeBox(box, text, start, end) {
-    box.value = text;
-    box.setSelectionRange(start, end);
-  },
-
   // Stores the files that the page has loaded before its service worker ran, so that it also opens without the server.
   async keepForOffline() {
     if (!navigator.serviceWorker) return; // The page came over http:// from another machine.
+
+    // The first text box would load its scripts only when it appears, perhaps offline.
+    await import('./_content/Scuttlegen.Editors/text-box.js');
     if (!navigator.serviceWorker.controller) {
       const cache = await caches.open('page');
       await navigator.serviceWorker.register('service-worker.js');
@@ -26,13 +19,6 @@ window.siteCheck = {
 
 // While one develops, the page loads more files than a browser remembers.
 performance.setResourceTimingBufferSize(1000);
-
-let composing = null;
-document.addEventListener('compositionstart', event => composing = event.target);
-document.addEventListener('compositionend', event => {
-  composing = null;
-  event.target.dispatchEvent(new Event('input', { bubbles: true }));
-});
 
 // Ctrl+Z undoes in the inspection that has the focus. Boxes for text handle the keys themselves.
 document.addEventListener('keydown', event => {
