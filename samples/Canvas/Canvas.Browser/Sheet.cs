@@ -44,6 +44,9 @@ internal static partial class Sheet
     [JSImport("choosePen", Module)]
     public static partial void ChoosePen(string colour, int width);
 
+    [JSImport("keepForOffline", Module)]
+    public static partial Task KeepForOfflineAsync();
+
     [JSImport("start", Module)]
     private static partial void Start([JSMarshalAs<JSType.Function<JSType.Object>>] Action<JSObject> draw);
 

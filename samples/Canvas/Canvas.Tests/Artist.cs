@@ -33,6 +33,22 @@ internal sealed class Artist(IPage page)
 
     public void GoOnline() => _isOffline = false;
 
+    public async Task ReloadAsync()
+    {
+        await page.ReloadAsync();
+        await page.WaitForSelectorAsync("#sheet[data-ready]");
+    }
+
+    public Task IsKeptForOfflineAsync() => page.EvaluateAsync("""
+        async () => {
+          while (!await caches.match(location.href)) await new Promise(requestAnimationFrame);
+          await navigator.serviceWorker.ready;
+        }
+        """);
+
+    public Task SeesStatusAsync(string status) =>
+        page.WaitForFunctionAsync("status => document.querySelector('.sync').textContent === status", status);
+
     /// <summary>Draws one stroke. Places are parts of the sheet, from 0 to 1.</summary>
     public async Task DrawAsync(string colour, params (float X, float Y)[] places)
     {

@@ -15,10 +15,13 @@ public sealed class DrawingTogetherTests(Chromium chromium)
             bob.DrawAsync("Blue", (.9f, .1f), (.1f, .9f)));
         await NatsServer.UntilAsync(() => alice.SeesTheSameAsAsync(bob));
 
+        await bob.SeesStatusAsync("Connected");
         await bob.GoOfflineAsync();
         await Task.WhenAll(
             alice.DrawAsync("Green", (.5f, .05f), (.5f, .95f)),
             bob.DrawAsync("Orange", (.05f, .5f), (.95f, .5f)));
+        await bob.SeesStatusAsync("Offline, 1 change unsent");
+        await bob.Page.AssertAccessibleAsync();
         Assert.False(await alice.SeesTheSameAsAsync(bob));
         var onlyBobs = await bob.LookAsync();
 
@@ -34,5 +37,12 @@ public sealed class DrawingTogetherTests(Chromium chromium)
             var now = await alice.LookAsync();
             return !now.SequenceEqual(before) && await alice.SeesTheSameAsAsync(bob);
         });
+
+        await bob.SeesStatusAsync("Connected");
+        await bob.IsKeptForOfflineAsync();
+        await bob.GoOfflineAsync();
+        studio.StopServer();
+        await bob.ReloadAsync();
+        await NatsServer.UntilAsync(() => alice.SeesTheSameAsAsync(bob));
     }
 }

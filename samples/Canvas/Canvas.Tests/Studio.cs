@@ -27,6 +27,8 @@ internal sealed class Studio : IAsyncDisposable
         return artist;
     }
 
+    public void StopServer() => _server.Kill();
+
     public async ValueTask DisposeAsync()
     {
         await _server.DisposeAsync();

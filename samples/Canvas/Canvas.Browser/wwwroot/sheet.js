@@ -48,6 +48,15 @@ export function start(draw) {
   }
 }
 
+// Stores all files that the page has loaded, so that it also opens without the server.
+export async function keepForOffline() {
+  if (!navigator.serviceWorker) return;                      // the page came over http:// from another machine
+  await navigator.serviceWorker.register('service-worker.js');
+  const files = performance.getEntriesByType('resource').map(entry => entry.name).filter(name => name.startsWith(location.origin));
+  const cache = await caches.open('canvas');
+  await cache.addAll([...new Set([location.href, ...files])]);
+}
+
 export function choosePen(colour, width) {
   Object.assign(pen, { colour, width });
 }
