@@ -69,6 +69,18 @@ public sealed class BoardTests
     }
 
     [Fact]
+    public void A_restored_card_has_its_place_and_what_was_typed_meanwhile()
+    {
+        var board = BoardReducers.Apply(_board, new CardRemoved(_milk.Id), By(Alice));
+        board = BoardReducers.Apply(board, new DescriptionEdited(_milk.Id, _milk.Description.PrepareInsert(0, "2 litres")), By(Bob));
+        Assert.Equal("bread eggs", Titles(board, _toDo));
+
+        board = BoardReducers.Apply(board, new CardRestored(_milk.Id));
+        Assert.Equal("milk bread eggs", Titles(board, _toDo));
+        Assert.Equal("2 litres", board.Cards[_milk.Id].Description.ToString());
+    }
+
+    [Fact]
     public void A_card_is_shown_even_if_its_neighbour_does_not_count()
     {
         // Bob had lost the right to write, but alice had not heard of that when she put her card behind his.

@@ -15,12 +15,13 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await using var server = SampleProcess.StartProject(
             "Board/Board.Server", "--urls", "http://127.0.0.1:0", "--Data", Folder("server"));
         var address = await server.ListensAsync();
-        var pages = await Task.WhenAll(OpenAsync(alicesBrowser, address), OpenAsync(bobsBrowser, address));
+        await ThePageSaysThatItIsLoadingAsync(alicesBrowser, address);
+        var pages = await Task.WhenAll(alicesBrowser.OpenBoardAsync(address), bobsBrowser.OpenBoardAsync(address));
         var (alice, bob) = (pages[0], pages[1]);
-        await JoinAsync(alice, "alice");
+        await alice.JoinAsync("alice");
         await alice.Locator(".board:enabled").WaitForAsync();
-        await JoinAsync(bob, "bob");
-        await LetInAsync(alice, "bob");
+        await bob.JoinAsync("bob");
+        await alice.LetInAsync("bob");
         await bob.Locator(".board:enabled").WaitForAsync();
         await IsKeptForOfflineAsync(bob);
 
@@ -28,21 +29,24 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bob.GetByText("Offline").WaitForAsync();
         await bob.ReloadAsync();
         await WriteAsync(bob, "Print the posters", text => $"{text}\nTape is in the shed.");
-        await Card(bob, "Print the posters").PressAsync("Shift+ArrowRight");
-        await CardIn(bob, "Doing", "Print the posters").WaitForAsync();
+        await bob.Card("Print the posters").PressAsync("Shift+ArrowRight");
+        await bob.CardIn("Doing", "Print the posters").WaitForAsync();
+        await bob.GetByText("Offline, 2 changes unsent").WaitForAsync();
+        await bob.AssertAccessibleAsync();
 
         await WriteAsync(alice, "Print the posters", text => $"50 pieces.\n{text}");
-        await CardIn(alice, "To do", "Print the posters").GetByTitle("Vote").ClickAsync();
-        await CardIn(alice, "Doing", "Borrow tables").DragToAsync(CardIn(alice, "Done", "Get the permit"));
-        await CardIn(alice, "Done", "Borrow tables").WaitForAsync();
+        await alice.CardIn("To do", "Print the posters").GetByTitle("Vote").ClickAsync();
+        await alice.CardIn("Doing", "Borrow tables").DragToAsync(alice.CardIn("Done", "Get the permit"));
+        await alice.CardIn("Done", "Borrow tables").WaitForAsync();
 
         await bobsBrowser.SetOfflineAsync(false);
         foreach (var page in (IPage[])[alice, bob])
         {
-            var card = CardIn(page, "Doing", "Print the posters");
+            var card = page.CardIn("Doing", "Print the posters");
             await card.GetByText("50 pieces.").And(card.GetByText("Tape is in the shed.")).WaitForAsync();
             await card.GetByText("▲ 1").WaitForAsync();
-            await CardIn(page, "Done", "Borrow tables").WaitForAsync();
+            await page.CardIn("Done", "Borrow tables").WaitForAsync();
+            await page.WaitForFunctionAsync("() => document.querySelector('.sync').innerText.trim() === 'Connected'");
         }
 
         Assert.Equal(await alice.Locator(".column ul").AllInnerTextsAsync(), await bob.Locator(".column ul").AllInnerTextsAsync());
@@ -57,32 +61,25 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         Assert.Equal(0, await carol.ExitAsync());
 
         // Here and not in tests of their own, because starting the server and the pages takes most of the time.
-        foreach (var page in pages) await Card(page, "Borrow tables").ClickAsync();
+        await ALongColumnScrollsAsync(alice);
+        await ACardIsDroppedBetweenTwoOthersAsync(alice);
+        await alice.AssertAccessibleAsync();
+        await alice.Card("Borrow tables").PressAsync("Enter");
+        await bob.Card("Borrow tables").ClickAsync();
         await BothPressEnterAndGetALineEachAsync(alice, bob);
         await ALongPasteArrivesAsync(alice, bob);
+        await ARemovedCardStaysOpenAndComesBackAsync(alice, bob);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    private static async Task<IPage> OpenAsync(IBrowserContext browser, string address)
+    private static async Task ThePageSaysThatItIsLoadingAsync(IBrowserContext browser, string address)
     {
         var page = await browser.NewPageAsync();
+        await page.RouteAsync("**/_framework/**", route => route.AbortAsync());
         await page.GotoAsync(address);
-        await page.GetByLabel("What should the others call you?").WaitForAsync();
-        return page;
-    }
-
-    private static async Task JoinAsync(IPage page, string name)
-    {
-        await page.GetByLabel("What should the others call you?").FillAsync(name);
-        await page.Keyboard.PressAsync("Enter");
-    }
-
-    private static async Task LetInAsync(IPage owner, string name)
-    {
-        await owner.GetByText("1 wants to join").ClickAsync();
-        await owner.GetByLabel($"What {name} may do").SelectOptionAsync("may write");
-        await owner.Keyboard.PressAsync("Escape");
+        Assert.True(await page.GetByText("Loading the board").IsVisibleAsync());
+        await page.CloseAsync();
     }
 
     /// <summary>Waits until the browser has stored the page.</summary>
@@ -95,10 +92,53 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
 
     private static async Task WriteAsync(IPage page, string card, Func<string, string> change)
     {
-        await Card(page, card).ClickAsync();
+        await page.Card(card).ClickAsync();
         var description = page.GetByLabel("Description");
         await description.FillAsync(change(await description.InputValueAsync()));
         await page.Keyboard.PressAsync("Escape");
+    }
+
+    private static async Task ALongColumnScrollsAsync(IPage page)
+    {
+        var column = page.Column("To do");
+        for (var number = 1; number <= 7; number++)
+        {
+            await column.GetByLabel("Add a card").FillAsync($"Task {number}");
+            await page.Keyboard.PressAsync("Enter");
+        }
+
+        await page.Card("Task 7").WaitForAsync();
+        await page.WaitForFunctionAsync("""
+            () => {
+              const column = document.querySelector('.column');
+              const bottom = part => part.getBoundingClientRect().bottom;
+              return bottom(column.querySelector('.card:last-child')) < bottom(column.querySelector('.new-item'))
+                && bottom(column.querySelector('.new-item')) < bottom(column) && bottom(column) < innerHeight;
+            }
+            """);
+    }
+
+    private static async Task ACardIsDroppedBetweenTwoOthersAsync(IPage page)
+    {
+        var (dragged, below) = (page.CardIn("To do", "Task 4"), page.CardIn("To do", "Task 6"));
+        await dragged.HoverAsync();
+        await page.Mouse.DownAsync();
+        var box = (await below.BoundingBoxAsync())!;
+        await page.Mouse.MoveAsync(box.X + 50, box.Y - 4, new() { Steps = 3 });
+        await page.Locator("[data-drop=before]").And(below).WaitForAsync();
+        await page.Mouse.UpAsync();
+        await page.Locator(".card:has-text('Task 5') + .card:has-text('Task 4') + .card:has-text('Task 6')").WaitForAsync();
+    }
+
+    private static async Task ARemovedCardStaysOpenAndComesBackAsync(IPage alice, IPage bob)
+    {
+        await alice.GetByText("Remove the card").ClickAsync();
+        await bob.GetByRole(AriaRole.Dialog).GetByText("alice removed this card.").WaitForAsync();
+        await bob.AssertAccessibleAsync();
+        await alice.GetByText("1 removed").ClickAsync();
+        await alice.GetByLabel("Restore Borrow tables").ClickAsync();
+        await bob.GetByText("removed this card").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await alice.CardIn("Done", "Borrow tables").GetByText("Helpers:").WaitForAsync();
     }
 
     private static async Task BothPressEnterAndGetALineEachAsync(IPage alice, IPage bob)
@@ -135,21 +175,16 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
 
     private static async Task TakePictureAsync(IPage alice, IPage bob)
     {
-        await CardIn(alice, "To do", "Find somebody").GetByTitle("Vote").ClickAsync();
-        await CardIn(bob, "Doing", "Plan the stalls").GetByTitle("Vote").ClickAsync();
+        await alice.CardIn("To do", "Find somebody").GetByTitle("Vote").ClickAsync();
+        await bob.CardIn("Doing", "Plan the stalls").GetByTitle("Vote").ClickAsync();
         await bob.SetViewportSizeAsync(380, 600);
-        await Card(bob, "Print the posters").ClickAsync();
+        await bob.Card("Print the posters").ClickAsync();
         foreach (var name in (string[])["alice", "bob"]) await bob.GetByRole(AriaRole.Dialog).GetByText(name).ClickAsync();
-        await CardIn(alice, "Doing", "Print the posters").GetByTitle("alice").WaitForAsync();
-        await CardIn(alice, "Doing", "Print the posters").GetByTitle("bob").WaitForAsync();
+        await alice.CardIn("Doing", "Print the posters").GetByTitle("alice").WaitForAsync();
+        await alice.CardIn("Doing", "Print the posters").GetByTitle("bob").WaitForAsync();
         await Picture.SaveAsync(alice, bob);
         await bob.Keyboard.PressAsync("Escape");
     }
-
-    private static ILocator Card(IPage page, string title) => page.GetByRole(AriaRole.Button, new() { Name = title });
-
-    private static ILocator CardIn(IPage page, string column, string title) =>
-        page.GetByRole(AriaRole.Region, new() { Name = column }).Locator(".card").Filter(new() { HasText = title });
 
     private string Folder(string name) => Path.Combine(_folder.FullName, name);
 }

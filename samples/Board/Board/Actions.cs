@@ -34,6 +34,9 @@ public sealed partial record CardMoved(Guid Card, Guid Column, ReplicatedList<Gu
 public sealed partial record CardRemoved(Guid Card);
 
 [GossipAction]
+public sealed partial record CardRestored(Guid Card);
+
+[GossipAction]
 public sealed partial record DescriptionEdited(Guid Card, ReplicatedText.Edit Edit);
 
 [GossipAction]

@@ -4,8 +4,8 @@ using Scuttlegen.Crdt;
 namespace Board;
 
 /// <summary>
-/// What each action does. Every peer runs these methods on the same updates in the same order. An action on a card that somebody else has
-/// removed meanwhile does nothing.
+/// What each action does. Every peer runs these methods on the same updates in the same order. An action on a card that does not exist
+/// does nothing: its author may have had no right to add it.
 /// </summary>
 public static class BoardReducers
 {
@@ -57,13 +57,18 @@ public static class BoardReducers
     [Reducer]
     public static BoardState Apply(BoardState state, CardMoved action, ReplayContext context)
     {
-        // The place counts even if the card is gone: later cards may have been put beside it.
+        // The place counts even without the card: later cards may have been put beside it.
         state = state with { CardOrder = state.CardOrder.Apply(action.Place, Dot.From(context), context.Stamp) };
         return state.Cards.TryGetValue(action.Card, out var card) ? state.With(card with { Column = action.Column }) : state;
     }
 
     [Reducer]
-    public static BoardState Apply(BoardState state, CardRemoved action) => state with { Cards = state.Cards.Remove(action.Card) };
+    public static BoardState Apply(BoardState state, CardRemoved action, ReplayContext context) =>
+        state.Cards.TryGetValue(action.Card, out var card) ? state.With(card with { RemovedBy = context.Source.Peer }) : state;
+
+    [Reducer]
+    public static BoardState Apply(BoardState state, CardRestored action) =>
+        state.Cards.TryGetValue(action.Card, out var card) ? state.With(card with { RemovedBy = null }) : state;
 
     [Reducer]
     public static BoardState Apply(BoardState state, CardRenamed action) =>

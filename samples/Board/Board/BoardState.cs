@@ -10,7 +10,7 @@ namespace Board;
 /// <param name="ColumnOrder">All columns, from left to right.</param>
 /// <param name="Columns">The columns by their ids.</param>
 /// <param name="CardOrder">The cards of all columns in one list. So a card that two people move at once is still in one place.</param>
-/// <param name="Cards">The cards by their ids.</param>
+/// <param name="Cards">The cards by their ids, also the removed ones.</param>
 public sealed record BoardState(
     AccessControl Access,
     ImmutableSortedDictionary<PeerId, string> People,
@@ -36,13 +36,14 @@ public sealed record BoardState(
     {
         get
         {
-            var used = Cards.Values.Select(card => card.Column).ToHashSet();
+            var used = Cards.Values.Where(card => !card.IsRemoved).Select(card => card.Column).ToHashSet();
             var missing = used.Where(id => !Columns.ContainsKey(id)).ToDictionary(id => id, id => new Column(id, "Untitled"));
             return [.. InOrder(ColumnOrder, Columns.AddRange(missing)).Where(column => !column.IsRemoved || used.Contains(column.Id))];
         }
     }
 
-    public IReadOnlyList<Card> CardsIn(Guid column) => [.. InOrder(CardOrder, Cards).Where(card => card.Column == column)];
+    public IReadOnlyList<Card> CardsIn(Guid column) =>
+        [.. InOrder(CardOrder, Cards).Where(card => card.Column == column && !card.IsRemoved)];
 
     /// <summary>What a person is called who may not have said so.</summary>
     public string NameOf(PeerId person) => People.GetValueOrDefault(person, "Somebody");
@@ -63,4 +64,9 @@ public sealed record Column(Guid Id, string Title, bool IsRemoved = false) : IIt
 
 /// <summary>A card. Where two people may change the same thing at once, a type that merges keeps both changes.</summary>
 public sealed record Card(
-    Guid Id, Guid Column, string Title, ReplicatedText Description, ORSet<PeerId> Votes, ORSet<PeerId> Assignees) : IItem;
+    Guid Id, Guid Column, string Title, ReplicatedText Description, ORSet<PeerId> Votes, ORSet<PeerId> Assignees,
+    PeerId? RemovedBy = null) : IItem
+{
+    /// <summary>A removed card keeps its place and its contents, so that it can be restored.</summary>
+    public bool IsRemoved => RemovedBy is not null;
+}

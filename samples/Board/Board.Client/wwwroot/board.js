@@ -1,6 +1,14 @@
 // What a browser lets only scripts do.
 window.board = {
-  showModal: dialog => dialog.showModal(),
+  // The dialog itself takes the focus. On its first button, a key that is still held would close it again.
+  showModal(dialog) {
+    dialog.showModal();
+    dialog.focus();
+  },
+
+  reveal: title => title.closest('.card').scrollIntoView({ block: 'nearest' }),
+
+  dropInto: dotnet => { mover = dotnet; },
 
   // No text while an input method is still composing a character: nobody may interrupt it.
   readBox: box => box === composing ? null : box.value,
@@ -32,15 +40,65 @@ document.addEventListener('compositionend', event => {
   event.target.dispatchEvent(new Event('input', { bubbles: true }));
 });
 
+// Drag and drop. The marks are attributes that Blazor does not know, so dragging renders nothing.
+let mover, dragged;
+
+function findDrop(event) {
+  const column = dragged && event.target.closest?.('.column');
+  if (!column) return null;
+  if (!dragged.matches('.card')) return { column };
+
+  // The card goes before the first card whose middle is below the pointer.
+  const before = [...column.querySelectorAll('.card')].find(card => {
+    const box = card.getBoundingClientRect();
+    return card !== dragged && box.top + box.height / 2 > event.clientY;
+  });
+  return { column, before };
+}
+
+function mark(element, how) {
+  if (element && element.dataset.drop === how) return;
+  document.querySelector('[data-drop]')?.removeAttribute('data-drop');
+  element?.setAttribute('data-drop', how);
+}
+
 document.addEventListener('dragstart', event => {
+  if (!event.target.matches?.('.card, .grip')) return;
+  if (event.target.closest('.board:disabled')) return event.preventDefault();
+  dragged = event.target.closest('[data-id]');
+  dragged.toggleAttribute('data-dragged', true);
   event.dataTransfer.effectAllowed = 'move';
   event.dataTransfer.setData('text/plain', ''); // Firefox drags nothing without data.
-  const column = event.target.closest('.card') ? null : event.target.closest('.column');
-  if (column) event.dataTransfer.setDragImage(column, 12, 12);
+  if (dragged.matches('.column')) event.dataTransfer.setDragImage(dragged, 12, 12);
 });
 
-// These keys move and open cards. They should not scroll the page, too.
+for (const name of ['dragenter', 'dragover']) {
+  document.addEventListener(name, event => {
+    const drop = findDrop(event);
+    if (drop) event.preventDefault();
+    mark(drop?.before ?? drop?.column, drop?.before ? 'before' : dragged?.matches('.card') ? 'end' : 'instead');
+  });
+}
+
+document.addEventListener('drop', event => {
+  const drop = findDrop(event);
+  if (!drop) return;
+  event.preventDefault();
+  if (dragged.matches('.card')) mover.invokeMethod('DropCard', dragged.dataset.id, drop.column.dataset.id, drop.before?.dataset.id ?? null);
+  else mover.invokeMethod('DropColumn', dragged.dataset.id, drop.column.dataset.id);
+  endDrag();
+});
+
+document.addEventListener('dragend', endDrag);
+
+function endDrag() {
+  dragged?.removeAttribute('data-dragged');
+  dragged = null;
+  mark(null);
+}
+
+// These keys move and open cards. They should not scroll the page too, or press a button of the card that has just opened.
 document.addEventListener('keydown', event => {
-  const isOurs = event.key === ' ' || (event.shiftKey && event.key.startsWith('Arrow'));
+  const isOurs = event.key === ' ' || event.key === 'Enter' || (event.shiftKey && event.key.startsWith('Arrow'));
   if (isOurs && event.target.matches('[role=button]')) event.preventDefault();
 });
