@@ -12,18 +12,21 @@ internal static partial class Sheet
 {
     private const string Module = "sheet";
 
-    /// <param name="draw">Called with each piece that the user draws: the number of the stroke, and the points.</param>
-    public static async Task StartAsync(Action<long, ImmutableArray<short>> draw)
+    /// <param name="draw">Called with each piece that the user draws: its stroke, its points, and whether it begins the stroke.</param>
+    /// <param name="point">Called with the place of the pointer, and with <see langword="null"/> when it leaves the sheet.</param>
+    public static async Task StartAsync(Action<long, ImmutableArray<short>, bool> draw, Action<Place?> point)
     {
         await JSHost.ImportAsync(Module, "../sheet.js");
-        Start(piece =>
+        Start(Draw, (x, y) => point(new Place(x, y)), () => point(null));
+
+        void Draw(JSObject piece)
         {
             using (piece)
             {
                 var points = MemoryMarshal.Cast<byte, short>(piece.GetPropertyAsByteArray("points"));
-                draw((long)piece.GetPropertyAsDouble("stroke"), [.. points]);
+                draw((long)piece.GetPropertyAsDouble("stroke"), [.. points], piece.GetPropertyAsBoolean("isFirst"));
             }
-        });
+        }
     }
 
     public static void Add(int index, Piece piece) => Add(
@@ -33,11 +36,7 @@ internal static partial class Sheet
         piece.Line.Width,
         MemoryMarshal.AsBytes(piece.Line.Points.ToArray().AsSpan()));
 
-    /// <summary>Shows for a moment where somebody else is drawing.</summary>
-    public static void ShowHand(Piece piece) =>
-        ShowHand($"{piece.Stamp.Source}", Css(piece.Line.Colour), piece.Line.Points[^2], piece.Line.Points[^1]);
-
-    public static void Hide((Source Author, long Stroke) stroke) => Hide($"{stroke}");
+    public static void SetHidden((Source Author, long Stroke) stroke, bool isHidden) => SetHidden($"{stroke}", isHidden);
 
     public static string Css(int colour) => $"#{colour:x6}";
 
@@ -48,14 +47,14 @@ internal static partial class Sheet
     public static partial Task KeepForOfflineAsync();
 
     [JSImport("start", Module)]
-    private static partial void Start([JSMarshalAs<JSType.Function<JSType.Object>>] Action<JSObject> draw);
+    private static partial void Start(
+        [JSMarshalAs<JSType.Function<JSType.Object>>] Action<JSObject> draw,
+        [JSMarshalAs<JSType.Function<JSType.Number, JSType.Number>>] Action<int, int> point,
+        [JSMarshalAs<JSType.Function>] Action leave);
 
     [JSImport("add", Module)]
     private static partial void Add(int index, string stroke, string colour, int width, [JSMarshalAs<JSType.MemoryView>] Span<byte> points);
 
-    [JSImport("hide", Module)]
-    private static partial void Hide(string stroke);
-
-    [JSImport("showHand", Module)]
-    private static partial void ShowHand(string author, string colour, int x, int y);
+    [JSImport("setHidden", Module)]
+    private static partial void SetHidden(string stroke, bool isHidden);
 }

@@ -66,6 +66,14 @@ internal sealed class Artist(IPage page)
 
     public Task UndoAsync() => page.Keyboard.PressAsync("Control+z");
 
+    public Task RedoAsync() => page.GetByRole(AriaRole.Button, new() { Name = "Redo" }).ClickAsync();
+
+    /// <summary>Waits until the sheet shows somebody's pointer at a place.</summary>
+    public Task SeesHandAsync(string name, float x, float y) => page.WaitForFunctionAsync("""
+        ([name, x, y]) => [...document.querySelectorAll('.hand')].some(hand => hand.textContent.trim() === name
+          && Math.hypot(hand.offsetLeft / hand.offsetParent.offsetWidth - x, hand.offsetTop / hand.offsetParent.offsetHeight - y) < .01)
+        """, new object[] { name, (double)x, (double)y });
+
     /// <summary>Returns what the sheet shows, made smaller: red, green, blue and opacity of one pixel after the other.</summary>
     public Task<int[]> LookAsync() => page.EvaluateAsync<int[]>("""
         () => {
@@ -75,10 +83,8 @@ internal sealed class Artist(IPage page)
         }
         """);
 
-    /// <summary>Whether two artists see the same picture. The edges of lines may differ a little: browsers smooth them.</summary>
-    public async Task<bool> SeesTheSameAsAsync(Artist other)
-    {
-        var (here, there) = (await LookAsync(), await other.LookAsync());
-        return here.Zip(there).All(pixel => Math.Abs(pixel.First - pixel.Second) < 40);
-    }
+    public async Task<bool> SeesTheSameAsAsync(Artist other) => AreAlike(await LookAsync(), await other.LookAsync());
+
+    /// <summary>Whether two pictures are the same. The edges of lines may differ a little: browsers smooth them.</summary>
+    public static bool AreAlike(int[] picture, int[] other) => picture.Zip(other).All(pixel => Math.Abs(pixel.First - pixel.Second) < 40);
 }

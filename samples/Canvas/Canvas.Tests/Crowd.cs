@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Scuttlegen;
 using Scuttlegen.Ed25519;
+using Scuttlegen.Sync;
 
 namespace Canvas.Tests;
 
@@ -10,6 +11,8 @@ internal sealed record Stroke(int Colour, int Width, ImmutableArray<short> Point
 /// <summary>Peers without a browser, who draw at the pace of people.</summary>
 internal sealed class Crowd : IAsyncDisposable
 {
+    private static readonly string[] Names = ["Ada", "Ben", "Chloe", "Dev", "Eli", "Fay", "Gus", "Hana", "Ivo", "Jo"];
+
     private readonly List<Ed25519Key> _keys = [];
     private readonly List<CanvasStore> _peers = [];
 
@@ -33,6 +36,8 @@ internal sealed class Crowd : IAsyncDisposable
     public Task DrawAsync(IReadOnlyList<Stroke> strokes, int pieces, TimeSpan interval) =>
         Task.WhenAll(_peers.Select(async (peer, i) =>
         {
+            // The hand stays until the store is closed.
+            var hand = peer.Join(new Hand(Names[i % Names.Length], Colour: 0));
             using var timer = new PeriodicTimer(interval);
             for (var number = i; number < strokes.Count; number += _peers.Count)
             {
@@ -40,6 +45,7 @@ internal sealed class Crowd : IAsyncDisposable
                 {
                     await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken);
                     peer.Dispatch(new Drawn(number, strokes[number].Colour, strokes[number].Width, points));
+                    hand.Set(hand.Value with { Colour = strokes[number].Colour, Place = new Place(points[^2], points[^1]) });
                 }
             }
         }));

@@ -9,12 +9,13 @@ public sealed class DrawingTests
     private static readonly Source Bob = new(new PeerId([.. Enumerable.Repeat((byte)2, PeerId.Size)]), 1);
 
     [Fact]
-    public void Everybody_undoes_only_strokes_of_their_own()
+    public void Everybody_undoes_and_redoes_only_strokes_of_their_own()
     {
         var drawing = Draw(Draw(Drawing.Initial, Alice, 1, stroke: 7), Bob, 2, stroke: 7);
         drawing = DrawingReducers.Apply(drawing, new Undone(7), At(Bob, 3));
-        Assert.Equal(7, drawing.FindNewestPiece(Alice)?.Line.Stroke);
-        Assert.Null(drawing.FindNewestPiece(Bob));
+        drawing = DrawingReducers.Apply(drawing, new Redone(7), At(Alice, 4));
+        Assert.Equal([(Bob, 7)], drawing.Undone);
+        Assert.Empty(DrawingReducers.Apply(drawing, new Redone(7), At(Bob, 5)).Undone);
     }
 
     [Fact]

@@ -9,11 +9,16 @@ public sealed class DrawingTogetherTests(Chromium chromium)
         await using var otherUser = await chromium.NewUserAsync();
         await using var studio = new Studio();
         var (alice, bob) = (await studio.EnterAsync(user), await studio.EnterAsync(otherUser));
+        await alice.Page.GetByLabel("Your name").FillAsync("Alice");
+        await bob.Page.GetByLabel("Who else is here").GetByText("Alice").WaitForAsync();
 
         await Task.WhenAll(
             alice.DrawAsync("Red", (.1f, .1f), (.9f, .9f)),
             bob.DrawAsync("Blue", (.9f, .1f), (.1f, .9f)));
         await NatsServer.UntilAsync(() => alice.SeesTheSameAsAsync(bob));
+
+        await bob.SeesHandAsync("Alice", .9f, .9f);
+        await alice.SeesHandAsync("Guest", .1f, .9f);
 
         await bob.SeesStatusAsync("Connected");
         await bob.GoOfflineAsync();
@@ -37,6 +42,8 @@ public sealed class DrawingTogetherTests(Chromium chromium)
             var now = await alice.LookAsync();
             return !now.SequenceEqual(before) && await alice.SeesTheSameAsAsync(bob);
         });
+        await bob.RedoAsync();
+        await NatsServer.UntilAsync(async () => Artist.AreAlike(before, await alice.LookAsync()) && await alice.SeesTheSameAsAsync(bob));
 
         await bob.SeesStatusAsync("Connected");
         await bob.IsKeptForOfflineAsync();

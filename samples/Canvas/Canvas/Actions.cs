@@ -14,3 +14,7 @@ public sealed partial record Drawn(long Stroke, int Colour, int Width, Immutable
 /// <summary>Takes back a stroke of the peer that dispatches this. Nobody can take back the strokes of others.</summary>
 [GossipAction]
 public sealed partial record Undone(long Stroke);
+
+/// <summary>Brings back a stroke that the same peer has taken back.</summary>
+[GossipAction]
+public sealed partial record Redone(long Stroke);

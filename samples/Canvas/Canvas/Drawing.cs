@@ -25,13 +25,6 @@ public sealed record Drawing(ImmutableList<Piece> Pieces, ImmutableSortedSet<(So
             else yield return (here - 1, piece);
         }
     }
-
-    /// <summary>Finds the newest piece of an author that is not undone.</summary>
-    public Piece? FindNewestPiece(Source author)
-    {
-        var index = Pieces.FindLastIndex(piece => piece.Stamp.Source == author && !Undone.Contains(piece.Stroke));
-        return index < 0 ? null : Pieces[index];
-    }
 }
 
 /// <param name="Stamp">When it was drawn, and by whom. No other piece has the same stamp.</param>

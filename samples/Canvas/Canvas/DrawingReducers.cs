@@ -17,4 +17,8 @@ public static class DrawingReducers
     [Reducer]
     public static Drawing Apply(Drawing state, Undone action, ReplayContext context) =>
         state with { Undone = state.Undone.Add((context.Source, action.Stroke)) };
+
+    [Reducer]
+    public static Drawing Apply(Drawing state, Redone action, ReplayContext context) =>
+        state with { Undone = state.Undone.Remove((context.Source, action.Stroke)) };
 }

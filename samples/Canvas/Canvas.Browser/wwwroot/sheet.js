@@ -4,11 +4,10 @@ const interval = 40;                                         // ms between two p
 const pieces = [];                                           // in the order in which they are painted
 const hidden = new Set();                                    // strokes that were undone
 const pointers = new Map();                                  // those that are drawing: mouse, pens, fingers
-const hands = new Map();                                     // the marks of the others
 const pen = {};
 let sheet, paper, wet;
 
-export function start(draw) {
+export function start(draw, point, leave) {
   sheet = document.getElementById('sheet');
   paper = document.getElementById('paper').getContext('2d');
   wet = document.getElementById('wet').getContext('2d');     // above the paper: what is not part of the drawing yet
@@ -17,9 +16,10 @@ export function start(draw) {
     if (event.button !== 0) return;
     sheet.setPointerCapture(event.pointerId);
     const stroke = Math.floor(Math.random() * Number.MAX_SAFE_INTEGER);
-    pointers.set(event.pointerId, { stroke, points: locate(event), time: performance.now() });
+    pointers.set(event.pointerId, { stroke, points: locate(event), time: performance.now(), isFirst: true });
   });
   sheet.addEventListener('pointermove', event => {
+    point(...locate(event));
     const pointer = pointers.get(event.pointerId);
     if (!pointer) return;
     for (const part of event.getCoalescedEvents?.() ?? [event]) pointer.points.push(...locate(part));
@@ -33,15 +33,21 @@ export function start(draw) {
       pointers.delete(event.pointerId);
     });
   }
+  sheet.addEventListener('pointerleave', () => leave());
   document.addEventListener('keydown', event => {
-    if (event.key === 'z' && (event.ctrlKey || event.metaKey)) document.getElementById('undo').click();
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.target.matches('[type=text]')) return;
+    const button = { z: event.shiftKey ? 'redo' : 'undo', y: 'redo' }[event.key.toLowerCase()];
+    if (!button) return;
+    event.preventDefault();
+    document.getElementById(button).click();
   });
 
   sheet.dataset.ready = '';
 
   function send(pointer) {
     const points = new Uint8Array(Int16Array.from(pointer.points).buffer);
-    draw({ stroke: pointer.stroke, points });                // calls add before it returns
+    draw({ ...pointer, points });                            // calls add before it returns
+    pointer.isFirst = false;
     pointer.points = pointer.points.slice(-2);
     pointer.time = performance.now();
     wet.clearRect(0, 0, wet.canvas.width, wet.canvas.height);
@@ -70,17 +76,10 @@ export function add(index, stroke, colour, width, bytes) {
   else repaint(piece.box);                                   // it came late, and lies below others
 }
 
-export function hide(stroke) {
-  hidden.add(stroke);
+export function setHidden(stroke, isHidden) {
+  if (isHidden) hidden.add(stroke);
+  else hidden.delete(stroke);
   for (const piece of pieces) if (piece.stroke === stroke) repaint(piece.box);
-}
-
-export function showHand(author, colour, x, y) {
-  let hand = hands.get(author);
-  if (!hand) hands.set(author, hand = sheet.appendChild(Object.assign(document.createElement('i'), { className: 'hand' })));
-  hand.style = `left: ${100 * x / wet.canvas.width}%; top: ${100 * y / wet.canvas.height}%; background: ${colour}`;
-  for (const animation of hand.getAnimations()) animation.cancel();
-  hand.animate({ opacity: [1, 1, 0] }, 1500);
 }
 
 function locate(event) {
