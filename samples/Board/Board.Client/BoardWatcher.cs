@@ -3,8 +3,8 @@ using Scuttlegen;
 namespace Board.Client;
 
 /// <summary>
-/// Tells the page which part to render after a change. Most changes are key strokes. They render only their card, so they cost the same on
-/// a board of any size.
+/// Tells the page which part to render after a change. Most changes are key strokes. They render only their card, however many cards
+/// the board has.
 /// </summary>
 public sealed class BoardWatcher : IDisposable
 {
@@ -18,7 +18,7 @@ public sealed class BoardWatcher : IDisposable
         _subscription = store.Subscribe(_ => Show(store.History));
     }
 
-    /// <summary>Raised after each change that is more than typing in cards.</summary>
+    /// <summary>Raised after each change that is more than typing.</summary>
     public event Action? BoardChanged;
 
     /// <summary>Calls <paramref name="render"/> after somebody has typed in a card.</summary>
@@ -34,9 +34,9 @@ public sealed class BoardWatcher : IDisposable
 
     private void Show(History<BoardState> history)
     {
-        var cards = history.FindTypingSince(_shown);
+        var items = history.FindTypingSince(_shown);
         _shown = history;
-        if (cards is null) BoardChanged?.Invoke();
-        foreach (var card in cards ?? []) _cards.GetValueOrDefault(card)?.Invoke();
+        if (items is null) BoardChanged?.Invoke();
+        foreach (var item in items ?? []) _cards.GetValueOrDefault(item)?.Invoke();
     }
 }

@@ -1,9 +1,10 @@
 using Microsoft.JSInterop;
+using Scuttlegen.Undo;
 
 namespace Board.Client;
 
 /// <summary>Moves cards and columns, by drag and drop or by keys. All parts of the page share one.</summary>
-public sealed class Mover(BoardStore store)
+public sealed class Mover(BoardStore store, UndoStack<BoardState> undo)
 {
     /// <summary>The card that a key has just moved to another column. It gets the focus there.</summary>
     public (Guid Card, Guid Column)? ToFocus { get; set; }
@@ -24,7 +25,7 @@ public sealed class Mover(BoardStore store)
         var others = state.CardsIn(column).Where(other => other.Id != card).ToList();
         var index = before is { } next ? others.IndexOf(next) : others.Count;
         var staysInPlace = state.CardsIn(column).ElementAtOrDefault(index)?.Id == card;
-        if (MayWrite && !staysInPlace) store.Dispatch(state.MoveCard(card, column, index));
+        if (MayWrite && !staysInPlace) undo.Dispatch(state.MoveCard(card, column, index));
     }
 
     /// <summary>Called by <c>board.js</c>. A column takes the place of another one.</summary>
@@ -32,7 +33,7 @@ public sealed class Mover(BoardStore store)
     public void DropColumn(Guid column, Guid target)
     {
         var state = store.State;
-        if (MayWrite && column != target) store.Dispatch(state.MoveColumn(column, state.VisibleColumns.IndexOf(target)));
+        if (MayWrite && column != target) undo.Dispatch(state.MoveColumn(column, state.VisibleColumns.IndexOf(target)));
     }
 
     /// <summary>Moves a card by a number of columns to the right, and by a number of cards downwards.</summary>
@@ -42,11 +43,11 @@ public sealed class Mover(BoardStore store)
         var column = state.VisibleColumns.ElementAtOrDefault(state.VisibleColumns.IndexOf(card.Column) + columns);
         var index = state.CardsIn(card.Column).IndexOf(card.Id) + cards;
         if (!MayWrite || column is null || index < 0 || (columns == 0 && index >= state.CardsIn(column.Id).Count)) return;
-        store.Dispatch(state.MoveCard(card.Id, column.Id, index));
+        undo.Dispatch(state.MoveCard(card.Id, column.Id, index));
         if (columns != 0) ToFocus = (card.Id, column.Id);
 
         var neighbours = store.State.CardsIn(column.Id);
-        Announcement = $"{card.Title}: {column.Title}, {neighbours.IndexOf(card.Id) + 1} of {neighbours.Count}";
+        Announcement = $"{card.Caption()}: {column.Caption()}, {neighbours.IndexOf(card.Id) + 1} of {neighbours.Count}";
     }
 
     /// <summary>Moves a column by a number of columns to the right.</summary>
@@ -55,7 +56,7 @@ public sealed class Mover(BoardStore store)
         var state = store.State;
         var index = state.VisibleColumns.IndexOf(column.Id) + columns;
         if (!MayWrite || index < 0 || index >= state.VisibleColumns.Count) return;
-        store.Dispatch(state.MoveColumn(column.Id, index));
-        Announcement = $"{column.Title}: column {index + 1} of {state.VisibleColumns.Count}";
+        undo.Dispatch(state.MoveColumn(column.Id, index));
+        Announcement = $"{state.ColumnOf(column.Id).Caption()}: column {index + 1} of {state.VisibleColumns.Count}";
     }
 }

@@ -19,10 +19,10 @@ internal static class Commands
         {
             case ["add", ..] when line.Trim()[3..].Trim() is { Length: > 0 } title && shown.VisibleColumns is [var first, ..]:
                 store.Dispatch(state => state.AddCard(first.Id, title));
-                return $"Added to {Printer.WithoutControls(first.Title)}.";
+                return $"Added to {Printer.WithoutControls(first.Caption())}.";
             case ["move", var number, var start] when Find(shown, number) is { } card && FindColumn(shown, start) is { } column:
                 store.Dispatch(state => state.MoveCard(card.Id, column.Id, index: int.MaxValue));
-                return $"Moved to {Printer.WithoutControls(column.Title)}.";
+                return $"Moved to {Printer.WithoutControls(column.Caption())}.";
             case ["write", var number, var text] when Find(shown, number) is { Description: var description } card:
                 var addition = description.Length == 0 ? text : $"\n{text}";
                 store.Dispatch(new DescriptionEdited(card.Id, description.PrepareInsert(description.Length, addition)));
@@ -41,5 +41,5 @@ internal static class Commands
             : null;
 
     private static Column? FindColumn(BoardState shown, string start) =>
-        shown.VisibleColumns.FirstOrDefault(column => column.Title.StartsWith(start, StringComparison.CurrentCultureIgnoreCase));
+        shown.VisibleColumns.FirstOrDefault(column => column.Caption().StartsWith(start, StringComparison.CurrentCultureIgnoreCase));
 }

@@ -13,7 +13,7 @@ internal static class Printer
         var number = 0;
         foreach (var column in state.VisibleColumns)
         {
-            text.AppendLine().AppendLine(WithoutControls(column.Title));
+            text.AppendLine().AppendLine(WithoutControls(column.Caption()));
             foreach (var card in state.CardsIn(column.Id))
                 text.AppendLine(CultureInfo.InvariantCulture, $"{++number,4}  {Summarise(state, card)}");
         }
@@ -26,7 +26,7 @@ internal static class Printer
 
     private static string Summarise(BoardState state, Card card)
     {
-        var parts = new List<string> { card.Title };
+        var parts = new List<string> { card.Caption() };
         if (card.Description.Length > 0) parts.Add(card.Description.ToString().ReplaceLineEndings(" "));
         if (card.Votes.Count > 0) parts.Add($"{card.Votes.Count} votes");
         if (card.Assignees.Count > 0) parts.Add(string.Join(", ", card.Assignees.Select(state.NameOf)));

@@ -1,6 +1,7 @@
 using Board;
 using Board.Terminal;
 using Scuttlegen;
+using Scuttlegen.Sync;
 
 // dotnet run --project samples/Board/Board.Terminal -- [address of the server] [name] [folder]
 var server = new Uri(args.ElementAtOrDefault(0) ?? "http://localhost:5200");
@@ -25,6 +26,7 @@ await using var store = await BoardStore.OpenAsync(o => o
     .UseSqlite(Path.Combine(folder, $"{invitation.Owner}.db"))
     .UseWebSocket(new Uri(server, "gossip").AbsoluteUri) with { Genesis = invitation });
 if (store.State.NameOf(store.Source.Peer) != name) store.Dispatch(new Introduced(name));
+using var presence = store.Join(new Whereabouts());
 
 // Numbers in commands are those that were printed last.
 var shown = store.State;

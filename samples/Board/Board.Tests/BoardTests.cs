@@ -60,12 +60,22 @@ public sealed class BoardTests
     }
 
     [Fact]
+    public void Renames_in_stored_boards_replace_the_whole_title()
+    {
+        var board = BoardReducers.Apply(_board, new CardRenamed(_milk.Id, "cream"), By(Alice));
+        board = BoardReducers.Apply(board, new CardRenamed(_milk.Id, "butter"), By(Bob));
+        board = BoardReducers.Apply(board, new ColumnRenamed(_toDo, "Buy"), By(Bob));
+        Assert.Equal("butter bread eggs", Titles(board, _toDo));
+        Assert.Equal("Buy", board.ColumnOf(_toDo).Caption());
+    }
+
+    [Fact]
     public void A_removed_column_comes_back_with_a_card_that_was_added_meanwhile()
     {
         var removed = BoardReducers.Apply(_board, new ColumnRemoved(_done));
-        Assert.Equal(["To do"], removed.VisibleColumns.Select(column => column.Title));
+        Assert.Equal(["To do"], removed.VisibleColumns.Select(column => column.Caption()));
         var board = BoardReducers.Apply(removed, _board.AddCard(_done, "cheese"), By(Bob));
-        Assert.Equal(["To do", "Done"], board.VisibleColumns.Select(column => column.Title));
+        Assert.Equal(["To do", "Done"], board.VisibleColumns.Select(column => column.Caption()));
     }
 
     [Fact]
@@ -96,11 +106,12 @@ public sealed class BoardTests
         var seenByAlice = BoardReducers.Apply(_board, _board.AddColumn("Bob's"), By(Bob));
         var column = seenByAlice.VisibleColumns[^1].Id;
         var board = BoardReducers.Apply(_board, seenByAlice.AddCard(column, "alice's"), By(Alice));
-        Assert.Equal(["To do", "Done", "Untitled"], board.VisibleColumns.Select(shown => shown.Title));
+        Assert.Equal(["To do", "Done", "Untitled"], board.VisibleColumns.Select(shown => shown.Caption()));
         Assert.Equal("alice's", Titles(board, column));
 
-        board = BoardReducers.Apply(board, new ColumnRenamed(column, "Alice's"));
-        Assert.Equal(["To do", "Done", "Alice's"], board.VisibleColumns.Select(shown => shown.Title));
+        var title = board.ColumnOf(column).Title.PrepareInsert(0, "Alice's");
+        board = BoardReducers.Apply(board, new ColumnTitleEdited(column, title), By(Alice));
+        Assert.Equal(["To do", "Done", "Alice's"], board.VisibleColumns.Select(shown => shown.Caption()));
     }
 
     [Fact]
@@ -117,7 +128,7 @@ public sealed class BoardTests
         Assert.Equal([Bob], BoardReducers.Apply(board, withdrawal).Cards[_milk.Id].Votes);
     }
 
-    private static string Titles(BoardState board, Guid column) => string.Join(' ', board.CardsIn(column).Select(card => card.Title));
+    private static string Titles(BoardState board, Guid column) => string.Join(' ', board.CardsIn(column).Select(card => card.Caption()));
 
     /// <summary>The context of the next update, which this person writes.</summary>
     private ReplayContext By(PeerId author) =>

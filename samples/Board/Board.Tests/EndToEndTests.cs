@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace Board.Tests;
@@ -24,6 +25,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await alice.LetInAsync("bob");
         await bob.Locator(".board:enabled").WaitForAsync();
         await IsKeptForOfflineAsync(bob);
+        await EachSeesWhereTheOtherIsAsync(alice, bob);
 
         await bobsBrowser.SetOfflineAsync(true);
         await bob.GetByText("Offline").WaitForAsync();
@@ -31,7 +33,9 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await WriteAsync(bob, "Print the posters", text => $"{text}\nTape is in the shed.");
         await bob.Card("Print the posters").PressAsync("Shift+ArrowRight");
         await bob.CardIn("Doing", "Print the posters").WaitForAsync();
-        await bob.GetByText("Offline, 2 changes unsent").WaitForAsync();
+
+        // The reload may have forgotten that the server has bob's name.
+        await bob.GetByText(new Regex("Offline, [23] changes unsent")).WaitForAsync();
         await bob.AssertAccessibleAsync();
 
         await WriteAsync(alice, "Print the posters", text => $"50 pieces.\n{text}");
@@ -46,7 +50,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
             await card.GetByText("50 pieces.").And(card.GetByText("Tape is in the shed.")).WaitForAsync();
             await card.GetByText("▲ 1").WaitForAsync();
             await page.CardIn("Done", "Borrow tables").WaitForAsync();
-            await page.WaitForFunctionAsync("() => document.querySelector('.sync').innerText.trim() === 'Connected'");
+            await IsSavedAsync(page);
         }
 
         Assert.Equal(await alice.Locator(".column ul").AllInnerTextsAsync(), await bob.Locator(".column ul").AllInnerTextsAsync());
@@ -64,10 +68,13 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await ALongColumnScrollsAsync(alice);
         await ACardIsDroppedBetweenTwoOthersAsync(alice);
         await alice.AssertAccessibleAsync();
+        await ADropIsUndoneAndRedoneAsync(alice, bob);
         await alice.Card("Borrow tables").PressAsync("Enter");
         await bob.Card("Borrow tables").ClickAsync();
         await BothPressEnterAndGetALineEachAsync(alice, bob);
+        await UndoKeepsWhatTheOtherHasTypedAsync(alice, bob);
         await ALongPasteArrivesAsync(alice, bob);
+        await BothTypeInATitleAsync(alice, bob);
         await ARemovedCardStaysOpenAndComesBackAsync(alice, bob);
     }
 
@@ -90,11 +97,16 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         }
         """);
 
+    private static async Task IsSavedAsync(IPage page) =>
+        await page.WaitForFunctionAsync("() => document.querySelector('.sync').innerText.trim() === 'Connected'");
+
     private static async Task WriteAsync(IPage page, string card, Func<string, string> change)
     {
         await page.Card(card).ClickAsync();
         var description = page.GetByLabel("Description");
-        await description.FillAsync(change(await description.InputValueAsync()));
+        var text = change(await description.InputValueAsync());
+        await description.FillAsync(text);
+        await page.Locator(".card").GetByText(text).WaitForAsync();
         await page.Keyboard.PressAsync("Escape");
     }
 
@@ -130,13 +142,60 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await page.Locator(".card:has-text('Task 5') + .card:has-text('Task 4') + .card:has-text('Task 6')").WaitForAsync();
     }
 
+    private static async Task EachSeesWhereTheOtherIsAsync(IPage alice, IPage bob)
+    {
+        await alice.Locator("header .here").GetByTitle("bob").WaitForAsync();
+        await bob.Locator("header .here").GetByTitle("alice").WaitForAsync();
+        await alice.CardIn("Doing", "Plan the stalls").HoverAsync(new() { Position = new() { X = 100, Y = 20 } });
+        var card = await bob.CardIn("Doing", "Plan the stalls").ElementHandleAsync();
+        await bob.WaitForFunctionAsync("""
+            card => {
+              const [mark, box] = [document.querySelector('.pointer'), card.getBoundingClientRect()];
+              const [x, y] = (mark?.style.translate ?? '').split(' ').map(parseFloat);
+              return mark?.innerText === 'alice' && Math.hypot(x - box.left - 100, y - box.top - 20) < 2;
+            }
+            """, card);
+    }
+
+    private static async Task ADropIsUndoneAndRedoneAsync(IPage alice, IPage bob)
+    {
+        await alice.Keyboard.PressAsync("Control+z");
+        await bob.Locator(".card:has-text('Task 4') + .card:has-text('Task 5')").WaitForAsync();
+        await alice.GetByRole(AriaRole.Button, new() { Name = "Redo" }).ClickAsync();
+        await bob.Locator(".card:has-text('Task 5') + .card:has-text('Task 4')").WaitForAsync();
+    }
+
+    private static async Task UndoKeepsWhatTheOtherHasTypedAsync(IPage alice, IPage bob)
+    {
+        await alice.GetByRole(AriaRole.Dialog).Locator(".here").GetByTitle("bob").WaitForAsync();
+        await alice.Locator(".shared-caret[data-index='12']").Filter(new() { HasText = "bob" }).WaitForAsync();
+
+        // A vote ends alice's run of typing, so that the next word is a step of its own.
+        await alice.GetByRole(AriaRole.Dialog).GetByTitle("Vote").ClickAsync();
+        await alice.GetByLabel("Description").FocusAsync();
+        await alice.Keyboard.InsertTextAsync(" Smith");
+        await DescriptionIsAsync("Helpers:\nBob\nAlice Smith\nThanks!", bob);
+        await bob.Keyboard.TypeAsync("by");
+        await DescriptionIsAsync("Helpers:\nBobby\nAlice Smith\nThanks!", alice);
+        await alice.Keyboard.PressAsync("Control+z");
+        await DescriptionIsAsync("Helpers:\nBobby\nAlice\nThanks!", alice, bob);
+    }
+
+    private static async Task BothTypeInATitleAsync(IPage alice, IPage bob)
+    {
+        await alice.Locator("#title").PressAsync("Home");
+        await bob.Locator("#title").PressAsync("End");
+        await Task.WhenAll(alice.Keyboard.TypeAsync("1. "), bob.Keyboard.TypeAsync(" now"));
+        foreach (var page in (IPage[])[alice, bob]) await page.CardIn("Done", "1. Borrow tables and benches now").WaitForAsync();
+    }
+
     private static async Task ARemovedCardStaysOpenAndComesBackAsync(IPage alice, IPage bob)
     {
         await alice.GetByText("Remove the card").ClickAsync();
         await bob.GetByRole(AriaRole.Dialog).GetByText("alice removed this card.").WaitForAsync();
         await bob.AssertAccessibleAsync();
         await alice.GetByText("1 removed").ClickAsync();
-        await alice.GetByLabel("Restore Borrow tables").ClickAsync();
+        await alice.GetByLabel("Restore 1. Borrow tables").ClickAsync();
         await bob.GetByText("removed this card").WaitForAsync(new() { State = WaitForSelectorState.Detached });
         await alice.CardIn("Done", "Borrow tables").GetByText("Helpers:").WaitForAsync();
     }
@@ -165,7 +224,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         var paste = string.Concat(Enumerable.Range(1000, 2000).Select(number => $"Table {number} is borrowed. "));
         await alice.Keyboard.InsertTextAsync(paste);
         await alice.Keyboard.TypeAsync("ok");
-        await DescriptionIsAsync($"Helpers:\nBob\nAlice{paste}ok\nThanks!", alice, bob);
+        await DescriptionIsAsync($"Helpers:\nBobby\nAlice{paste}ok\nThanks!", alice, bob);
     }
 
     private static async Task DescriptionIsAsync(string text, params IPage[] pages)
@@ -177,13 +236,24 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
     {
         await alice.CardIn("To do", "Find somebody").GetByTitle("Vote").ClickAsync();
         await bob.CardIn("Doing", "Plan the stalls").GetByTitle("Vote").ClickAsync();
-        await bob.SetViewportSizeAsync(380, 600);
+        var window = bob.ViewportSize!;
+        await bob.SetViewportSizeAsync(380, 640);
         await bob.Card("Print the posters").ClickAsync();
         foreach (var name in (string[])["alice", "bob"]) await bob.GetByRole(AriaRole.Dialog).GetByText(name).ClickAsync();
         await alice.CardIn("Doing", "Print the posters").GetByTitle("alice").WaitForAsync();
         await alice.CardIn("Doing", "Print the posters").GetByTitle("bob").WaitForAsync();
-        await Picture.SaveAsync(alice, bob);
-        await bob.Keyboard.PressAsync("Escape");
+        await alice.Card("Print the posters").ClickAsync();
+        await alice.GetByLabel("Description").PressAsync("Control+End");
+        await bob.Locator(".shared-caret").WaitForAsync();
+        var narrow = await bob.ScreenshotAsync();
+
+        foreach (var page in (IPage[])[alice, bob]) await page.Keyboard.PressAsync("Escape");
+        await bob.SetViewportSizeAsync(window.Width, window.Height);
+        await bob.CardIn("To do", "Ask the bakery").HoverAsync(new() { Position = new() { X = 150, Y = 40 } });
+        await alice.Locator(".pointer").WaitForAsync();
+        await alice.Mouse.ClickAsync(600, 30);
+        await IsSavedAsync(alice);
+        await Picture.SaveAsync(alice.Context, await alice.ScreenshotAsync(new() { Animations = ScreenshotAnimations.Disabled }), narrow);
     }
 
     private string Folder(string name) => Path.Combine(_folder.FullName, name);

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Board.Tests;
 
-/// <summary>Prints what a key in a description costs the page that types it, and a page that shows the board. Runs only on request.</summary>
+/// <summary>Prints what a key in a description costs the page that types it, and another page. Runs only on request.</summary>
 [Trait("Run", "ByHand")]
 public sealed class KeyCostTests(Chromium chromium) : IDisposable
 {

@@ -13,6 +13,10 @@ public sealed partial record Introduced(string Name) : IOpenAction;
 public sealed partial record ColumnAdded(Guid Column, string Title, ReplicatedList<Guid>.Edit Place);
 
 [GossipAction]
+public sealed partial record ColumnTitleEdited(Guid Column, ReplicatedText.Edit Edit);
+
+/// <summary>Replaces the whole title. The page no longer writes this action, but stored boards hold it.</summary>
+[GossipAction]
 public sealed partial record ColumnRenamed(Guid Column, string Title);
 
 [GossipAction]
@@ -22,8 +26,15 @@ public sealed partial record ColumnMoved(ReplicatedList<Guid>.Edit Place);
 public sealed partial record ColumnRemoved(Guid Column);
 
 [GossipAction]
+public sealed partial record ColumnRestored(Guid Column);
+
+[GossipAction]
 public sealed partial record CardAdded(Guid Card, Guid Column, string Title, ReplicatedList<Guid>.Edit Place);
 
+[GossipAction]
+public sealed partial record CardTitleEdited(Guid Card, ReplicatedText.Edit Edit);
+
+/// <summary>Replaces the whole title. The page no longer writes this action, but stored boards hold it.</summary>
 [GossipAction]
 public sealed partial record CardRenamed(Guid Card, string Title);
 

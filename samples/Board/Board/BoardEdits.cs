@@ -37,6 +37,9 @@ public static class BoardEdits
     /// <returns>The item's place, from 0 on; the number of items if it is not among them.</returns>
     public static int IndexOf(this IEnumerable<IItem> items, Guid id) => items.TakeWhile(item => item.Id != id).Count();
 
+    /// <summary>The title to show. People may have deleted all of it.</summary>
+    public static string Caption(this IItem item) => item.Title.ToString().Trim() is { Length: > 0 } title ? title : "Untitled";
+
     /// <summary>Puts an item, which may be in the list already, before another one, or else at the end.</summary>
     private static ReplicatedList<Guid>.Edit PreparePlace(this ReplicatedList<Guid> list, Guid item, Guid? before)
     {

@@ -24,16 +24,23 @@ public static class BoardReducers
     [Reducer]
     public static BoardState Apply(BoardState state, ColumnAdded action, ReplayContext context) => state with
     {
-        Columns = state.Columns.SetItem(action.Column, new Column(action.Column, action.Title)),
+        Columns = state.Columns.SetItem(action.Column, new Column(action.Column, ReplicatedText.Empty.ReplaceAll(action.Title, context))),
         ColumnOrder = state.ColumnOrder.Apply(action.Place, Dot.From(context), context.Stamp),
     };
 
     /// <summary>Also gives a title to a column that is shown only because it has cards (<see cref="BoardState.VisibleColumns"/>).</summary>
     [Reducer]
-    public static BoardState Apply(BoardState state, ColumnRenamed action)
+    public static BoardState Apply(BoardState state, ColumnTitleEdited action, ReplayContext context)
     {
-        var column = state.Columns.GetValueOrDefault(action.Column) ?? new Column(action.Column, action.Title);
-        return state with { Columns = state.Columns.SetItem(column.Id, column with { Title = action.Title }) };
+        var column = state.ColumnOf(action.Column);
+        return state.With(column with { Title = column.Title.Apply(action.Edit, Dot.From(context)) });
+    }
+
+    [Reducer]
+    public static BoardState Apply(BoardState state, ColumnRenamed action, ReplayContext context)
+    {
+        var column = state.ColumnOf(action.Column);
+        return state.With(column with { Title = column.Title.ReplaceAll(action.Title, context) });
     }
 
     [Reducer]
@@ -41,16 +48,19 @@ public static class BoardReducers
         state with { ColumnOrder = state.ColumnOrder.Apply(action.Place, Dot.From(context), context.Stamp) };
 
     [Reducer]
-    public static BoardState Apply(BoardState state, ColumnRemoved action) => state.Columns.TryGetValue(action.Column, out var column)
-        ? state with { Columns = state.Columns.SetItem(column.Id, column with { IsRemoved = true }) }
-        : state;
+    public static BoardState Apply(BoardState state, ColumnRemoved action) =>
+        state.Columns.TryGetValue(action.Column, out var column) ? state.With(column with { IsRemoved = true }) : state;
+
+    [Reducer]
+    public static BoardState Apply(BoardState state, ColumnRestored action) =>
+        state.Columns.TryGetValue(action.Column, out var column) ? state.With(column with { IsRemoved = false }) : state;
 
     [Reducer]
     public static BoardState Apply(BoardState state, CardAdded action, ReplayContext context) => state with
     {
-        Cards = state.Cards.SetItem(
-            action.Card,
-            new Card(action.Card, action.Column, action.Title, ReplicatedText.Empty, ORSet<PeerId>.Empty, ORSet<PeerId>.Empty)),
+        Cards = state.Cards.SetItem(action.Card, new Card(
+            action.Card, action.Column, ReplicatedText.Empty.ReplaceAll(action.Title, context),
+            ReplicatedText.Empty, ORSet<PeerId>.Empty, ORSet<PeerId>.Empty)),
         CardOrder = state.CardOrder.Apply(action.Place, Dot.From(context), context.Stamp),
     };
 
@@ -71,8 +81,16 @@ public static class BoardReducers
         state.Cards.TryGetValue(action.Card, out var card) ? state.With(card with { RemovedBy = null }) : state;
 
     [Reducer]
-    public static BoardState Apply(BoardState state, CardRenamed action) =>
-        state.Cards.TryGetValue(action.Card, out var card) ? state.With(card with { Title = action.Title }) : state;
+    public static BoardState Apply(BoardState state, CardTitleEdited action, ReplayContext context) =>
+        state.Cards.TryGetValue(action.Card, out var card)
+            ? state.With(card with { Title = card.Title.Apply(action.Edit, Dot.From(context)) })
+            : state;
+
+    [Reducer]
+    public static BoardState Apply(BoardState state, CardRenamed action, ReplayContext context) =>
+        state.Cards.TryGetValue(action.Card, out var card)
+            ? state.With(card with { Title = card.Title.ReplaceAll(action.Title, context) })
+            : state;
 
     [Reducer]
     public static BoardState Apply(BoardState state, DescriptionEdited action, ReplayContext context) =>
@@ -107,4 +125,10 @@ public static class BoardReducers
             : state;
 
     private static BoardState With(this BoardState state, Card card) => state with { Cards = state.Cards.SetItem(card.Id, card) };
+
+    private static BoardState With(this BoardState state, Column column) =>
+        state with { Columns = state.Columns.SetItem(column.Id, column) };
+
+    private static ReplicatedText ReplaceAll(this ReplicatedText text, string replacement, ReplayContext context) =>
+        text.Replace(0, text.Length, replacement, Dot.From(context));
 }

@@ -37,13 +37,16 @@ public sealed record BoardState(
         get
         {
             var used = Cards.Values.Where(card => !card.IsRemoved).Select(card => card.Column).ToHashSet();
-            var missing = used.Where(id => !Columns.ContainsKey(id)).ToDictionary(id => id, id => new Column(id, "Untitled"));
+            var missing = used.Where(id => !Columns.ContainsKey(id)).ToDictionary(id => id, ColumnOf);
             return [.. InOrder(ColumnOrder, Columns.AddRange(missing)).Where(column => !column.IsRemoved || used.Contains(column.Id))];
         }
     }
 
     public IReadOnlyList<Card> CardsIn(Guid column) =>
         [.. InOrder(CardOrder, Cards).Where(card => card.Column == column && !card.IsRemoved)];
+
+    /// <summary>Finds a column. One that is missing has no title.</summary>
+    public Column ColumnOf(Guid id) => Columns.GetValueOrDefault(id) ?? new Column(id, ReplicatedText.Empty);
 
     /// <summary>What a person is called who may not have said so.</summary>
     public string NameOf(PeerId person) => People.GetValueOrDefault(person, "Somebody");
@@ -58,13 +61,15 @@ public sealed record BoardState(
 public interface IItem
 {
     Guid Id { get; }
+
+    ReplicatedText Title { get; }
 }
 
-public sealed record Column(Guid Id, string Title, bool IsRemoved = false) : IItem;
+public sealed record Column(Guid Id, ReplicatedText Title, bool IsRemoved = false) : IItem;
 
 /// <summary>A card. Where two people may change the same thing at once, a type that merges keeps both changes.</summary>
 public sealed record Card(
-    Guid Id, Guid Column, string Title, ReplicatedText Description, ORSet<PeerId> Votes, ORSet<PeerId> Assignees,
+    Guid Id, Guid Column, ReplicatedText Title, ReplicatedText Description, ORSet<PeerId> Votes, ORSet<PeerId> Assignees,
     PeerId? RemovedBy = null) : IItem
 {
     /// <summary>A removed card keeps its place and its contents, so that it can be restored.</summary>

@@ -10,20 +10,11 @@ window.board = {
 
   dropInto: dotnet => { mover = dotnet; },
 
-  // No text while an input method is still composing a character: nobody may interrupt it.
-  readBox: box => box === composing ? null : box.value,
-
-  readSelection: box => [box.selectionStart, box.selectionEnd],
-
-  writeBox(box, text, start, end) {
-    box.value = text;
-    box.setSelectionRange(start, end);
-  },
-
   // Stores all files that the page has loaded, so that it also opens without the server.
   async keepForOffline() {
     if (!navigator.serviceWorker) return; // The page came over http:// from another machine.
     await navigator.serviceWorker.register('service-worker.js');
+    await import('./_content/Scuttlegen.Editors/text-box.js'); // No text box may have loaded it yet.
     const files = performance.getEntriesByType('resource').map(entry => entry.name).filter(name => name.startsWith(location.origin));
     const cache = await caches.open('board');
     await cache.addAll([...new Set([location.href, ...files])]);
@@ -32,13 +23,6 @@ window.board = {
 
 // While one develops, the page loads more files than a browser remembers.
 performance.setResourceTimingBufferSize(1000);
-
-let composing = null;
-document.addEventListener('compositionstart', event => composing = event.target);
-document.addEventListener('compositionend', event => {
-  composing = null;
-  event.target.dispatchEvent(new Event('input', { bubbles: true }));
-});
 
 // Drag and drop. The marks are attributes that Blazor does not know, so dragging renders nothing.
 let mover, dragged;
@@ -101,4 +85,13 @@ function endDrag() {
 document.addEventListener('keydown', event => {
   const isOurs = event.key === ' ' || event.key === 'Enter' || (event.shiftKey && event.key.startsWith('Arrow'));
   if (isOurs && event.target.matches('[role=button]')) event.preventDefault();
+});
+
+// Ctrl+Z and Ctrl+Y. Shared text boxes handle these keys themselves, and a draft in another box keeps the browser's own undo.
+document.addEventListener('keydown', event => {
+  if (!(event.ctrlKey || event.metaKey) || event.altKey || (event.target.matches('input') && event.target.value)) return;
+  const button = { z: event.shiftKey ? '.redo' : '.undo', y: '.redo' }[event.key.toLowerCase()];
+  if (!button) return;
+  event.preventDefault();
+  document.querySelector(button)?.click();
 });
