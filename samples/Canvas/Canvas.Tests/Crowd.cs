@@ -15,6 +15,7 @@ internal sealed class Crowd : IAsyncDisposable
 
     private readonly List<Ed25519Key> _keys = [];
     private readonly List<CanvasStore> _peers = [];
+    private readonly List<PresenceSlot<Hand>> _hands = [];
 
     public static async Task<Crowd> JoinAsync(string address, int size)
     {
@@ -24,6 +25,7 @@ internal sealed class Crowd : IAsyncDisposable
             var key = Ed25519Key.Create();
             crowd._keys.Add(key);
             crowd._peers.Add(await CanvasStore.OpenAsync(o => o.UseEd25519(key).UseWebSocket($"{address}/gossip")));
+            crowd._hands.Add(crowd._peers[i].Join(new Hand(Names[i % Names.Length], Colour: 0)));
         }
 
         return crowd;
@@ -36,8 +38,6 @@ internal sealed class Crowd : IAsyncDisposable
     public Task DrawAsync(IReadOnlyList<Stroke> strokes, int pieces, TimeSpan interval) =>
         Task.WhenAll(_peers.Select(async (peer, i) =>
         {
-            // The hand stays until the store is closed.
-            var hand = peer.Join(new Hand(Names[i % Names.Length], Colour: 0));
             using var timer = new PeriodicTimer(interval);
             for (var number = i; number < strokes.Count; number += _peers.Count)
             {
@@ -45,13 +45,22 @@ internal sealed class Crowd : IAsyncDisposable
                 {
                     await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken);
                     peer.Dispatch(new Drawn(number, strokes[number].Colour, strokes[number].Width, points));
-                    hand.Set(hand.Value with { Colour = strokes[number].Colour, Place = new Place(points[^2], points[^1]) });
+                    Point(i, strokes[number] with { Points = points });
                 }
             }
         }));
 
+    /// <summary>Puts a peer's pointer at the end of a stroke.</summary>
+    /// <returns>What the others will see.</returns>
+    public Hand Point(int peer, Stroke stroke)
+    {
+        _hands[peer].Set(_hands[peer].Value with { Colour = stroke.Colour, Place = new Place(stroke.Points[^2], stroke.Points[^1]) });
+        return _hands[peer].Value;
+    }
+
     public async ValueTask DisposeAsync()
     {
+        foreach (var hand in _hands) hand.Dispose();
         foreach (var peer in _peers) await peer.DisposeAsync();
         foreach (var key in _keys) key.Dispose();
     }

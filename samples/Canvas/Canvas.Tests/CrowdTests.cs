@@ -10,6 +10,9 @@ public sealed class CrowdTests(Chromium chromium)
     private const int Peers = 10;
     private const string ShowsAll = "count => document.getElementById('sheet').dataset.pieces == count";
 
+    /// <summary>Strokes whose ends are far apart, so that no name covers another.</summary>
+    private static readonly int[] RestingPlaces = [2, 17, 28, 38, 58, 60, 69, 73, 79, 92];
+
     [Fact(Explicit = true)]
     public async Task The_picture_in_the_readme_is_drawn_by_ten_peers()
     {
@@ -19,6 +22,12 @@ public sealed class CrowdTests(Chromium chromium)
         await using var crowd = await Crowd.JoinAsync(await studio.OpensAsync(), Peers);
         await crowd.DrawAsync(Landscape.Strokes, 6, TimeSpan.FromMilliseconds(40));
         await artist.Page.WaitForFunctionAsync(ShowsAll, 6 * Landscape.Strokes.Count);
+        for (var peer = 0; peer < Peers; peer++)
+        {
+            var hand = crowd.Point(peer, Landscape.Strokes[RestingPlaces[peer]]);
+            await artist.SeesHandAsync(hand.Name, (float)hand.Place!.X / Drawing.Width, (float)hand.Place.Y / Drawing.Height);
+        }
+
         await artist.Page.ScreenshotAsync(new() { Path = Path.Combine(SampleProcess.RepositoryRoot, "docs/images/canvas.png") });
     }
 
