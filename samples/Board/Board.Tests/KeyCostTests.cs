@@ -24,18 +24,21 @@ public sealed class KeyCostTests(Chromium chromium) : IDisposable
         var (alice, bob) = (await alicesBrowser.OpenBoardAsync(address), await bobsBrowser.OpenBoardAsync(address));
         await alice.JoinAsync("alice");
         await alice.Locator(".board:enabled").WaitForAsync();
-        await using var carol = SampleProcess.StartProject(
-            "Board/Board.Terminal", address, "carol", _folder.CreateSubdirectory("carol").FullName);
-        await alice.LetInAsync("carol");
-        await alice.Card("Print the posters").ClickAsync();
-        await alice.GetByLabel("Description").FillAsync("Ready");
-        await carol.SeesAsync("Print the posters | Ready");
 
         var cards = CardsOfANewBoard;
         foreach (var wanted in (int[])[11, 500])
         {
+            // The terminal prints the whole board after each key. So it leaves before the measurement.
+            await using var carol = SampleProcess.StartProject(
+                "Board/Board.Terminal", address, "carol", _folder.CreateSubdirectory("carol").FullName);
+            if (cards == CardsOfANewBoard) await alice.LetInAsync("carol");
+            await alice.Card("Print the posters").ClickAsync();
+            await alice.GetByLabel("Description").FillAsync($"Up to {wanted}");
+            await carol.SeesAsync($"Print the posters | Up to {wanted}");
             for (; cards < wanted; cards++) await carol.SayAsync($"add Task {cards}");
             foreach (var page in (IPage[])[alice, bob]) await page.GetByText($"Task {cards - 1}").WaitForAsync();
+            await carol.SayAsync("quit");
+            await carol.ExitAsync();
 
             // The first round warms up.
             await TypeAsync(alice, bob);
@@ -44,6 +47,7 @@ public sealed class KeyCostTests(Chromium chromium) : IDisposable
             var (own, other) = (await ReadBusyTimeAsync(alice) - before.Own, await ReadBusyTimeAsync(bob) - before.Other);
             TestContext.Current.TestOutputHelper!.WriteLine(string.Create(
                 CultureInfo.InvariantCulture, $"{cards} cards: {own / Keys:0.0} ms for an own key, {other / Keys:0.0} ms for another's"));
+            await alice.Keyboard.PressAsync("Escape");
         }
     }
 
