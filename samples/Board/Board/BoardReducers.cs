@@ -37,13 +37,6 @@ public static class BoardReducers
     }
 
     [Reducer]
-    public static BoardState Apply(BoardState state, ColumnRenamed action, ReplayContext context)
-    {
-        var column = state.ColumnOf(action.Column);
-        return state.With(column with { Title = column.Title.ReplaceAll(action.Title, context) });
-    }
-
-    [Reducer]
     public static BoardState Apply(BoardState state, ColumnMoved action, ReplayContext context) =>
         state with { ColumnOrder = state.ColumnOrder.Apply(action.Place, Dot.From(context), context.Stamp) };
 
@@ -87,12 +80,6 @@ public static class BoardReducers
             : state;
 
     [Reducer]
-    public static BoardState Apply(BoardState state, CardRenamed action, ReplayContext context) =>
-        state.Cards.TryGetValue(action.Card, out var card)
-            ? state.With(card with { Title = card.Title.ReplaceAll(action.Title, context) })
-            : state;
-
-    [Reducer]
     public static BoardState Apply(BoardState state, DescriptionEdited action, ReplayContext context) =>
         state.Cards.TryGetValue(action.Card, out var card)
             ? state.With(card with { Description = card.Description.Apply(action.Edit, Dot.From(context)) })
@@ -123,6 +110,21 @@ public static class BoardReducers
         state.Cards.TryGetValue(action.Card, out var card)
             ? state.With(card with { Assignees = card.Assignees.Remove(action.Person) })
             : state;
+
+#pragma warning disable SCUT4010 // The later rename counts, whatever its author had seen. Stored boards rely on that.
+    [Reducer]
+    public static BoardState Apply(BoardState state, ColumnRenamed action, ReplayContext context)
+    {
+        var column = state.ColumnOf(action.Column);
+        return state.With(column with { Title = column.Title.ReplaceAll(action.Title, context) });
+    }
+
+    [Reducer]
+    public static BoardState Apply(BoardState state, CardRenamed action, ReplayContext context) =>
+        state.Cards.TryGetValue(action.Card, out var card)
+            ? state.With(card with { Title = card.Title.ReplaceAll(action.Title, context) })
+            : state;
+#pragma warning restore SCUT4010
 
     private static BoardState With(this BoardState state, Card card) => state with { Cards = state.Cards.SetItem(card.Id, card) };
 
