@@ -8,7 +8,7 @@ namespace Scuttlegen.Blazor;
 
 /// <summary>
 /// Shows an attachment from the store's own copy, also offline and in an encrypted room:
-/// <c>&lt;AttachmentView Store="store" File="photo" Name="Rust on the crane" /&gt;</c>. A raster image is shown at once. Any other file is a
+/// <c>&lt;AttachmentView Store="store" File="photo" Name="Rust" /&gt;</c>. A raster image is shown at once. Any other file is a
 /// button that loads it, and then a player or a link that saves it. The bytes decide what the file is, so uploaded HTML never runs.
 /// </summary>
 /// <remarks>
@@ -199,7 +199,8 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
                 view.StateHasChanged();
             }
 
-            await using var blob = await view.Js.InvokeConstructorAsync("Blob", stop, [parts, new Dictionary<string, string> { ["type"] = Type }]);
+            var options = new Dictionary<string, string> { ["type"] = Type };
+            await using var blob = await view.Js.InvokeConstructorAsync("Blob", stop, [parts, options]);
             Address = await view.Js.InvokeAsync<string>("URL.createObjectURL", CancellationToken.None, blob);
         }
     }

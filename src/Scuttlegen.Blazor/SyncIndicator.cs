@@ -39,7 +39,7 @@ public sealed class SyncIndicator<TState> : LiveComponent<TState>
         builder.AddContent(6, Describe(status.Phase));
         builder.CloseElement();
         if (status.PendingCount > 0) builder.AddContent(7, $", {status.PendingCount} pending");
-        if (status.PendingFiles > 0) builder.AddContent(8, $", {status.PendingFiles} {(status.PendingFiles == 1 ? "file" : "files")} to send");
+        if (status.PendingFiles is > 0 and var files) builder.AddContent(8, $", {files} {(files == 1 ? "file" : "files")} to send");
         if (status.Rejected.Length > 0) builder.AddContent(9, $", {status.Rejected.Length} rejected");
         builder.CloseElement();
     }

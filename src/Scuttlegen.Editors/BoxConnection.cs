@@ -19,6 +19,9 @@ internal sealed class BoxConnection(TextExchange exchange, Func<Exception, Task>
     private Task _attaching = Task.CompletedTask;
     private bool _isDisposed;
 
+    /// <summary>Raised for each request of the box.</summary>
+    public event Action? Heard;
+
     [DynamicDependency(nameof(AnswerAsync))]
     public Task AttachAsync(IJSRuntime js, ElementReference element, ElementReference overlay) => _attaching = ReachAsync(async () =>
     {
@@ -36,6 +39,7 @@ internal sealed class BoxConnection(TextExchange exchange, Func<Exception, Task>
     public async Task<JsonElement?> AnswerAsync(JsonElement request)
     {
         if (_isDisposed) return null;
+        Heard?.Invoke();
         try
         {
             if (exchange.Answer(request.Deserialize(MessageJson.Default.Request)!) is not { } answer) return null;

@@ -9,7 +9,7 @@ internal static partial class EditorsLog
     public static partial void CaretsNotShown(this ILogger logger, string reason);
 
     [LoggerMessage(
-        6002, LogLevel.Warning, "A text box has sent changes that do not fit its text. They were dropped, and the box loads the text again.")]
+        6002, LogLevel.Warning, "A text box has sent changes that do not fit its text. They were dropped, and the box is reloaded.")]
     public static partial void BoxReloaded(this ILogger logger);
 
     [LoggerMessage(6003, LogLevel.Debug, "A text box was not reached: {Reason}")]

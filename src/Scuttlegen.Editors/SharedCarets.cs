@@ -41,7 +41,7 @@ internal sealed class SharedCarets(IGossipStore store, ILogger logger) : IDispos
         // A text without characters has no name. The indices come from the browser, so check them.
         if (selection is not var (anchor, head) || text.Length == 0 || Math.Max((uint)anchor, (uint)head) > text.Length)
         {
-            Interlocked.Exchange(ref _own, null)?.Dispose();
+            Hide();
             return;
         }
 
@@ -51,6 +51,8 @@ internal sealed class SharedCarets(IGossipStore store, ILogger logger) : IDispos
         if (_own is null) _own = TryJoin(value);
         else _own.Set(value);
     }
+
+    public void Hide() => Interlocked.Exchange(ref _own, null)?.Dispose();
 
     public IReadOnlyList<Caret> Find(ReplicatedText text, Func<PeerId, string?>? nameOf, Func<PeerId, int>? hueOf)
     {
@@ -71,7 +73,7 @@ internal sealed class SharedCarets(IGossipStore store, ILogger logger) : IDispos
     public void Dispose()
     {
         _subscription?.Dispose();
-        _own?.Dispose();
+        Hide();
         if (_viewer is null) return;
         lock (_viewer.Gate)
         {

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Rendering;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.JSInterop;
 using Scuttlegen.Crdt;
@@ -48,7 +49,7 @@ public sealed class SharedTextBox<TState> : ComponentBase, IAsyncDisposable
     [Parameter]
     public bool SingleLine { get; set; }
 
-    /// <summary>Says for a state whether the user may only read. This is for the user's convenience: only guards protect the text.</summary>
+    /// <summary>Says for a state whether the user may only read. This is a convenience: only guards protect the text.</summary>
     [Parameter]
     public Func<TState, bool>? ReadOnly { get; set; }
 
@@ -75,7 +76,7 @@ public sealed class SharedTextBox<TState> : ComponentBase, IAsyncDisposable
     private IJSRuntime Js { get; set; } = null!;
 
     [Inject]
-    private ILoggerFactory Loggers { get; set; } = null!;
+    private IServiceProvider Services { get; set; } = null!;
 
     /// <summary>Disconnects the box from the store.</summary>
     public ValueTask DisposeAsync() => Interlocked.Exchange(ref _session, null)?.DisposeAsync() ?? default;
@@ -140,19 +141,28 @@ public sealed class SharedTextBox<TState> : ComponentBase, IAsyncDisposable
     /// <summary>One element, bound to one store.</summary>
     private sealed class Session : IAsyncDisposable
     {
+        // An idle box sends a request every five seconds.
+        private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(15);
+
         private readonly SharedTextBox<TState> _box;
         private readonly SharedCarets _carets;
         private readonly BoxConnection _connection;
+        private readonly ITimer _silence;
         private IDisposable? _subscription;
 
         public Session(SharedTextBox<TState> box, TextBinding<TState> binding)
         {
-            var logger = box.Loggers.CreateLogger("Scuttlegen.Editors");
+            var logger = box.Services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Editors");
             (_box, Store, IsSingleLine) = (box, box.Store, box.SingleLine);
             _carets = new SharedCarets(Store, logger);
             Text = new StoreText<TState>(Store, _carets) { Binding = binding };
             Exchange = new TextExchange(Text, IsSingleLine);
             _connection = new BoxConnection(Exchange, box.DispatchExceptionAsync, logger);
+
+            // Blazor Server keeps a circuit for minutes after its browser has gone. The caret should not stay that long.
+            var time = box.Services.GetService<TimeProvider>() ?? TimeProvider.System;
+            _silence = time.CreateTimer(_ => box.Start(HideCaretAsync), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            _connection.Heard += () => _silence.Change(LongestSilence, Timeout.InfiniteTimeSpan);
         }
 
         public Store<TState> Store { get; }
@@ -176,8 +186,15 @@ public sealed class SharedTextBox<TState> : ComponentBase, IAsyncDisposable
         public ValueTask DisposeAsync()
         {
             _subscription?.Dispose();
+            _silence.Dispose();
             _carets.Dispose();
             return _connection.DisposeAsync();
+        }
+
+        private Task HideCaretAsync()
+        {
+            _carets.Hide();
+            return Task.CompletedTask;
         }
     }
 }

@@ -58,7 +58,7 @@ internal sealed class TextExchange
         return (_last = (request.Number, answer with { OwnCaret = before is null ? null : EndOfChanges(before, _answered.Text) })).Answer;
     }
 
-    /// <summary>Returns a patch if the box should show something else. The box replies with a request; until then there is no other.</summary>
+    /// <summary>Returns a patch if the box should show something else. There is no other until the box sends a request.</summary>
     public Patch? TryPush()
     {
         if (_pushed is not null || _last.Answer is null) return null;
@@ -143,7 +143,8 @@ internal sealed class TextExchange
     private List<TextChange> ChangesBetween(ReplicatedText older, ReplicatedText newer) =>
     [
         .. newer.ChangesSince(older)
-            .Where(change => change.DeletedLength != change.Text.Length || older.Substring(change.Index, change.DeletedLength) != change.Text)
+            .Where(change =>
+                change.DeletedLength != change.Text.Length || older.Substring(change.Index, change.DeletedLength) != change.Text)
             .Select(change => change with { Text = Display(change.Text) }),
     ];
 

@@ -82,7 +82,8 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
             Assert.Null(await later.Sync.WhenConfirmedAsync(later.Dispatch(new Painted()), Soon));
         }
 
-        await using (var office = new Office(_database.Options)) await office.Database.ExecuteSqlAsync($"UPDATE Findings SET Report = 7", Soon);
+        await using (var office = new Office(_database.Options))
+            await office.Database.ExecuteSqlAsync($"UPDATE Findings SET Report = 7", Soon);
         await StartAsync(Office.RowsOf);
         using var use = await _company.Host.Rooms.UseAsync("harbour", isVisit: true, Soon);
         await _company.HealthSaysAsync("needs an upgrade");

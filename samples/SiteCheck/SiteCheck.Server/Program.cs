@@ -11,6 +11,7 @@ builder.Services.AddDemoSignIn(folder);
 builder.Services.AddDbContext<Office>(o => o.UseSqlite($"Data Source={folder}/office.db"));
 builder.Services.AddRooms<SiteStore, Site>(SiteStore.OpenAsync, o => o.UseEd25519($"{folder}/server.key"))
     .UseSqliteFolder($"{folder}/sites")
+    .UseAttachmentFolder($"{folder}/photos")
     .Authorize((user, site, _) => Task.FromResult(user.AccessTo(site)))
     .OnConfirmed<FindingAssigned>("assignment-mail", Effects.MailAsync)
     .OnConfirmed<InspectionClosed>("report-number", Effects.NumberAsync)

@@ -1,5 +1,6 @@
 using Microsoft.Playwright;
 using Scuttlegen;
+using Scuttlegen.Attachments;
 using Scuttlegen.Sync;
 
 namespace SiteCheck.Tests;
@@ -8,6 +9,10 @@ namespace SiteCheck.Tests;
 public sealed class BrowserTests(Chromium chromium, Company company)
 {
     private static readonly float Patience = (float)Wait.Patience.TotalMilliseconds;
+
+    // A GIF of one pixel, and so many bytes after its end that it has several pieces.
+    private static readonly byte[] Photo =
+        [.. Convert.FromHexString("47494638396101000100800000000000ffffff2c00000000010001000002024401003b"), .. new byte[1_200_000]];
 
     [Fact]
     public async Task The_page_works_offline_in_two_tabs_and_after_its_sign_in_has_expired()
@@ -31,17 +36,40 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await page.GetByLabel("Notes").FillAsync("North side");
         await ShowsAsync(page, "Offline", pending: 1);
         await AddAsync(page, "Loose plank");
-        await page.ReloadAsync();
+        await AttachAsync(page, "<b>plank</b>.gif", Photo, pending: 3);
+        await AttachAsync(page, "page.gif", "<script>alert(1)</script>"u8.ToArray(), pending: 4);
+
+        // Only what is stored survives closing the tab.
+        await AddAsync(page, "Wet floor");
+        await page.CloseAsync();
+        page = await browser.NewPageAsync();
+        await page.GotoAsync(company.Address);
         await ClickAsync(page, site);
-        await ShowsAsync(page, "Offline", pending: 2);
+        await ShowsAsync(page, "Offline", pending: 5);
         await page.GetByText("Loose plank").WaitForAsync();
+        await page.GetByAltText("<b>plank</b>.gif").EvaluateAsync("image => image.decode()");
+        await ClickAsync(page, "page.gif (1 kB)");
+        var saved = page.Locator("a[download='page.gif']");
+        Assert.Equal("application/octet-stream", await saved.EvaluateAsync<string>("async a => (await (await fetch(a.href)).blob()).type"));
 
         await browser.SetOfflineAsync(false);
-        await ShowsAsync(page, "SignedOut", pending: 2);
+        await ShowsAsync(page, "SignedOut", pending: 5);
         await ClickAsync(page, "inspector");
         await ShowsAsync(page, "UpToDate", pending: 0);
-        await laptop.UntilAsync(() => laptop.Inspection.Findings is [_, { Title: "Loose plank", Author: "inspector" }]);
+        await laptop.UntilAsync(() => laptop.Inspection.Findings is [_, { Title: "Loose plank", Author: "inspector" }, _]);
         Assert.Equal("North side", laptop.Inspection.Findings[0].Notes.ToString());
+        await page.GetByText("to send").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await using (var arrived = laptop.Store.Attachments.OpenRead(laptop.Inspection.Findings[0].Photos[0].File))
+        {
+            var bytes = new byte[arrived.Length];
+            await arrived.ReadExactlyAsync(bytes, TestContext.Current.CancellationToken);
+            Assert.True(Photo.SequenceEqual(bytes));
+        }
+
+        // The laptop's photo reaches the page.
+        var other = await laptop.Store.Attachments.AddAsync(new MemoryStream(Photo[..100]), TestContext.Current.CancellationToken);
+        laptop.Store.Dispatch(new PhotoAttached(inspection, laptop.Inspection.Findings[0].Id, new("from the laptop", other)));
+        await page.GetByAltText("from the laptop").EvaluateAsync("image => image.decode()");
 
         await UndoBesideAColleagueAsync(page, site);
 
@@ -81,6 +109,13 @@ public sealed class BrowserTests(Chromium chromium, Company company)
 
     private static Task ShowsAsync(IPage page, string phase, int pending) =>
         page.Locator($".status[data-phase={phase}][data-pending='{pending}']").WaitForAsync();
+
+    private static async Task AttachAsync(IPage page, string name, byte[] bytes, int pending)
+    {
+        var file = new FilePayload { Name = name, MimeType = "image/gif", Buffer = bytes };
+        await page.GetByLabel("Add a photo").First.SetInputFilesAsync(file);
+        await ShowsAsync(page, "Offline", pending);
+    }
 
     /// <summary>Adds a finding, and waits until it is stored.</summary>
     private static async Task AddAsync(IPage page, string finding)

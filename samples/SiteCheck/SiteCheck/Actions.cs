@@ -34,6 +34,10 @@ public sealed partial record FindingAdded(Guid Inspection, Guid Finding, string 
 [GossipAction]
 public sealed partial record NotesEdited(Guid Inspection, Guid Finding, ReplicatedText.Edit Edit) : IFindingEdit;
 
+/// <summary>The action holds only a reference. The photo travels beside the updates, and never holds them up.</summary>
+[GossipAction]
+public sealed partial record PhotoAttached(Guid Inspection, Guid Finding, Photo Photo) : IFindingEdit;
+
 /// <summary>Somebody who saw the severity <paramref name="Seen"/> has chosen another one.</summary>
 [GossipAction]
 public sealed partial record FindingRated(Guid Inspection, Guid Finding, Severity Seen, Severity Chosen) : IFindingEdit;

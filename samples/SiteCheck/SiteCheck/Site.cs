@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Scuttlegen;
+using Scuttlegen.Attachments;
 using Scuttlegen.Crdt;
 
 namespace SiteCheck;
@@ -23,7 +24,12 @@ public sealed record Inspection(
 public sealed record Check(string Text, bool IsDone = false);
 
 public sealed record Finding(
-    Guid Id, string Title, string Author, ReplicatedText Notes, Severity Severity = Severity.Minor, string? Assignee = null);
+    Guid Id, string Title, string Author, ReplicatedText Notes, Severity Severity = Severity.Minor, string? Assignee = null)
+{
+    public ImmutableList<Photo> Photos { get; init; } = [];
+}
+
+public sealed record Photo(string Name, Attachment File);
 
 public enum Severity
 {

@@ -32,6 +32,10 @@ public static class SiteReducers
         return site.Change(action.Inspection, action.Finding, finding => finding with { Notes = finding.Notes.Apply(action.Edit, dot) });
     }
 
+    [Reducer]
+    public static Site Apply(Site site, PhotoAttached action) =>
+        site.Change(action.Inspection, action.Finding, finding => finding with { Photos = finding.Photos.Add(action.Photo) });
+
     /// <summary>Only somebody who has seen a severity can lower it. So in a clash the higher one wins.</summary>
     [Reducer]
     public static Site Apply(Site site, FindingRated action) => site.Change(action.Inspection, action.Finding, finding =>

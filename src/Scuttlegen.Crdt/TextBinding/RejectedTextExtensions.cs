@@ -16,7 +16,8 @@ public static class RejectedTextExtensions
     /// <typeparam name="TAction">The action that holds edits. Its reducer applies them with <c>Dot.From(context)</c>.</typeparam>
     /// <returns>The passages, in the order in which they were begun. None is empty.</returns>
     /// <exception cref="ArgumentNullException">An argument is <see langword="null"/>.</exception>
-    public static IReadOnlyList<string> JoinText<TAction>(this IEnumerable<RejectedUpdate> rejected, Func<TAction, ReplicatedText.Edit?> editOf)
+    public static IReadOnlyList<string> JoinText<TAction>(
+        this IEnumerable<RejectedUpdate> rejected, Func<TAction, ReplicatedText.Edit?> editOf)
     {
         ArgumentNullException.ThrowIfNull(rejected);
         ArgumentNullException.ThrowIfNull(editOf);

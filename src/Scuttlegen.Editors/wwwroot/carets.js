@@ -88,7 +88,8 @@ export class CaretOverlay {
         const [line] = this.#measure(head, head + 1).slice(-1);
         if (!line) return marks;
         const left = this.#copy.style.direction === 'rtl' ? line.right : line.left;
-        const caret = place('shared-caret', { left, top: line.top, height: line.height }, { width: '2px', background: `hsl(${hue} 80% 42%)` });
+        const bar = { width: '2px', background: `hsl(${hue} 80% 42%)` };
+        const caret = place('shared-caret', { left, top: line.top, height: line.height }, bar);
         caret.dataset.index = head;
         if (name) {
             const label = caret.appendChild(document.createElement('span'));
@@ -109,8 +110,9 @@ export class CaretOverlay {
         function place(className, { left, top, height }, style) {
             const mark = document.createElement('span');
             mark.className = className;
-            Object.assign(
-                mark.style, style, { position: 'absolute', left: `${left - origin.left}px`, top: `${top - origin.top}px`, height: `${height}px` });
+            Object.assign(mark.style, style, {
+                position: 'absolute', left: `${left - origin.left}px`, top: `${top - origin.top}px`, height: `${height}px`,
+            });
             return mark;
         }
     }

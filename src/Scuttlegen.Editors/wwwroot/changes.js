@@ -89,7 +89,8 @@ export function split(changes, maxBytes) {
                 [bytes, shiftBefore] = [0, shift];
             }
             let end = 0;
-            for (bytes += bytesPerChange; end < text.length && (bytes < maxBytes || splitsPair(text, end)); end++) bytes += bytesOf(text[end]);
+            bytes += bytesPerChange;
+            while (end < text.length && (bytes < maxBytes || splitsPair(text, end))) bytes += bytesOf(text[end++]);
             pieces.at(-1).push({ index: index + shiftBefore, deletedLength, text: text.slice(0, end) });
             shift += end - deletedLength;
             [index, deletedLength, text] = [index + deletedLength, 0, text.slice(end)];
@@ -114,7 +115,9 @@ class Steps {
         let end = 0;
         for (const { index, deletedLength, text } of changes) {
             this.#steps.push(
-                { kind: 'keep', length: index - end }, { kind: 'insert', length: text.length, text }, { kind: 'delete', length: deletedLength });
+                { kind: 'keep', length: index - end },
+                { kind: 'insert', length: text.length, text },
+                { kind: 'delete', length: deletedLength });
             end = index + deletedLength;
         }
         this.#steps = this.#steps.filter(step => step.length > 0).reverse();
@@ -141,7 +144,9 @@ class Builder {
     add({ kind, length, text }) {
         if (kind !== 'keep') {
             let last = this.changes.at(-1);
-            if (!last || last.index + last.deletedLength < this.#index) this.changes.push(last = { index: this.#index, deletedLength: 0, text: '' });
+            if (!last || last.index + last.deletedLength < this.#index) {
+                this.changes.push(last = { index: this.#index, deletedLength: 0, text: '' });
+            }
             if (kind === 'insert') last.text += text;
             else last.deletedLength += length;
         }

@@ -49,10 +49,8 @@ export class Exchange {
 
     /** Sends all changes now, without waiting for an answer. They then reach .NET before whatever the user does next. */
     flush() {
-        if (this.#isComposing) return;
-        this.#read();
-        if (this.#unsent.length > 0) this.#send({});
-        else this.update();
+        this.update();
+        if (!this.#isComposing && this.#unsent.length > 0) this.#send({});
     }
 
     /** Sends all changes, and then 'undo' or 'redo'. */
@@ -140,9 +138,10 @@ export class Exchange {
             changes = patch.text === this.#text ? [] : [findChange(this.#text, patch.text, 0)];
             this.#unsent = [];
         }
-        selection = patch.ownCaret === undefined
-            ? moveSelection(selection, changes)
-            : moveSelection({ anchor: patch.ownCaret, head: patch.ownCaret }, this.#unsent);
+
+        // An undo takes the caret to its place, unless the user has typed on since.
+        const jumps = patch.ownCaret !== undefined && this.#unsent.length === 0;
+        selection = jumps ? { anchor: patch.ownCaret, head: patch.ownCaret } : moveSelection(selection, changes);
         if (changes.length > 0) this.#view.write(changes, selection);
         this.#text = apply(this.#text, changes);
         this.#base = patch.number;

@@ -9,8 +9,9 @@ const reminderMilliseconds = 5000;
 // After this many reminders without an answer, the user may no longer type. The box keeps the unsent text, so that it can be copied.
 const patience = 2;
 
-// A page may close the box when it sees one of these keys.
+// A page may close the box, or use its text, when it sees one of these. What was typed before must not arrive later.
 const closingKeys = ['Enter', 'Escape', 'Tab'];
+const closingEvents = ['click', 'submit', 'popstate', 'pagehide'];
 
 export function attach(element, overlay, dotNet, text) {
     // Blazor may have removed the element while this script was loading.
@@ -34,12 +35,13 @@ class TextBox {
         this.#resizes = new ResizeObserver(() => this.#overlay.redraw());
         this.#resizes.observe(box);
         const exchange = this.#exchange = new Exchange(text, this);
-        const on = (target, type, listener) => target.addEventListener(type, listener, { signal: this.#listeners.signal });
+        const on = (target, type, listener, capture = false) =>
+            target.addEventListener(type, listener, { capture, signal: this.#listeners.signal });
         on(box, 'input', () => exchange.update());
         on(box, 'focus', () => exchange.update());
         on(document, 'selectionchange', () => this.#hasFocus && exchange.update());
         on(box, 'blur', () => exchange.flush());
-        on(window, 'pagehide', () => exchange.flush());
+        for (const type of closingEvents) on(window, type, () => exchange.flush(), true);
         on(box, 'compositionstart', () => exchange.setComposing(true));
         on(box, 'compositionend', () => exchange.setComposing(false));
         on(box, 'keydown', event => this.#pressKey(event));
@@ -109,8 +111,9 @@ class TextBox {
     }
 
     #pressKey(event) {
-        if (closingKeys.includes(event.key)) this.#exchange.flush();
-        if (!(event.ctrlKey || event.metaKey) || event.altKey) return;
+        const isShortcut = event.ctrlKey || event.metaKey;
+        if (isShortcut || event.altKey || closingKeys.includes(event.key)) this.#exchange.flush();
+        if (!isShortcut || event.altKey) return;
 
         // On a keyboard without Latin letters, the place of the key counts.
         const letter = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() : { KeyZ: 'z', KeyY: 'y' }[event.code];

@@ -48,7 +48,8 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     /// <summary>Whether a ticket is that of this connection, and the host has accepted its device.</summary>
     public bool HasTicket(string ticket) =>
         _isAccepted && !_stop.IsCancellationRequested
-        && CryptographicOperations.FixedTimeEquals(Encoding.ASCII.GetBytes(Convert.ToHexStringLower(_challenge)), Encoding.ASCII.GetBytes(ticket));
+        && CryptographicOperations.FixedTimeEquals(
+            Encoding.ASCII.GetBytes(Convert.ToHexStringLower(_challenge)), Encoding.ASCII.GetBytes(ticket));
 
     /// <summary>Serves the device until its connection ends.</summary>
     /// <param name="stream">The WebSocket.</param>

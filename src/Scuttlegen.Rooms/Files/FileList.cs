@@ -114,7 +114,8 @@ internal sealed class FileList(Database database)
                     (false, _) when since <= expired => "state = 1, unnamed_since = @2",
                     _ => null,
                 };
-                if (change is not null) database.Execute($"UPDATE file SET {change} WHERE room = @0 AND reference = @1", room, reference, began);
+                if (change is not null)
+                    database.Execute($"UPDATE file SET {change} WHERE room = @0 AND reference = @1", room, reference, began);
             }
 
             database.Execute("DELETE FROM file WHERE room = @0 AND state = 3 AND unnamed_since < @1", room, began - RememberDeletedSeconds);
@@ -143,8 +144,8 @@ internal sealed class FileList(Database database)
     private static string Describe(string what, long bytes) =>
         string.Create(CultureInfo.InvariantCulture, $"{what} may have at most {bytes:N0} bytes.");
 
-    private long Sum(string column, object value) =>
-        database.Query($"SELECT ifnull(sum(bytes), 0) FROM file WHERE {column} = @0 AND state = 0", static row => row.GetInt64(0), value)[0];
+    private long Sum(string column, object value) => database.Query(
+        $"SELECT ifnull(sum(bytes), 0) FROM file WHERE {column} = @0 AND state = 0", static row => row.GetInt64(0), value)[0];
 }
 
 /// <summary>A room whose files are due to be looked at.</summary>

@@ -66,8 +66,8 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
     {
         // Devices have a cache of their own.
         request.Context.Response.Headers.CacheControl = "no-store";
-        var bytes = await request.Files.PiecesOf(request.Room, request.File).ReadAsync(request.Piece, request.Aborted).ConfigureAwait(false);
-        return Results.Bytes(bytes, MediaTypes.Other);
+        var pieces = request.Files.PiecesOf(request.Room, request.File);
+        return Results.Bytes(await pieces.ReadAsync(request.Piece, request.Aborted).ConfigureAwait(false), MediaTypes.Other);
     }
 
     private async Task<IResult> ReadAsync(FileRequest request)
@@ -125,17 +125,17 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
             return Refuse(Status401Unauthorized, "Sign in first.");
 
         // A room that does not exist looks like a forbidden one.
-        var access = RoomMessage.IsName(room)
-            ? (await host.Parts.AuthorizeAsync(user ?? new(default, context.User), room, context.RequestAborted).ConfigureAwait(false)).Access
+        var decision = RoomMessage.IsName(room)
+            ? await host.Parts.AuthorizeAsync(user ?? new(default, context.User), room, context.RequestAborted).ConfigureAwait(false)
             : null;
-        if (access is null || host.Rooms.FindVersion(room) is null)
+        if (decision?.Access is not { } access || host.Rooms.FindVersion(room) is null)
             return Refuse(Status403Forbidden, "The user may not enter this room, or it does not exist.");
         if (writes && access.Role != AccessRole.Writer) return Refuse(Status403Forbidden, "Only writers may upload files.");
-        if (host.Parts.Files is not { } files) return Refuse(Status403Forbidden, "It keeps no attachments: call UseAttachmentFolder there.");
+        if (host.Parts.Files is not { } files) return Refuse(Status403Forbidden, "It has no storage for attachments.");
         if (!Attachment.TryParse(context.GetRouteValue("file") as string, provider: null, out var file))
             return Refuse(Status400BadRequest, "The address has no reference to a file.");
-        var number = context.GetRouteValue("piece") as string ?? "0";
-        if (!int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var piece) || piece >= files.PiecesOf(room, file).Count)
+        var (number, count) = (context.GetRouteValue("piece") as string ?? "0", files.PiecesOf(room, file).Count);
+        if (!int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var piece) || piece >= count)
             return Refuse(Status400BadRequest, "The file has no such piece.");
         return await answer(new FileRequest(context, files, room, file, user?.Person, piece)).ConfigureAwait(false);
     }

@@ -5,8 +5,8 @@ using Scuttlegen.Storage;
 namespace Scuttlegen.Rooms;
 
 /// <summary>
-/// The attachments of a host. The storage holds only verified pieces, under the keys <c>room/reference/piece</c>. The reservations are in the
-/// host's database. Several threads may call this class at a time.
+/// The attachments of a host. The storage holds only verified pieces, under the keys <c>room/reference/piece</c>. The reservations are
+/// in the host's database. Several threads may call this class at a time.
 /// </summary>
 internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLimits limits, TimeProvider time)
 {
@@ -67,7 +67,8 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
 
     private static string PrefixOf(string room, Attachment file) => $"{room}/{file}/";
 
-    private static string KeyOf(string room, Attachment file, int piece) => PrefixOf(room, file) + piece.ToString(CultureInfo.InvariantCulture);
+    private static string KeyOf(string room, Attachment file, int piece) =>
+        PrefixOf(room, file) + piece.ToString(CultureInfo.InvariantCulture);
 
     /// <param name="room">The room.</param>
     /// <param name="file">The file.</param>
@@ -107,7 +108,8 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
             return await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)
                 ? bytes
                 : throw new AttachmentUnavailableException(
-                    AttachmentUnavailableReason.Damaged, $"The stored piece '{KeyOf(room, File, piece)}' is damaged. Restore it from a backup.");
+                    AttachmentUnavailableReason.Damaged,
+                    $"The stored piece '{KeyOf(room, File, piece)}' is damaged. Restore it from a backup.");
         }
     }
 }

@@ -4,8 +4,8 @@ using System.ComponentModel;
 namespace Scuttlegen.Attachments;
 
 /// <summary>
-/// The pieces of one file, wherever they are kept, and their verification. Devices and hosts derive from this class; applications do not use
-/// it. Several threads may call it at a time.
+/// The pieces of one file, wherever they are kept, and their verification. Devices and hosts derive from this class; applications do not
+/// use it. Several threads may call it at a time.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class AttachmentPieces

@@ -50,7 +50,7 @@ public sealed class AttachmentStore
     /// <param name="file">The file.</param>
     /// <param name="progress">Gets the share that is here, from 0 to 1.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <exception cref="AttachmentUnavailableException">A piece is not available. Those that are here stay pinned, so call again.</exception>
+    /// <exception cref="AttachmentUnavailableException">A piece is not available. The others stay pinned, so call again.</exception>
     /// <exception cref="IOException">The storage has failed, or <see cref="StoreOptions.MaxAttachmentBytes"/> leaves no room.</exception>
     /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
     public async Task PinAsync(Attachment file, IProgress<double>? progress = null, CancellationToken cancellationToken = default)
@@ -90,7 +90,8 @@ public sealed class AttachmentStore
     /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
     public Task WhenUploadedAsync(Attachment file, IProgress<double>? progress = null, CancellationToken cancellationToken = default) =>
         _server is null
-            ? throw new InvalidOperationException("The store has no host for attachments. Open it with a RoomSet, or call UseAttachmentHost.")
+            ? throw new InvalidOperationException(
+                "The store has no host for attachments. Open it with a RoomSet, or call UseAttachmentHost.")
             : _uploader.WhenSentAsync(file, progress, cancellationToken);
 
     private Task WhenReadyAsync(CancellationToken cancellationToken)

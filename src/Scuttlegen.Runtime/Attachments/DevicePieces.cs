@@ -33,7 +33,8 @@ internal sealed class DevicePieces(Attachment file, FileCache cache, IAttachment
     public override async Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken)
     {
         byte[]? bytes = null;
-        await TryCacheAsync(async () => bytes = await ReadCachedAsync(piece, cancellationToken).ConfigureAwait(false)).ConfigureAwait(false);
+        await TryCacheAsync(async () => bytes = await ReadCachedAsync(piece, cancellationToken).ConfigureAwait(false))
+            .ConfigureAwait(false);
         if (bytes is not null && await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)) return bytes;
         if (server is null) throw bytes is null ? NotHere() : Damaged("This device's copy");
         bytes = await server.ReadPieceAsync(File, piece, cancellationToken).ConfigureAwait(false);
@@ -55,7 +56,8 @@ internal sealed class DevicePieces(Attachment file, FileCache cache, IAttachment
     /// <param name="pieces">The pieces.</param>
     /// <param name="transfer">Transfers a piece.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    public async Task ForEachAsync(IEnumerable<int> pieces, Func<int, CancellationToken, Task> transfer, CancellationToken cancellationToken)
+    public async Task ForEachAsync(
+        IEnumerable<int> pieces, Func<int, CancellationToken, Task> transfer, CancellationToken cancellationToken)
     {
         var firstOfChunks = Layout.FirstPieceOf(0);
         foreach (var piece in pieces.Where(piece => piece < firstOfChunks)) await transfer(piece, cancellationToken).ConfigureAwait(false);

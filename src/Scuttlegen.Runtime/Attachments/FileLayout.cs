@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace Scuttlegen.Attachments;
 
 /// <summary>
-/// The hash tree of a file, whose shape follows from its length. Level 0 holds the chunks. Each further level holds the hashes of the blocks
-/// of the level below, until one block is left. A level is stored and sent in pieces. They are numbered from the top level down.
+/// The hash tree of a file, whose shape follows from its length. Level 0 holds the chunks. Each further level holds the hashes of the
+/// blocks below it, until one block is left. A level is stored and sent in pieces. They are numbered from the top level down.
 /// </summary>
 internal sealed class FileLayout
 {

@@ -31,7 +31,7 @@ internal sealed record FileRecord(Attachment? File, long UsedAt, bool IsPinned, 
     }
 }
 
-/// <summary>How far the upload of a file is. A file stays on the device unless that is <see cref="None"/>. The numbers are stored.</summary>
+/// <summary>How far the upload of a file is. Only with <see cref="None"/> may it be evicted. The numbers are stored.</summary>
 [Flags]
 internal enum UploadState
 {

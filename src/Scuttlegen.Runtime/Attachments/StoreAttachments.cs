@@ -18,7 +18,8 @@ internal sealed class StoreAttachments<TState> : IStoreService
                 ?? throw new InvalidOperationException($"Attachments need a storage that implements {nameof(IKeyValueStorage)}.");
             var options = driver.Options;
             var cache = new FileCache(values, options.MaxAttachmentBytes, options.TimeProvider, logger);
-            var uploader = new Uploader(cache, options.AttachmentServer, new AttachmentOwner<TState>(driver, sync), options.TimeProvider, logger);
+            var owner = new AttachmentOwner<TState>(driver, sync);
+            var uploader = new Uploader(cache, options.AttachmentServer, owner, options.TimeProvider, logger);
 
             // With the lock, either closing finds the uploader, or it is never started.
             driver.Use(replica =>

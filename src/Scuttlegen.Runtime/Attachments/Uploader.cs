@@ -164,7 +164,8 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             var isDue = server is not null && (isSettled || IsUnsent(cached.Record.Upload));
             if (isSettled && isOld && !IsNamed(cached) && !owner.MayName(file)) await ForgetAsync(cached).ConfigureAwait(false);
             else if (isDue && cache.Now >= AttemptAt(file).RetryAt) await TrySendAsync(cached, isSettled, stop).ConfigureAwait(false);
-            if (IsOwed(cached)) next = Math.Min(next, isDue && AttemptAt(file).RetryAt is > 0 and var at ? at : cache.Now + HourInMilliseconds);
+            if (!IsOwed(cached)) continue;
+            next = Math.Min(next, isDue && AttemptAt(file).RetryAt is > 0 and var at ? at : cache.Now + HourInMilliseconds);
         }
 
         Publish();
@@ -181,7 +182,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         HashSet<Attachment> named;
         lock (_gate) named = [.. _named];
         foreach (var cached in cache.List().Where(cached => cached.Record.File is { } file && named.Contains(file)))
-            await cache.UpdateAsync(cached, static record => record with { Upload = UploadState.Owed | UploadState.Named }).ConfigureAwait(false);
+            await SetAsync(cached, static _ => UploadState.Owed | UploadState.Named).ConfigureAwait(false);
         lock (_gate) _named.ExceptWith(named);
     }
 
@@ -231,14 +232,15 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         for (var before = -1; await host.ReserveAsync(file, stop).ConfigureAwait(false) is [var first, ..] missing; before = first)
         {
             if (first <= before || missing.Any(piece => piece < 0 || piece >= pieces.Count))
-                throw new AttachmentUnavailableException(AttachmentUnavailableReason.Refused, "The host does not keep the pieces of the file.");
+                throw new AttachmentUnavailableException(AttachmentUnavailableReason.Refused, "The host does not keep the pieces.");
             await SetAsync(cached, static state => state & ~UploadState.Sent).ConfigureAwait(false);
             var sent = first;
             await pieces.ForEachAsync(missing, SendPieceAsync, stop).ConfigureAwait(false);
 
             async Task SendPieceAsync(int piece, CancellationToken token)
             {
-                await host.WritePieceAsync(file, piece, await pieces.ReadAsync(piece, token).ConfigureAwait(false), token).ConfigureAwait(false);
+                var bytes = await pieces.ReadAsync(piece, token).ConfigureAwait(false);
+                await host.WritePieceAsync(file, piece, bytes, token).ConfigureAwait(false);
                 Note(file, _ => new Attempt(Share: (double)++sent / (pieces.Count + 1)));
             }
         }
@@ -268,7 +270,8 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
     {
         lock (_gate)
         {
-            var files = cache.List().Select(static cached => cached.Record).Where(IsPending).Select(static record => record.File!.Value).ToHashSet();
+            var files = cache.List().Select(static cached => cached.Record).Where(IsPending).Select(static record => record.File!.Value)
+                .ToHashSet();
             var before = _pending;
             _pending = (files.Count, files.Select(file => AttemptAt(file).Refusal?.Message).FirstOrDefault(static why => why is not null));
             Signal();
@@ -276,12 +279,14 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         }
 
         bool IsPending(FileRecord record) => record.File is { } file
-            && (IsUnsent(record.Upload) || _named.Contains(file) || (record.Upload.HasFlag(UploadState.Named) && !_rejected.Files.Contains(file)));
+            && (IsUnsent(record.Upload) || _named.Contains(file)
+                || (record.Upload.HasFlag(UploadState.Named) && !_rejected.Files.Contains(file)));
     }
 
     private void Signal() =>
         Interlocked.Exchange(ref _changed, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
 
     /// <summary>How far the upload of a file has come, and when it is tried again after a failure.</summary>
-    private sealed record Attempt(double Share = 0, long RetryAt = 0, TimeSpan Pause = default, AttachmentUnavailableException? Refusal = null);
+    private sealed record Attempt(
+        double Share = 0, long RetryAt = 0, TimeSpan Pause = default, AttachmentUnavailableException? Refusal = null);
 }

@@ -63,9 +63,12 @@ public readonly record struct Attachment : ICborCodec<Attachment>, ISpanParsable
 
     /// <summary>Reads what <see cref="ToString"/> has written.</summary>
     /// <exception cref="FormatException">The text is no reference to a file.</exception>
-    public static Attachment Parse(string s, IFormatProvider? provider = null) => Parse(s.AsSpan(), provider);
+    public static Attachment Parse(string s) => Parse(s.AsSpan(), provider: null);
 
-    /// <inheritdoc cref="Parse(string, IFormatProvider?)"/>
+    /// <inheritdoc cref="Parse(string)"/>
+    public static Attachment Parse(string s, IFormatProvider? provider) => Parse(s);
+
+    /// <inheritdoc cref="Parse(string)"/>
     public static Attachment Parse(ReadOnlySpan<char> s, IFormatProvider? provider) => TryParse(s, provider, out var file)
         ? file
         : throw new FormatException($"A reference to a file has {2 * PlainSize} or {2 * EncryptedSize} hexadecimal digits.");
@@ -93,14 +96,15 @@ public readonly record struct Attachment : ICborCodec<Attachment>, ISpanParsable
 
     internal static bool MayBeIn(ReadOnlySpan<byte> bytes) => bytes.IndexOf(Marker) >= 0;
 
-    /// <summary>Finds the references in encoded actions or states, at any depth and in any codec. A false match only keeps a file.</summary>
+    /// <summary>Finds the references in encoded actions or states, whatever their codecs. A false match only keeps a file.</summary>
     internal static void FindAll(ReadOnlySpan<byte> bytes, ISet<Attachment> found)
     {
         for (int at; (at = bytes.IndexOf(Marker)) >= 0; bytes = bytes[(at + MarkerSize)..])
         {
             // The byte before the marker is the length of the byte string.
             var size = at == 0 ? 0 : bytes[at - 1];
-            if (size > MarkerSize && at + size <= bytes.Length && TryRead(bytes[(at + MarkerSize)..(at + size)]) is { } file) found.Add(file);
+            if (size > MarkerSize && at + size <= bytes.Length && TryRead(bytes[(at + MarkerSize)..(at + size)]) is { } file)
+                found.Add(file);
         }
     }
 

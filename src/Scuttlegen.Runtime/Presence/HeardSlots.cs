@@ -31,7 +31,7 @@ internal sealed class HeardSlots
     public PresenceRecord? FindLaterEpoch(PresenceRecord record) =>
         _authors.TryGetValue(record.Source, out var author) && author.Epoch > record.Epoch ? author.Slots.Values.First().Record : null;
 
-    /// <summary>Takes a record that <see cref="IsNewer"/> and verified. If there is no room, a known author displaces an unknown one.</summary>
+    /// <summary>Takes a verified record that <see cref="IsNewer"/>. Without room, a known author displaces an unknown one.</summary>
     /// <returns>Whether the slot was not in use before; <see langword="null"/> if there is no room.</returns>
     public bool? Add(PresenceRecord record, bool isKnown, TimeSpan now)
     {

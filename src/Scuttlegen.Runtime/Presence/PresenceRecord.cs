@@ -2,7 +2,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Sync;
 
-/// <summary>The whole value of one slot, as it travels. Of two records for a slot, the higher epoch wins, then the higher counter.</summary>
+/// <summary>The whole value of one slot, as it travels. Of two records, the higher epoch wins, then the higher counter.</summary>
 /// <param name="Source">The author.</param>
 /// <param name="Epoch">Names one opening of the author's store. A later opening has a higher epoch.</param>
 /// <param name="Counter">Counts the records of the epoch.</param>
@@ -55,7 +55,7 @@ internal sealed record PresenceRecord(Source Source, ulong Epoch, ulong Counter,
         return writer.Written.ToArray();
     }
 
-    /// <summary>The bytes that the author signs: <c>["scuttlegen presence 1", store id, source, epoch, counter, slot, key, body]</c>.</summary>
+    /// <summary>What the author signs: <c>["scuttlegen presence 1", store id, source, epoch, counter, slot, key, body]</c>.</summary>
     public ReadOnlySpan<byte> GetSignedBytes(StoreId store)
     {
         var writer = new CborWriter(new byte[FieldSize.Small + FieldSize.FormatName + FieldSize.StoreId + MaxFieldBytes + Body.Length]);

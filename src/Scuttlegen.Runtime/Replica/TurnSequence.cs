@@ -71,7 +71,7 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
         return _storing = replica.TakeOutput();
     }
 
-    /// <summary>Takes the frames that may be sent while the turn is being stored. If nobody does, <see cref="Stored"/> returns them.</summary>
+    /// <summary>Takes the frames that may be sent while the turn is stored. Otherwise <see cref="Stored"/> returns them.</summary>
     public (Source? Peer, byte[] Frame)[] TakeEarlyFrames()
     {
         if (_storing is not { HasEarlyFrames: true } output) return [];

@@ -21,7 +21,8 @@ public static class PresenceExtensions
         where T : IGossipAction<T>
     {
         ArgumentNullException.ThrowIfNull(store);
-        var presence = (store as ISyncedStore)?.Presence ?? throw new ArgumentException("Only generated stores have presence.", nameof(store));
+        var presence = (store as ISyncedStore)?.Presence
+            ?? throw new ArgumentException("Only generated stores have presence.", nameof(store));
         presence.ThrowIfClosed();
         return new PresenceSlot<T>(presence, value);
     }

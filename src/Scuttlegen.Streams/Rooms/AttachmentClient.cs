@@ -33,7 +33,7 @@ internal sealed class AttachmentClient : IDisposable
         _http = configure is null ? OfAllStores : new(() => CreateClient(configure), LazyThreadSafetyMode.PublicationOnly);
     }
 
-    /// <summary>Returns the ticket of the device's connection, if it is connected. Without this function, requests have no ticket.</summary>
+    /// <summary>Returns the ticket of the device's connection, if it is connected. Without it, requests have no ticket.</summary>
     public Func<string?>? GetTicket { get; init; }
 
     /// <param name="name">The room's name; <see langword="null"/> if the address has it.</param>
@@ -125,7 +125,8 @@ internal sealed class AttachmentClient : IDisposable
         {
             var answer = await client.SendAsync(HttpMethod.Post, $"{path}/{file}", content: null, cancellationToken).ConfigureAwait(false);
             var words = Encoding.ASCII.GetString(answer).Split(' ');
-            var pieces = words[1..].Select(static word => int.TryParse(word, CultureInfo.InvariantCulture, out var piece) ? piece : -1).ToList();
+            var pieces = words[1..].Select(static word => int.TryParse(word, CultureInfo.InvariantCulture, out var piece) ? piece : -1)
+                .ToList();
             return words[0] == Missing && !pieces.Contains(-1)
                 ? pieces
                 : throw new AttachmentUnavailableException(Offline, "The answer is not that of a host for attachments.");

@@ -45,7 +45,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     /// <summary>Whether the key was proved on the present connection, and the host has not refused it.</summary>
     public bool IsConnected { get; private set; }
 
-    /// <summary>Shows in HTTP requests that they come from this device: the present connection's challenge, if there is a connection.</summary>
+    /// <summary>The challenge of the present connection, if any. It shows that an HTTP request comes from this device.</summary>
     public string? Ticket
     {
         get

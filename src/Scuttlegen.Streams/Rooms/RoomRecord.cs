@@ -5,7 +5,7 @@ namespace Scuttlegen.Rooms;
 /// <summary>What a device remembers of a room, as the CBOR array <c>[genesis, version, pending or -1, rejected]</c>.</summary>
 /// <param name="Genesis">The room's genesis.</param>
 /// <param name="Version">The host's version with which the device has last caught up; empty if there is none.</param>
-/// <param name="Pending">How many updates and files were pending when the room was closed; <see cref="Unknown"/> until it is closed.</param>
+/// <param name="Pending">How many updates and files were pending at closing; <see cref="Unknown"/> until it is closed.</param>
 /// <param name="Rejected">How many rejected updates were not dismissed then.</param>
 internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, int Rejected)
 {

@@ -124,8 +124,8 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the rooms of this device, open or closed, with their numbers of pending updates and files, and of rejected updates that are not
-    /// dismissed. Works offline.
+    /// Lists the rooms of this device, open or closed, with their numbers of pending updates and files, and of rejected updates that
+    /// are not dismissed. Works offline.
     /// </summary>
     /// <exception cref="IOException">A storage cannot be opened.</exception>
     public async Task<ImmutableArray<(string Room, int Pending, int Rejected)>> ListAsync(CancellationToken cancellationToken = default)
@@ -137,8 +137,10 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
             // After a crash, only the log knows the numbers.
             if (room is { Store: null, Record.Pending: RoomRecord.Unknown })
                 await (await room.LeaseAsync(cancellationToken).ConfigureAwait(false)).DisposeAsync().ConfigureAwait(false);
-            if (room.Store?.Sync.Status is { } status) list.Add((room.Name, status.PendingCount + status.PendingFiles, status.Rejected.Length));
-            else if (room.Record is { } record) list.Add((room.Name, Math.Max(record.Pending, 0), record.Rejected));
+            if (room.Store?.Sync.Status is { } status)
+                list.Add((room.Name, status.PendingCount + status.PendingFiles, status.Rejected.Length));
+            else if (room.Record is { } record)
+                list.Add((room.Name, Math.Max(record.Pending, 0), record.Rejected));
         }
 
         return list.DrainToImmutable();

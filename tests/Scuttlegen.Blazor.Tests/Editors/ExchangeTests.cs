@@ -87,6 +87,21 @@ public sealed class ExchangeTests : IAsyncLifetime
     }
 
     [Fact]
+    public void Keys_that_follow_an_undo_before_its_answer_keep_their_order()
+    {
+        _store.Insert(0, "one two");
+        var box = NewBox();
+        box.Type(0, 3, "");
+        box.Settle();
+        box.Call("run", """["undo"]""");
+        box.Type(4, 0, " thr");
+        box.Settle();
+        box.Type(box.Caret, 0, "ee");
+        box.Settle();
+        Assert.Equal("one two three", Stored);
+    }
+
+    [Fact]
     public void Thousands_of_scattered_characters_can_be_deleted_at_once()
     {
         for (var i = 0; i < 6000; i++) _store.Insert(i / 2, "x");

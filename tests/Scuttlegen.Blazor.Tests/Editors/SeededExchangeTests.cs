@@ -29,7 +29,8 @@ public sealed class SeededExchangeTests
 
             // A letter stays if its insertion was accepted, and no deletion of it.
             var accepted = log.Where(static entry => !entry.IsRejected).ToList();
-            var expected = accepted.SelectMany(static entry => LettersOf(entry.Edit.Text)).Except(accepted.SelectMany(static e => e.Deleted));
+            var expected = accepted.SelectMany(static entry => LettersOf(entry.Edit.Text))
+                .Except(accepted.SelectMany(static entry => entry.Deleted));
             var text = peers[0].Read().Text!.ToString();
             Assert.Equal($"Seed {seed}: {string.Concat(expected.Order())}", $"Seed {seed}: {string.Concat(LettersOf(text).Order())}");
             typing.AssertAllShow(text, seed);
@@ -185,7 +186,8 @@ public sealed class SeededExchangeTests
         {
             dot = new Dot(_source, ++_sequence, 0);
             var own = dot;
-            log.Add(new Entry(edit, dot, edit.DeletedCount == 0 ? [] : [.. _seen.SelectMany(text => FindDeleted(text, edit, own)).Distinct()]));
+            var deleted = edit.DeletedCount == 0 ? [] : _seen.SelectMany(text => FindDeleted(text, edit, own));
+            log.Add(new Entry(edit, dot, [.. deleted.Distinct()]));
             _text = _text.Apply(edit, dot);
             return null;
         }

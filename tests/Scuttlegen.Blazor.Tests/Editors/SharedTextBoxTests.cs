@@ -97,7 +97,6 @@ public sealed class SharedTextBoxTests(Chromium chromium) : IAsyncLifetime
                     box.setRangeText(text, box.value.length, box.value.length, 'end');
                     box.dispatchEvent(new Event('input'));
                 }
-                document.querySelector('button').focus();
                 document.querySelector('button').click();
             }
             """,

@@ -86,7 +86,8 @@ public sealed class ChangesSinceTests
 
     private static List<TextChange> DrawChanges(string text, Random random)
     {
-        var places = Enumerable.Range(0, text.Length + 1).Where(index => index == text.Length || !char.IsLowSurrogate(text[index])).ToList();
+        var places = Enumerable.Range(0, text.Length + 1).Where(index => index == text.Length || !char.IsLowSurrogate(text[index]))
+            .ToList();
         var changes = new List<TextChange>();
         for (var at = random.Next(places.Count); at < places.Count && changes.Count < 3; at += random.Next(6))
         {

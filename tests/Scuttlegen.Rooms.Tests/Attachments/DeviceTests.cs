@@ -61,7 +61,8 @@ public sealed class DeviceTests
         Attachment.Write(ref writer, file);
         Assert.Equal($"5830f5736366696c6501{Text}", Convert.ToHexStringLower(writer.Written));
         Assert.Equal(($"\"{Text}\"", file), (JsonSerializer.Serialize(file), Attachment.Parse(Text)));
-        Assert.All(["", "00", Text + "00", Text[..^16] + "ffffffffffffffff"], static text => Assert.False(Attachment.TryParse(text, null, out _)));
+        Assert.All(
+            ["", "00", Text + "00", Text[..^16] + "ffffffffffffffff"], static text => Assert.False(Attachment.TryParse(text, null, out _)));
     }
 
     [Theory]
@@ -112,7 +113,8 @@ public sealed class DeviceTests
 
         // The device's own copy is verified too, and fetched again.
         Assert.Null(await bob.TryReadAsync(file));
-        foreach (var key in storage.Values.Keys.Where(static key => key.Contains("/piece/", StringComparison.Ordinal))) storage.Values[key][0]++;
+        foreach (var key in storage.Values.Keys.Where(static key => key.Contains("/piece/", StringComparison.Ordinal)))
+            storage.Values[key][0]++;
         Assert.Equal(Draw(2 * Piece), await bob.ReadAsync(file));
     }
 
@@ -229,7 +231,8 @@ public sealed class DeviceTests
         return file;
     }
 
-    private ValueTask<PlainSiteStore> OpenAsync(DeviceStorage? storage = null, int? key = null, Func<StoreOptions, StoreOptions>? configure = null) =>
+    private ValueTask<PlainSiteStore> OpenAsync(
+        DeviceStorage? storage = null, int? key = null, Func<StoreOptions, StoreOptions>? configure = null) =>
         PlainSiteStore.OpenAsync(options =>
         {
             options = options with { Genesis = Genesis, AttachmentServer = _server, TimeProvider = _calendar };

@@ -70,7 +70,8 @@ internal class CrashingValues : IKeyValueStorage
         return Change(key, () => Values[key] = value.ToArray());
     }
 
-    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default) => Change(key, () => Values.Remove(key, out _));
+    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default) =>
+        Change(key, () => Values.Remove(key, out _));
 
     private T Check<T>(T result) => HasCrashed ? throw new IOException("The process has crashed.") : result;
 

@@ -86,7 +86,8 @@ public sealed class HostTests : IAsyncDisposable
         Assert.Equal("missing 0 1 2", await ReserveAsync());
         Assert.Equal(HttpStatusCode.Conflict, await PutAsync(1, pieces[1]));
         Assert.Equal((HttpStatusCode.NoContent, HttpStatusCode.NoContent), (await PutAsync(0, pieces[0]), await PutAsync(0, pieces[0])));
-        foreach (var wrong in (byte[][])[pieces[0], pieces[2], pieces[1][..^1], [.. pieces[1], 0], [.. pieces[1][..^1], (byte)~pieces[1][^1]]])
+        byte[][] others = [pieces[0], pieces[2], pieces[1][..^1], [.. pieces[1], 0], [.. pieces[1][..^1], (byte)~pieces[1][^1]]];
+        foreach (var wrong in others)
             Assert.Equal(HttpStatusCode.UnprocessableEntity, await PutAsync(1, wrong));
         Assert.Equal((HttpStatusCode.BadRequest, HttpStatusCode.NoContent), (await PutAsync(3, pieces[2]), await PutAsync(2, pieces[2])));
         Assert.Equal("missing 1", await ReserveAsync());
@@ -100,9 +101,11 @@ public sealed class HostTests : IAsyncDisposable
         Assert.Contains(_company.Log.Entries, static entry => entry.Exception is AttachmentUnavailableException { Reason: Damaged });
 
         async Task<HttpStatusCode> PutAsync(int piece, byte[] bytes) =>
-            (await SendAsync(HttpMethod.Put, $"{Room}/files/{file}/{piece}", change: put => put.Content = new ByteArrayContent(bytes))).StatusCode;
+            (await SendAsync(HttpMethod.Put, $"{Room}/files/{file}/{piece}", change: put => put.Content = new ByteArrayContent(bytes)))
+                .StatusCode;
 
-        async Task<string> ReserveAsync() => await (await SendAsync(HttpMethod.Post, $"{Room}/files/{file}")).Content.ReadAsStringAsync(Soon);
+        async Task<string> ReserveAsync() =>
+            await (await SendAsync(HttpMethod.Post, $"{Room}/files/{file}")).Content.ReadAsStringAsync(Soon);
     }
 
     [Fact]
@@ -124,7 +127,8 @@ public sealed class HostTests : IAsyncDisposable
         await AssertAsync(403, HttpMethod.Get, $"..%2F{Room}/files/{file}", Token("eve"));
         await AssertAsync(400, HttpMethod.Get, "mill/files/..%2Fharbour", Token("eve"));
         await AssertAsync(401, HttpMethod.Get, $"{Room}/files/{file}", "nonsense");
-        using var ofForm = await SendAsync(HttpMethod.Post, $"{Room}/files/{file}", change: static r => r.Headers.Remove("X-Requested-With"));
+        using var ofForm = await SendAsync(
+            HttpMethod.Post, $"{Room}/files/{file}", change: static r => r.Headers.Remove("X-Requested-With"));
         Assert.Equal(HttpStatusCode.BadRequest, ofForm.StatusCode);
 
         // The sign-in of a removed device reads nothing more. Another device with a sign-in of the same age does.
@@ -176,7 +180,7 @@ public sealed class HostTests : IAsyncDisposable
         Assert.Equal((HttpStatusCode.PartialContent, type), (part.StatusCode, part.Content.Headers.ContentType?.MediaType));
         Assert.Equal(content[(Piece - 5)..], await part.Content.ReadAsByteArrayAsync(Soon));
         Assert.Equal(["nosniff"], part.Headers.GetValues("X-Content-Type-Options"));
-        Assert.Equal(type.StartsWith("app", StringComparison.Ordinal) ? "attachment" : null, part.Content.Headers.ContentDisposition?.DispositionType);
+        Assert.Equal(type == "application/octet-stream" ? "attachment" : null, part.Content.Headers.ContentDisposition?.DispositionType);
         Assert.Equal(HttpStatusCode.RequestedRangeNotSatisfiable, (await GetAsync(content.Length, null)).StatusCode);
 
         Task<HttpResponseMessage> GetAsync(long from, long? to) =>

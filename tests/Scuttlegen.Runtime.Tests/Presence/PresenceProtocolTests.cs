@@ -64,7 +64,7 @@ public sealed class PresenceProtocolTests
     {
         var network = new PresenceNetwork();
         for (var number = 1; number <= 4; number++) network.Start(number);
-        var slots = Enumerable.Range(0, users).Select(user => (Peer: network[1 + (user % 4)], Slot: network[1 + (user % 4)].Join(""))).ToList();
+        var slots = Enumerable.Range(0, users).Select(user => network[1 + (user % 4)]).Select(peer => (peer, peer.Join(""))).ToList();
         for (var move = 0; move < 500; move++)
         {
             if (move == 100) network.Sent.Clear();
@@ -118,7 +118,8 @@ public sealed class PresenceProtocolTests
     {
         var network = Star(users: 2);
         var genuine = network.Sent.First(static sent => sent.From == 2).Record;
-        network[1].Receive(genuine with { Counter = 1000 }, genuine with { Epoch = 1000 }, genuine with { Counter = 9, Signature = default });
+        network[1].Receive(
+            genuine with { Counter = 1000 }, genuine with { Epoch = 1000 }, genuine with { Counter = 9, Signature = default });
         network[2].Set("moved");
         network.Run(100);
         Assert.Equal("moved", network[3].Sees);
