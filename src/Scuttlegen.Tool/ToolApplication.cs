@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Scuttlegen.Sqlite;
+using Scuttlegen.Tool.Files;
 using Scuttlegen.Tool.Keys;
 using Scuttlegen.Tool.Logs;
 using Scuttlegen.Tool.Serving;
@@ -82,6 +83,12 @@ internal static partial class ToolApplication
             log.AddCommand<DiffCommand>("diff").WithData(terminal).WithDescription("Says which updates only one of two logs has.");
             log.AddCommand<RecoverCommand>("recover").WithData(terminal)
                 .WithDescription("Makes a damaged log usable: keeps what is intact, and the damaged file under another name.");
+        });
+        configuration.AddBranch("files", files =>
+        {
+            files.SetDescription("Lists and checks the attachments in the folder of a room host.");
+            files.AddCommand<ListFilesCommand>("list").WithData(terminal).WithDescription("Lists the attachments, without reading them.");
+            files.AddCommand<VerifyFilesCommand>("verify").WithData(terminal).WithDescription("Lists them, and checks all their bytes.");
         });
         configuration.AddBranch("keys", keys =>
         {

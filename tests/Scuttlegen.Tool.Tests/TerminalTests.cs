@@ -14,6 +14,7 @@ public sealed class TerminalTests : IDisposable
 
     [Theory]
     [InlineData("log")]
+    [InlineData("files")]
     [InlineData("keys")]
     [InlineData("genesis")]
     public async Task A_group_without_a_command_is_a_mistake_of_the_command_line(string group)
