@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Installs programs that tests need besides the SDK, if they are missing and the distribution has apt.
+# Installs programs that tests need besides the SDK, if they are missing and the distribution has apt. SeaweedFS needs micromamba.
 #   eng/install-tools.sh nats-server chromium
 set -euo pipefail
+cd "$(dirname "$0")/.."
 
 has() { PATH="$PATH:/usr/sbin" command -v "$1" >/dev/null; }
 
@@ -19,6 +20,7 @@ missing_packages() {
     firefox) has firefox-esr || has firefox || echo firefox-esr ;;
     # The build of Scuttlegen.Browser fetches libsodium with it.
     npm) has npm || echo npm ;;
+    seaweedfs) ;; # Debian lacks it: see install_seaweedfs.
     # For native programs.
     linker)
       has clang || has gcc || echo gcc libc6-dev
@@ -30,6 +32,19 @@ missing_packages() {
       ;;
   esac
 }
+
+# The tests of S3 look for it in this folder, and then on the PATH. Its options change between versions.
+install_seaweedfs() {
+  if [ -x artifacts/seaweedfs/bin/weed ] || has weed; then return; fi
+  if ! has micromamba; then
+    echo "Missing: seaweedfs; install micromamba, or put weed on the PATH. Tests that need it are skipped." >&2
+    return
+  fi
+  echo "Installing from conda-forge: seaweedfs"
+  micromamba create --yes --quiet --prefix "$PWD/artifacts/seaweedfs" --override-channels --channel conda-forge seaweedfs=4.18 >/dev/null
+}
+
+case " $* " in *" seaweedfs "*) install_seaweedfs ;; esac
 
 missing="$(for tool in "$@"; do missing_packages "$tool"; done | sort -u | tr '\n' ' ')"
 if [ -z "$missing" ]; then exit 0; fi

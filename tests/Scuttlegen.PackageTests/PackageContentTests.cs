@@ -54,6 +54,7 @@ public sealed class PackageContentTests(Packages packages)
             "Scuttlegen.Nats",
             "Scuttlegen.Rooms",
             "Scuttlegen.Runtime",
+            "Scuttlegen.S3",
             "Scuttlegen.Sqlite",
             "Scuttlegen.Streams",
             "Scuttlegen.Templates",
@@ -78,6 +79,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
     [InlineData("Scuttlegen.Rooms")]
+    [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Streams")]
     [InlineData("Scuttlegen.Testing")]
@@ -106,6 +108,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Encryption", "NSec.Cryptography", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Inspector", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Nats", "Microsoft.Extensions.Logging.Abstractions", "NATS.Client.Core", "NATS.Client.JetStream", "Scuttlegen.Runtime")]
+    [InlineData("Scuttlegen.S3", "AWSSDK.S3", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Sqlite", "Microsoft.Data.Sqlite", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Streams", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.AspNetCore", "OpenTelemetry.Api.ProviderBuilderExtensions", "Scuttlegen.Inspector", "Scuttlegen.Streams")]
@@ -132,6 +135,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Encryption")]
     [InlineData("Scuttlegen.Inspector")]
     [InlineData("Scuttlegen.Nats")]
+    [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Streams")]
     public void The_runtime_comes_in_the_same_version_and_with_its_generators(string package)
@@ -154,6 +158,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
     [InlineData("Scuttlegen.Rooms")]
+    [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Streams")]
     [InlineData("Scuttlegen.Templates")]
@@ -186,6 +191,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
     [InlineData("Scuttlegen.Rooms")]
+    [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Streams")]
     [InlineData("Scuttlegen.Testing")]

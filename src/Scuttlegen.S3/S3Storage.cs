@@ -1,0 +1,171 @@
+using System.Buffers;
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text;
+using Amazon.S3;
+using Amazon.S3.Model;
+using Scuttlegen.Storage;
+
+namespace Scuttlegen.S3;
+
+/// <summary>Keeps each value in an object of an Amazon S3 bucket, or of a compatible server. Pass it to <c>UseAttachments</c>.</summary>
+/// <remarks>
+/// <para>
+/// The client needs the permissions <c>s3:GetObject</c>, <c>s3:PutObject</c>, <c>s3:DeleteObject</c> and <c>s3:ListBucket</c>. Retries and
+/// timeouts are the client's. Set its timeout, because a write that has begun cannot be cancelled. The server must show each write at once
+/// in reads and listings, and decides how durable it is.
+/// </para>
+/// <para>
+/// An object's name is the prefix and the key. Characters that servers may treat specially are percent-encoded; the keys of attachments
+/// have none. A server that maps names to paths may refuse a key with a long part between slashes, or <c>a/b</c> beside <c>a</c>.
+/// </para>
+/// </remarks>
+public sealed class S3Storage : IKeyValueStorage
+{
+    // Servers take a name that ends with a slash for a folder, so this is appended to it. No encoded key contains it.
+    private const string EndMark = "~";
+
+    private readonly IAmazonS3 _client;
+    private readonly string _bucket, _prefix;
+
+    /// <summary>Creates the storage. It sends no request yet.</summary>
+    /// <param name="client">The client. The caller disposes it.</param>
+    /// <param name="bucket">The name of a bucket that exists.</param>
+    /// <param name="keyPrefix">Begins each object's name. It is empty, or a valid key that ends with a slash: <c>photos/</c>.</param>
+    /// <exception cref="ArgumentException"><paramref name="bucket"/> is empty, or <paramref name="keyPrefix"/> is not valid.</exception>
+    public S3Storage(IAmazonS3 client, string bucket, string keyPrefix = "")
+    {
+        ArgumentNullException.ThrowIfNull(client);
+        ArgumentException.ThrowIfNullOrWhiteSpace(bucket);
+        if (keyPrefix is not "") IKeyValueStorage.CheckKey(keyPrefix);
+
+        // Else one storage would list the objects of another whose prefix is longer.
+        if (keyPrefix is [.., not '/']) throw new ArgumentException($"End the prefix with a slash: '{keyPrefix}/'.", nameof(keyPrefix));
+        (_client, _bucket, _prefix) = (client, bucket, keyPrefix);
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
+    {
+        var name = NameOf(key);
+        try
+        {
+            using var response = await _client.GetObjectAsync(_bucket, name, cancellationToken).ConfigureAwait(false);
+            const int TooLong = IKeyValueStorage.MaxValueBytes + 1;
+            using var buffer = MemoryPool<byte>.Shared.Rent(TooLong);
+            var length = await response.ResponseStream
+                .ReadAtLeastAsync(buffer.Memory, TooLong, throwOnEndOfStream: false, cancellationToken).ConfigureAwait(false);
+            return length < TooLong ? buffer.Memory[..length].ToArray() : throw new InvalidDataException("It is longer than any value.");
+        }
+        catch (AmazonS3Exception missing) when (missing.ErrorCode == "NoSuchKey")
+        {
+            // The status 404 alone could also mean that the bucket is missing.
+            return null;
+        }
+        catch (Exception failure) when (IsFailure(failure, cancellationToken))
+        {
+            throw Failed("read", name, failure);
+        }
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)
+    {
+        var name = NameOf(key);
+        IKeyValueStorage.CheckValue(value);
+        cancellationToken.ThrowIfCancellationRequested();
+        var bytes = MemoryMarshal.TryGetArray(value, out var segment) ? segment : value.ToArray();
+        using var content = new MemoryStream(bytes.Array!, bytes.Offset, bytes.Count, writable: false);
+        var request = new PutObjectRequest
+        {
+            BucketName = _bucket,
+            Key = name,
+            InputStream = content,
+            ContentType = "application/octet-stream",
+        };
+        await ChangeAsync("written", name, () => _client.PutObjectAsync(request, CancellationToken.None)).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default)
+    {
+        var name = NameOf(key);
+        cancellationToken.ThrowIfCancellationRequested();
+        await ChangeAsync("deleted", name, () => _client.DeleteObjectAsync(_bucket, name, CancellationToken.None)).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default)
+    {
+        if (prefix is not "") IKeyValueStorage.CheckKey(prefix);
+
+        // SeaweedFS 4.18 leaves names out of later pages if the prefix does not end with a slash. So the rest is compared here.
+        var encoded = Encode(prefix);
+        var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = _prefix + encoded[..(encoded.LastIndexOf('/') + 1)] };
+        List<string> keys = [];
+        try
+        {
+            await foreach (var page in _client.Paginators.ListObjectsV2(request).Responses
+                .WithCancellation(cancellationToken).ConfigureAwait(false))
+            {
+                keys.AddRange((page.S3Objects ?? []).Select(found => KeyOf(found.Key)).OfType<string>());
+            }
+        }
+        catch (Exception failure) when (IsFailure(failure, cancellationToken))
+        {
+            throw Failed("listed", request.Prefix, failure);
+        }
+
+        // Encoding changes the order, and not every server sorts.
+        return [.. keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal)];
+    }
+
+    // The client's exceptions have no common base. A timeout can arrive as a cancellation.
+    private static bool IsFailure(Exception exception, CancellationToken cancellationToken) =>
+        exception is not OperationCanceledException || !cancellationToken.IsCancellationRequested;
+
+    /// <summary>Keeps letters, digits, hyphens, underscores, and slashes that end a part. A key's prefix encodes to a prefix.</summary>
+    private static string Encode(string key)
+    {
+        var name = new StringBuilder(key.Length);
+        foreach (var letter in key)
+        {
+            var endsPart = letter == '/' && name.Length > 0 && name[^1] != '/';
+            if (endsPart || char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_') name.Append(letter);
+            else name.Append(CultureInfo.InvariantCulture, $"%{(int)letter:X2}");
+        }
+
+        return name.ToString();
+    }
+
+    private string NameOf(string key)
+    {
+        IKeyValueStorage.CheckKey(key);
+        var encoded = Encode(key);
+        return _prefix + encoded + (encoded.EndsWith('/') ? EndMark : "");
+    }
+
+    /// <summary>Returns <see langword="null"/> for a name that no key has, such as that of a folder.</summary>
+    private string? KeyOf(string name)
+    {
+        var key = Uri.UnescapeDataString(name[_prefix.Length..].Replace(EndMark, "", StringComparison.Ordinal));
+        var isValid = key.Length is > 0 and <= IKeyValueStorage.MaxKeyLength && !key.AsSpan().ContainsAnyExceptInRange('!', '~');
+        return isValid && NameOf(key) == name ? key : null;
+    }
+
+    // A change is not cancelled: the server could still make it after the caller has made a later one.
+    private async Task ChangeAsync(string verb, string name, Func<Task> change)
+    {
+        try
+        {
+            await change().ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            throw Failed(verb, name, failure);
+        }
+    }
+
+    private IOException Failed(string verb, string name, Exception failure) =>
+        new($"'{name}' in the bucket '{_bucket}' cannot be {verb}: {failure.Message}", failure);
+}
