@@ -76,6 +76,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await ALongPasteArrivesAsync(alice, bob);
         await BothTypeInATitleAsync(alice, bob);
         await ARemovedCardStaysOpenAndComesBackAsync(alice, bob);
+        foreach (var page in pages) Assert.False(await page.GetByText("Something went wrong").IsVisibleAsync());
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
@@ -193,6 +194,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
     {
         await alice.GetByText("Remove the card").ClickAsync();
         await bob.GetByRole(AriaRole.Dialog).GetByText("alice removed this card.").WaitForAsync();
+        await bob.Locator(".shared-caret").WaitForAsync(new() { State = WaitForSelectorState.Detached });
         await bob.AssertAccessibleAsync();
         await alice.GetByText("1 removed").ClickAsync();
         await alice.GetByLabel("Restore 1. Borrow tables").ClickAsync();

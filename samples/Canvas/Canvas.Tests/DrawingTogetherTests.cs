@@ -51,5 +51,6 @@ public sealed class DrawingTogetherTests(Chromium chromium)
         studio.StopServer();
         await bob.ReloadAsync();
         await NatsServer.UntilAsync(() => alice.SeesTheSameAsAsync(bob));
+        Assert.False(await bob.Page.GetByText("Something went wrong").IsVisibleAsync());
     }
 }

@@ -17,7 +17,11 @@ window.board = {
     await import('./_content/Scuttlegen.Editors/text-box.js'); // No text box may have loaded it yet.
     const files = performance.getEntriesByType('resource').map(entry => entry.name).filter(name => name.startsWith(location.origin));
     const cache = await caches.open('board');
-    await cache.addAll([...new Set([location.href, ...files])]);
+
+    // Some of these requests have failed, and fail again: those to /gossip, or all if the server has just gone.
+    const keep = urls => Promise.allSettled(urls.map(url => cache.add(url)));
+    await keep([...new Set([...files, 'board.svg'])]);
+    await keep([location.href]);
   },
 };
 

@@ -60,7 +60,11 @@ export async function keepForOffline() {
   await navigator.serviceWorker.register('service-worker.js');
   const files = performance.getEntriesByType('resource').map(entry => entry.name).filter(name => name.startsWith(location.origin));
   const cache = await caches.open('canvas');
-  await cache.addAll([...new Set([location.href, ...files])]);
+
+  // Some of these requests have failed, and fail again: those to /gossip, or all if the server has just gone.
+  const keep = urls => Promise.allSettled(urls.map(url => cache.add(url)));
+  await keep([...new Set(files)]);
+  await keep([location.href]);
 }
 
 export function choosePen(colour, width) {
