@@ -101,7 +101,7 @@ export class CaretOverlay {
             const position = line.top - origin.top >= 14 ? { bottom: '100%', ...side } : { top: 0, left: '100%' };
             Object.assign(label.style, position, {
                 position: 'absolute', padding: '0 3px', font: '11px/14px system-ui, sans-serif', whiteSpace: 'nowrap',
-                color: 'white', background: `hsl(${hue} 80% 27%)`,
+                color: 'white', background: `hsl(${hue} 80% 25%)`,
             });
             label.animate({ opacity: 0 }, { delay: movedAt + nameMilliseconds - performance.now(), duration: 200, fill: 'forwards' });
         }

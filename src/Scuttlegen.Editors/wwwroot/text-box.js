@@ -28,6 +28,10 @@ class TextBox {
     #timer;
     #reminders = 0;
     #isReadOnly;
+    #lastRead;
+
+    // Where the box was scrolled to before the patches of this frame.
+    #scroll = null;
 
     constructor(box, overlay, dotNet, text) {
         [this.#box, this.#dotNet, this.#isReadOnly] = [box, dotNet, box.readOnly];
@@ -46,6 +50,7 @@ class TextBox {
         on(box, 'compositionend', () => exchange.setComposing(false));
         on(box, 'keydown', event => this.#pressKey(event));
         on(box, 'beforeinput', event => this.#run(event, { historyUndo: 'undo', historyRedo: 'redo' }[event.inputType]));
+        for (const type of ['input', 'keydown', 'wheel', 'pointerdown', 'touchmove']) on(box, type, () => this.#scroll = null, true);
         on(box, 'scroll', () => this.#overlay.redraw());
         this.#remindLater();
         exchange.update();
@@ -69,18 +74,19 @@ class TextBox {
         const box = this.#box, { selectionStart: start, selectionEnd: end } = box;
         const selection = box.selectionDirection === 'backward' ? { anchor: end, head: start } : { anchor: start, head: end };
 
-        // A lone surrogate has no UTF-8 form.
-        const text = box.value.replace(/\p{Surrogate}/gu, '\ufffd');
-        if (text !== box.value) this.write([{ index: 0, deletedLength: text.length, text }], selection);
-        return { text, selection, hasFocus: this.#hasFocus };
+        // A lone surrogate has no UTF-8 form. It stays in the box, because Firefox may still type its other half.
+        const value = box.value;
+        if (value !== this.#lastRead?.value) this.#lastRead = { value, text: value.replace(/\p{Surrogate}/gu, '\ufffd') };
+        return { text: this.#lastRead.text, selection, hasFocus: this.#hasFocus };
     }
 
     write(changes, { anchor, head }) {
-        const box = this.#box, { scrollTop, scrollLeft } = box;
+        const box = this.#box;
+        this.#keepScroll();
         if (changes.length === 1) box.setRangeText(changes[0].text, changes[0].index, changes[0].index + changes[0].deletedLength);
         else box.value = apply(box.value, changes);
         box.setSelectionRange(Math.min(anchor, head), Math.max(anchor, head), head < anchor ? 'backward' : 'forward');
-        Object.assign(box, { scrollTop, scrollLeft });
+        Object.assign(box, this.#scroll);
     }
 
     showCarets(carets) {
@@ -108,6 +114,16 @@ class TextBox {
 
     get #hasFocus() {
         return this.#box.getRootNode().activeElement === this.#box;
+    }
+
+    // Firefox scrolls to the caret some time after each change of the text, so the position is restored once more after that.
+    #keepScroll() {
+        const { scrollTop, scrollLeft } = this.#box, scroll = this.#scroll ??= { scrollTop, scrollLeft };
+        requestAnimationFrame(() => requestAnimationFrame(() => {
+            if (this.#scroll !== scroll) return;
+            Object.assign(this.#box, scroll);
+            this.#scroll = null;
+        }));
     }
 
     #pressKey(event) {

@@ -107,7 +107,7 @@ internal sealed class FileList(Database database)
                 room);
             foreach (var (reference, since) in files)
             {
-                var change = (named.Contains(Attachment.Parse(reference)), since) switch
+                var change = (named.Contains(Attachment.Parse(reference, provider: null)), since) switch
                 {
                     (true, not null) => "unnamed_since = NULL",
                     (false, null) => "unnamed_since = @2",
@@ -129,7 +129,7 @@ internal sealed class FileList(Database database)
     /// <summary>The files whose pieces still have to be deleted.</summary>
     public List<(string Room, Attachment File)> FindDeletions(int count) => database.Query(
         "SELECT room, reference FROM file WHERE state IN (1, 2) LIMIT @0",
-        static row => (row.GetString(0), Attachment.Parse(row.GetString(1))),
+        static row => (row.GetString(0), Attachment.Parse(row.GetString(1), provider: null)),
         count);
 
     public void NoteDeleted(string room, Attachment file) => database.Execute(

@@ -63,12 +63,9 @@ public readonly record struct Attachment : ICborCodec<Attachment>, ISpanParsable
 
     /// <summary>Reads what <see cref="ToString"/> has written.</summary>
     /// <exception cref="FormatException">The text is no reference to a file.</exception>
-    public static Attachment Parse(string s) => Parse(s.AsSpan(), provider: null);
+    public static Attachment Parse(string s, IFormatProvider? provider) => Parse(s.AsSpan(), provider);
 
-    /// <inheritdoc cref="Parse(string)"/>
-    public static Attachment Parse(string s, IFormatProvider? provider) => Parse(s);
-
-    /// <inheritdoc cref="Parse(string)"/>
+    /// <inheritdoc cref="Parse(string, IFormatProvider?)"/>
     public static Attachment Parse(ReadOnlySpan<char> s, IFormatProvider? provider) => TryParse(s, provider, out var file)
         ? file
         : throw new FormatException($"A reference to a file has {2 * PlainSize} or {2 * EncryptedSize} hexadecimal digits.");

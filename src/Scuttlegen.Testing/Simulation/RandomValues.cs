@@ -37,7 +37,7 @@ internal static class RandomValues
         if (type == typeof(Guid)) return OrKnown(type, mostlyKnown: true, static (random, _) => random.NextGuid());
         if (type == typeof(string)) return OrKnown(type, mostlyKnown: false, static (random, _) => Words[random.Next(Words.Length)]);
         if (type == typeof(Attachments.Attachment))
-            return static (random, _) => Attachments.Attachment.Parse($"{random.Next(4):x80}");
+            return static (random, _) => Attachments.Attachment.Parse($"{random.Next(4):x80}", provider: null);
         if (type == typeof(DateTimeOffset)) return static (random, _) => SimulatedPeer.Beginning.AddHours(random.Next(4));
         if (type == typeof(DateTime)) return static (random, _) => SimulatedPeer.Beginning.UtcDateTime.AddHours(random.Next(4));
         if (type == typeof(DateOnly)) return static (random, _) => new DateOnly(2030, 1, 1 + random.Next(4));

@@ -857,6 +857,8 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
 
         public override bool MayWriteIn(global::Shop.Notes state, global::Scuttlegen.PeerId peer) => state.Access.MayWrite(peer);
 
+        public override global::Scuttlegen.AccessRole RoleIn(global::Shop.Notes state, global::Scuttlegen.PeerId peer) => state.Access.RoleOf(peer);
+
         public override bool IsRevokedIn(global::Shop.Notes state, global::Scuttlegen.PeerId peer) => state.Access.IsRemoved(peer) || (state.Access.Grants.TryGetValue(state.Access.PersonOf(peer).Id, out var grant) && grant.Role == global::Scuttlegen.AccessRole.None);
     }
 

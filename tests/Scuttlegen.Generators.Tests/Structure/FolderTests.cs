@@ -89,9 +89,11 @@ public sealed class FolderTests
     public void A_folder_knows_only_those_it_may_know()
     {
         Assert.Equal(Known.Keys.Order(StringComparer.Ordinal), Folders().Select(Path.GetFileName).Order(StringComparer.Ordinal));
-        Assert.Empty(Uses.Value.Where(static use => use.To is { } to && to != use.From && !Known[use.From].Contains(to)).Select(static use => use.ToString()).Distinct());
-        var used = Uses.Value.Select(static use => (use.From, use.To)).ToHashSet();
-        Assert.DoesNotContain(Known.SelectMany(static folder => folder.Value, static (folder, other) => (folder.Key, other)), pair => !used.Contains(pair));
+        var forbidden = Uses.Value.Where(static use => use.To is { } to && to != use.From && !Known[use.From].Contains(to));
+        var unused = Known.SelectMany(static folder => folder.Value, static (folder, other) => (folder.Key, (string?)other))
+            .Except(Uses.Value.Select(static use => (use.From, use.To)));
+        string[] faults = [.. forbidden.Select(static use => $"{use}").Distinct(), .. unused.Select(static pair => $"Not used: {pair}")];
+        Assert.True(faults.Length == 0, string.Join('\n', faults));
     }
 
     [Fact]

@@ -60,7 +60,7 @@ public sealed class DeviceTests
         var writer = new CborWriter(new byte[Attachment.GetMaxSize(file)]);
         Attachment.Write(ref writer, file);
         Assert.Equal($"5830f5736366696c6501{Text}", Convert.ToHexStringLower(writer.Written));
-        Assert.Equal(($"\"{Text}\"", file), (JsonSerializer.Serialize(file), Attachment.Parse(Text)));
+        Assert.Equal(($"\"{Text}\"", file), (JsonSerializer.Serialize(file), Attachment.Parse(Text, provider: null)));
         Assert.All(
             ["", "00", Text + "00", Text[..^16] + "ffffffffffffffff"], static text => Assert.False(Attachment.TryParse(text, null, out _)));
     }
