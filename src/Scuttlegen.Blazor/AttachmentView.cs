@@ -189,7 +189,7 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
 
             // The file goes to the browser in parts, so .NET never holds all of it.
             WaitsForClick = false;
-            await using var parts = await view.Js.InvokeConstructorAsync("Array", stop);
+            await using var parts = await view.Js.InvokeConstructorAsync("Array", stop, args: []);
             while (stream.Position < stream.Length)
             {
                 var part = new byte[Math.Min(1024 * 1024, stream.Length - stream.Position)];

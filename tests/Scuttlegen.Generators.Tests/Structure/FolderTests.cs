@@ -58,9 +58,8 @@ public sealed class FolderTests
             "Actions", "Archives", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
             "Modules", "Order", "Ports", "Replica", "Wire",
         ],
-        ["Presence"] =
-            ["Actions", "Driver", "Encryption", "Events", "Feeds", "Generated", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
-        ["Attachments"] = ["Driver", "Encryption", "Generated", "History", "Ids", "Options", "Ports", "Replica", "Sync", "Wire"],
+        ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
+        ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Options", "Ports", "Sync", "Wire"],
         ["HotReload"] = ["Driver"],
         ["Hosting"] = ["Attachments", "Driver", "Events", "History", "Ids", "Options", "Order", "Ports", "Replica", "Wire"],
         ["Store"] =
