@@ -43,7 +43,7 @@ internal sealed class TextExchange
     public Patch? Answer(Request request)
     {
         if (request.Number == _last.Number) return _last.Answer;
-        if (request.Number != _last.Number + 1 || _last is (> 0, null)) return null;
+        if (request.Number != _last.Number + 1 || _last is ( > 0, null)) return null;
         _last = (request.Number, null);
 
         _typed = FindBase(request) is { } found && TryPrepare(found.Text, request) is { } edits ? Dispatch(found, edits, request) : null;

@@ -218,7 +218,9 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             var pause = TimeSpan.FromTicks(Math.Clamp(2 * AttemptAt(file).Pause.Ticks, ShortestPause.Ticks, LongestPause.Ticks));
             Note(file, attempt => attempt with
             {
-                Pause = pause, RetryAt = cache.Now + (long)pause.TotalMilliseconds, Refusal = isRefused ? refusal : attempt.Refusal,
+                Pause = pause,
+                RetryAt = cache.Now + (long)pause.TotalMilliseconds,
+                Refusal = isRefused ? refusal : attempt.Refusal,
             });
         }
 

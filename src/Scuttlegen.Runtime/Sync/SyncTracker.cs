@@ -183,7 +183,8 @@ internal sealed class SyncTracker<TState> : Module
         var (files, refusal) = CountFiles?.Invoke() ?? default;
         var status = new SyncStatus(phase, detail, _hasSynced, Contact.LastContact, _pending.GetPending(), Rejections.Listed)
         {
-            PendingFiles = files, FileRefusal = refusal,
+            PendingFiles = files,
+            FileRefusal = refusal,
         };
         return _status = status.IsLike(_status) && status.LastContact == _status!.LastContact ? _status : status;
     }

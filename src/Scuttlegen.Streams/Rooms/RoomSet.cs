@@ -225,7 +225,9 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         ValueTask<TStore> Open(Genesis genesis, ITransport transport, CancellationToken cancellationToken) => _open(
             o => Add(_configure(name, o with { Room = name }), transport) with
             {
-                Room = name, Genesis = genesis, AttachmentServer = _files.ForRoom(name),
+                Room = name,
+                Genesis = genesis,
+                AttachmentServer = _files.ForRoom(name),
             },
             cancellationToken);
     }

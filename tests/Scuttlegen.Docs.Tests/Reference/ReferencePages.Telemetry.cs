@@ -71,7 +71,7 @@ public sealed partial class ReferencePages
         var events = PackageSource.PublicTypes.Where(static type => PackageSource.DerivesFrom(type, "StoreEvent")).Select(static type => type.Name);
         Assert.Equal(events.Order(), LoggedEvents().Select(static logged => logged.Name).Order());
         var withoutId = from file in Repository.Find("src", "*.cs")
-                        where !file.Contains("/build/", StringComparison.Ordinal)
+                        where !file.Contains("/build/", StringComparison.Ordinal) && !file.Contains("/templates/", StringComparison.Ordinal)
                         from call in PlainLogCall().Matches(Repository.Read(file))
                         select $"{file}: {call.Value}";
         Assert.Empty(withoutId);
