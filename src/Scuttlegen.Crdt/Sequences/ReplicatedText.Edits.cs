@@ -171,7 +171,7 @@ public sealed partial class ReplicatedText
 
     private static ArgumentException BetweenSurrogates(string parameterName) => new("The place is between the two surrogates of one character.", parameterName);
 
-    private static void RequireWholeCharacters(string text)
+    internal static void RequireWholeCharacters(string text)
     {
         for (var index = text.AsSpan().IndexOfAnyInRange('\ud800', '\udfff'); index >= 0 && index < text.Length; index++)
         {

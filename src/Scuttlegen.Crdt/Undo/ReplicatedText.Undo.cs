@@ -8,7 +8,8 @@ namespace Scuttlegen.Crdt;
 public sealed partial class ReplicatedText
 {
     /// <summary>Prepares the next edit that reverses an earlier one in this text; <see langword="null"/> if nothing is left.</summary>
-    internal Edit? Invert(Edit edit, ReplicatedText before, ReplicatedText after, SequenceUndo undo)
+    /// <remarks>It restores at most <c>maxLength</c> code units, which must end with a whole character.</remarks>
+    internal Edit? Invert(Edit edit, ReplicatedText before, ReplicatedText after, SequenceUndo undo, int maxLength = int.MaxValue)
     {
         var inserted = undo.WithCopies(Copy.RunsOf(undo.Dot, TextSlice.CountOf(edit.Text)), Replaces.Item)
             .SelectMany(PartsOf).Where(static part => part.Width > 0).OrderBy(static part => part.Index)
@@ -42,7 +43,11 @@ public sealed partial class ReplicatedText
 
         var packer = new TextEditPacker();
         if (stretch is [.., { Run: var last }])
-            packer.Insert(undo.FindPlace(before._sequence, stretch[0].Index, last.First.Plus(last.Count - 1), rest._sequence), $"{text}");
+        {
+            var place = undo.FindPlace(before._sequence, stretch[0].Index, last.First.Plus(last.Count - 1), rest._sequence);
+            packer.Insert(place, text.ToString(0, Math.Min(text.Length, maxLength)));
+        }
+
         packer.Delete(inserted);
         if (packer.Finish() is not [var inverse, ..]) return null;
 
@@ -57,6 +62,11 @@ public sealed partial class ReplicatedText
         undo.NoteLeft(insertedCount - inverse.DeletedCount);
         return inverse;
     }
+
+    /// <summary>Finds the characters that stand in this text for a range of an earlier one: themselves, or their copies.</summary>
+    internal IEnumerable<(int Start, int End)> Follow(ReplicatedText earlier, int start, int end, SequenceUndo undo) =>
+        undo.WithCopies(earlier.PrepareDeletion(start, end - start), Replaces.Item)
+            .SelectMany(PartsOf).Select(static part => (part.Index, part.Index + part.Width));
 
     /// <summary>Finds the characters of a run. Leaves out those that this text does not have.</summary>
     private IEnumerable<RunPart> PartsOf(IdRun run)

@@ -13,6 +13,10 @@ internal sealed class SequenceUndo(object edit, Dot dot, Dot inverseDot, IEnumer
 
     public Dot Dot => dot;
 
+    public IEnumerable<object> Notes => notes;
+
+    public bool HasCopies => _copies.Length > 0;
+
     public List<object> NewNotes { get; } = [];
 
     /// <summary>Whether the inverse reverses only a part of the edit.</summary>

@@ -44,6 +44,31 @@ public static class UndoStepExtensions
     }
 
     /// <summary>
+    /// Inverts a text edit with its marks. Formats that the action has changed get their former values, and text that returns gets its
+    /// former formats. What others have formatted since stays. If that needs several actions, the stack calls the inverse again for each.
+    /// </summary>
+    /// <param name="step">The step.</param>
+    /// <param name="selectText">Reads the text.</param>
+    /// <param name="selectMarks">Reads the marks. <see langword="null"/> counts as none.</param>
+    /// <param name="edit">The action's text edit. The reducer must apply both edits, and their inverses, with <c>Dot.From(context)</c>.</param>
+    /// <param name="marks">The action's edit of marks.</param>
+    /// <returns>A pair as from <see cref="TextMarks.PrepareEdits"/>; <see langword="null"/> if nothing is left to undo.</returns>
+    /// <exception cref="ArgumentNullException">An argument other than <paramref name="marks"/> is <see langword="null"/>.</exception>
+    public static (ReplicatedText.Edit Edit, TextMarks.Edit? Marks)? Invert<TState>(
+        this UndoStep<TState> step, Func<TState, ReplicatedText> selectText, Func<TState, TextMarks?> selectMarks,
+        ReplicatedText.Edit edit, TextMarks.Edit? marks)
+    {
+        ArgumentNullException.ThrowIfNull(selectText);
+        ArgumentNullException.ThrowIfNull(selectMarks);
+        ArgumentNullException.ThrowIfNull(edit);
+        var (before, after, now) = Read(
+            step, state => new RichText(selectText(state), selectMarks(state) ?? TextMarks.Empty), new(ReplicatedText.Empty, TextMarks.Empty));
+        var (inverse, undo) = new MarksUndo(before, now, () => UndoOf(step, edit)).Invert(edit, marks, after.Text);
+        Report(step, undo);
+        return inverse;
+    }
+
+    /// <summary>
     /// Inverts a list edit: removes the items that it inserted, or inserts copies of those that it removed. A moved item goes back, unless
     /// somebody has moved it since. If that needs several edits, the stack calls the inverse again for each.
     /// </summary>
@@ -165,12 +190,19 @@ public static class UndoStepExtensions
     {
         ArgumentNullException.ThrowIfNull(edit);
         var (before, after, now) = Read(step, select, empty);
-        var inverseDot = new Dot(step.Stamp.Source, step.Inverse.Sequence, Dot.NumberWithin(step.Inverse.Part, 0));
-        var undo = new SequenceUndo(edit, step.Dot, inverseDot, step.Notes);
+        var undo = UndoOf(step, edit);
         var inverse = invert(now, edit, before, after, undo);
+        Report(step, undo);
+        return inverse;
+    }
+
+    private static SequenceUndo UndoOf<TState>(UndoStep<TState> step, object edit) =>
+        new(edit, step.Dot, new Dot(step.Stamp.Source, step.Inverse.Sequence, Dot.NumberWithin(step.Inverse.Part, 0)), step.Notes);
+
+    private static void Report<TState>(UndoStep<TState> step, SequenceUndo undo)
+    {
         undo.NewNotes.ForEach(step.AddNote);
         if (undo.IsUnfinished) step.CallAgain();
-        return inverse;
     }
 
     /// <summary>Reads a CRDT from the three states. One whose key is missing counts as empty.</summary>

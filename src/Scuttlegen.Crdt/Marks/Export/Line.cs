@@ -1,0 +1,101 @@
+namespace Scuttlegen.Crdt.Marks;
+
+internal enum BlockKind
+{
+    Paragraph,
+    Heading,
+    Quote,
+    Code,
+    Bullet,
+    Ordered,
+}
+
+[Flags]
+internal enum Emphasis
+{
+    None = 0,
+    Bold = 1,
+    Italic = 2,
+    Underline = 4,
+    Strike = 8,
+    Code = 16,
+}
+
+/// <summary>Characters of one line that are exported alike.</summary>
+/// <param name="Text">The characters.</param>
+/// <param name="Emphasis">Their formats.</param>
+/// <param name="Link">A URL that is safe to follow, or <see langword="null"/>.</param>
+internal readonly record struct Inline(string Text, Emphasis Emphasis, string? Link);
+
+/// <summary>A line of a text, with only the formats and values that are known and safe. Both exports begin here.</summary>
+/// <param name="Kind">The block.</param>
+/// <param name="Level">The level of a heading, or the indent of a list item. An item is at most one deeper than the line before.</param>
+/// <param name="Inlines">The content.</param>
+internal sealed record Line(BlockKind Kind, int Level, List<Inline> Inlines)
+{
+    private static readonly (string Key, Emphasis Emphasis)[] Emphases =
+    [
+        (FormatKeys.Bold, Emphasis.Bold), (FormatKeys.Italic, Emphasis.Italic), (FormatKeys.Underline, Emphasis.Underline),
+        (FormatKeys.Strike, Emphasis.Strike), (FormatKeys.Code, Emphasis.Code),
+    ];
+
+    public bool IsItem => Kind is BlockKind.Bullet or BlockKind.Ordered;
+
+    public string Text => string.Concat(Inlines.Select(static inline => inline.Text));
+
+    /// <summary>The lines of a text. An empty last line is left out, unless it has a block.</summary>
+    public static List<Line> Of(IReadOnlyList<FormattedSpan> spans)
+    {
+        var (lines, inlines, indents) = (new List<Line>(), new List<Inline>(), new Stack<int>());
+        foreach (var (_, text, formats) in spans)
+        {
+            var emphasis = Emphases.Where(known => formats.GetValueOrDefault(known.Key) == "true").Sum(static known => (int)known.Emphasis);
+            var look = new Inline("", (Emphasis)emphasis, SafeLink(formats.GetValueOrDefault(FormatKeys.Link)));
+            foreach (var (index, part) in text.Split('\n').Index())
+            {
+                if (index > 0) EndLine(formats.GetValueOrDefault(FormatKeys.Block));
+                if (part.Length == 0) continue;
+                if (inlines is [.., var last] && last with { Text = "" } == look) inlines[^1] = look with { Text = last.Text + part };
+                else inlines.Add(look with { Text = part });
+            }
+
+            if (text.Length == 0) EndLine(formats[FormatKeys.Block]);
+        }
+
+        if (inlines.Count > 0) EndLine(null);
+        return lines;
+
+        void EndLine(string? block)
+        {
+            var (kind, level) = Parse(block);
+            var line = new Line(kind, level, inlines);
+
+            // Neither HTML nor Markdown can skip a level. So an item's depth is the number of smaller indents that are open.
+            while (indents.TryPeek(out var open) && (open >= level || !line.IsItem)) indents.Pop();
+            lines.Add(line.IsItem ? line with { Level = indents.Count } : line);
+            if (line.IsItem) indents.Push(level);
+            inlines = [];
+        }
+    }
+
+    private static (BlockKind Kind, int Level) Parse(string? block) => block switch
+    {
+        ['h', >= '1' and <= '6' and var level] => (BlockKind.Heading, level - '0'),
+        "quote" => (BlockKind.Quote, 0),
+        "code" => (BlockKind.Code, 0),
+        "bullet" => (BlockKind.Bullet, 0),
+        "ordered" => (BlockKind.Ordered, 0),
+        [.. "bullet:", >= '1' and <= '8' and var indent] => (BlockKind.Bullet, indent - '0'),
+        [.. "ordered:", >= '1' and <= '8' and var indent] => (BlockKind.Ordered, indent - '0'),
+        _ => (BlockKind.Paragraph, 0),
+    };
+
+    /// <summary>Browsers skip spaces and control characters in a scheme. So the scheme must be the very first characters.</summary>
+    private static string? SafeLink(string? url) =>
+        url is not null && !url.Any(char.IsControl) && (HasScheme(url, "http://") || HasScheme(url, "https://") || HasScheme(url, "mailto:"))
+            ? url
+            : null;
+
+    private static bool HasScheme(string url, string scheme) =>
+        url.Length > scheme.Length && System.Text.Ascii.EqualsIgnoreCase(url.AsSpan(0, scheme.Length), scheme);
+}

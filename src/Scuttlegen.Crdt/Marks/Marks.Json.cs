@@ -1,0 +1,11 @@
+using System.Text.Json.Serialization;
+
+namespace Scuttlegen.Crdt;
+
+// Marks have no view for people: without their text, they have no positions.
+[JsonConverter(typeof(CrdtJsonConverter<TextMarks>))]
+public sealed partial class TextMarks
+{
+    [JsonConverter(typeof(CrdtJsonConverter<Edit>))]
+    public sealed partial class Edit;
+}
