@@ -6,14 +6,15 @@ namespace Scuttlegen.Editors;
 internal interface ISharedText
 {
     /// <summary>Returns the text as it is now. It is <see langword="null"/> if the state no longer has it.</summary>
-    (ReplicatedText? Text, bool IsReadOnly) Read();
+    (Document? Document, bool IsReadOnly) Read();
 
     /// <summary>Dispatches an edit, unless it would have no effect.</summary>
     /// <param name="edit">The edit.</param>
     /// <param name="continues">Whether it belongs to the same change as the previous edit, and so to the same step of undo.</param>
     /// <param name="dot">The dot of the first inserted character.</param>
+    /// <param name="stamp">The stamp of the update.</param>
     /// <returns>Why the edit was not dispatched.</returns>
-    UnappliedCause? TryDispatch(ReplicatedText.Edit edit, bool continues, out Dot dot);
+    UnappliedCause? TryDispatch(DocumentEdit edit, bool continues, out Dot dot, out Stamp stamp);
 
     /// <summary>Reports an edit that was not dispatched.</summary>
     void Refuse(ReplicatedText.Edit edit, UnappliedCause cause);

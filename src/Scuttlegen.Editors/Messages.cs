@@ -3,23 +3,26 @@ using Scuttlegen.Crdt;
 
 namespace Scuttlegen.Editors;
 
-/// <summary>What the box in the browser tells .NET.</summary>
+/// <summary>What the editor in the browser tells .NET.</summary>
 /// <param name="Number">Counts the requests, from 1. A request is sent again if no answer comes.</param>
 /// <param name="Base">
 /// The number of the patch whose text the changes refer to. <see langword="null"/> if they refer to the result of the previous request,
-/// because the box has not waited for its answer.
+/// because the editor has not waited for its answer.
 /// </param>
 /// <param name="Length">The length of that text.</param>
 /// <param name="Changes">What the user has changed.</param>
 internal sealed record Request(int Number, int? Base, int Length, IReadOnlyList<TextChange> Changes)
 {
-    /// <summary>The hash of the text before the changes. Only an idle box sends it.</summary>
+    /// <summary>What the user has formatted, in the text after the changes.</summary>
+    public IReadOnlyList<TextFormat>? Formats { get; init; }
+
+    /// <summary>The hash of the text before the changes. Only an idle editor sends it.</summary>
     public uint? Hash { get; init; }
 
     /// <summary>Whether the changes are a further piece of one large change.</summary>
     public bool Continues { get; init; }
 
-    /// <summary>The selection after the changes; <see langword="null"/> if the box does not have the focus.</summary>
+    /// <summary>The selection after the changes; <see langword="null"/> if the editor does not have the focus.</summary>
     public Selection? Selection { get; init; }
 
     /// <summary>What to do after the changes.</summary>
@@ -35,17 +38,19 @@ internal enum Command
     Redo,
 }
 
-/// <summary>What .NET tells the box: how its text becomes that of the store.</summary>
+/// <summary>What .NET tells the editor: how its text becomes that of the store.</summary>
 /// <param name="Number">Names the resulting text.</param>
 /// <param name="Changes">The changes.</param>
+/// <param name="Formats">The formats that differ after the changes, or all formats of <see cref="Text"/>.</param>
 /// <param name="IsReadOnly">Whether the user may not type.</param>
 /// <param name="Carets">The carets of others, in the resulting text.</param>
-internal sealed record Patch(int Number, IReadOnlyList<TextChange> Changes, bool IsReadOnly, IReadOnlyList<Caret> Carets)
+internal sealed record Patch(
+    int Number, IReadOnlyList<TextChange> Changes, IReadOnlyList<TextFormat> Formats, bool IsReadOnly, IReadOnlyList<Caret> Carets)
 {
     /// <summary>For a patch that answers no request, the number of the text that it changes.</summary>
     public int? Base { get; init; }
 
-    /// <summary>The whole text, if the box has to load it again.</summary>
+    /// <summary>The whole text, if the editor has to load it.</summary>
     public string? Text { get; init; }
 
     /// <summary>Where the user's own caret goes after an undo or redo.</summary>

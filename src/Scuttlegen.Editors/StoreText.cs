@@ -3,9 +3,16 @@ using Scuttlegen.Undo;
 
 namespace Scuttlegen.Editors;
 
-/// <summary>What an application says about the text of a box. See the parameters of <see cref="SharedTextBox{TState}"/>.</summary>
-internal sealed record TextBinding<TState>(Func<TState, ReplicatedText?> Text, Func<ReplicatedText.Edit, IGossipAction> Action)
+/// <summary>What an application says about the text of an editor. See the parameters of <see cref="SharedEditor{TState}"/>.</summary>
+internal sealed record TextBinding<TState>(
+    Func<TState, ReplicatedText?> Text, Func<TState, TextMarks?> Marks, Func<ReplicatedText.Edit, TextMarks.Edit?, IGossipAction> Action)
 {
+    /// <summary>Binds a plain text.</summary>
+    public TextBinding(Func<TState, ReplicatedText?> text, Func<ReplicatedText.Edit, IGossipAction> action)
+        : this(text, static _ => null, (edit, _) => action(edit))
+    {
+    }
+
     public UndoStack<TState>? Undo { get; init; }
 
     public Func<TState, bool>? ReadOnly { get; init; }
@@ -29,22 +36,24 @@ internal sealed class StoreText<TState>(Store<TState> store, SharedCarets carets
 
     public required TextBinding<TState> Binding { get; set; }
 
-    public (ReplicatedText? Text, bool IsReadOnly) Read()
+    public (Document? Document, bool IsReadOnly) Read()
     {
         var state = store.State;
-        return Binding.Text(state) is { } text ? (text, Binding.ReadOnly?.Invoke(state) == true) : (null, true);
+        return Binding.Text(state) is { } text
+            ? (new Document(text, Binding.Marks(state)), Binding.ReadOnly?.Invoke(state) == true)
+            : (null, true);
     }
 
-    public UnappliedCause? TryDispatch(ReplicatedText.Edit edit, bool continues, out Dot dot)
+    public UnappliedCause? TryDispatch(DocumentEdit edit, bool continues, out Dot dot, out Stamp stamp)
     {
-        dot = default;
-        IGossipAction[] action = [Binding.Action(edit)];
+        (dot, stamp) = (default, default);
+        IGossipAction[] action = [Binding.Action(edit.Text, edit.Marks)];
         if (!store.CanDispatch(action, out var cause)) return cause;
-        var stamp = Binding.Undo?.Dispatch(action, continues ? TimeSpan.MaxValue : TypingPause) ?? store.Dispatch(action);
+        var given = stamp = Binding.Undo?.Dispatch(action, continues ? TimeSpan.MaxValue : TypingPause) ?? store.Dispatch(action);
 
         // The update is nearly always the last. If it is not found, as when it has just moved to a new source, any dot that is not in use
         // will do: the next patch replaces these characters by equal ones.
-        var update = store.History.Backwards().Take(SearchedUpdates).FirstOrDefault(update => update.Stamp == stamp);
+        var update = store.History.Backwards().Take(SearchedUpdates).FirstOrDefault(update => update.Stamp == given);
         dot = update.Stamp == stamp ? new Dot(stamp.Source, update.Sequence, 0) : new Dot(stamp.Source, ulong.MaxValue - stamp.Time, 0);
         return null;
     }

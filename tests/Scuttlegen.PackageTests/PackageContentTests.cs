@@ -15,7 +15,22 @@ public sealed class PackageContentTests(Packages packages)
     ];
 
     private static readonly string[] EditorAssets =
-        ["staticwebassets/carets.js", "staticwebassets/changes.js", "staticwebassets/exchange.js", "staticwebassets/text-box.js"];
+    [
+        "staticwebassets/carets.js",
+        "staticwebassets/changes.js",
+        "staticwebassets/code-mirror.js",
+        "staticwebassets/connection.js",
+        "staticwebassets/edits.js",
+        "staticwebassets/exchange.js",
+        "staticwebassets/lib/code-mirror.js",
+        "staticwebassets/lib/licenses.txt",
+        "staticwebassets/lib/quill.css",
+        "staticwebassets/lib/quill.js",
+        "staticwebassets/quill-document.js",
+        "staticwebassets/quill.js",
+        "staticwebassets/text-box.js",
+        "staticwebassets/text-copy.js",
+    ];
 
     private static readonly string[] BrowserAssets =
     [

@@ -11,6 +11,11 @@ export function apply(text, changes) {
     return result + text.slice(end);
 }
 
+/** Replaces lone surrogates, which have no UTF-8 form. The text keeps its length. */
+export function wellFormed(text) {
+    return text.replace(/\p{Surrogate}/gu, '\ufffd');
+}
+
 /** By how much the changes make a text longer. */
 export function growth(changes) {
     return changes.reduce((sum, change) => sum + change.text.length - change.deletedLength, 0);

@@ -1,20 +1,19 @@
 // The browser's half of the exchange with .NET; TextExchange.cs is the other, and Messages.cs has the messages. It knows no DOM and no
 // clock. Only changes that were not sent yet are transformed here. The CRDT merges all others.
 
-import { apply, compose, findChange, growth, moveSelection, split, transform } from './changes.js';
+import { findChange, growth, moveSelection } from './changes.js';
+import { composeEdits, isEmpty, noEdit, splitEdit, transformEdits } from './edits.js';
 
 // Blazor Server ends a connection that sends more than 32 KiB at once.
 const maxRequestBytes = 16 * 1024;
 
 export class Exchange {
     #view;
-
-    // The text that the view had when it was last read or written.
-    #text;
+    #host;
 
     // The number of the last patch that was applied, and what the user has changed since the last request.
     #base = 0;
-    #unsent = [];
+    #unsent = noEdit;
 
     // The requests without an answer. Usually there is one at most. Only the answer to the last is applied.
     #waiting = [];
@@ -23,20 +22,21 @@ export class Exchange {
     // An answer that waits for the end of a composition.
     #held = null;
 
-    // Whether .NET should hear from this box even if the text is unchanged.
+    // Whether .NET should hear from this editor even if the text is unchanged.
     #hasNews = true;
     #isComposing = false;
     #selection = null;
     #carets = [];
 
     /**
-     * @param {string} text The text with which .NET begins.
-     * @param view The editor. `read()` returns { text, selection, hasFocus }. `write(changes, selection)` changes its text.
-     *     `showCarets(carets)` and `setReadOnly(isReadOnly)` do what they say. `send(request)` passes a request to .NET.
+     * @param view The editor, which shows the text with which .NET begins. `take()` returns what the user has changed since it was last
+     *     called, as an edit. After that, `text`, `length`, `selection` and `hasFocus` are up to date. `write(edit, selection)` changes
+     *     the text.
+     * @param host `send(request)` passes a request to .NET. `showCarets(carets)` and `setReadOnly(isReadOnly)` do what they say.
      */
-    constructor(text, view) {
-        this.#text = text;
+    constructor(view, host) {
         this.#view = view;
+        this.#host = host;
     }
 
     get isWaiting() { return this.#waiting.length > 0 && this.#held === null; }
@@ -44,13 +44,13 @@ export class Exchange {
     /** Call it when the user may have changed the text or the selection. */
     update() {
         this.#read();
-        if (!this.#isComposing && this.#waiting.length === 0 && (this.#hasNews || this.#unsent.length > 0)) this.#send({});
+        if (!this.#isComposing && this.#waiting.length === 0 && (this.#hasNews || !isEmpty(this.#unsent))) this.#send({});
     }
 
     /** Sends all changes now, without waiting for an answer. They then reach .NET before whatever the user does next. */
     flush() {
         this.update();
-        if (!this.#isComposing && this.#unsent.length > 0) this.#send({});
+        if (!this.#isComposing && !isEmpty(this.#unsent)) this.#send({});
     }
 
     /** Sends all changes, and then 'undo' or 'redo'. */
@@ -73,10 +73,10 @@ export class Exchange {
     /** Call it after a while without answers. It sends the waiting requests again, or else lets .NET check the text. */
     remind() {
         if (this.isWaiting) {
-            for (const request of this.#waiting.slice()) this.#view.send(request);
+            for (const request of this.#waiting.slice()) this.#host.send(request);
         } else if (!this.#isComposing) {
             this.#read();
-            this.#send(this.#unsent.length === 0 ? { hash: hash(this.#text) } : {});
+            this.#send(isEmpty(this.#unsent) ? { hash: hash(this.#view.text) } : {});
         }
     }
 
@@ -99,14 +99,11 @@ export class Exchange {
         this.update();
     }
 
-    // This also finds changes that came without an event, such as those of a browser's extension.
     #read() {
-        const { text, selection, hasFocus } = this.#view.read();
-        if (text !== this.#text) {
-            const changes = [findChange(this.#text, text, Math.max(selection.anchor, selection.head))];
-            this.#unsent = compose(this.#unsent, changes);
-            this.#text = text;
-            this.#showCarets(this.#carets, changes);
+        const edit = this.#view.take(), { selection, hasFocus } = this.#view;
+        if (!isEmpty(edit)) {
+            this.#unsent = composeEdits(this.#unsent, edit);
+            this.#showCarets(this.#carets, edit.changes);
         }
         const shown = hasFocus ? selection : null;
         this.#hasNews ||= shown?.anchor !== this.#selection?.anchor || shown?.head !== this.#selection?.head;
@@ -115,43 +112,41 @@ export class Exchange {
     }
 
     #send(extras) {
-        const pieces = split(this.#unsent, maxRequestBytes), requests = [];
-        let length = this.#text.length - growth(this.#unsent);
-        for (const [index, changes] of pieces.entries()) {
+        const pieces = splitEdit(this.#unsent, maxRequestBytes), requests = [];
+        let length = this.#view.length - growth(this.#unsent.changes);
+        for (const [index, piece] of pieces.entries()) {
             const base = this.#waiting.length === 0 && index === 0 ? this.#base : null;
             const last = index === pieces.length - 1 ? { selection: this.#selection, ...extras } : {};
-            requests.push({ number: ++this.#requests, base, length, changes, continues: index > 0, ...last });
-            length += growth(changes);
+            requests.push({ number: ++this.#requests, base, length, ...piece, continues: index > 0, ...last });
+            length += growth(piece.changes);
         }
         this.#waiting.push(...requests);
-        [this.#unsent, this.#hasNews] = [[], false];
-        for (const request of requests) this.#view.send(request);
+        [this.#unsent, this.#hasNews] = [noEdit, false];
+        for (const request of requests) this.#host.send(request);
     }
 
     #apply(patch) {
-        let selection = this.#read(), changes;
+        let selection = this.#read(), edit;
         if (patch.text === undefined) {
-            // At the same place the user's letters come first, so that a word that is being typed stays whole.
-            changes = transform(patch.changes, this.#unsent, false);
-            this.#unsent = transform(this.#unsent, patch.changes, true);
+            [this.#unsent, edit] = transformEdits(this.#unsent, patch);
+            selection = moveSelection(selection, edit.changes);
         } else {
-            changes = patch.text === this.#text ? [] : [findChange(this.#text, patch.text, 0)];
-            this.#unsent = [];
+            edit = { changes: [{ index: 0, deletedLength: this.#view.length, text: patch.text }], formats: patch.formats };
+            selection = moveSelection(selection, [findChange(this.#view.text, patch.text, 0)]);
+            this.#unsent = noEdit;
         }
 
         // An undo takes the caret to its place, unless the user has typed on since.
-        const jumps = patch.ownCaret !== undefined && this.#unsent.length === 0;
-        selection = jumps ? { anchor: patch.ownCaret, head: patch.ownCaret } : moveSelection(selection, changes);
-        if (changes.length > 0) this.#view.write(changes, selection);
-        this.#text = apply(this.#text, changes);
+        if (patch.ownCaret !== undefined && isEmpty(this.#unsent)) selection = { anchor: patch.ownCaret, head: patch.ownCaret };
+        if (!isEmpty(edit)) this.#view.write(edit, selection);
         this.#base = patch.number;
-        this.#view.setReadOnly(patch.isReadOnly);
-        this.#showCarets(patch.carets, this.#unsent);
+        this.#host.setReadOnly(patch.isReadOnly);
+        this.#showCarets(patch.carets, this.#unsent.changes);
     }
 
     #showCarets(carets, changes) {
         this.#carets = carets.map(caret => moveSelection(caret, changes));
-        this.#view.showCarets(this.#carets);
+        this.#host.showCarets(this.#carets);
     }
 }
 

@@ -87,6 +87,56 @@ public sealed class ExchangeTests : IAsyncLifetime
     }
 
     [Fact]
+    public void An_unsent_format_stays_on_its_letters_and_wins_over_one_that_arrives()
+    {
+        _store.Insert(0, "abcd");
+        var box = NewBox();
+        box.Format(new TextFormat(0, 1, "link", "1"));
+        box.Format(new TextFormat(1, 2, "link", "2"));
+        _store.Format(new TextFormat(2, 2, "link", "3"));
+        _store.Insert(0, ">");
+        box.DeliverRequest();
+        box.DeliverPatch();
+        Assert.Equal((">abcd", "-1223-"), (box.Text, box.ValuesOf("link")));
+        box.Settle();
+        Assert.Equal(("-1223-", "-1223-"), (box.ValuesOf("link"), NewBox().ValuesOf("link")));
+    }
+
+    [Fact]
+    public void A_format_takes_in_what_the_other_side_has_typed_within_it_meanwhile()
+    {
+        _store.Insert(0, "ab cd");
+        var box = NewBox();
+        box.Call("remind");
+        box.Type(1, 0, "X");
+        box.Format(new TextFormat(4, 2, "link", "1"));
+        _store.Format(new TextFormat(0, 2, "link", "2"));
+        _store.Insert(4, "Y");
+        box.Settle();
+        Assert.Equal(("aXb cYd", "222-111-", "222-111-"), (Stored, box.ValuesOf("link"), NewBox().ValuesOf("link")));
+    }
+
+    [Fact]
+    public void Many_formats_travel_in_pieces_and_are_one_step()
+    {
+        _store.Insert(0, new string('x', 1200));
+        var box = NewBox();
+        box.IsComposing = true;
+        for (var index = 0; index < 1200; index += 20) box.Format(new TextFormat(index, 10, $"comment:{index}", new string('字', 300)));
+        box.IsComposing = false;
+        Assert.InRange(box.Requests.Count, 4, 6);
+        Assert.All(box.Requests, static request => Assert.InRange(Encoding.UTF8.GetByteCount(request), 0, 17 * 1024));
+        box.Settle();
+        Assert.Equal(60, CountFormats());
+
+        box.Call("run", """["undo"]""");
+        box.Settle();
+        Assert.Equal(0, CountFormats());
+
+        int CountFormats() => _store.State.Marks.FormatsSince(_store.State.Text, TextMarks.Empty, ReplicatedText.Empty).Count;
+    }
+
+    [Fact]
     public void Keys_that_follow_an_undo_before_its_answer_keep_their_order()
     {
         _store.Insert(0, "one two");
@@ -164,6 +214,8 @@ public sealed class ExchangeTests : IAsyncLifetime
     [Theory]
     [InlineData("""{"number":2,"base":1,"length":3,"changes":[]}""")]
     [InlineData("""{"number":2,"base":1,"length":4,"changes":[],"hash":1}""")]
+    [InlineData("""{"number":2,"base":1,"length":4,"changes":[],"formats":[{"index":3,"length":9,"key":"bold"}]}""")]
+    [InlineData("""{"number":2,"base":1,"length":4,"changes":[],"formats":[{"index":0,"length":1}]}""")]
     [InlineData("""{"number":2,"base":9,"length":4,"changes":[]}""")]
     [InlineData("""{"number":2,"base":1,"length":4,"changes":[{"index":3,"deletedLength":2,"text":""}]}""")]
     [InlineData("""{"number":2,"base":1,"length":4,"changes":[{"index":0,"deletedLength":0}]}""")]
@@ -208,7 +260,8 @@ public sealed class ExchangeTests : IAsyncLifetime
 
     private ScriptedBox NewBox(bool isSingleLine = false)
     {
-        var binding = new TextBinding<Notes>(static notes => notes.Text, static edit => new Edited(edit))
+        var binding = new TextBinding<Notes>(
+            static notes => notes.Text, static notes => notes.Marks, static (edit, marks) => new Edited(edit, marks))
         {
             Undo = _store.NewStack(),
             Refused = (edit, cause) => _refused.Add($"{edit.Text} {cause.DecidedBy}"),

@@ -4,7 +4,7 @@ using Scuttlegen.Undo;
 namespace Scuttlegen.Blazor.Tests.Editors;
 
 [GossipAction("notes.edited")]
-public sealed partial record Edited(ReplicatedText.Edit Edit);
+public sealed partial record Edited(ReplicatedText.Edit Edit, TextMarks.Edit? Marks = null);
 
 [GossipAction("notes.titled")]
 public sealed partial record Titled(ReplicatedText.Edit Edit);
@@ -12,9 +12,9 @@ public sealed partial record Titled(ReplicatedText.Edit Edit);
 [GossipAction("notes.closed")]
 public sealed partial record Closed(bool IsClosed);
 
-public sealed record Notes(ReplicatedText Text, ReplicatedText Title, bool IsClosed)
+public sealed record Notes(ReplicatedText Text, ReplicatedText Title, bool IsClosed, TextMarks Marks)
 {
-    public static Notes Initial { get; } = new(ReplicatedText.Empty, ReplicatedText.Empty, IsClosed: false);
+    public static Notes Initial { get; } = new(ReplicatedText.Empty, ReplicatedText.Empty, IsClosed: false, TextMarks.Empty);
 }
 
 internal static class NotesRules
@@ -23,8 +23,11 @@ internal static class NotesRules
     public static bool IsOpen(Notes notes, Edited action) => !notes.IsClosed;
 
     [Reducer]
-    public static Notes Edit(Notes notes, Edited action, ReplayContext context) =>
-        notes with { Text = notes.Text.Apply(action.Edit, Dot.From(context)) };
+    public static Notes Edit(Notes notes, Edited action, ReplayContext context) => notes with
+    {
+        Text = notes.Text.Apply(action.Edit, Dot.From(context)),
+        Marks = notes.Marks.Apply(action.Marks, Dot.From(context), context.Stamp),
+    };
 
     [Reducer]
     public static Notes Title(Notes notes, Titled action, ReplayContext context) =>
@@ -37,8 +40,15 @@ internal static class NotesRules
 [GossipStore(typeof(Notes))]
 public sealed partial class NotesStore
 {
-    public UndoStack<Notes> NewStack() => new UndoStack<Notes>(this)
-        .For<Edited>(static (action, step) => step.Invert(static notes => notes.Text, action.Edit) is { } edit ? new Edited(edit) : null);
+    public UndoStack<Notes> NewStack() => new UndoStack<Notes>(this).For<Edited>(static (action, step) =>
+        step.Invert(static notes => notes.Text, static notes => notes.Marks, action.Edit, action.Marks) is var (edit, marks)
+            ? new Edited(edit, marks)
+            : null);
+
+    public void Format(params TextFormat[] formats)
+    {
+        foreach (var (edit, marks) in State.Marks.PrepareEdits(State.Text, [], formats)) Dispatch(new Edited(edit, marks));
+    }
 
     public void Insert(int index, string text)
     {

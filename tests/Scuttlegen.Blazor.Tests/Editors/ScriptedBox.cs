@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jint;
 using Jint.Native;
+using Scuttlegen.Crdt;
 using Scuttlegen.Editors;
 
 namespace Scuttlegen.Blazor.Tests.Editors;
@@ -9,24 +10,44 @@ namespace Scuttlegen.Blazor.Tests.Editors;
 internal sealed class ScriptedBox
 {
     private const string View = """
+        import { findChange } from './changes.js';
+        import { composeEdits, noEdit } from './edits.js';
         import { Exchange } from './exchange.js';
-        import { apply } from './changes.js';
 
-        export function create(text, send) {
-            const box = { text, selection: { anchor: 0, head: 0 }, carets: [], writes: 0 };
-            const exchange = new Exchange(text, {
-                read: () => ({ text: box.text, selection: box.selection, hasFocus: true }),
-                write: (changes, selection) => Object.assign(box, { text: apply(box.text, changes), selection, writes: box.writes + 1 }),
-                showCarets: carets => box.carets = carets,
-                setReadOnly: isReadOnly => box.isReadOnly = isReadOnly,
-                send: request => send(JSON.stringify(request)),
-            });
+        export function create(first, send) {
+            // The formats of each character, and of the last line's newline.
+            const box = { text: '', keys: [{}], selection: { anchor: 0, head: 0 }, hasFocus: true, writes: 0, typed: noEdit };
+            const exchange = new Exchange(box, { send: request => send(JSON.stringify(request)), showCarets() { }, setReadOnly() { } });
+            const apply = ({ changes, formats }) => {
+                for (const { index, deletedLength, text } of changes.toReversed()) {
+                    box.text = box.text.slice(0, index) + text + box.text.slice(index + deletedLength);
+                    box.keys = box.keys.slice(0, index).concat(new Array(text.length), box.keys.slice(index + deletedLength));
+                }
+                for (const { index, length, key, value } of formats) {
+                    for (let at = index; at < index + length; at++) box.keys[at] = { ...box.keys[at], [key]: value };
+                }
+                box.length = box.text.length;
+            };
+            const edit = typed => {
+                apply(typed);
+                box.typed = composeEdits(box.typed, typed);
+                exchange.update();
+            };
+            const { text, formats } = JSON.parse(first);
+            apply({ changes: [{ index: 0, deletedLength: 0, text }], formats });
             return Object.assign(box, {
+                take: () => [box.typed, box.typed = noEdit][0],
+                write(patch, selection) {
+                    apply(patch);
+                    Object.assign(box, { selection, writes: box.writes + 1 });
+                },
                 call: (name, json) => exchange[name](...JSON.parse(json)),
+                format: (index, length, key, value) => edit({ changes: [], formats: [{ index, length, key, value }] }),
+                valuesOf: key => Array.from(box.keys, keys => keys?.[key] ?? '-').join(''),
                 type(index, length, text) {
-                    box.text = box.text.slice(0, index) + text + box.text.slice(index + length);
-                    box.selection = { anchor: index + text.length, head: index + text.length };
-                    exchange.update();
+                    const caret = index + text.length, after = box.text.slice(0, index) + text + box.text.slice(index + length);
+                    box.selection = { anchor: caret, head: caret };
+                    edit({ changes: [findChange(box.text, after, caret)], formats: [] });
                 },
             });
         }
@@ -42,7 +63,7 @@ internal sealed class ScriptedBox
     {
         _exchange = new TextExchange(text, isSingleLine);
         var send = JsValue.FromObject(scripts.AsObject().Engine, new Action<string>(Requests.Enqueue));
-        _box = scripts.Get("create").Call(_exchange.InitialText, send);
+        _box = scripts.Get("create").Call(JsonSerializer.Serialize(_exchange.First, MessageJson.Default.Patch), send);
         Call("update");
     }
 
@@ -76,6 +97,11 @@ internal sealed class ScriptedBox
     public void Call(string method, string arguments = "[]") => _box.Get("call").Call(method, arguments);
 
     public void Type(int index, int deletedLength, string text) => _box.Get("type").Call(index, deletedLength, text);
+
+    public void Format(TextFormat format) => _box.Get("format").Call([format.Index, format.Length, format.Key, format.Value ?? JsValue.Null]);
+
+    /// <summary>The value of a key for each character and for the last newline, with a dash for none.</summary>
+    public string ValuesOf(string key) => _box.Get("valuesOf").Call(key).AsString();
 
     public void DeliverRequest()
     {

@@ -14,6 +14,8 @@ public sealed class SeededExchangeTests
     private static readonly int Seeds =
         int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EXCHANGES") ?? "25", CultureInfo.InvariantCulture);
 
+    private static readonly string[] Keys = ["bold", "link", "comment:1"];
+
     private readonly JsValue _scripts = ScriptedBox.LoadScripts();
 
     [Fact]
@@ -31,7 +33,7 @@ public sealed class SeededExchangeTests
             var accepted = log.Where(static entry => !entry.IsRejected).ToList();
             var expected = accepted.SelectMany(static entry => LettersOf(entry.Edit.Text))
                 .Except(accepted.SelectMany(static entry => entry.Deleted));
-            var text = peers[0].Read().Text!.ToString();
+            var text = peers[0].Read().Document!.Text.ToString();
             Assert.Equal($"Seed {seed}: {string.Concat(expected.Order())}", $"Seed {seed}: {string.Concat(LettersOf(text).Order())}");
             typing.AssertAllShow(text, seed);
             typing.AssertNothingLost(
@@ -41,7 +43,7 @@ public sealed class SeededExchangeTests
     }
 
     [Fact]
-    public async Task With_undo_and_a_guard_each_box_ends_equal_to_the_store()
+    public async Task With_formats_undo_and_a_guard_each_box_ends_equal_to_the_store()
     {
         for (var seed = 0; seed < Seeds; seed++)
         {
@@ -53,15 +55,21 @@ public sealed class SeededExchangeTests
             {
                 time.Advance(TimeSpan.FromMilliseconds(random.Next(400)));
                 if (store.State.IsClosed || random.Next(5) == 0) store.Dispatch(new Closed(!store.State.IsClosed));
+                else if (random.Next(3) > 0) typing.Format(boxes[user], Keys[random.Next(Keys.Length)]);
                 else boxes[user].Call("run", random.Next(3) == 0 ? """["redo"]""" : """["undo"]""");
             });
             typing.Settle(static () => { });
             typing.AssertAllShow(store.State.Text.ToString(), seed);
             Assert.False(store.State.Text.IsWaiting, $"Seed {seed}");
+            var fresh = NewBox();
+            foreach (var key in Keys) Assert.All(boxes, box => Assert.Equal((seed, key, fresh.ValuesOf(key)), (seed, key, box.ValuesOf(key))));
 
             ScriptedBox NewBox() => new(_scripts, new StoreText<Notes>(store, new SharedCarets(store, NullLogger.Instance))
             {
-                Binding = new(static notes => notes.Text, static edit => new Edited(edit)) { Undo = store.NewStack() },
+                Binding = new(static notes => notes.Text, static notes => notes.Marks, static (edit, marks) => new Edited(edit, marks))
+                {
+                    Undo = store.NewStack(),
+                },
             });
         }
     }
@@ -132,6 +140,15 @@ public sealed class SeededExchangeTests
                 Assert.True(shown.Intersect(final).SequenceEqual(final.Intersect(shown)), $"Seed {seed}: letters have changed places");
         }
 
+        public void Format(ScriptedBox box, string key)
+        {
+            var letters = LettersOf(box.Text);
+            var at = random.Next(letters.Count + 1);
+            var range = string.Concat(letters.Skip(at).Take(random.Next(1, 9)));
+            var value = random.Next(4) is > 0 and var number ? $"{number}" : null;
+            if (range != "") box.Format(new TextFormat(string.Concat(letters.Take(at)).Length, range.Length, key, value));
+        }
+
         private void Type(ScriptedBox box)
         {
             var letters = LettersOf(box.Text);
@@ -180,12 +197,12 @@ public sealed class SeededExchangeTests
                 .Aggregate(_decided, static (text, entry) => text.Apply(entry.Edit, entry.Dot));
         }
 
-        public (ReplicatedText? Text, bool IsReadOnly) Read() => (Note(_text), false);
+        public (Document? Document, bool IsReadOnly) Read() => (new Document(Note(_text)), false);
 
-        public UnappliedCause? TryDispatch(ReplicatedText.Edit edit, bool continues, out Dot dot)
+        public UnappliedCause? TryDispatch(DocumentEdit both, bool continues, out Dot dot, out Stamp stamp)
         {
-            dot = new Dot(_source, ++_sequence, 0);
-            var own = dot;
+            (dot, stamp) = (new Dot(_source, ++_sequence, 0), new Stamp(_sequence, _source));
+            var (edit, own) = (both.Text, dot);
             var deleted = edit.DeletedCount == 0 ? [] : _seen.SelectMany(text => FindDeleted(text, edit, own));
             log.Add(new Entry(edit, dot, [.. deleted.Distinct()]));
             _text = _text.Apply(edit, dot);

@@ -1,52 +1,13 @@
-using System.Net;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Playwright;
 using Scuttlegen.Tests;
 using static Microsoft.Playwright.Assertions;
 
 namespace Scuttlegen.Blazor.Tests.Editors;
 
-/// <summary>Two users of Blazor Server in real browsers. The samples try the box in WebAssembly.</summary>
-public sealed class SharedTextBoxTests(Chromium chromium) : IAsyncLifetime
+/// <summary>Two users of a text box.</summary>
+public sealed class SharedTextBoxTests(Chromium chromium) : EditorPageTests
 {
-    // Holds back what the page sends and receives for 150 ms each.
-    private const string Latency = """
-        const send = WebSocket.prototype.send, onmessage = Object.getOwnPropertyDescriptor(WebSocket.prototype, 'onmessage');
-        WebSocket.prototype.send = function (data) { setTimeout(() => send.call(this, data), 150); };
-        Object.defineProperty(WebSocket.prototype, 'onmessage', {
-            set(receive) { onmessage.set.call(this, event => setTimeout(() => receive?.(event), 150)); },
-        });
-        """;
-
     private static readonly LocatorAssertionsToHaveValueOptions Patiently = new() { Timeout = 120_000 };
-
-    private readonly LogRecorder _log = new();
-    private WebApplication _server = null!;
-
-    private NotesStore Store => _server.Services.GetRequiredService<NotesStore>();
-
-    public async ValueTask InitializeAsync()
-    {
-        var builder = WebApplication.CreateBuilder();
-        builder.Logging.ClearProviders().AddProvider(_log).AddFilter("Microsoft", LogLevel.Error);
-        builder.WebHost.UseStaticWebAssets().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, port: 0));
-        builder.Services.AddRazorComponents().AddInteractiveServerComponents();
-        builder.Services.AddNotesStore();
-        _server = builder.Build();
-        _server.UseAntiforgery();
-        _server.MapStaticAssets();
-        _server.MapRazorComponents<NotesDocument>().AddInteractiveServerRenderMode();
-        await _server.StartAsync(TestContext.Current.CancellationToken);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await _server.StopAsync();
-        await _server.DisposeAsync();
-    }
 
     [Fact]
     public async Task Two_users_type_compose_paste_and_undo_with_300_ms_of_latency()
@@ -54,7 +15,7 @@ public sealed class SharedTextBoxTests(Chromium chromium) : IAsyncLifetime
         Store.Insert(0, "Names:");
         await using var browser = await chromium.NewUserAsync();
         await browser.AddInitScriptAsync(Latency);
-        var (ann, bob) = (await OpenAsync(browser), await OpenAsync(browser));
+        var (ann, bob) = (await OpenAsync(browser, "/notes"), await OpenAsync(browser, "/notes"));
         await Task.WhenAll(TypeLineAsync(ann, "Ann Smith"), TypeLineAsync(bob, "Bob Jones"));
         var text = await AgreeAsync(static text => text.Length == 26);
         Assert.Equal(["Ann Smith", "Bob Jones", "Names:"], text.Split('\n').Order());
@@ -103,7 +64,7 @@ public sealed class SharedTextBoxTests(Chromium chromium) : IAsyncLifetime
             paste);
         await Expect(BoxOf(bob)).ToHaveValueAsync($"{text}<{paste}>", Patiently);
         await bob.WaitForSelectorAsync(".shared-caret", new() { State = WaitForSelectorState.Detached });
-        Assert.DoesNotContain(_log.Entries, static entry => entry.Level >= LogLevel.Warning);
+        AssertNothingWentWrong();
 
         async Task<string> AgreeAsync(Func<string, bool> isExpected)
         {
@@ -120,7 +81,7 @@ public sealed class SharedTextBoxTests(Chromium chromium) : IAsyncLifetime
     {
         await using var browser = await chromium.NewUserAsync();
         await browser.Clock.InstallAsync();
-        var page = await OpenAsync(browser);
+        var page = await OpenAsync(browser, "/notes");
         await page.EvaluateAsync(
             """
             () => {
@@ -144,9 +105,7 @@ public sealed class SharedTextBoxTests(Chromium chromium) : IAsyncLifetime
     public async Task A_page_that_is_not_interactive_shows_the_text_as_text()
     {
         Store.Insert(0, "</textarea><b>");
-        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
-        var html = await client.GetStringAsync(new Uri($"{_server.Urls.Single()}/notes"), TestContext.Current.CancellationToken);
-        Assert.Contains("readonly>&lt;/textarea&gt;&lt;b&gt;</textarea>", html, StringComparison.Ordinal);
+        Assert.Contains("readonly>&lt;/textarea&gt;&lt;b&gt;</textarea>", await PrerenderAsync("/notes"), StringComparison.Ordinal);
     }
 
     private static ILocator BoxOf(IPage page) => page.Locator("textarea");
@@ -155,14 +114,5 @@ public sealed class SharedTextBoxTests(Chromium chromium) : IAsyncLifetime
     {
         await BoxOf(page).PressAsync("Control+End");
         await page.Keyboard.TypeAsync($"\n{line}", new() { Delay = 90 });
-    }
-
-    /// <summary>Opens the page, and waits until its script is attached to both boxes.</summary>
-    private async Task<IPage> OpenAsync(IBrowserContext browser)
-    {
-        var page = await browser.NewPageAsync();
-        await page.GotoAsync($"{_server.Urls.Single()}/notes");
-        await page.WaitForFunctionAsync("document.querySelectorAll('.shared-carets:not(:empty)').length === 2");
-        return page;
     }
 }

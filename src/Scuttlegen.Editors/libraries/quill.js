@@ -1,0 +1,1 @@
+export { default as Quill, Delta, Parchment } from 'quill';
