@@ -55,6 +55,7 @@ class RichEditor {
         this.input = this.viewport = quill.root;
         Object.assign(quill.root, { role: 'textbox', ariaMultiLine: 'true', tabIndex: 0 });
         adopt(element, quill.root);
+        for (const button of this.#buttons) button.title = button.ariaLabel;
         completeLinks(quill.theme.tooltip);
         quill.on('text-change', (change, before) => this.#note(change, before));
         quill.on('selection-change', () => this.#changed());
@@ -114,7 +115,7 @@ class RichEditor {
         if (this.#quill.isEnabled() !== isReadOnly) return;
         this.#quill.enable(!isReadOnly);
         this.input.ariaReadOnly = isReadOnly;
-        for (const button of this.#quill.getModule('toolbar').container.querySelectorAll('button')) button.disabled = isReadOnly;
+        for (const button of this.#buttons) button.disabled = isReadOnly;
     }
 
     measureCaret(index) {
@@ -124,6 +125,8 @@ class RichEditor {
     measureRange(start, end) {
         return measureText(this.input, ...this.#quill.selection.rangeToNative({ index: start, length: end - start }));
     }
+
+    get #buttons() { return this.#quill.getModule('toolbar').container.querySelectorAll('button'); }
 
     #note(change, before) {
         const { edit, lines } = this.#document.read(change, before, this.#quill.getContents());
