@@ -11,7 +11,7 @@ public sealed class ActionMutableRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ActionMutable,
-        "Actions should be immutable",
+        "Action is mutable",
         "'{0}' belongs to an action, but {1}, so the author and its peers may reduce different values; {2}",
         RuleDescriptor.Wire,
         DiagnosticSeverity.Warning,

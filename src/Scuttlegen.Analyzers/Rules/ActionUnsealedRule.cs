@@ -12,12 +12,12 @@ public sealed class ActionUnsealedRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ActionUnsealed,
-        "Actions should be sealed",
+        "Action is not sealed",
         "The action '{0}' is not sealed: one of a derived type would be encoded as '{0}', so peers would not get what its author reduced; declare it sealed",
         RuleDescriptor.Wire,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
-        description: "An action travels as its declared type. What a derived type adds or overrides is lost on the way.",
+        description: "An action is serialized as its declared type. What a derived type adds or overrides is lost.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ActionUnsealed));
 
     /// <inheritdoc/>

@@ -11,7 +11,7 @@ public sealed class AllowListRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.AllowListUnreadable,
-        "A line of ScuttlegenApis.txt must be readable",
+        "Unreadable line in ScuttlegenApis.txt",
         "This line has no effect: {0}",
         RuleDescriptor.Usage,
         DiagnosticSeverity.Error,
@@ -21,12 +21,12 @@ public sealed class AllowListRule : DiagnosticAnalyzer
 
     private static readonly DiagnosticDescriptor Unknown = new(
         RuleIds.AllowListUnknown,
-        "A line of ScuttlegenApis.txt should name a member",
+        "Line in ScuttlegenApis.txt names no member",
         "Neither this project nor its libraries have '{0}', so the line has no effect: correct the documentation id, or delete the line",
         RuleDescriptor.Usage,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
-        description: "A line counts for the members that its documentation id names. A slip in the id leaves them unverified.",
+        description: "A line applies to the members that its documentation id names. A typo in the id leaves them unverified.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.AllowListUnknown));
 
     /// <inheritdoc/>

@@ -12,7 +12,7 @@ public sealed class CommutationHintRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.CommutesCouldBeDeclared,
-        "A reducer that commutes could declare it",
+        "Reducer commutes but does not declare it",
         "Reducer '{0}' commutes; declare [Reducer(Commutes = true)], so that late updates need no replay",
         RuleDescriptor.Commutation,
         DiagnosticSeverity.Info,

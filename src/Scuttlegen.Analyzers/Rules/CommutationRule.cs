@@ -11,7 +11,7 @@ public sealed class CommutationRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.CommutesUnproven,
-        "Reducers that declare Commutes must be proven to",
+        "Commutes is declared but not proven",
         "Reducer '{0}' is not proven to commute: {1}",
         RuleDescriptor.Commutation,
         DiagnosticSeverity.Error,

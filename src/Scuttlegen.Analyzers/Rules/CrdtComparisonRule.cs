@@ -15,12 +15,12 @@ public sealed class CrdtComparisonRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.CrdtComparedByReference,
-        "CRDTs are compared by value",
+        "CRDTs are compared by reference",
         "This compares two values of '{0}' by reference, and on some peers equal values are different objects; use Equals",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
-        description: "Whether an operation that changes nothing returns its receiver or an equal value depends on how the value came about.",
+        description: "An operation that changes nothing may return the same object on one peer, and an equal copy on another.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.CrdtComparedByReference));
 
     /// <inheritdoc/>

@@ -13,12 +13,12 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
 
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.CrdtReplaced,
-        "A CRDT in a state is changed by its operations",
+        "CRDT is replaced instead of changed",
         "{0} replaces the CRDT '{1}' ({2}) with a value that is not made from it, so changes that others merged into it are lost; use its operations, or Merge",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
-        description: "A CRDT only ever grows: each operation's result holds all that was there. A value from elsewhere does not.",
+        description: "The result of a CRDT's operation includes all earlier changes. An unrelated value does not.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.CrdtReplaced));
 
     private enum Origin

@@ -13,7 +13,7 @@ public sealed class CrdtStateMemberRule : DiagnosticAnalyzer
 
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.CrdtStateMember,
-        "A [CrdtState] holds CRDTs only",
+        "[CrdtState] holds a member that is not a CRDT",
         "'{0}' is part of a [CrdtState], but its type '{1}' does not merge; use a CRDT, such as LWWRegister<{1}>, or mark the type with [CrdtState]",
         RuleDescriptor.State,
         DiagnosticSeverity.Error,

@@ -7,7 +7,7 @@ internal static class DeterminismDescriptors
 {
     public static readonly DiagnosticDescriptor ClockRead = new(
         RuleIds.ClockRead,
-        "Reducers must not read the clock",
+        "Reducer reads the clock",
         "{0} reads the clock with '{1}' ({2}), which gives every peer and every replay another time; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -18,7 +18,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor Randomness = new(
         RuleIds.Randomness,
-        "Reducers must not draw random values of their own",
+        "Reducer draws a random value",
         "{0} draws a random value with '{1}' ({2}), which another peer or a replay may draw differently; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -30,7 +30,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor InputOutput = new(
         RuleIds.InputOutput,
-        "Reducers must not do I/O",
+        "Reducer does I/O",
         "{0} does I/O with '{1}' ({2}), which runs again on every peer and in every replay, with other results; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -42,7 +42,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor TimeZoneRead = new(
         RuleIds.TimeZoneRead,
-        "Reducers must not depend on the machine's time zone",
+        "Reducer depends on the machine's time zone",
         "{0} uses '{1}' ({2}), whose result depends on the machine's time zone; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -53,7 +53,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor EnvironmentRead = new(
         RuleIds.EnvironmentRead,
-        "Reducers must not depend on the machine, the process or its settings",
+        "Reducer depends on the machine, the process or its settings",
         "{0} uses '{1}' ({2}), whose result depends on the machine or on how the process was started; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -64,7 +64,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor CultureSensitive = new(
         RuleIds.CultureSensitive,
-        "Reducers must not depend on a culture",
+        "Reducer depends on a culture",
         "{0} uses '{1}' ({2}), whose result depends on the machine's culture; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -76,7 +76,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor HashCode = new(
         RuleIds.HashCode,
-        "Reducers must not use hash codes that vary by process",
+        "Reducer uses a hash code that varies by process",
         "{0} uses the hash code '{1}' ({2}), which differs in every process; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -87,7 +87,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor UnorderedEnumeration = new(
         RuleIds.UnorderedEnumeration,
-        "Reducers must not depend on the order of an unordered collection",
+        "Reducer depends on the order of an unordered collection",
         "{0} depends on the order of {1} ({2}), which differs from peer to peer; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -99,7 +99,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor UnstableSort = new(
         RuleIds.UnstableSort,
-        "Reducers must not leave the order of equal elements to an unstable sort",
+        "Reducer uses an unstable sort",
         "{0} sorts with '{1}' ({2}), which may order equal elements differently on each peer; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -110,7 +110,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor FloatingPoint = new(
         RuleIds.FloatingPoint,
-        "Reducers must not use floating-point operations whose result varies by platform",
+        "Reducer uses floating-point math that varies by platform",
         "{0} computes with '{1}' ({2}), whose result differs in its last bits between processors and runtimes; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -122,7 +122,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor Concurrency = new(
         RuleIds.Concurrency,
-        "Reducers must not use threads, tasks, locks or timers",
+        "Reducer uses threads, tasks, locks or timers",
         "{0} uses threads or tasks with '{1}' ({2}), so its result depends on their timing; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -133,7 +133,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor StackTrace = new(
         RuleIds.StackTrace,
-        "Reducers must not use stack traces or caller information",
+        "Reducer uses a stack trace or caller information",
         "{0} uses the call stack or a source path with '{1}' ({2}), which depend on how and where the program was built; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -144,7 +144,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor Reflection = new(
         RuleIds.Reflection,
-        "Reducers must not use reflection, dynamic or code made at run time",
+        "Reducer uses reflection, dynamic or code made at run time",
         "{0} uses reflection or code made at run time with '{1}' ({2}), which no analysis can follow and which depends on how "
             + "the program was built; {3}",
         RuleDescriptor.Determinism,
@@ -156,7 +156,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor UnsafeMemory = new(
         RuleIds.UnsafeMemory,
-        "Reducers must not use unsafe code, native code or uninitialised memory",
+        "Reducer uses unsafe code, native code or uninitialised memory",
         "{0} uses native code or uninitialised memory with '{1}' ({2}), whose result is not defined; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -167,17 +167,17 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor AmbientState = new(
         RuleIds.AmbientState,
-        "Reducers must not use state that flows with the thread or the call",
+        "Reducer uses thread-local or async-local state",
         "{0} uses state of the current thread or call with '{1}' ({2}), which differs from run to run; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
-        description: "Thread statics and AsyncLocal hold what the thread or the caller happened to leave there. A replay runs elsewhere.",
+        description: "Thread-static fields and AsyncLocal depend on the thread or the caller. A replay has other ones.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.AmbientState));
 
     public static readonly DiagnosticDescriptor RegexTimeout = new(
         RuleIds.RegexTimeout,
-        "Reducers must not use regular expressions with a timeout",
+        "Reducer uses a regular expression with a timeout",
         "{0} matches a regular expression with a timeout in '{1}' ({2}), which slow machines reach and fast ones do not; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,
@@ -188,7 +188,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor SerializerDefaults = new(
         RuleIds.SerializerDefaults,
-        "Reducers must not use serializers that depend on reflection or settings",
+        "Reducer uses a serializer that depends on reflection or settings",
         "{0} uses the serializer '{1}' ({2}), whose output depends on its version, on settings and on the order in which reflection "
             + "finds members; {3}",
         RuleDescriptor.Determinism,
@@ -200,7 +200,7 @@ internal static class DeterminismDescriptors
 
     public static readonly DiagnosticDescriptor OverflowContext = new(
         RuleIds.OverflowContext,
-        "Reducers must say what becomes of an overflow",
+        "Overflow in a reducer depends on a project setting",
         "{0} computes with '{1}' ({2}), where an overflow throws only because this project sets CheckForOverflowUnderflow; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,

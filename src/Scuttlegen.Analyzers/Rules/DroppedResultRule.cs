@@ -10,7 +10,7 @@ internal sealed class DroppedResultRule() : ReducerRule(Descriptor, needsCrdts: 
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.DroppedResult,
-        "The result of an operation on an immutable value is used",
+        "Result of an operation on an immutable value is dropped",
         "{0} drops the result of '{1}' ({2}), which changes nothing itself; use the result, or write '_ =' if you do not need it",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,

@@ -11,7 +11,7 @@ public sealed class FluxorReducerRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.FluxorReducer,
-        "A reducer of Fluxor can become a reducer of Scuttlegen",
+        "Fluxor reducer can be converted",
         "'{0}' is a reducer of Fluxor, which runs on this device only; mark it with [Reducer] to run it on every peer",
         RuleDescriptor.Usage,
         DiagnosticSeverity.Info,

@@ -8,7 +8,7 @@ internal sealed class IdentityRule() : EffectRule(Descriptor, EffectCategory.Ide
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ObjectIdentity,
-        "Reducers must not depend on object identity or the garbage collector",
+        "Reducer depends on object identity or the garbage collector",
         "{0} {1} ({2}), whose result differs from replay to replay; {3}",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Warning,

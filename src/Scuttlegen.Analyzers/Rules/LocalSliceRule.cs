@@ -8,7 +8,7 @@ internal sealed class LocalSliceRule() : EffectRule(Descriptor, EffectCategory.L
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.LocalSliceTouched,
-        "Gossiped actions must not touch local slices",
+        "Gossiped action touches a local slice",
         "{0} reads or writes the local slice '{1}' ({2}), which differs from peer to peer; {3}",
         RuleDescriptor.Purity,
         DiagnosticSeverity.Error,

@@ -16,7 +16,7 @@ public sealed class LostComparerRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.LostComparer,
-        "Collections in a state have the comparer of its codec",
+        "Collection in a state has another comparer than its codec",
         "'{0}' gets the comparer {1}, which a saved state would lose, so none is saved and the store replays all updates each time it "
             + "opens; {2}",
         RuleDescriptor.State,

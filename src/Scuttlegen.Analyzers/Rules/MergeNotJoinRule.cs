@@ -14,7 +14,7 @@ public sealed class MergeNotJoinRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.MergeNotJoin,
-        "Merge is a join",
+        "Merge is not a join",
         "'{0}' {1}, so it is not {2} and replicas that merge do not become equal; return the smallest value that contains both",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,

@@ -12,7 +12,7 @@ public sealed class MutableStateRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.MutableState,
-        "States should be immutable",
+        "State is mutable",
         "'{0}' is part of a state, but {1}; earlier states share the object, so a change alters them, too; {2}",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,

@@ -14,7 +14,7 @@ internal sealed class ObservedFromStateRule() : ReducerRule(Descriptor, needsCrd
 
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ObservedFromState,
-        "What was observed comes from the action",
+        "Observation is taken from the state instead of the action",
         "{0} observes the state while it runs '{1}' ({2}), which then overwrites changes that the author had not seen; "
             + "observe before you dispatch: Dispatch(state => …) an action with the result of Observe(…) or Prepare…(…), and pass that",
         RuleDescriptor.State,

@@ -7,7 +7,7 @@ internal static class PurityDescriptors
 {
     public static readonly DiagnosticDescriptor InputMutated = new(
         RuleIds.InputMutated,
-        "Reducers must not change the state or the action they are given",
+        "Reducer changes its state or action in place",
         "{0} changes its arguments with '{1}' ({2}), so earlier states and checkpoints change, too; {3}",
         RuleDescriptor.Purity,
         DiagnosticSeverity.Error,
@@ -18,7 +18,7 @@ internal static class PurityDescriptors
 
     public static readonly DiagnosticDescriptor StaticRead = new(
         RuleIds.StaticRead,
-        "Reducers must not read static state that can change",
+        "Reducer reads mutable static state",
         "{0} reads static state with '{1}' ({2}), which may have changed by the next replay; {3}",
         RuleDescriptor.Purity,
         DiagnosticSeverity.Warning,
@@ -28,7 +28,7 @@ internal static class PurityDescriptors
 
     public static readonly DiagnosticDescriptor MutableEscapes = new(
         RuleIds.MutableEscapes,
-        "Reducers must not put mutable objects into the state",
+        "Reducer puts a mutable object into the state",
         "{0} stores a mutable {1} ({2}), so code that reads the state can change it; {3}",
         RuleDescriptor.Purity,
         DiagnosticSeverity.Warning,
@@ -39,7 +39,7 @@ internal static class PurityDescriptors
 
     public static readonly DiagnosticDescriptor LazyEscapes = new(
         RuleIds.LazyEscapes,
-        "Reducers must not put lazily evaluated values into the state",
+        "Reducer puts a lazily evaluated value into the state",
         "{0} stores an unevaluated {1} ({2}), which runs later, each time it is read; {3}",
         RuleDescriptor.Purity,
         DiagnosticSeverity.Warning,
@@ -50,7 +50,7 @@ internal static class PurityDescriptors
 
     public static readonly DiagnosticDescriptor UnverifiedCall = new(
         RuleIds.UnverifiedCall,
-        "A call that cannot be verified",
+        "Call cannot be verified",
         "{0} calls '{1}' ({2}), which the analyzers cannot check; {3}",
         RuleDescriptor.Purity,
         DiagnosticSeverity.Info,
@@ -61,7 +61,7 @@ internal static class PurityDescriptors
 
     public static readonly DiagnosticDescriptor UnboundedRecursion = new(
         RuleIds.UnboundedRecursion,
-        "Reducers must not recurse without a bound",
+        "Reducer recurses without a bound",
         "{0} recurses over the state or the action with '{1}' ({2}), and deeply nested data can overflow the stack, "
             + "which halts the history; {3}",
         RuleDescriptor.Purity,
@@ -73,7 +73,7 @@ internal static class PurityDescriptors
 
     public static readonly DiagnosticDescriptor UnfinishedAnalysis = new(
         RuleIds.UnfinishedAnalysis,
-        "A member that is too much to follow",
+        "Reducer is too large for the full analysis",
         "{0} runs too much code to follow all its objects, so changes of its arguments or of statics, and undefined orders, may go "
             + "unreported; {3}",
         RuleDescriptor.Purity,

@@ -11,7 +11,7 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ReplicaIdMixedUp,
-        "A CRDT operation is made under the update's own name",
+        "CRDT operation uses an id that is not the update's",
         "{0} gives '{1}' ({2}) a {3} that is not the update's own, so two authors could write under the same name; use '{4}'",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,

@@ -9,7 +9,7 @@ internal sealed class StaticWriteRule() : EffectRule(Descriptor, EffectCategory.
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.StaticWritten,
-        "Reducers must not write static state",
+        "Reducer writes static state",
         "{0} writes static state with '{1}' ({2}), which still has the new value in the next replay; {3}",
         RuleDescriptor.Purity,
         DiagnosticSeverity.Error,

@@ -11,7 +11,7 @@ public sealed class UnorderedStateRule : DiagnosticAnalyzer
 {
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.UnorderedState,
-        "States should hold sorted collections",
+        "State holds an unordered collection",
         "'{0}' is part of a state and holds a {1}, which enumerates in another order on each peer; use {2}, which is sorted",
         RuleDescriptor.State,
         DiagnosticSeverity.Info,

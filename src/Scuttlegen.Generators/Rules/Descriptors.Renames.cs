@@ -7,14 +7,14 @@ internal static partial class Descriptors
 {
     public static readonly DiagnosticDescriptor InvalidDrawsAs = Error(
         RuleIds.InvalidDrawsAs, Usage,
-        "[DrawsAs] keeps the name of draws that the method makes",
+        "Invalid use of [DrawsAs]",
         "'{0}' cannot draw as \"{1}\": {2}",
         "The attribute goes on a reducer or guard that takes a ReplayContext. "
         + "Its name is the one under which the method drew before it, its type, its namespace or its slice was renamed.");
 
     public static readonly DiagnosticDescriptor RenamedDraws = Error(
         RuleIds.RenamedDraws, Wire,
-        "Released draws must keep their name",
+        "Released draws have lost their name",
         "{0}, so every id that was drawn as \"{1}\" changes, and what was done to those ids is lost: {2}; "
         + "or, if no log needs them, remove the line of \"{1}\" from WireContract.Shipped.txt",
         "What a reducer or guard draws from its ReplayContext is seeded by the names of its type and method, of the kind, and of the slice. "
@@ -22,7 +22,7 @@ internal static partial class Descriptors
 
     public static readonly DiagnosticDescriptor SharedKind = Warning(
         RuleIds.SharedKind, Wire,
-        "Two actions of a project should not share a kind",
+        "Two actions of a project have the same kind",
         "'{0}' and '{1}' share the kind \"{2}\", and its line in the wire contract is that of '{1}': "
         + "give '{0}' a kind of its own with [GossipAction(\"{3}\")], or, if logs hold both already, suppress this finding and keep the layout of '{0}' yourself",
         "Actions of different stores may have one kind. "

@@ -71,7 +71,7 @@ public sealed class WireContractTests
     {
         var messages = await Tracking.Finds("", shipped: "[|SCUT3012:\"A\" Shop.A [By:int32]|]\n");
         Assert.Equal(
-            ["The kind \"A\" was shipped, and no action declares it any more, so its updates, old and new, would be no-ops here: declare it again with [GossipAction(\"A\")], "
+            ["The kind \"A\" was shipped, and no action declares it any more, so its updates, old and new, would have no effect here: declare it again with [GossipAction(\"A\")], "
                 + "or, to do without them, add the line *REMOVED*\"A\" Shop.A [By:int32] to WireContract.Unshipped.txt"],
             messages);
         await Tracking.Finds("", shipped: "\"A\" Shop.A [By:int32]\n", unshipped: "*REMOVED*\"A\" Shop.A [By:int32]\n");

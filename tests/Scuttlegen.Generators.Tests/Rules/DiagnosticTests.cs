@@ -460,7 +460,7 @@ public sealed partial class DiagnosticTests
             Usings + "[GossipAction] public sealed partial record A(Home Home); public sealed record Home(Room Room); [GossipUnion(typeof(Kitchen))] public abstract record Room; public record Kitchen : Room;");
         var finding = Assert.Single(await GeneratorRun.Analyze(GeneratorRun.Run(compilation).Output));
         Assert.Equal(
-            "The union 'Room', which the member 'Home.Room' holds, cannot be laid out: its case 'Kitchen' is not sealed, so a value may be more than it; declare 'Kitchen' sealed",
+            "The union 'Room', which the member 'Home.Room' holds, cannot be serialized: its case 'Kitchen' is not sealed, so a value may be more than it; declare 'Kitchen' sealed",
             finding.GetMessage(System.Globalization.CultureInfo.InvariantCulture));
     }
 
@@ -478,7 +478,7 @@ public sealed partial class DiagnosticTests
         var compilation = GeneratorRun.Compile(Usings + "[GossipAction] public sealed partial record A(Home Home); public sealed record Home(List<int> Rooms);");
         var finding = Assert.Single(await GeneratorRun.Analyze(GeneratorRun.Run(compilation).Output));
         Assert.Equal(
-            "The member 'Home.Rooms' has the type 'List<int>', which cannot be gossiped: it is no immutable collection of fixed order; "
+            "The member 'Home.Rooms' has the type 'List<int>', which cannot be serialized: it is no immutable collection of fixed order; "
             + "use ImmutableArray<T>, ImmutableList<T> or an immutable set or dictionary",
             finding.GetMessage(System.Globalization.CultureInfo.InvariantCulture));
     }
