@@ -44,9 +44,11 @@ public sealed class InspectorServer : IAsyncDisposable
                 listener.Start();
                 return new InspectorServer(listener, new Uri(address), site);
             }
-            catch (Exception exception) when (exception is HttpListenerException or SocketException && attempt < Attempts)
+            catch (Exception exception)
+                when (exception is HttpListenerException or SocketException or ArgumentNullException && attempt < Attempts)
             {
-                // Somebody else uses this port, for example another peer on this machine.
+                // Somebody else uses this port, for example another peer on this machine. Or an open page has connected while the listener
+                // was being created: outside of Windows, .NET then throws an ArgumentNullException, and does not free the port.
                 ((IDisposable)listener).Dispose();
             }
         }
