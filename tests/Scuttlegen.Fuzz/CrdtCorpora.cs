@@ -39,6 +39,8 @@ internal static class CrdtCorpora
         Of("ReplicatedText delta", Text().Insert(3, "later", D(2, 9)).Delta),
         Of("ReplicatedText edit", Text().PrepareReplace(2, 3, "new")),
         Of("ReplicatedText short edit", Text().PrepareReplace(2, 3, "new").ShortFor(S(0))),
+        Of("TextMarks", Marks()),
+        Of("TextMarks edit", MarksEdit()),
         Of("ReplicatedList", List()),
         Of("ReplicatedList delta", List().Move(0, 2, D(2, 9), T(12, 2)).Delta),
         Of("ReplicatedList edit", List().PrepareMove(0, 2)),
@@ -82,6 +84,13 @@ internal static class CrdtCorpora
         var other = one.Insert(5, ", wide", D(1, 1)).Value.Delete(0, 2).Value;
         return one.Insert(5, " 🐟", D(2, 1)).Value.Delete(8, 3).Value.Merge(other);
     }
+
+    private static TextMarks.Edit MarksEdit() => TextMarks.Empty.PrepareEdits(
+        Text(), [new(0, 0, "new")], [new(0, 5, "bold", "true"), new(1, 1, "link", "u"), new(Text().Length + 3, 1, "block", "h1")])[0].Marks!;
+
+    /// <summary>Some of the marks are erased.</summary>
+    private static TextMarks Marks() =>
+        TextMarks.Empty.Apply(MarksEdit(), D(2, 9), T(5, 2)).Value.EraseHidden(Text()).Value.Apply(MarksEdit(), D(1, 7), T(6, 1));
 
     private static ReplicatedList<string> List()
     {

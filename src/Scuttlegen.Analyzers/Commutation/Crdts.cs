@@ -26,7 +26,7 @@ internal static class Crdts
         "GSet.Add/1", "TwoPhaseSet.Add/1", "TwoPhaseSet.Remove/1", "ORSet.Add/2", "RWSet.Add/3", "RWSet.Remove/2",
         "ORMap.Update/2", "ORMultiMap.Add/3",
         "ReplicatedTree.Create/4", "ReplicatedTree.Move/4", "ReplicatedTree.Remove/3", "ReplicatedTree.SetValue/3",
-        "ReplicatedText.Apply/2",
+        "ReplicatedText.Apply/2", "TextMarks.Apply/3",
     ];
 
     public static bool Is(INamedTypeSymbol? type) => IsLibrary(type?.ContainingNamespace);

@@ -8,6 +8,8 @@ internal sealed class CrdtAuthors(Random random)
 {
     private const BindingFlags Unwrapped = BindingFlags.DoNotWrapExceptions;
 
+    private static readonly ReplicatedText Marked = ReplicatedText.Empty.Insert(0, "ab", new Dot(SourceOf(8), 1, 0));
+
     private readonly List<TreeNodeId> _nodes = [new(new Dot(SourceOf(9), 1, 0)), new(new Dot(SourceOf(9), 2, 0))];
     private ulong _time;
 
@@ -97,6 +99,12 @@ internal sealed class CrdtAuthors(Random random)
     {
         if (seen is ReplicatedList<string> list)
             return list.PrepareInsert(0, "a");
+        if (seen is TextMarks marks)
+        {
+            TextFormat format = new(random.Next(2), 1, OneOf(["bold", "link"]), OneOf(["a", "b", null]));
+            return wanted == typeof(ReplicatedText) ? Marked : marks.PrepareEdits(Marked, [], [format])[0].Marks!;
+        }
+
         if (seen is ReplicatedText text)
         {
             var index = random.Next(text.Length + 1);

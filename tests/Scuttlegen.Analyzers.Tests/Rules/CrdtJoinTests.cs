@@ -23,7 +23,7 @@ public sealed class CrdtJoinTests
         typeof(ORMap<string, ORSet<string>>), typeof(ORMap<string, EWFlag>), typeof(ORMap<string, MVRegister<string>>),
         typeof(ORMap<string, ResettableCounter>),
         typeof(ORMap<string, ORMap<string, ResettableCounter>>), typeof(ORMap<string, ORMap<string, ORSet<string>>>),
-        typeof(ReplicatedTree<string>), typeof(ReplicatedText), typeof(ReplicatedList<string>),
+        typeof(ReplicatedTree<string>), typeof(ReplicatedText), typeof(ReplicatedList<string>), typeof(TextMarks),
     ];
 
     public static TheoryData<Type> Cases => [.. Types];

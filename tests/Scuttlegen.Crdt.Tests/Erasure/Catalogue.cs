@@ -23,6 +23,7 @@ public sealed record Catalogue
     public PNCounterMap<string> Counts { get; init; } = PNCounterMap<string>.Empty;
     public ReplicatedText Text { get; init; } = ReplicatedText.Empty;
     public ReplicatedText WaitingText { get; init; } = ReplicatedText.Empty;
+    public TextMarks Marks { get; init; } = TextMarks.Empty;
     public ReplicatedList<string> List { get; init; } = ReplicatedList<string>.Empty;
     public ReplicatedList<string> WaitingList { get; init; } = ReplicatedList<string>.Empty;
     public ReplicatedTree<string> Tree { get; init; } = ReplicatedTree<string>.Empty;
@@ -37,6 +38,7 @@ public sealed record Catalogue
 public sealed partial record SecretWritten(
     string Secret,
     ReplicatedText.Edit Text,
+    TextMarks.Edit? Marks,
     ReplicatedText.Edit WaitingText,
     ReplicatedList<string>.Edit List,
     ReplicatedList<string>.Edit WaitingList);
@@ -94,6 +96,7 @@ public static class CatalogueReducers
             Sets = state.Sets.Add(Of("Sets"), Of("Sets"), dot),
             Counts = state.Counts.Increment(Of("Counts"), source).Value.Increment(Kept, source),
             Text = state.Text.Apply(action.Text, dot).Value.Reject(action.Text, later),
+            Marks = state.Marks.Apply(action.Marks, dot, stamp),
             WaitingText = state.WaitingText.Apply(action.WaitingText, dot),
             List = state.List.Apply(action.List, dot, stamp).Value.Reject(action.List, later),
             WaitingList = state.WaitingList.Apply(action.WaitingList, dot, stamp),
@@ -140,6 +143,7 @@ public static class CatalogueReducers
         LastWrites = state.LastWrites.EraseHidden(),
         InnerCounters = state.InnerCounters.EraseHidden(),
         Counts = state.Counts.EraseHidden(),
+        Marks = state.Marks.EraseHidden(state.Text),
         WaitingText = state.WaitingText.EraseHidden(),
         WaitingList = state.WaitingList.EraseHidden(),
         Tree = state.Tree.EraseHidden(""),

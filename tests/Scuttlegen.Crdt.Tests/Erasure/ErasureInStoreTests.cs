@@ -19,7 +19,7 @@ public sealed class ErasureInStoreTests : IDisposable
     private static readonly string[] CannotErase = ["Max", "Min", "Grown", "TwoPhase"];
 
     private static readonly string[] NeedEraseHidden =
-        ["RemoveWins", "LastWrites", "InnerCounters", "Counts", "WaitingText", "WaitingList", "Tree"];
+        ["RemoveWins", "LastWrites", "InnerCounters", "Counts", "Marks", "WaitingText", "WaitingList", "Tree"];
 
     // These take no keys, elements or values: they hold numbers and the ids of peers.
     private static readonly Type[] HoldNoData =
@@ -78,6 +78,8 @@ public sealed class ErasureInStoreTests : IDisposable
     private static SecretWritten Write(Catalogue state) => new(
         Secret,
         state.Text.PrepareInsert(0, Of("Text")),
+        state.Marks.PrepareEdits(
+            state.Text, [new(0, 0, Of("Text"))], [new(0, 3, "link", Of("Marks")), new(1, 3, "comment:" + Of("Marks"), "true")])[0].Marks,
         ReplicatedText.Empty.Insert(0, "a", Peers.Dot(0, 1)).Value.PrepareInsert(1, Of("WaitingText")),
         state.List.PrepareInsert(0, Of("List"), CatalogueReducers.Kept, CatalogueReducers.Kept),
         ReplicatedList<string>.Empty.Insert(0, "a", Peers.Dot(0, 1)).Value.PrepareInsert(1, Of("WaitingList")));

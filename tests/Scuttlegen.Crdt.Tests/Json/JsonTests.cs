@@ -26,6 +26,7 @@ public sealed class JsonTests
         ReplicatedTree<string>.Empty.Create(TreeNodeId.Root, "top", First, Early).Value.Create(new TreeNodeId(First), "below", Second, Late);
 
     private static readonly ReplicatedText Note = ReplicatedText.Empty.Insert(0, "ab", First);
+    private static readonly Writer Formatted = Writer.Of("ab", new(0, 1, "link", "u"), new(1, 1, "bold", "true"), new(2, 1, "block", "h1"));
     private static readonly ReplicatedList<int> Numbers = ReplicatedList<int>.Empty.Insert(0, 7, First).Value.Insert(0, 8, Second);
 
     private static readonly JsonSample[] Samples =
@@ -68,6 +69,9 @@ public sealed class JsonTests
         new JsonSample<ReplicatedText.Delta>(Note.Delete(0, 1).Delta, null),
         new JsonSample<ReplicatedText.Edit>(Note.PrepareInsert(1, "x"), "\"x\""),
         new JsonSample<ReplicatedText.ShortEdit>(Note.PrepareInsert(1, "x").ShortFor(First.Source), "\"x\""),
+        new JsonSample<TextMarks>(Formatted.Marks, null),
+        new JsonSample<TextMarks>(Formatted.Marks.EraseHidden(Note.Delete(0, 1)), null),
+        new JsonSample<TextMarks.Edit>(Formatted.Written[0].Marks!, null),
         new JsonSample<ReplicatedList<int>>(Numbers, "[8,7]"),
         new JsonSample<ReplicatedList<int>.Delta>(Numbers.Remove(0).Delta, null),
         new JsonSample<ReplicatedList<int>.Edit>(Numbers.PrepareInsert(0, 9), "[9]"),

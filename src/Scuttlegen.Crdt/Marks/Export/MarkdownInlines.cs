@@ -71,13 +71,15 @@ internal static class MarkdownInlines
         for (var at = 0; at < text.Length; at++)
         {
             var unit = text[at];
-            if (IsBlank(unit) && (unit != ' ' || (beginsLine && at == 0) || (endsLine && at == text.Length - 1)))
+
+            // Parsers drop white space at the ends of a line. Some miss a code span that follows a backslash and a backtick.
+            if (unit == '`' || (IsBlank(unit) && (unit != ' ' || (beginsLine && at == 0) || (endsLine && at == text.Length - 1))))
             {
                 markdown.Append("&#").Append(((int)unit).ToString(CultureInfo.InvariantCulture)).Append(';');
                 continue;
             }
 
-            var isMarkup = unit is '\\' or '`' or '*' or '_' or '[' or ']' or '<' or '>' or '&' or '#' or '~' or '|' or '{' or '}' or '$'
+            var isMarkup = unit is '\\' or '*' or '_' or '[' or ']' or '<' or '>' or '&' or '#' or '~' or '|' or '{' or '}' or '$'
                 || (unit == '!' && at == text.Length - 1 && !endsLine)
                 || (at == digits && (at == 0 ? unit is '-' or '+' or '=' or ':' : unit is '.' or ')'));
             markdown.Append(isMarkup ? "\\" : "").Append(unit);
