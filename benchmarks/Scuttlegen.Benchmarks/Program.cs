@@ -87,6 +87,12 @@ if (args is ["text-changes"])
     return 0;
 }
 
+if (args is ["rich-text"])
+{
+    RichTextFigures.Run();
+    return 0;
+}
+
 if (args is ["text", var folder])
 {
     TraceFigures.Run(folder);

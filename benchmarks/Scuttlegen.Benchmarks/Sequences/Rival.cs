@@ -21,11 +21,11 @@ internal sealed class Rival : IDisposable
     public sealed record Result(double Patch, int Size, double Load, double Update, bool IsRight);
 
     /// <summary>Starts one, if <c>npm install</c> was run in its folder.</summary>
-    public static Rival? Start(string name, string library)
+    public static Rival? Start(string name, string library, string script = "measure.mjs")
     {
         const string folder = "benchmarks/traces";
         if (!Directory.Exists(Path.Combine(folder, "node_modules"))) return null;
-        var process = Process.Start(new ProcessStartInfo("node", ["--expose-gc", "measure.mjs", library])
+        var process = Process.Start(new ProcessStartInfo("node", ["--expose-gc", script, library])
         {
             WorkingDirectory = folder,
             RedirectStandardInput = true,
@@ -34,11 +34,13 @@ internal sealed class Rival : IDisposable
         return new Rival(name, process);
     }
 
-    public Result Replay(string path)
+    public Result Replay(string path) => Replay<Result>(path);
+
+    public T Replay<T>(string path)
     {
         _process.StandardInput.WriteLine(Path.GetFullPath(path));
         var answer = _process.StandardOutput.ReadLine() ?? throw new InvalidOperationException($"{Name} has ended.");
-        return JsonSerializer.Deserialize<Result>(answer, Json)!;
+        return JsonSerializer.Deserialize<T>(answer, Json)!;
     }
 
     public void Dispose()

@@ -74,7 +74,7 @@ internal static class TraceFigures
         return new Rival.Result(1000 * replaying / trace.Patches, bytes.Length, loading, replay.EditBytes.Short, isRight);
     }
 
-    private static (T Result, double Milliseconds) Time<T>(Func<T> run)
+    internal static (T Result, double Milliseconds) Time<T>(Func<T> run)
     {
         GC.Collect();
         var before = Environment.CpuUsage.TotalTime;
@@ -84,7 +84,7 @@ internal static class TraceFigures
 
     private static string Number(int value) => value.ToString("N0", CultureInfo.InvariantCulture);
 
-    private static string Spread(IEnumerable<double> values)
+    internal static string Spread(IEnumerable<double> values)
     {
         double[] sorted = [.. values.Order()];
         return string.Create(CultureInfo.InvariantCulture, $"{sorted[sorted.Length / 2]:N1} ({sorted[0]:N1})");

@@ -138,6 +138,26 @@ public sealed class TextMarksTests
         Assert.Equal(editor.ToString(), EditorModel.Of(writer.Marks, writer.Text).ToString());
     }
 
+#if !NO_SHARING
+    /// <summary>Laying out these marks anew allocates megabytes.</summary>
+    [Fact]
+    public void A_key_and_a_change_of_format_do_not_visit_all_marks()
+    {
+        var writer = Writer.Of(new string('.', 20_000), [.. Enumerable.Range(0, 2000).Select(static at => new TextFormat(10 * at, 5, "bold", ""))]);
+        Assert.Equal(4000, writer.Marks.Spans(writer.Text).Count);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        for (var step = 0; step < 20; step++)
+        {
+            var (marks, text) = (writer.Marks, writer.Text);
+            writer.Type(900 * step, "x", "italic");
+            writer.Format(900 * step, 9, "link");
+            Assert.Equal(2, writer.Marks.FormatsSince(writer.Text, marks, text).Count);
+        }
+
+        Assert.InRange((GC.GetAllocatedBytesForCurrentThread() - before) / 20, 1, 100_000);
+    }
+#endif
+
     [Fact]
     public void Bad_formats_are_refused()
     {
