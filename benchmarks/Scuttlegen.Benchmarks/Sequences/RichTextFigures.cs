@@ -30,7 +30,8 @@ internal static class RichTextFigures
 
     public static void Run()
     {
-        Rival[] rivals = [.. new[] { Rival.Start("Yjs", "yjs", "rich-text.mjs"), Rival.Start("Loro", "loro", "rich-text.mjs") }.OfType<Rival>()];
+        Rival?[] started = [Rival.Start("Yjs", "yjs", "rich-text.mjs"), Rival.Start("Loro", "loro", "rich-text.mjs")];
+        Rival[] rivals = [.. started.OfType<Rival>()];
         if (rivals.Length == 0)
             Console.WriteLine("Without Yjs and Loro: run `npm install` in benchmarks/traces, and this in the folder of the repository.");
         var (plan, path) = (RichTextPlan.Create(), Path.GetTempFileName());

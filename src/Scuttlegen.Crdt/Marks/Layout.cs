@@ -1,6 +1,3 @@
-global using MarkMap = Scuttlegen.Crdt.Collections.SortedMap<
-    Scuttlegen.Crdt.Marks.Slot, Scuttlegen.Crdt.Marks.Mark, Scuttlegen.Crdt.Collections.NaturalOrder<Scuttlegen.Crdt.Marks.Slot>>;
-global using Winners = Scuttlegen.Crdt.Collections.SortedMap<string, Scuttlegen.Crdt.Marks.Mark, Scuttlegen.Crdt.ElementOrder<string>>;
 using System.Collections.Immutable;
 
 namespace Scuttlegen.Crdt.Marks;
@@ -132,9 +129,4 @@ internal sealed class Layout
 
         private TextPoint PointOf(Boundary? boundary) => boundary is null ? _point : text.PointOf(boundary.Anchor);
     }
-}
-
-internal static class WinnersExtensions
-{
-    public static string? ValueOf(this Winners winners, string key) => winners.TryGetValue(key, out var mark) ? mark.Style!.Value : null;
 }

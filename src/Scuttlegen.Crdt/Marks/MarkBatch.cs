@@ -41,16 +41,17 @@ internal sealed class MarkBatch
     public TextMarks.Edit? ToEdit() => IsEmpty ? null : new TextMarks.Edit([.. _marks]);
 
     /// <summary>Whether a mark with this key and value fits into an action, whatever its anchors.</summary>
-    public static bool Fits(TextFormat format) =>
-        Encoding.UTF8.GetByteCount(format.Key) + Encoding.UTF8.GetByteCount(format.Value ?? "") <= MaxBytes - 256;
+    public static bool Fits(TextFormat format) => SizeOf(format.Key) + SizeOf(format.Value) <= MaxBytes - 256;
 
     public static ArgumentException TooLarge() => new($"The formats of one character take more than {MaxBytes} bytes.");
+
+    private static int SizeOf(string? text) => 3 + Encoding.UTF8.GetByteCount(text ?? "");
 
     /// <summary>Also notes the mark's style and sources, which are written only once.</summary>
     private int SizeOf(PreparedMark mark)
     {
         var ((start, end), style) = mark;
-        var strings = _styles.Add(style) ? 3 + Encoding.UTF8.GetByteCount(style.Key) + 3 + Encoding.UTF8.GetByteCount(style.Value ?? "") : 0;
+        var strings = _styles.Add(style) ? SizeOf(style.Key) + SizeOf(style.Value) : 0;
         return 1 + SizeOf(start) + SizeOf(end) + 3 + strings;
     }
 

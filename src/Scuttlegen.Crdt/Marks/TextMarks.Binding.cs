@@ -39,7 +39,7 @@ public sealed partial class TextMarks
     /// Returns the formats that an editor must change to show this value. The editor first applies
     /// <c>text.ChangesSince(olderText)</c>, with inserted characters unformatted, and then these formats.
     /// </summary>
-    /// <remarks>The result is right for any two pairs, also if marks or characters have vanished. Empty older values give all formats.</remarks>
+    /// <remarks>It is right for any two pairs, also if marks or characters have vanished. Empty older values give all formats.</remarks>
     /// <param name="text">The text that this value belongs to.</param>
     /// <param name="olderMarks">The marks that the editor shows.</param>
     /// <param name="olderText">The text that the editor shows.</param>
@@ -62,7 +62,7 @@ public sealed partial class TextMarks
     }
 
     /// <summary>
-    /// Prepares the edits for what an editor has done to a text and its formats. Dispatch each pair in an action of its own, in their order.
+    /// Prepares the edits for what an editor has done to a text and its formats. Dispatch each pair in an action of its own, in order.
     /// </summary>
     /// <remarks>
     /// Of the known keys, inserted characters get exactly those that <paramref name="formats"/> gives them. Marks are added only where

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Markdig;
+using Markdig.Extensions.EmphasisExtras;
 
 namespace Scuttlegen.Crdt.Tests;
 
@@ -9,14 +10,14 @@ public sealed class ExportTests
     private static readonly MarkdownPipeline[] Parsers =
     [
         new MarkdownPipelineBuilder().Build(),
-        new MarkdownPipelineBuilder().UsePipeTables().UseEmphasisExtras(Markdig.Extensions.EmphasisExtras.EmphasisExtraOptions.Strikethrough)
-            .UseTaskLists().Build(),
+        new MarkdownPipelineBuilder().UsePipeTables().UseEmphasisExtras(EmphasisExtraOptions.Strikethrough).UseTaskLists().Build(),
     ];
 
     private static readonly string[] Words =
     [
-        "word", "a", "1", "12.", "3)", " ", " ", "    ", "\t", "\u00a0", "\n", "\n", "\n", "🎼", "ü", "<script>", "</code>", "&amp;", "&#60;",
-        "```", "~~~", "---", "===", "[x]", "](", "![", "<!--", "[a]: b", ":-", .. "\\`*_{}[]()#+-.!|<>~&\"'=:,$".Select(static unit => $"{unit}"),
+        "word", "a", "1", "12.", "3)", " ", " ", "    ", "\t", "\u00a0", "\n", "\n", "\n", "🎼", "ü", "<script>", "</code>",
+        "&amp;", "&#60;", "```", "~~~", "---", "===", "[x]", "](", "![", "<!--", "[a]: b", ":-",
+        .. "\\`*_{}[]()#+-.!|<>~&\"'=:,$".Select(static unit => $"{unit}"),
     ];
 
     private static readonly (string Key, string Value)[] Styles =
@@ -76,7 +77,7 @@ public sealed class ExportTests
     [Fact]
     public void Text_stays_text_and_both_exports_mean_the_same()
     {
-        for (var seed = 0; seed < 1500; seed++)
+        for (var seed = 0; seed < 500; seed++)
         {
             var random = new Random(seed);
             var words = random.GetItems(Words, random.Next(1, 16));

@@ -27,7 +27,8 @@ public sealed class MarksInStoreTests
         var link = network.Connect();
         await using var server = await ConfirmedPageStore.OpenAsync(
             o => (o with { Genesis = genesis, IsAuthority = true }).UseTransport(network.Connect()).AllowUnsigned(), Cancel);
-        await using var bob = await ConfirmedPageStore.OpenAsync(o => (o with { Genesis = genesis }).UseTransport(link).AllowUnsigned(), Cancel);
+        await using var bob = await ConfirmedPageStore.OpenAsync(
+            o => (o with { Genesis = genesis }).UseTransport(link).AllowUnsigned(), Cancel);
         server.Dispatch(server.State.Edit([new(0, 0, "abcd")])[0]);
         await ConfirmedAsync(1);
 

@@ -46,8 +46,13 @@ internal static class Pages
     public static string Show(this Page page) => Writer.Show(page.Marks ?? TextMarks.Empty, page.Text);
 
     public static PageEdited[] Edit(this Page page, TextChange[] changes, params TextFormat[] formats) =>
-        [.. (page.Marks ?? TextMarks.Empty).PrepareEdits(page.Text, changes, formats).Select(static pair => new PageEdited(pair.Edit, pair.Marks))];
+    [
+        .. (page.Marks ?? TextMarks.Empty).PrepareEdits(page.Text, changes, formats)
+            .Select(static pair => new PageEdited(pair.Edit, pair.Marks)),
+    ];
 
     public static UndoStack<Page> NewStack(this Store<Page> store) => new UndoStack<Page>(store).For<PageEdited>(static (action, step) =>
-        step.Invert(static s => s.Text, static s => s.Marks, action.Edit, action.Marks) is var (edit, marks) ? new PageEdited(edit, marks) : null);
+        step.Invert(static s => s.Text, static s => s.Marks, action.Edit, action.Marks) is var (edit, marks)
+            ? new PageEdited(edit, marks)
+            : null);
 }

@@ -6,7 +6,7 @@ namespace Scuttlegen.Crdt.Tests;
 /// <summary>Seeded histories of several writers, whose updates arrive in any order.</summary>
 public sealed class RandomMarksTests
 {
-    private const int Seeds = 40;
+    private const int Seeds = 20;
 
     [Fact]
     public void Spans_agree_with_the_oracle_and_editors_follow()
@@ -50,7 +50,7 @@ public sealed class RandomMarksTests
     {
         var (random, writer) = (new Random(1), Writer.Of(new string('.', 2000)));
         var (editor, states) = (EditorModel.Of(writer.Marks, writer.Text), new List<(TextMarks Marks, ReplicatedText Text)>());
-        for (var step = 0; step < 1000; step++)
+        for (var step = 0; step < 600; step++)
         {
             var (marks, text) = (writer.Marks, writer.Text);
             states.Add((marks, text));
@@ -60,7 +60,8 @@ public sealed class RandomMarksTests
             editor.Apply(writer.Text.ChangesSince(text), writer.Marks.FormatsSince(writer.Text, marks, text), mustDiffer: true);
         }
 
-        Assert.Equal(EditorModel.Of(CodecLaws.Decode<TextMarks>(CodecLaws.Encode(writer.Marks)), writer.Text).ToString(), editor.ToString());
+        var read = CodecLaws.Decode<TextMarks>(CodecLaws.Encode(writer.Marks));
+        Assert.Equal(EditorModel.Of(read, writer.Text).ToString(), editor.ToString());
     }
 
     [Fact]

@@ -143,7 +143,8 @@ public sealed class TextMarksTests
     [Fact]
     public void A_key_and_a_change_of_format_do_not_visit_all_marks()
     {
-        var writer = Writer.Of(new string('.', 20_000), [.. Enumerable.Range(0, 2000).Select(static at => new TextFormat(10 * at, 5, "bold", ""))]);
+        var bold = Enumerable.Range(0, 2000).Select(static at => new TextFormat(10 * at, 5, "bold", "true"));
+        var writer = Writer.Of(new string('.', 20_000), [.. bold]);
         Assert.Equal(4000, writer.Marks.Spans(writer.Text).Count);
         var before = GC.GetAllocatedBytesForCurrentThread();
         for (var step = 0; step < 20; step++)

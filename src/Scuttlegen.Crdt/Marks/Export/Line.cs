@@ -39,6 +39,8 @@ internal sealed record Line(BlockKind Kind, int Level, List<Inline> Inlines)
         (FormatKeys.Strike, Emphasis.Strike), (FormatKeys.Code, Emphasis.Code),
     ];
 
+    private static readonly string[] Schemes = ["http://", "https://", "mailto:"];
+
     public bool IsItem => Kind is BlockKind.Bullet or BlockKind.Ordered;
 
     public string Text => string.Concat(Inlines.Select(static inline => inline.Text));
@@ -92,9 +94,7 @@ internal sealed record Line(BlockKind Kind, int Level, List<Inline> Inlines)
 
     /// <summary>Browsers skip spaces and control characters in a scheme. So the scheme must be the very first characters.</summary>
     private static string? SafeLink(string? url) =>
-        url is not null && !url.Any(char.IsControl) && (HasScheme(url, "http://") || HasScheme(url, "https://") || HasScheme(url, "mailto:"))
-            ? url
-            : null;
+        url is not null && Schemes.Any(scheme => HasScheme(url, scheme)) && !url.Any(char.IsControl) ? url : null;
 
     private static bool HasScheme(string url, string scheme) =>
         url.Length > scheme.Length && System.Text.Ascii.EqualsIgnoreCase(url.AsSpan(0, scheme.Length), scheme);

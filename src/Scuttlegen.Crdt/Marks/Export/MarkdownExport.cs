@@ -20,8 +20,8 @@ internal static class MarkdownExport
             if (!line.IsItem) lists.Clear();
             if (line.Kind == BlockKind.Code)
             {
-                var code = lines.Skip(index).TakeWhile(static next => next.Kind == BlockKind.Code).Select(static next => next.Text).ToList();
-                WriteCode(markdown, string.Join('\n', code));
+                var code = lines.Skip(index).TakeWhile(static next => next.Kind == BlockKind.Code).ToList();
+                WriteCode(markdown, string.Join('\n', code.Select(static next => next.Text)));
                 index += code.Count - 1;
                 continue;
             }

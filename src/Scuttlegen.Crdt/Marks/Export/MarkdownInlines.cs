@@ -58,7 +58,8 @@ internal static class MarkdownInlines
     }
 
     /// <summary>Whether a neighbour has no delimiters that could join those of the text beside it.</summary>
-    private static bool StandsApart(Inline? neighbour, string? link) => neighbour is not { Emphasis: not Emphasis.None } other || other.Link != link;
+    private static bool StandsApart(Inline? neighbour, string? link) =>
+        neighbour is not { Emphasis: not Emphasis.None } other || other.Link != link;
 
     // A code span has no escapes. Tables are split at bars before code spans are found, and some parsers find links first.
     private static bool IsUnsafeInCodeSpan(char unit) => unit is '`' or '|' or '<' or '[' or ']' || char.IsControl(unit);

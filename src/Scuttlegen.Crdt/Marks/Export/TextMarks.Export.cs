@@ -5,7 +5,7 @@ namespace Scuttlegen.Crdt;
 /// <content>Exports a text with its formats.</content>
 public sealed partial class TextMarks
 {
-    /// <summary>Writes a text with its formats as a fragment of HTML. The text and the links are escaped, so they cannot add markup.</summary>
+    /// <summary>Writes a text with its formats as a fragment of HTML. Text and links are escaped, and cannot add markup.</summary>
     /// <remarks>
     /// Only links that begin with <c>http://</c>, <c>https://</c> or <c>mailto:</c> are written. Others, also relative ones, leave plain
     /// text. Comments, unknown keys and unknown values are left out, and so are formats within a block of code. To show repeated spaces,
@@ -15,7 +15,7 @@ public sealed partial class TextMarks
     /// <exception cref="ArgumentNullException"><paramref name="text"/> is <see langword="null"/>.</exception>
     public string ToHtml(ReplicatedText text) => HtmlExport.Write(Line.Of(Spans(text)));
 
-    /// <summary>Writes a text with its formats as Markdown (CommonMark). The text and the links are escaped, so they cannot add markup.</summary>
+    /// <summary>Writes a text with its formats as Markdown (CommonMark). Text and links are escaped, and cannot add markup.</summary>
     /// <remarks>
     /// It leaves out what <see cref="ToHtml"/> does, and empty paragraphs. Underlining and strikethrough become HTML elements, because
     /// CommonMark has neither. So do bold, italics and code where their delimiters could be misread, as around a space.
