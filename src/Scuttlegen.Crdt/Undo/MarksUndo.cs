@@ -43,10 +43,12 @@ internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo
 
     private Pair? InvertFormats(TextMarks.Edit marks, SequenceUndo undo)
     {
+        var (formats, copies) = (new Painting(), new Painting());
+        foreach (var (start, end) in now.Text.RangesOf(undo.Copies)) copies.Paint(start, end, "", null);
+
         // Marks that begin at the action's own characters go away with those.
-        var formats = new Painting();
         foreach (var (extent, style) in marks.Marks.Where(mark => !mark.Extent.Start.IsNew && !mark.Extent.End.IsNew))
-            Revert(extent, style, undo, formats);
+            Revert(extent, style, undo, copies, formats);
 
         // If the reducer has ignored the previous part, repeating it would never end.
         var left = formats.All.Sum(static format => (long)format.Length);
@@ -60,16 +62,19 @@ internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo
     }
 
     /// <summary>Paints the former values where a mark, or a later one of the same author with the same value, still wins.</summary>
-    private void Revert(Extent extent, Style style, SequenceUndo undo, Painting formats)
+    private void Revert(Extent extent, Style style, SequenceUndo undo, Painting copies, Painting formats)
     {
         var (key, former) = (style.Key, new Painting());
 
         // The former marks on the present text also tell what characters would have had that were inserted since.
         foreach (var (start, end, winners) in SegmentsOf(now with { Marks = before.Marks }, extent))
+        {
             former.Paint(start, end, key, winners.ValueOf(key));
+            foreach (var copy in copies.In("", start, end)) former.Paint(copy.Start, copy.End, key, style.Value);
+        }
 
-        // But copies of deleted characters may lie outside the marks of their originals.
-        foreach (var (start, end, winners) in undo.HasCopies ? SegmentsOf(before, extent) : [])
+        // But the copy of a deleted character may lie on the other side of an anchor. So copies follow their originals.
+        foreach (var (start, end, winners) in copies.IsEmpty ? [] : SegmentsOf(before, extent))
         {
             foreach (var copy in now.Text.Follow(before.Text, start, Math.Min(end, before.Text.Length), undo))
                 former.Paint(copy.Start, copy.End, key, winners.ValueOf(key));

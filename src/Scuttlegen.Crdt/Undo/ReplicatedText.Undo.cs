@@ -65,8 +65,11 @@ public sealed partial class ReplicatedText
 
     /// <summary>Finds the characters that stand in this text for a range of an earlier one: themselves, or their copies.</summary>
     internal IEnumerable<(int Start, int End)> Follow(ReplicatedText earlier, int start, int end, SequenceUndo undo) =>
-        undo.WithCopies(earlier.PrepareDeletion(start, end - start), Replaces.Item)
-            .SelectMany(PartsOf).Select(static part => (part.Index, part.Index + part.Width));
+        RangesOf(undo.WithCopies(earlier.PrepareDeletion(start, end - start), Replaces.Item));
+
+    /// <summary>Where the characters of runs are. The ranges of deleted ones are empty.</summary>
+    internal IEnumerable<(int Start, int End)> RangesOf(IEnumerable<IdRun> runs) =>
+        runs.SelectMany(PartsOf).Select(static part => (part.Index, part.Index + part.Width));
 
     /// <summary>Finds the characters of a run. Leaves out those that this text does not have.</summary>
     private IEnumerable<RunPart> PartsOf(IdRun run)

@@ -15,7 +15,8 @@ internal sealed class SequenceUndo(object edit, Dot dot, Dot inverseDot, IEnumer
 
     public IEnumerable<object> Notes => notes;
 
-    public bool HasCopies => _copies.Length > 0;
+    /// <summary>All elements that inverses have inserted since the edit.</summary>
+    public IEnumerable<IdRun> Copies => _copies.SelectMany(static copy => copy.Of(copy.Original));
 
     public List<object> NewNotes { get; } = [];
 

@@ -75,6 +75,13 @@ public sealed class ExportTests
     }
 
     [Fact]
+    public void A_link_in_a_list_is_no_check_box()
+    {
+        var writer = Writer.Of("x", new(0, 1, "link", "https://example.org/"), new(1, 1, "block", "bullet"));
+        Assert.Contains(">x</a>", Markdown.ToHtml(writer.Marks.ToMarkdown(writer.Text), Parsers[1]), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Text_stays_text_and_both_exports_mean_the_same()
     {
         for (var seed = 0; seed < 500; seed++)

@@ -40,6 +40,17 @@ public sealed class MarksUndoTests : IAsyncLifetime
     }
 
     [Fact]
+    public void Copies_of_deleted_characters_are_formatted_as_their_originals()
+    {
+        Edit([new(0, 0, "ab")]);
+        Edit([], new TextFormat(1, 1, "bold", "true"));
+        Edit([], new TextFormat(0, 1, "link", "u"));
+        for (var step = 0; step < 3; step++) Assert.Null(_stack.Undo());
+        for (var step = 0; step < 3; step++) Assert.Null(_stack.Redo());
+        Assert.Equal("[a|link=u][b|bold]", Shown);
+    }
+
+    [Fact]
     public void Large_changes_return_in_several_actions()
     {
         var links = Enumerable.Range(0, 400).Select(static line => new TextFormat(4 * line, 2, "link", $"https://example.org/{line}"));

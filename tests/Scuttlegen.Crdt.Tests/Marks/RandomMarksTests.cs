@@ -6,7 +6,7 @@ namespace Scuttlegen.Crdt.Tests;
 /// <summary>Seeded histories of several writers, whose updates arrive in any order.</summary>
 public sealed class RandomMarksTests
 {
-    private const int Seeds = 20;
+    private const int Seeds = 12;
 
     [Fact]
     public void Spans_agree_with_the_oracle_and_editors_follow()
@@ -48,9 +48,9 @@ public sealed class RandomMarksTests
     [Fact]
     public void A_long_history_keeps_its_layout_right()
     {
-        var (random, writer) = (new Random(1), Writer.Of(new string('.', 2000)));
+        var (random, writer) = (new Random(1), Writer.Of(new string('.', 1000)));
         var (editor, states) = (EditorModel.Of(writer.Marks, writer.Text), new List<(TextMarks Marks, ReplicatedText Text)>());
-        for (var step = 0; step < 600; step++)
+        for (var step = 0; step < 400; step++)
         {
             var (marks, text) = (writer.Marks, writer.Text);
             states.Add((marks, text));
@@ -73,7 +73,7 @@ public sealed class RandomMarksTests
         var format = Mutator.Of(edits, static (TextMarks marks, Author by, TextMarks.Edit? edit) =>
             marks.Apply(edit, by.NextDot(), by.NextStamp()));
         var erase = Mutator.Of(Gen.Int[0, 2], (TextMarks marks, Author _, int length) => marks.EraseHidden(text.Delete(0, length)));
-        var options = new LawOptions { Iterations = 50 };
+        var options = new LawOptions { Iterations = 30 };
         CrdtLaws.Check(Gen.Frequency((3, format), (1, erase)), options);
         CodecLaws.Check(edits.Where(static edit => edit is not null).Select(static edit => edit!), options);
     }

@@ -52,7 +52,10 @@ internal static class MarkdownInlines
         var tags = hasAsterisks ? [] : Array.FindAll(HtmlExport.Tags, known => emphasis.HasFlag(known.Emphasis));
         markdown.Append('*', asterisks);
         foreach (var (_, tag) in tags) markdown.Append('<').Append(tag).Append('>');
-        Escape(markdown, text, beginsLine: before is null, endsLine: after is null);
+
+        // In a list item, some parsers take [x] for a check box, even if it is a link.
+        if (link is not null && text is " " or "x" or "X") WriteByNumber(markdown, text[0]);
+        else Escape(markdown, text, beginsLine: before is null, endsLine: after is null);
         for (var at = tags.Length - 1; at >= 0; at--) markdown.Append("</").Append(tags[at].Tag).Append('>');
         markdown.Append('*', asterisks);
     }
@@ -66,6 +69,9 @@ internal static class MarkdownInlines
 
     private static bool IsBlank(char unit) => char.IsWhiteSpace(unit) || char.IsControl(unit);
 
+    private static void WriteByNumber(StringBuilder markdown, char unit) =>
+        markdown.Append("&#").Append(((int)unit).ToString(CultureInfo.InvariantCulture)).Append(';');
+
     private static void Escape(StringBuilder markdown, string text, bool beginsLine, bool endsLine)
     {
         var digits = beginsLine ? text.AsSpan().IndexOfAnyExceptInRange('0', '9') : -1;
@@ -76,7 +82,7 @@ internal static class MarkdownInlines
             // Parsers drop white space at the ends of a line. Some miss a code span that follows a backslash and a backtick.
             if (unit == '`' || (IsBlank(unit) && (unit != ' ' || (beginsLine && at == 0) || (endsLine && at == text.Length - 1))))
             {
-                markdown.Append("&#").Append(((int)unit).ToString(CultureInfo.InvariantCulture)).Append(';');
+                WriteByNumber(markdown, unit);
                 continue;
             }
 
