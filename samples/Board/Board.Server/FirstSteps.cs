@@ -3,25 +3,19 @@ using Scuttlegen;
 namespace Board.Server;
 
 /// <summary>Fills a new board with an example, and makes the first person who comes an owner. Owners let everybody else in.</summary>
-internal sealed class FirstSteps(BoardStore store) : IHostedService, IDisposable
+internal static class FirstSteps
 {
-    private IDisposable? _subscription;
-
-    public Task StartAsync(CancellationToken cancellationToken)
+    /// <summary>The subscription ends with the store.</summary>
+    public static void Take(BoardStore store)
     {
         if (store.History.Count == 0) ExampleBoard.Fill(store);
-        _subscription = store.Subscribe(AppointFirstOwner);
-        AppointFirstOwner(store.State);
-        return Task.CompletedTask;
+        store.Subscribe(_ => AppointFirstOwner(store));
+        AppointFirstOwner(store);
     }
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public void Dispose() => _subscription?.Dispose();
-
-    private void AppointFirstOwner(BoardState board)
+    private static void AppointFirstOwner(BoardStore store)
     {
-        if (!board.Access.Grants.IsEmpty || board.People.IsEmpty) return;
+        if (!store.State.Access.Grants.IsEmpty || store.State.People.IsEmpty) return;
         var first = store.History.First(update => update.Action is Introduced);
         store.Dispatch(new AccessGranted(first.Source.Peer, AccessRole.Owner));
     }

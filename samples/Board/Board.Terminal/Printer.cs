@@ -28,6 +28,7 @@ internal static class Printer
     {
         var parts = new List<string> { card.Caption() };
         if (card.Description.Length > 0) parts.Add(card.Description.ToString().ReplaceLineEndings(" "));
+        if (card.Pictures.Count > 0) parts.Add($"pictures: {string.Join(", ", card.Pictures.Select(picture => picture.Name))}");
         if (card.Votes.Count > 0) parts.Add($"{card.Votes.Count} votes");
         if (card.Assignees.Count > 0) parts.Add(string.Join(", ", card.Assignees.Select(state.NameOf)));
 

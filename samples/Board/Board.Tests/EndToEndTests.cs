@@ -6,6 +6,8 @@ namespace Board.Tests;
 /// <summary>Alice and bob have a browser each, and carol has a terminal.</summary>
 public sealed class EndToEndTests(Chromium chromium) : IDisposable
 {
+    private const string PictureName = "<b>poster.png";
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-board-");
 
     [Fact]
@@ -31,11 +33,12 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bob.GetByText("Offline").WaitForAsync();
         await bob.ReloadAsync();
         await WriteAsync(bob, "Print the posters", text => $"{text}\nTape is in the shed.");
+        await AddPictureAsync(bob, "Print the posters");
         await bob.Card("Print the posters").PressAsync("Shift+ArrowRight");
         await bob.CardIn("Doing", "Print the posters").WaitForAsync();
 
         // The reload may have forgotten that the server has bob's name.
-        await bob.GetByText(new Regex("Offline, [23] changes unsent")).WaitForAsync();
+        await bob.GetByText(new Regex("Offline, [34] changes unsent")).WaitForAsync();
         await bob.AssertAccessibleAsync();
 
         await WriteAsync(alice, "Print the posters", text => $"50 pieces.\n{text}");
@@ -49,11 +52,16 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
             var card = page.CardIn("Doing", "Print the posters");
             await card.GetByText("50 pieces.").And(card.GetByText("Tape is in the shed.")).WaitForAsync();
             await card.GetByText("▲ 1").WaitForAsync();
+            await card.GetByAltText(PictureName).EvaluateAsync("image => image.decode()");
             await page.CardIn("Done", "Borrow tables").WaitForAsync();
             await IsSavedAsync(page);
         }
 
         Assert.Equal(await alice.Locator(".column ul").AllInnerTextsAsync(), await bob.Locator(".column ul").AllInnerTextsAsync());
+
+        Assert.False(await alice.EvaluateAsync<bool>(
+            "async () => (await (await caches.open('board')).keys()).some(request => request.url.includes('/files/'))"));
+        await OnlyFilesAreOpenToVisitorsAsync(alice, address);
 
         if (Picture.IsWanted) await TakePictureAsync(alice, bob);
 
@@ -110,6 +118,27 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await page.Locator(".card").GetByText(text).WaitForAsync();
         await page.Keyboard.PressAsync("Escape");
     }
+
+    private static async Task AddPictureAsync(IPage page, string card)
+    {
+        var poster = await page.EvaluateAsync<string>("""
+            () => {
+              const pen = Object.assign(document.createElement('canvas'), { width: 600, height: 240 }).getContext('2d');
+              Object.assign(pen, { fillStyle: '#f6c445', font: 'bold 64px sans-serif', textAlign: 'center' }).fillRect(0, 0, 600, 240);
+              Object.assign(pen, { fillStyle: '#0f7259' }).fillText('Summer fair', 300, 142);
+              return pen.canvas.toDataURL().split(',')[1];
+            }
+            """);
+        await page.Card(card).ClickAsync();
+        await page.GetByLabel("Add a picture").SetInputFilesAsync(
+            new FilePayload { Name = PictureName, MimeType = "image/png", Buffer = Convert.FromBase64String(poster) });
+        await page.GetByRole(AriaRole.Dialog).GetByAltText(PictureName).EvaluateAsync("image => image.decode()");
+        await page.Keyboard.PressAsync("Escape");
+    }
+
+    /// <summary>The host would make a device that it admits a writer.</summary>
+    private static async Task OnlyFilesAreOpenToVisitorsAsync(IPage page, string address) =>
+        Assert.Equal(401, (await page.APIRequest.GetAsync($"{address}/rooms")).Status);
 
     private static async Task ALongColumnScrollsAsync(IPage page)
     {

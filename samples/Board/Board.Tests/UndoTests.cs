@@ -43,6 +43,8 @@ public sealed class UndoTests : IAsyncLifetime
             board => new VoteWithdrawn(_milk, board.Cards[_milk].Votes.Observe(_key.Peer)),
             _ => new Assigned(_milk, _key.Peer),
             board => new Unassigned(_milk, board.Cards[_milk].Assignees.Observe(_key.Peer)),
+            _ => new PictureAdded(_milk, new CardPicture(default, "cow.jpg")),
+            board => new PictureRemoved(_milk, board.Cards[_milk].Pictures[0]),
             _ => new CardRemoved(_milk),
             _ => new CardRestored(_milk),
         ];
@@ -75,5 +77,6 @@ public sealed class UndoTests : IAsyncLifetime
     }
 
     private string Describe() => string.Join('\n', _store.State.VisibleColumns.SelectMany(column => _store.State.CardsIn(column.Id)
-        .Select(card => $"{card.Title} {card.Description} {card.Votes.Count} {card.Assignees.Count}").Prepend($"{column.Title}:")));
+        .Select(card => $"{card.Title} {card.Description} {card.Votes.Count} {card.Assignees.Count} {card.Pictures.Count}")
+        .Prepend($"{column.Title}:")));
 }

@@ -61,3 +61,10 @@ public sealed partial record Assigned(Guid Card, PeerId Person);
 
 [GossipAction]
 public sealed partial record Unassigned(Guid Card, ORSet<PeerId>.Removal Person);
+
+/// <summary>Holds only a reference to the picture. Its bytes travel beside the updates.</summary>
+[GossipAction]
+public sealed partial record PictureAdded(Guid Card, CardPicture Picture);
+
+[GossipAction]
+public sealed partial record PictureRemoved(Guid Card, CardPicture Picture);

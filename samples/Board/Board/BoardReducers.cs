@@ -53,7 +53,7 @@ public static class BoardReducers
     {
         Cards = state.Cards.SetItem(action.Card, new Card(
             action.Card, action.Column, ReplicatedText.Empty.ReplaceAll(action.Title, context),
-            ReplicatedText.Empty, ORSet<PeerId>.Empty, ORSet<PeerId>.Empty)),
+            ReplicatedText.Empty, ORSet<PeerId>.Empty, ORSet<PeerId>.Empty, [])),
         CardOrder = state.CardOrder.Apply(action.Place, Dot.From(context), context.Stamp),
     };
 
@@ -109,6 +109,18 @@ public static class BoardReducers
     public static BoardState Apply(BoardState state, Unassigned action) =>
         state.Cards.TryGetValue(action.Card, out var card)
             ? state.With(card with { Assignees = card.Assignees.Remove(action.Person) })
+            : state;
+
+    [Reducer]
+    public static BoardState Apply(BoardState state, PictureAdded action) =>
+        state.Cards.TryGetValue(action.Card, out var card) && !card.Pictures.Any(other => other.File == action.Picture.File)
+            ? state.With(card with { Pictures = card.Pictures.Add(action.Picture) })
+            : state;
+
+    [Reducer]
+    public static BoardState Apply(BoardState state, PictureRemoved action) =>
+        state.Cards.TryGetValue(action.Card, out var card)
+            ? state.With(card with { Pictures = card.Pictures.RemoveAll(other => other.File == action.Picture.File) })
             : state;
 
 #pragma warning disable SCUT4010 // The later rename counts, whatever its author had seen. Stored boards rely on that.

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Scuttlegen;
+using Scuttlegen.Attachments;
 using Scuttlegen.Crdt;
 
 namespace Board;
@@ -70,8 +71,14 @@ public sealed record Column(Guid Id, ReplicatedText Title, bool IsRemoved = fals
 /// <summary>A card. Where two people may change the same thing at once, a type that merges keeps both changes.</summary>
 public sealed record Card(
     Guid Id, Guid Column, ReplicatedText Title, ReplicatedText Description, ORSet<PeerId> Votes, ORSet<PeerId> Assignees,
-    PeerId? RemovedBy = null) : IItem
+    ImmutableList<CardPicture> Pictures, PeerId? RemovedBy = null) : IItem
 {
     /// <summary>A removed card keeps its place and its contents, so that it can be restored.</summary>
     public bool IsRemoved => RemovedBy is not null;
+}
+
+/// <summary>A picture on a card, with the name that its file had.</summary>
+public sealed record CardPicture(Attachment File, string Name)
+{
+    public const int MaxBytes = 10 * 1024 * 1024;
 }

@@ -22,7 +22,10 @@ public static class BoardUndo
         .For<VoteWithdrawn>((a, _) => new VoteGiven(a.Card))
         .For<Assigned>((a, step) =>
             step.Invert(s => s.Cards[a.Card].Assignees, a.Person) is { } person ? new Unassigned(a.Card, person) : null)
-        .For<Unassigned>((a, _) => new Assigned(a.Card, a.Person.Element));
+        .For<Unassigned>((a, _) => new Assigned(a.Card, a.Person.Element))
+        .For<PictureAdded>((a, step) =>
+            step.Before.Cards[a.Card].Pictures.Any(other => other.File == a.Picture.File) ? null : new PictureRemoved(a.Card, a.Picture))
+        .For<PictureRemoved>((a, _) => new PictureAdded(a.Card, a.Picture));
 
     /// <summary>A card stays where it is if somebody has moved it since.</summary>
     private static CardMoved? MoveBack(CardMoved moved, UndoStep<BoardState> step)

@@ -15,7 +15,8 @@ window.board = {
     if (!navigator.serviceWorker) return; // The page came over http:// from another machine.
     await navigator.serviceWorker.register('service-worker.js');
     await import('./_content/Scuttlegen.Editors/text-box.js'); // No text box may have loaded it yet.
-    const files = performance.getEntriesByType('resource').map(entry => entry.name).filter(name => name.startsWith(location.origin));
+    const files = performance.getEntriesByType('resource').map(entry => entry.name)
+      .filter(name => name.startsWith(location.origin) && !name.startsWith(`${location.origin}/rooms/`));
     const cache = await caches.open('board');
 
     // Some of these requests have failed, and fail again: those to /gossip, or all if the server has just gone.

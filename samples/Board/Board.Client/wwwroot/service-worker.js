@@ -1,6 +1,7 @@
-// Answers from the server if it works, and else with what the server answered last.
+// Answers from the server if it works, and else with what the server answered last. The store itself keeps the pictures.
 self.addEventListener('fetch', event => {
-  if (event.request.method === 'GET') event.respondWith(answer(event));
+  const { method, url } = event.request;
+  if (method === 'GET' && !new URL(url).pathname.startsWith('/rooms/')) event.respondWith(answer(event));
 });
 
 const patience = 3000;   // milliseconds that the server has for a file of which there is a copy
