@@ -86,6 +86,8 @@ internal sealed class AttachmentClient : IDisposable
         _ => new(Refused, $"The host refuses the file (status {(int)status}). {text[..Math.Min(text.Length, 300)]}".TrimEnd()),
     };
 
+    private static AttachmentUnavailableException NoHost() => new(Offline, "The answer is not that of a host for attachments.");
+
     private async Task<byte[]> SendAsync(HttpMethod method, string path, HttpContent? content, CancellationToken cancellationToken)
     {
         var ticket = GetTicket?.Invoke();
@@ -112,7 +114,10 @@ internal sealed class AttachmentClient : IDisposable
         using (response)
         {
             var body = await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
-            return response.IsSuccessStatusCode ? body : throw Failure(method, response.StatusCode, Encoding.UTF8.GetString(body));
+            if (!response.IsSuccessStatusCode) throw Failure(method, response.StatusCode, Encoding.UTF8.GetString(body));
+
+            // A captive portal, a page for signing in, or the fallback of an application. The piece is not damaged.
+            return response.Content.Headers.ContentType?.MediaType == "text/html" ? throw NoHost() : body;
         }
     }
 
@@ -127,9 +132,7 @@ internal sealed class AttachmentClient : IDisposable
             var words = Encoding.ASCII.GetString(answer).Split(' ');
             var pieces = words[1..].Select(static word => int.TryParse(word, CultureInfo.InvariantCulture, out var piece) ? piece : -1)
                 .ToList();
-            return words[0] == Missing && !pieces.Contains(-1)
-                ? pieces
-                : throw new AttachmentUnavailableException(Offline, "The answer is not that of a host for attachments.");
+            return words[0] == Missing && !pieces.Contains(-1) ? pieces : throw NoHost();
         }
 
         public async Task WritePieceAsync(Attachment file, int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
