@@ -94,6 +94,18 @@ public sealed class AttachmentStore
                 "The store has no host for attachments. Open it with a RoomSet, or call UseAttachmentHost.")
             : _uploader.WhenSentAsync(file, progress, cancellationToken);
 
+    /// <summary>
+    /// Gives up the uploads that the host refuses, such as that of a file which is too long. The sync status no longer counts these files,
+    /// and the cache may evict them. If a later update of this device names one that is still here, its upload begins again.
+    /// </summary>
+    /// <exception cref="IOException">The storage has failed.</exception>
+    /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
+    public async Task DismissRefusedAsync(CancellationToken cancellationToken = default)
+    {
+        await WhenReadyAsync(cancellationToken).ConfigureAwait(false);
+        await _uploader.DismissRefusedAsync().ConfigureAwait(false);
+    }
+
     private Task WhenReadyAsync(CancellationToken cancellationToken)
     {
         _throwIfClosed();

@@ -81,6 +81,19 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         }
     }
 
+    /// <summary>Makes the refused files ordinary cached copies.</summary>
+    public async Task DismissRefusedAsync()
+    {
+        // A file that was added twice has two copies, and one attempt.
+        var copies = cache.List().ConvertAll(cached => (cached, cached.Record.File is { } file ? AttemptAt(file).Refusal : null));
+        foreach (var (cached, refusal) in copies)
+        {
+            if (refusal is not null) await GiveUpAsync(cached, refusal).ConfigureAwait(false);
+        }
+
+        Publish();
+    }
+
     public void ConnectionChanged(bool isConnected)
     {
         if (!isConnected) return;
@@ -193,6 +206,14 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         lock (_gate) _attempts.Remove(cached.Record.File!.Value);
     }
 
+    private async Task GiveUpAsync(CachedFile cached, AttachmentUnavailableException cause)
+    {
+        var file = cached.Record.File!.Value;
+        logger.UploadGivenUp(file, cause.Message);
+        await SetAsync(cached, static _ => UploadState.None).ConfigureAwait(false);
+        lock (_gate) _attempts.Remove(file);
+    }
+
     private async Task TrySendAsync(CachedFile cached, bool isSettled, CancellationToken stop)
     {
         var file = cached.Record.File!.Value;
@@ -206,9 +227,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             when (lost.Reason is AttachmentUnavailableReason.Deleted or AttachmentUnavailableReason.NotArrived)
         {
             // The host has erased the file for good, or this device has only a part of it.
-            logger.UploadGivenUp(file, lost.Message);
-            await SetAsync(cached, static _ => UploadState.None).ConfigureAwait(false);
-            lock (_gate) _attempts.Remove(file);
+            await GiveUpAsync(cached, lost).ConfigureAwait(false);
         }
         catch (IOException failure)
         {

@@ -161,6 +161,13 @@ public sealed class HostTests : IAsyncDisposable
         await ann.Sync.WhenUpToDateAsync(Soon);
         Assert.Equal((Refused, 1), (refusal.Reason, ann.Sync.Status.PendingFiles));
         Assert.Contains(limit, ann.Sync.Status.FileRefusal, StringComparison.Ordinal);
+
+        // Once the user gives up, the copy is still read. An update that names it again begins another attempt.
+        await ann.Attachments.DismissRefusedAsync(Soon);
+        Assert.Equal((0, null), (ann.Sync.Status.PendingFiles, ann.Sync.Status.FileRefusal));
+        Assert.Null(await ann.TryReadAsync(large));
+        ann.Dispatch(new Attached(large));
+        await Waiting.UntilAsync(() => ann.Sync.Status.FileRefusal is not null);
     }
 
     [Theory]
