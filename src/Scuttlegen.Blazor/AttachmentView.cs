@@ -13,7 +13,8 @@ namespace Scuttlegen.Blazor;
 /// </summary>
 /// <remarks>
 /// While the file is not available, the component says why in a <c>span</c> with the class <c>attachment</c> and the attribute
-/// <c>data-state</c>, and tries again. It needs an interactive page.
+/// <c>data-state</c>, and tries again. A file that the browser cannot show becomes a link, too. The component needs an interactive page,
+/// and a content security policy must allow <c>blob:</c> for images and media.
 /// </remarks>
 public sealed class AttachmentView : ComponentBase, IAsyncDisposable
 {
@@ -65,29 +66,30 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
         ArgumentNullException.ThrowIfNull(builder);
         switch (_showing)
         {
-            case { Address: { } address, Type: { } type }:
+            case { Address: { } address, Type: { } type } loaded:
                 var element = type.Split('/')[0] switch { "image" => "img", "audio" => "audio", "video" => "video", _ => "a" };
                 builder.OpenElement(0, element);
                 builder.AddMultipleAttributes(1, AdditionalAttributes);
                 builder.AddAttribute(2, element == "a" ? "href" : "src", address);
                 builder.AddAttribute(3, element switch { "a" => "download", "img" => "alt", _ => "aria-label" }, Name);
                 builder.AddAttribute(4, "controls", element is "audio" or "video");
-                if (element == "a") builder.AddContent(5, Name);
+                if (element != "a") builder.AddAttribute(5, "onerror", EventCallback.Factory.Create(this, loaded.OfferToSave));
+                else builder.AddContent(6, Name);
                 builder.CloseElement();
                 break;
             case { WaitsForClick: true } waiting:
-                builder.OpenElement(6, "button");
-                builder.AddAttribute(7, "type", "button");
-                builder.AddAttribute(8, "class", "attachment");
-                builder.AddAttribute(9, "onclick", EventCallback.Factory.Create(this, waiting.Click));
-                builder.AddContent(10, $"{Name} ({DescribeLength()})");
+                builder.OpenElement(7, "button");
+                builder.AddAttribute(8, "type", "button");
+                builder.AddAttribute(9, "class", "attachment");
+                builder.AddAttribute(10, "onclick", EventCallback.Factory.Create(this, waiting.Click));
+                builder.AddContent(11, $"{Name} ({DescribeLength()})");
                 builder.CloseElement();
                 break;
             case { } loading:
-                builder.OpenElement(11, "span");
-                builder.AddAttribute(12, "class", "attachment");
-                builder.AddAttribute(13, "data-state", loading.Unavailable?.ToString() ?? "Loading");
-                builder.AddContent(14, $"{Name} ({Describe(loading)})");
+                builder.OpenElement(12, "span");
+                builder.AddAttribute(13, "class", "attachment");
+                builder.AddAttribute(14, "data-state", loading.Unavailable?.ToString() ?? "Loading");
+                builder.AddContent(15, $"{Name} ({Describe(loading)})");
                 builder.CloseElement();
                 break;
         }
@@ -130,6 +132,9 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
         public bool WaitsForClick { get; private set; }
 
         public void Click() => _clicked.TrySetResult();
+
+        /// <summary>The browser cannot show the file: it is cut short, or in a format such as HEIC.</summary>
+        public void OfferToSave() => Type = MediaTypes.Other;
 
         public Task StartAsync() => _loading is null ? _loading = LoadAsync(_stop.Token) : Task.CompletedTask;
 
