@@ -34,6 +34,7 @@ public sealed class OpenRoom : IAsyncDisposable
             .UseIndexedDb($"chat-{invitation.Room}")
             .UseBrowserKey(key)
             .UseBrowserRoomKeys(keys)
+            .UseAttachmentHost(invitation.Gossip.ToString())
             .UseTransports(o => o.UseTabs(), o => o.UseWebSocket(invitation.Gossip.ToString())));
         return new OpenRoom(store, keys);
     }

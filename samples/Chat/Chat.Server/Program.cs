@@ -5,9 +5,11 @@ using Scuttlegen.Rooms;
 var builder = WebApplication.CreateBuilder(args);
 var folder = Directory.CreateDirectory(builder.Configuration["Folder"] ?? "rooms").FullName;
 
-// The host keeps the updates for people who are offline. It has no room keys, so it holds only ciphertext.
+// The host keeps updates and pictures for people who are offline. It has no room keys, so it holds only ciphertext.
 builder.Services.AddRooms<ChatStore, Room>(ChatStore.OpenAsync, o => o.UseEd25519(Path.Combine(folder, "server.key")))
     .UseSqliteFolder(folder)
+    .UseAttachmentFolder(Path.Combine(folder, "pictures"))
+    .LimitAttachments(maxFileBytes: RoomRules.MaxPictureBytes, maxRoomBytes: 10 * RoomRules.MaxPictureBytes)
     .Authorize((_, room, services) => AdmitAsync(room, services.GetRequiredService<RoomHost<Room>>()));
 
 // A store warns of updates that it cannot read. Here that is the point.

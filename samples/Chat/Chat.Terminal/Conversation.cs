@@ -67,5 +67,8 @@ internal sealed class Conversation(ChatStore store, Invitation invitation)
     }
 
     public string Describe(Stamp stamp, Message message) =>
-        $"{store.State.NameOf(stamp.Source.Peer)}: {Printable.Indent(message.Text)}{(message.IsEdited ? " (edited)" : "")}";
+        $"{store.State.NameOf(stamp.Source.Peer)}: {Printable.Indent(message.Text)}{Remarks(message)}";
+
+    /// <summary>A terminal shows only the text of a picture.</summary>
+    public static string Remarks(Message message) => (message.Picture is null ? "" : " (picture)") + (message.IsEdited ? " (edited)" : "");
 }

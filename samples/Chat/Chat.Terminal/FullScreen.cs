@@ -88,7 +88,7 @@ internal sealed class FullScreen(Conversation conversation, IAnsiConsole console
             .Append($"{message.SaidAt.ToLocalTime():HH:mm} ", Style.Parse("grey"))
             .Append(Printable.From(room.NameOf(author)), Style.Parse(author == conversation.Store.Source.Peer ? "bold blue" : "bold green"))
             .Append($"  {Printable.Indent(Printable.From(message.Text))}")
-            .Append(message.IsEdited ? " (edited)" : "", Style.Parse("grey"))
+            .Append(Conversation.Remarks(message), Style.Parse("grey"))
             .Append(isUnsent ? " (not sent yet)" : "", Style.Parse("grey"));
     }
 }

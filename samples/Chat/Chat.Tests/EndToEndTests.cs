@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Playwright;
 using Scuttlegen;
+using Scuttlegen.Attachments;
 using Scuttlegen.Ed25519;
 using Scuttlegen.Encryption;
 using Scuttlegen.Tests;
@@ -10,6 +11,10 @@ namespace Chat.Tests;
 /// <summary>Alice is in a browser and bob in a terminal. Eve knows the room, but not its key.</summary>
 public sealed class EndToEndTests(Chromium chromium) : IDisposable
 {
+    // A GIF of one pixel, and a word that the server must not see.
+    private static readonly byte[] Picture =
+        [.. Convert.FromHexString("47494638396101000100800000000000ffffff2c00000000010001000002024401003b"), .. "tunnel"u8];
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-chat-");
 
     [Fact]
@@ -39,14 +44,17 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await SayAsync(alice, "in the tunnel");
         await alice.Locator(".message", new() { HasText = "in the tunnel" }).GetByText("not sent yet").WaitForAsync();
         await alice.Locator(".absent").GetByText("bob").WaitForAsync();
+        await ShowAsync(alice, "<b>wall.gif", Picture);
+        await alice.GetByAltText("<b>wall.gif").EvaluateAsync("image => image.decode()");
         await alice.AssertAccessibleAsync();
         await bob.SayAsync("where are you?");
         await bob.SayAsync("/edit where are you, alice?");
 
         await browser.SetOfflineAsync(false);
-        await bob.SeesAsync("alice: in the tunnel");
+        await bob.SeesAsync("alice: <b>wall.gif (picture)");
         await SeesAsync(alice, "where are you, alice?");
-        await alice.GetByText("not sent yet").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await alice.GetByText("not sent yet").First.WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await ExchangePicturesAsync(alice, invitation);
 
         await SayAsync(alice, "wrong room");
         await bob.SeesAsync("alice: wrong room");
@@ -55,11 +63,11 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bob.SeesAsync("alice: sorry");
 
         var seenByAlice = await alice.Locator(".text").AllTextContentsAsync();
-        Assert.Equal(5, seenByAlice.Count);
+        Assert.Equal(9, seenByAlice.Count);
         Assert.Equal(seenByAlice, await ListAsync(bob));
         await alice.Locator(".absent").GetByText("bob").WaitForAsync();
 
-        await ReadsNothingAsync(invitation, updates: 10);
+        await ReadsNothingAsync(invitation, updates: 14);
         await HoldsAsync(Invitation.Parse($"{invitation.Server}{oldRoom}")!, "from the old days");
         server.Kill();
         await server.ExitAsync();
@@ -75,6 +83,34 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await SeesAsync(page, text);
     }
 
+    private static Task ShowAsync(IPage page, string name, byte[] bytes) =>
+        page.GetByLabel("Picture").SetInputFilesAsync(new FilePayload { Name = name, MimeType = "image/gif", Buffer = bytes });
+
+    /// <summary>Carol has a program of her own. She gets alice's picture, and sends a good one and two that only seem to be.</summary>
+    private static async Task ExchangePicturesAsync(IPage alice, Invitation invitation)
+    {
+        var (address, cancellationToken) = (invitation.Gossip.ToString(), TestContext.Current.CancellationToken);
+        using var key = Ed25519Key.Create();
+        using var roomKey = RoomKey.Import(invitation.Key.Span);
+        await using var carol = await ChatStore.OpenAsync(
+            o => (o with { Room = invitation.Room }).UseEd25519(key).UseRoomKey(roomKey).UseWebSocket(address).UseAttachmentHost(address),
+            cancellationToken);
+        await Eventually.Holds(() => Pictures().Any());
+        await using var wall = carol.Attachments.OpenRead(Pictures().Single());
+        using var copy = new MemoryStream();
+        await wall.CopyToAsync(copy, cancellationToken);
+        Assert.Equal(Picture, copy.ToArray());
+
+        var svg = "<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>"u8.ToArray();
+        foreach (var (name, bytes) in new[] { ("good.gif", Picture), ("cut.gif", Picture[..12]), ("drawing.svg", svg) })
+            carol.Dispatch(new Shown(await carol.Attachments.AddAsync(new MemoryStream(bytes), cancellationToken), name));
+        await alice.GetByAltText("good.gif").EvaluateAsync("image => image.decode()");
+        await alice.GetByText("drawing.svg (1 kB)").ClickAsync();
+        foreach (var name in (string[])["cut.gif", "drawing.svg"]) await alice.Locator($"a[download='{name}']").WaitForAsync();
+
+        IEnumerable<Attachment> Pictures() => carol.State.Messages.Values.Select(message => message.Picture).OfType<Attachment>();
+    }
+
     private static Task SeesAsync(IPage page, string text) => page.Locator(".text").GetByText(text, new() { Exact = true }).WaitForAsync();
 
     /// <summary>Lets the person in the terminal list the messages and leave.</summary>
@@ -84,7 +120,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await terminal.SayAsync("/list");
         await terminal.SayAsync("/quit");
         Assert.Equal(0, await terminal.ExitAsync());
-        return terminal.Output.Skip(before).Select(line => line.Split(": ", 2)[1].Replace(" (edited)", "", StringComparison.Ordinal));
+        return terminal.Output.Skip(before).Select(line => line.Split(": ", 2)[1].Split(" (")[0]);
     }
 
     private static async Task<int> CountPeopleAsEarlierPagesDidAsync(Invitation invitation)

@@ -1,10 +1,17 @@
 using Scuttlegen;
+using Scuttlegen.Attachments;
 
 namespace Chat;
 
 /// <summary>Says something. The author of the update is the author of the message.</summary>
 [GossipAction]
 public sealed partial record Said(string Text);
+
+/// <summary>Shows a picture. It is a message, whose text describes the picture.</summary>
+/// <param name="Picture">Only a reference. The bytes travel beside the updates, encrypted with the same key.</param>
+/// <param name="Text">At first the name of the file.</param>
+[GossipAction]
+public sealed partial record Shown(Attachment Picture, string Text);
 
 /// <summary>Replaces the text of one of the author's own messages.</summary>
 /// <param name="Message">The stamp of the update that said it.</param>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Scuttlegen;
+using Scuttlegen.Attachments;
 
 namespace Chat;
 
@@ -47,7 +48,8 @@ public sealed record Room(string Name, ImmutableSortedDictionary<PeerId, string>
 /// <param name="Text">Plain text.</param>
 /// <param name="SaidAt">The time by the author's clock.</param>
 /// <param name="IsEdited">Whether the author has changed the text.</param>
-public sealed record Message(string Text, DateTimeOffset SaidAt, bool IsEdited = false);
+/// <param name="Picture">The picture that the text describes, if there is one.</param>
+public sealed record Message(string Text, DateTimeOffset SaidAt, bool IsEdited = false, Attachment? Picture = null);
 
 /// <summary>A room that all its members see alike.</summary>
 [GossipStore(typeof(Room), Name = "chat", OrdersByClock = true)]

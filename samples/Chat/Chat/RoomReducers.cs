@@ -10,6 +10,10 @@ public static class RoomReducers
         state with { Messages = state.Messages.Add(context.Stamp, new Message(action.Text, context.Timestamp)) };
 
     [Reducer]
+    public static Room Show(Room state, Shown action, ReplayContext context) =>
+        state with { Messages = state.Messages.Add(context.Stamp, new Message(action.Text, context.Timestamp, Picture: action.Picture)) };
+
+    [Reducer]
     public static Room Edit(Room state, Edited action) => state.Messages.TryGetValue(action.Message, out var message)
         ? state with { Messages = state.Messages.SetItem(action.Message, message with { Text = action.Text, IsEdited = true }) }
         : state;

@@ -10,9 +10,13 @@ public static class RoomRules
 {
     public const int MaxTextLength = 4000;
     public const int MaxNameLength = 40;
+    public const int MaxPictureBytes = 10 * 1024 * 1024;
 
     [Verifier]
     public static bool IsReadable(Said action, Update update) => IsText(action.Text, MaxTextLength);
+
+    [Verifier]
+    public static bool IsReadable(Shown action, Update update) => IsText(action.Text, MaxTextLength);
 
     [Verifier]
     public static bool IsOwn(Edited action, Update update) =>

@@ -1,7 +1,7 @@
 // Keeps the files of the page, so that it opens without its server. While the server works, its files are used.
 self.addEventListener('fetch', event => {
   const { method, url } = event.request;
-  if (method === 'GET' && !new URL(url).pathname.startsWith('/rooms/')) event.respondWith(answer(event));
+  if (method === 'GET' && !/^\/(rooms|gossip)\//.test(new URL(url).pathname)) event.respondWith(answer(event));
 });
 
 const patience = 3000;   // milliseconds that the server has for a file of which there is a copy
