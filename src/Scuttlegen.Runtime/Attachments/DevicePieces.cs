@@ -12,7 +12,7 @@ internal sealed class DevicePieces(Attachment file, FileCache cache, IAttachment
 
     private readonly Lock _gate = new();
     private CachedFile? _used;
-    private bool _isDisposed;
+    private bool _isDisposed, _doesNotFit;
 
     /// <summary>Finds the file in the cache, and keeps it there.</summary>
     /// <param name="creates">Whether to make room for the file if it is not there.</param>
@@ -41,11 +41,7 @@ internal sealed class DevicePieces(Attachment file, FileCache cache, IAttachment
         if (!await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)) throw Damaged("The host's copy");
 
         // Room is made only now, so that a read which fails offline evicts nothing.
-        await TryCacheAsync(async () =>
-        {
-            if (await UseAsync(creates: true, cancellationToken).ConfigureAwait(false) is { } cached)
-                await cache.WritePieceAsync(cached, Layout.Locate(piece), bytes, cancellationToken).ConfigureAwait(false);
-        }).ConfigureAwait(false);
+        if (!_doesNotFit) await TryCacheAsync(() => KeepAsync(piece, bytes, cancellationToken)).ConfigureAwait(false);
         return bytes;
     }
 
@@ -96,6 +92,27 @@ internal sealed class DevicePieces(Attachment file, FileCache cache, IAttachment
         if (cached.Record is { Upload: UploadState.None } record && cache.Now - record.UsedAt > MinuteInMilliseconds)
             await TryCacheAsync(() => cache.UpdateAsync(cached, stored => stored with { UsedAt = cache.Now })).ConfigureAwait(false);
         return await cache.ReadPieceAsync(cached, Layout.Locate(piece), cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task KeepAsync(int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    {
+        if (await UseAsync(creates: true, cancellationToken).ConfigureAwait(false) is not { } cached) return;
+        try
+        {
+            await cache.WritePieceAsync(cached, Layout.Locate(piece), bytes, cancellationToken).ConfigureAwait(false);
+        }
+        catch (IOException) when (!NeedsCache)
+        {
+            // The pieces so far would keep the disk full, and the next write to the log would stop the store.
+            lock (_gate)
+            {
+                if (!_isDisposed && _used is not null) cache.Release(_used);
+                (_used, _doesNotFit) = (null, true);
+            }
+
+            await cache.EvictAsync(cached).ConfigureAwait(false);
+            throw;
+        }
     }
 
     private async Task TryCacheAsync(Func<Task> use)

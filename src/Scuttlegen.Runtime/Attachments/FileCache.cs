@@ -152,9 +152,23 @@ internal sealed class FileCache(IKeyValueStorage storage, long maxBytes, TimePro
     public ValueTask<byte[]?> ReadPieceAsync(CachedFile cached, (int Level, int Index) piece, CancellationToken cancellationToken) =>
         storage.ReadValueAsync(KeyOf(cached, piece), cancellationToken);
 
-    public ValueTask WritePieceAsync(
-        CachedFile cached, (int Level, int Index) piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken) =>
-        storage.WriteValueAsync(KeyOf(cached, piece), bytes, cancellationToken);
+    /// <summary>Stores a piece. If that fails, the disk may be full. So all spare files are evicted, which gives the log room.</summary>
+    public async Task WritePieceAsync(
+        CachedFile cached, (int Level, int Index) piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await storage.WriteValueAsync(KeyOf(cached, piece), bytes, cancellationToken).ConfigureAwait(false);
+        }
+        catch (IOException)
+        {
+            List<CachedFile> spare;
+            lock (_gate) spare = [.. _files.Values.Where(MayGo)];
+            if (spare.Count == 0) throw;
+            foreach (var other in spare) await EvictAsync(other).ConfigureAwait(false);
+            await storage.WriteValueAsync(KeyOf(cached, piece), bytes, cancellationToken).ConfigureAwait(false);
+        }
+    }
 
     /// <summary>Deletes a file unless it is pinned, owed or in use.</summary>
     public Task EvictAsync(CachedFile cached) => InTurnAsync(() => TryEvictAsync(cached), CancellationToken.None);

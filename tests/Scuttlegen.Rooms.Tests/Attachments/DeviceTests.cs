@@ -165,6 +165,22 @@ public sealed class DeviceTests
     }
 
     [Fact]
+    public async Task Fetched_files_give_way_when_the_disk_is_full()
+    {
+        var (small, large) = (await UploadAsync(Draw(2 * Piece)), await UploadAsync(Draw(5 * Piece)));
+        var storage = new DeviceStorage { Capacity = (3 * Piece) + Chunk };
+        await using var bob = await OpenAsync(storage);
+        Assert.Null(await bob.TryReadAsync(large));
+        Assert.Equal(0, storage.Pieces);
+
+        Assert.Null(await bob.TryReadAsync(small));
+        var own = await bob.AddAsync(Draw(2 * Piece, seed: 2));
+        await Assert.ThrowsAsync<IOException>(() => bob.AddAsync(Draw(2 * Piece, seed: 3)));
+        _server.IsOffline = true;
+        Assert.Equal((null, Offline, 3), (await bob.TryReadAsync(own), await bob.TryReadAsync(small), storage.Pieces));
+    }
+
+    [Fact]
     public async Task After_a_crash_at_any_write_an_added_file_is_whole_and_nothing_else_stays()
     {
         var content = Draw((2 * Piece) + 1);

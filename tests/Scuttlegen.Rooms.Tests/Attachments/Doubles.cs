@@ -55,6 +55,9 @@ internal class CrashingValues : IKeyValueStorage
 
     public int CrashesAfter { get; set; } = int.MaxValue;
 
+    /// <summary>How many bytes the disk holds.</summary>
+    public long Capacity { get; init; } = long.MaxValue;
+
     public bool HasCrashed => Changes > CrashesAfter;
 
     public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default) =>
@@ -67,6 +70,7 @@ internal class CrashingValues : IKeyValueStorage
     {
         IKeyValueStorage.CheckKey(key);
         IKeyValueStorage.CheckValue(value);
+        if (Values.Values.Sum(static held => (long)held.Length) + value.Length > Capacity) throw new IOException("The disk is full.");
         return Change(key, () => Values[key] = value.ToArray());
     }
 
