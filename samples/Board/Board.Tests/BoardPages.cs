@@ -33,6 +33,8 @@ internal static class BoardPages
 
     public static ILocator Column(this IPage page, string title) => page.GetByRole(AriaRole.Region, new() { Name = title });
 
+    public static ILocator Description(this IPage page) => page.GetByRole(AriaRole.Textbox, new() { Name = "Description" });
+
     public static ILocator CardIn(this IPage page, string column, string title) =>
         page.Column(column).Locator(".card").Filter(new() { HasText = title });
 }

@@ -6,6 +6,8 @@ namespace Board.Tests;
 /// <summary>Alice and bob have a browser each, and carol has a terminal.</summary>
 public sealed class EndToEndTests(Chromium chromium) : IDisposable
 {
+    private const string TextOfEditor = "editor => editor && [...editor.children].map(line => line.textContent).join('\\n')";
+
     private const string PictureName = "<b>poster.png";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-board-");
@@ -112,8 +114,8 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
     private static async Task WriteAsync(IPage page, string card, Func<string, string> change)
     {
         await page.Card(card).ClickAsync();
-        var description = page.GetByLabel("Description");
-        var text = change(await description.InputValueAsync());
+        var description = page.Description();
+        var text = change(await description.EvaluateAsync<string>(TextOfEditor));
         await description.FillAsync(text);
         await page.Locator(".card").GetByText(text).WaitForAsync();
         await page.Keyboard.PressAsync("Escape");
@@ -202,13 +204,18 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
 
         // A vote ends alice's run of typing, so that the next word is a step of its own.
         await alice.GetByRole(AriaRole.Dialog).GetByTitle("Vote").ClickAsync();
-        await alice.GetByLabel("Description").FocusAsync();
+        await alice.Description().FocusAsync();
         await alice.Keyboard.InsertTextAsync(" Smith");
         await DescriptionIsAsync("Helpers:\nBob\nAlice Smith\nThanks!", bob);
         await bob.Keyboard.TypeAsync("by");
         await DescriptionIsAsync("Helpers:\nBobby\nAlice Smith\nThanks!", alice);
         await alice.Keyboard.PressAsync("Control+z");
         await DescriptionIsAsync("Helpers:\nBobby\nAlice\nThanks!", alice, bob);
+
+        await alice.Keyboard.PressAsync("Shift+Home");
+        await alice.GetByLabel("bold").ClickAsync();
+        await bob.Description().Locator("strong:text-is('Alice')").WaitForAsync();
+        await alice.Keyboard.PressAsync("End");
     }
 
     private static async Task BothTypeInATitleAsync(IPage alice, IPage bob)
@@ -233,11 +240,11 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
 
     private static async Task BothPressEnterAndGetALineEachAsync(IPage alice, IPage bob)
     {
-        await alice.GetByLabel("Description").FillAsync("Helpers:\nThanks!");
+        await alice.Description().FillAsync("Helpers:\nThanks!");
         await DescriptionIsAsync("Helpers:\nThanks!", bob);
         foreach (var page in (IPage[])[alice, bob])
         {
-            await page.GetByLabel("Description").PressAsync("Control+Home");
+            await page.Description().PressAsync("Control+Home");
             await page.Keyboard.PressAsync("End");
         }
 
@@ -260,7 +267,8 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
 
     private static async Task DescriptionIsAsync(string text, params IPage[] pages)
     {
-        foreach (var page in pages) await page.WaitForFunctionAsync("text => document.querySelector('textarea').value === text", text);
+        foreach (var page in pages)
+            await page.WaitForFunctionAsync($"text => ({TextOfEditor})(document.querySelector('.ql-editor')) === text", text);
     }
 
     private static async Task TakePictureAsync(IPage alice, IPage bob)
@@ -274,7 +282,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await alice.CardIn("Doing", "Print the posters").GetByTitle("alice").WaitForAsync();
         await alice.CardIn("Doing", "Print the posters").GetByTitle("bob").WaitForAsync();
         await alice.Card("Print the posters").ClickAsync();
-        await alice.GetByLabel("Description").PressAsync("Control+End");
+        await alice.Description().PressAsync("Control+End");
         await bob.Locator(".shared-caret").WaitForAsync();
         var narrow = await bob.ScreenshotAsync();
 

@@ -33,7 +33,7 @@ public sealed class KeyCostTests(Chromium chromium) : IDisposable
                 "Board/Board.Terminal", address, "carol", _folder.CreateSubdirectory("carol").FullName);
             if (cards == CardsOfANewBoard) await alice.LetInAsync("carol");
             await alice.Card("Print the posters").ClickAsync();
-            await alice.GetByLabel("Description").FillAsync($"Up to {wanted}");
+            await alice.Description().FillAsync($"Up to {wanted}");
             await carol.SeesAsync($"Print the posters | Up to {wanted}");
             for (; cards < wanted; cards++) await carol.SayAsync($"add Task {cards}");
             foreach (var page in (IPage[])[alice, bob]) await page.GetByText($"Task {cards - 1}").WaitForAsync();
@@ -56,7 +56,7 @@ public sealed class KeyCostTests(Chromium chromium) : IDisposable
     /// <summary>Each key arrives before the next one is pressed, so that no page handles two at once.</summary>
     private static async Task TypeAsync(IPage typist, IPage reader)
     {
-        await typist.GetByLabel("Description").FillAsync("");
+        await typist.Description().FillAsync("");
         var preview = await reader.EvaluateHandleAsync("() => document.querySelector('.card')");
         await reader.WaitForFunctionAsync("card => !card.querySelector('.description')", preview);
         for (var typed = 1; typed <= Keys; typed++)

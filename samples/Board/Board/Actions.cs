@@ -48,7 +48,7 @@ public sealed partial record CardRemoved(Guid Card);
 public sealed partial record CardRestored(Guid Card);
 
 [GossipAction]
-public sealed partial record DescriptionEdited(Guid Card, ReplicatedText.Edit Edit);
+public sealed partial record DescriptionEdited(Guid Card, ReplicatedText.Edit Edit, TextMarks.Edit? Marks = null);
 
 [GossipAction]
 public sealed partial record VoteGiven(Guid Card);

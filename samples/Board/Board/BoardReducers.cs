@@ -53,7 +53,7 @@ public static class BoardReducers
     {
         Cards = state.Cards.SetItem(action.Card, new Card(
             action.Card, action.Column, ReplicatedText.Empty.ReplaceAll(action.Title, context),
-            ReplicatedText.Empty, ORSet<PeerId>.Empty, ORSet<PeerId>.Empty, [])),
+            ReplicatedText.Empty, TextMarks.Empty, ORSet<PeerId>.Empty, ORSet<PeerId>.Empty, [])),
         CardOrder = state.CardOrder.Apply(action.Place, Dot.From(context), context.Stamp),
     };
 
@@ -82,7 +82,11 @@ public static class BoardReducers
     [Reducer]
     public static BoardState Apply(BoardState state, DescriptionEdited action, ReplayContext context) =>
         state.Cards.TryGetValue(action.Card, out var card)
-            ? state.With(card with { Description = card.Description.Apply(action.Edit, Dot.From(context)) })
+            ? state.With(card with
+            {
+                Description = card.Description.Apply(action.Edit, Dot.From(context)),
+                Marks = card.Marks.Apply(action.Marks, Dot.From(context), context.Stamp),
+            })
             : state;
 
     [Reducer]

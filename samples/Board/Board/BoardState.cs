@@ -70,8 +70,8 @@ public sealed record Column(Guid Id, ReplicatedText Title, bool IsRemoved = fals
 
 /// <summary>A card. Where two people may change the same thing at once, a type that merges keeps both changes.</summary>
 public sealed record Card(
-    Guid Id, Guid Column, ReplicatedText Title, ReplicatedText Description, ORSet<PeerId> Votes, ORSet<PeerId> Assignees,
-    ImmutableList<CardPicture> Pictures, PeerId? RemovedBy = null) : IItem
+    Guid Id, Guid Column, ReplicatedText Title, ReplicatedText Description, TextMarks Marks, ORSet<PeerId> Votes,
+    ORSet<PeerId> Assignees, ImmutableList<CardPicture> Pictures, PeerId? RemovedBy = null) : IItem
 {
     /// <summary>A removed card keeps its place and its contents, so that it can be restored.</summary>
     public bool IsRemoved => RemovedBy is not null;

@@ -16,7 +16,10 @@ public static class BoardUndo
         .For<CardRestored>((a, _) => new CardRemoved(a.Card))
         .For<CardMoved>(MoveBack)
         .For<CardTitleEdited>((a, step) => step.Invert(s => s.Cards[a.Card].Title, a.Edit) is { } e ? a with { Edit = e } : null)
-        .For<DescriptionEdited>((a, step) => step.Invert(s => s.Cards[a.Card].Description, a.Edit) is { } e ? a with { Edit = e } : null)
+        .For<DescriptionEdited>((a, step) =>
+            step.Invert(s => s.Cards[a.Card].Description, s => s.Cards[a.Card].Marks, a.Edit, a.Marks) is var (edit, marks)
+                ? new DescriptionEdited(a.Card, edit, marks)
+                : null)
         .For<VoteGiven>((a, step) =>
             step.Invert(s => s.Cards[a.Card].Votes, step.Stamp.Source.Peer) is { } vote ? new VoteWithdrawn(a.Card, vote) : null)
         .For<VoteWithdrawn>((a, _) => new VoteGiven(a.Card))

@@ -148,10 +148,11 @@ export class Connection {
     }
 }
 
-/** Lets the input of an editor stand for the element around it: it gets its name and its focus. */
+/** Lets the input of an editor stand for the element around it: it takes over its name and its focus. */
 export function adopt(element, input) {
     for (const name of ['aria-label', 'aria-labelledby', 'aria-describedby']) {
         if (element.hasAttribute(name)) input.setAttribute(name, element.getAttribute(name));
+        element.removeAttribute(name);
     }
     element.addEventListener('focus', () => input.focus({ preventScroll: true }));
 }

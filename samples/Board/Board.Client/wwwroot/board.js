@@ -14,7 +14,7 @@ window.board = {
   async keepForOffline() {
     if (!navigator.serviceWorker) return; // The page came over http:// from another machine.
     await navigator.serviceWorker.register('service-worker.js');
-    await import('./_content/Scuttlegen.Editors/text-box.js'); // No text box may have loaded it yet.
+    await Promise.all(['text-box', 'quill'].map(name => import(`./_content/Scuttlegen.Editors/${name}.js`))); // No card may be open yet.
     const files = performance.getEntriesByType('resource').map(entry => entry.name)
       .filter(name => name.startsWith(location.origin) && !name.startsWith(`${location.origin}/rooms/`));
     const cache = await caches.open('board');
