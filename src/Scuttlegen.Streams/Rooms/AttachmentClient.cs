@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
@@ -49,7 +50,7 @@ internal sealed class AttachmentClient : IDisposable
 #pragma warning disable CA2000 // The client owns its handler.
         var client = OperatingSystem.IsBrowser() ? new HttpClient() : new HttpClient(CreateHandler(configure));
 #pragma warning restore CA2000
-        (client.Timeout, client.MaxResponseContentBufferSize) = (Timeout.InfiniteTimeSpan, IKeyValueStorage.MaxValueBytes);
+        client.Timeout = Timeout.InfiniteTimeSpan;
         return client;
     }
 
@@ -88,6 +89,18 @@ internal sealed class AttachmentClient : IDisposable
 
     private static AttachmentUnavailableException NoHost() => new(Offline, "The answer is not that of a host for attachments.");
 
+    /// <summary>Reads through a rented buffer. The client's own buffering would leave a second copy of each piece as garbage.</summary>
+    private static async Task<byte[]> ReadAsync(HttpContent content, CancellationToken cancellationToken)
+    {
+        using var rented = MemoryPool<byte>.Shared.Rent(IKeyValueStorage.MaxValueBytes);
+        var buffer = rented.Memory[..IKeyValueStorage.MaxValueBytes];
+        var body = await content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
+
+        // No piece fills the buffer, so a longer answer fails its verification.
+        var length = await body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, cancellationToken).ConfigureAwait(false);
+        return buffer[..length].ToArray();
+    }
+
     private async Task<byte[]> SendAsync(HttpMethod method, string path, HttpContent? content, CancellationToken cancellationToken)
     {
         var ticket = GetTicket?.Invoke();
@@ -98,12 +111,15 @@ internal sealed class AttachmentClient : IDisposable
         if (ticket is not null) request.Headers.Add(RoomMessage.TicketHeader, ticket);
         using var timeout = new CancellationTokenSource(RequestTimeout, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
-        HttpResponseMessage response;
+        (HttpStatusCode Status, string? Type, byte[] Body) answer;
         try
         {
             if (_accessToken is not null && await _accessToken(either.Token).ConfigureAwait(false) is { Length: > 0 } token)
                 request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
-            response = await _http.Value.SendAsync(request, either.Token).ConfigureAwait(false);
+            using var response = await _http.Value.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, either.Token)
+                .ConfigureAwait(false);
+            var body = await ReadAsync(response.Content, either.Token).ConfigureAwait(false);
+            answer = (response.StatusCode, response.Content.Headers.ContentType?.MediaType, body);
         }
         catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
         {
@@ -111,14 +127,10 @@ internal sealed class AttachmentClient : IDisposable
             throw new AttachmentUnavailableException(Offline, $"The host was not reached: {failure.Message}", failure);
         }
 
-        using (response)
-        {
-            var body = await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
-            if (!response.IsSuccessStatusCode) throw Failure(method, response.StatusCode, Encoding.UTF8.GetString(body));
+        if ((int)answer.Status is not (>= 200 and < 300)) throw Failure(method, answer.Status, Encoding.UTF8.GetString(answer.Body));
 
-            // A captive portal, a page for signing in, or the fallback of an application. The piece is not damaged.
-            return response.Content.Headers.ContentType?.MediaType == "text/html" ? throw NoHost() : body;
-        }
+        // A captive portal, a page for signing in, or the fallback of an application. The piece is not damaged.
+        return answer.Type == "text/html" ? throw NoHost() : answer.Body;
     }
 
     private sealed class Room(AttachmentClient client, string path) : IAttachmentServer
