@@ -16,14 +16,13 @@ const toolbar = [
 Quill.register(new Parchment.Attributor('comments', 'data-comments', { scope: Parchment.Scope.INLINE }));
 
 // The styles load with this module, so a service worker that has seen the one has the other. They come first, so the page's own win.
-const styles = new Promise((resolve, reject) => {
+await new Promise((resolve, reject) => {
     const href = new URL('./lib/quill.css', import.meta.url).href;
     const onerror = () => reject(new Error(`The styles of a SharedQuill could not be loaded from ${href}.`));
     document.head.prepend(Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload: resolve, onerror }));
 });
 
-export async function attach(element, overlay, dotNet, { text, formats, isReadOnly }) {
-    await styles;
+export function attach(element, overlay, dotNet, { text, formats, isReadOnly }) {
     if (!element?.isConnected) return noConnection;
     const editor = new RichEditor(element);
     const first = { changes: text === '' ? [] : [{ index: 0, deletedLength: 0, text }], formats };
