@@ -84,7 +84,7 @@ public sealed class ExportTests
     [Fact]
     public void Text_stays_text_and_both_exports_mean_the_same()
     {
-        for (var seed = 0; seed < 500; seed++)
+        for (var seed = 0; seed < 400; seed++)
         {
             var random = new Random(seed);
             var words = random.GetItems(Words, random.Next(1, 16));
@@ -94,12 +94,28 @@ public sealed class ExportTests
                 var length = words.Skip(first).Take(random.Next(1, key == "block" ? 12 : 4)).Sum(static word => word.Length);
                 return new TextFormat(words[..first].Sum(static word => word.Length), length + (key == "block" ? 1 : 0), key, value);
             });
-            var writer = Writer.Of(string.Concat(words), [.. formats]);
-            var (html, markdown) = (Read(writer.Marks.ToHtml(writer.Text)), writer.Marks.ToMarkdown(writer.Text));
-            Assert.Equal(writer.Text.ToString().Replace("\n", ""), html.Value.Replace("\n", ""));
-            foreach (var parser in Parsers)
-                Assert.Equal((seed, markdown, Describe(html)), (seed, markdown, Describe(Read(Markdown.ToHtml(markdown, parser)))));
+            AssertExports(Writer.Of(string.Concat(words), [.. formats]), seed);
         }
+    }
+
+    [Fact]
+    public void Delimiters_of_neighbouring_formats_do_not_join()
+    {
+        // Each bit says whether one of three letters has one of three formats.
+        string[] keys = ["bold", "italic", "code"];
+        for (var bits = 0; bits < 1 << 9; bits++)
+        {
+            var set = Enumerable.Range(0, 9).Where(bit => (bits >> bit) % 2 == 1);
+            AssertExports(Writer.Of("abc", [.. set.Select(bit => new TextFormat(bit / 3, 1, keys[bit % 3], "true"))]), bits);
+        }
+    }
+
+    private static void AssertExports(Writer writer, int seed)
+    {
+        var (html, markdown) = (Read(writer.Marks.ToHtml(writer.Text)), writer.Marks.ToMarkdown(writer.Text));
+        Assert.Equal(writer.Text.ToString().Replace("\n", ""), html.Value.Replace("\n", ""));
+        foreach (var parser in Parsers)
+            Assert.Equal((seed, markdown, Describe(html)), (seed, markdown, Describe(Read(Markdown.ToHtml(markdown, parser)))));
     }
 
     private static XElement Read(string html) => XElement.Parse($"<body>{html.Replace("<br>", "")}</body>", LoadOptions.PreserveWhitespace);

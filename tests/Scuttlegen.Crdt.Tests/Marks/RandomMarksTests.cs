@@ -69,7 +69,7 @@ public sealed class RandomMarksTests
     {
         var text = Writer.Of("a\nb🎼").Text;
         var edits = Gen.Int.Select(seed => new Random(seed)).Select(random => RandomRichEdits.For(text, random))
-            .Select(edit => TextMarks.Empty.PrepareEdits(text, edit.Changes, edit.Formats).FirstOrDefault().Marks);
+            .Select(edit => TextMarks.Empty.PrepareEdits(text, edit.Changes, edit.Formats) is [var first, ..] ? first.Marks : null);
         var format = Mutator.Of(edits, static (TextMarks marks, Author by, TextMarks.Edit? edit) =>
             marks.Apply(edit, by.NextDot(), by.NextStamp()));
         var erase = Mutator.Of(Gen.Int[0, 2], (TextMarks marks, Author _, int length) => marks.EraseHidden(text.Delete(0, length)));

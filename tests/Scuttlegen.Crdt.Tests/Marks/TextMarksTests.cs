@@ -200,8 +200,8 @@ public sealed class TextMarksTests
         one.Type(1, "b");
         other.Type(0, "b");
         one.Format(0, 2, "link");
-        Assert.Equal("[ab|link]", one.Shown);
         Assert.Equal("ba", Writer.Show(one.Marks, other.Text));
+        Assert.Equal("[ab|link]", one.Shown);
     }
 
     [Fact]
