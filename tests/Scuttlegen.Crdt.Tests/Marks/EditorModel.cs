@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using Formats = System.Collections.Immutable.ImmutableSortedDictionary<string, string>;
 
 namespace Scuttlegen.Crdt.Tests;
@@ -49,5 +50,15 @@ internal sealed class EditorModel
         }
     }
 
-    public override string ToString() => string.Concat(Cells.Select(static cell => $"{cell.Unit}{string.Concat(cell.Formats)}"));
+    public override string ToString()
+    {
+        var (text, last) = (new StringBuilder(), None);
+        foreach (var (unit, formats) in Cells)
+        {
+            if (formats != last && !formats.SequenceEqual(last)) text.Append('{').AppendJoin(' ', last = formats).Append('}');
+            text.Append(unit);
+        }
+
+        return text.ToString();
+    }
 }

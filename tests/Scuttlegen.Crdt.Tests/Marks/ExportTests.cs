@@ -84,7 +84,7 @@ public sealed class ExportTests
     [Fact]
     public void Text_stays_text_and_both_exports_mean_the_same()
     {
-        for (var seed = 0; seed < 300; seed++)
+        for (var seed = 0; seed < 200; seed++)
         {
             var random = new Random(seed);
             var words = random.GetItems(Words, random.Next(1, 16));

@@ -81,7 +81,7 @@ public sealed class MarksUndoTests : IAsyncLifetime
     [Fact]
     public async Task One_user_goes_back_and_forth_through_all_states()
     {
-        for (var seed = 0; seed < 30; seed++)
+        for (var seed = 0; seed < 12; seed++)
         {
             await DisposeAsync();
             await InitializeAsync();

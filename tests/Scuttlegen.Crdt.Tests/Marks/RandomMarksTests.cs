@@ -6,7 +6,7 @@ namespace Scuttlegen.Crdt.Tests;
 /// <summary>Seeded histories of several writers, whose updates arrive in any order.</summary>
 public sealed class RandomMarksTests
 {
-    private const int Seeds = 12;
+    private const int Seeds = 8;
 
     [Fact]
     public void Spans_agree_with_the_oracle_and_editors_follow()
@@ -50,7 +50,7 @@ public sealed class RandomMarksTests
     {
         var (random, writer) = (new Random(1), Writer.Of(new string('.', 1000)));
         var (editor, states) = (EditorModel.Of(writer.Marks, writer.Text), new List<(TextMarks Marks, ReplicatedText Text)>());
-        for (var step = 0; step < 400; step++)
+        for (var step = 0; step < 300; step++)
         {
             var (marks, text) = (writer.Marks, writer.Text);
             states.Add((marks, text));

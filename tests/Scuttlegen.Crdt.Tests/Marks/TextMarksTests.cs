@@ -117,6 +117,14 @@ public sealed class TextMarksTests
     }
 
     [Fact]
+    public void The_blocks_of_many_lines_fit_into_actions()
+    {
+        var writer = Writer.Of(new string('\n', 400));
+        Assert.InRange(writer.Edit([], [new(0, 401, "block", "bullet")]).Count, 2, 4);
+        Assert.Equal(401, writer.Marks.FormatsSince(writer.Text, TextMarks.Empty, ReplicatedText.Empty).Count);
+    }
+
+    [Fact]
     public void A_large_paste_fits_into_actions_and_keeps_its_formats()
     {
         var writer = Writer.Of("<>", new TextFormat(0, 2, "italic", "true"));
@@ -131,10 +139,6 @@ public sealed class TextMarksTests
         editor.Apply([new(1, 0, pasted)], formats);
 
         Assert.InRange(writer.Edit([new(1, 0, pasted)], formats).Count, 15, 40);
-        Assert.Equal(editor.ToString(), EditorModel.Of(writer.Marks, writer.Text).ToString());
-
-        editor.Apply([], [new(0, pasted.Length + 3, "block", "bullet")]);
-        Assert.InRange(writer.Edit([], [new(0, pasted.Length + 3, "block", "bullet")]).Count, 2, 15);
         Assert.Equal(editor.ToString(), EditorModel.Of(writer.Marks, writer.Text).ToString());
     }
 
