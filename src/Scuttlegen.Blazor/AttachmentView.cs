@@ -47,6 +47,10 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
     [Inject]
     private IServiceProvider Services { get; set; } = null!;
 
+    // These characters change the direction of a text, so that "gnp.exe" would read as "exe.png".
+    private string PlainName =>
+        string.Concat((Name ?? "").Where(static c => c is not (>= '\u202A' and <= '\u202E' or >= '\u2066' and <= '\u2069')));
+
     /// <summary>Ends loading, and frees the browser's copy.</summary>
     public ValueTask DisposeAsync() => Interlocked.Exchange(ref _showing, null)?.DisposeAsync() ?? default;
 
@@ -71,10 +75,10 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
                 builder.OpenElement(0, element);
                 builder.AddMultipleAttributes(1, AdditionalAttributes);
                 builder.AddAttribute(2, element == "a" ? "href" : "src", address);
-                builder.AddAttribute(3, element switch { "a" => "download", "img" => "alt", _ => "aria-label" }, Name);
+                builder.AddAttribute(3, element switch { "a" => "download", "img" => "alt", _ => "aria-label" }, PlainName);
                 builder.AddAttribute(4, "controls", element is "audio" or "video");
                 if (element != "a") builder.AddAttribute(5, "onerror", EventCallback.Factory.Create(this, loaded.OfferToSave));
-                else builder.AddContent(6, Name);
+                else builder.AddContent(6, PlainName);
                 builder.CloseElement();
                 break;
             case { WaitsForClick: true } waiting:
@@ -82,14 +86,14 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
                 builder.AddAttribute(8, "type", "button");
                 builder.AddAttribute(9, "class", "attachment");
                 builder.AddAttribute(10, "onclick", EventCallback.Factory.Create(this, waiting.Click));
-                builder.AddContent(11, $"{Name} ({DescribeLength()})");
+                builder.AddContent(11, $"{PlainName} ({DescribeLength()})");
                 builder.CloseElement();
                 break;
             case { } loading:
                 builder.OpenElement(12, "span");
                 builder.AddAttribute(13, "class", "attachment");
                 builder.AddAttribute(14, "data-state", loading.Unavailable?.ToString() ?? "Loading");
-                builder.AddContent(15, $"{Name} ({Describe(loading)})");
+                builder.AddContent(15, $"{PlainName} ({Describe(loading)})");
                 builder.CloseElement();
                 break;
         }

@@ -37,7 +37,7 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await ShowsAsync(page, "Offline", pending: 1);
         await AddAsync(page, "Loose plank");
         await AttachAsync(page, "<b>plank</b>.gif", Photo, pending: 3);
-        await AttachAsync(page, "page.gif", "<script>alert(1)</script>"u8.ToArray(), pending: 4);
+        await AttachAsync(page, "page\u202E.gif", "<script>alert(1)</script>"u8.ToArray(), pending: 4);
 
         // Only what is stored survives closing the tab.
         await AddAsync(page, "Wet floor");
