@@ -10,6 +10,7 @@ using Scuttlegen.Benchmarks;
 using Scuttlegen.Benchmarks.Analyzers;
 using Scuttlegen.Benchmarks.Codec;
 using Scuttlegen.Benchmarks.Crdt;
+using Scuttlegen.Benchmarks.Fanout;
 using Scuttlegen.Benchmarks.Generator;
 using Scuttlegen.Benchmarks.Log;
 using Scuttlegen.Benchmarks.Sequences;
@@ -24,6 +25,12 @@ if (args is ["log", .. var which])
 if (args is ["waits"])
 {
     await WaitFigures.RunAsync();
+    return 0;
+}
+
+if (args is ["fanout", .. var chosen])
+{
+    await FanoutFigures.RunAsync(chosen);
     return 0;
 }
 

@@ -1,0 +1,99 @@
+using System.Diagnostics;
+using System.Globalization;
+
+namespace Scuttlegen.Benchmarks.Fanout;
+
+/// <summary>A server and its clients, in one process each. Both end when this is disposed.</summary>
+internal sealed class Contender : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-fanout-");
+    private readonly Process _server, _typists;
+    private string? _port;
+    private int _joins;
+
+    public Contender(string kind)
+    {
+        Kind = kind;
+        (_server, _typists) = (Start("serve"), Start("type"));
+
+        Process Start(string role)
+        {
+            var script = Path.Combine("benchmarks", "hocuspocus", "fanout.mjs");
+            var start = kind == "hocuspocus"
+                ? new ProcessStartInfo("node", [script, role])
+                : new ProcessStartInfo("dotnet", [typeof(Contender).Assembly.Location, "fanout", role, kind, _folder.FullName]);
+            start.RedirectStandardInput = start.RedirectStandardOutput = true;
+            return Process.Start(start)!;
+        }
+    }
+
+    public string Kind { get; }
+
+    public async Task JoinAsync(Load load) =>
+        await AskAsync($"join {_port ??= await ReadAsync(_server)} room{++_joins} {load.Rooms} {load.Peers}");
+
+    public Task LeaveAsync() => AskAsync("leave");
+
+    /// <summary>Lets the clients type, and returns what a key has cost the server.</summary>
+    public async Task<KeyCost> TypeAsync(Load load, int seconds)
+    {
+        var (keys, before) = (seconds * 1000 / load.Interval, ReadThreads());
+        var delays = (await AskAsync($"type {load.Typists} {load.Interval} {keys}")).Split(' ');
+        var used = ReadThreads().Select(thread => (Now: thread.Value, Before: before.GetValueOrDefault(thread.Key))).ToList();
+        double all = keys * load.Typists * load.Rooms;
+        return new KeyCost(
+            used.Sum(static thread => thread.Now.Nanoseconds - thread.Before.Nanoseconds) / all / 1000,
+            used.Sum(static thread => thread.Now.Switches - thread.Before.Switches) / all,
+            double.Parse(delays[0], CultureInfo.InvariantCulture),
+            double.Parse(delays[1], CultureInfo.InvariantCulture));
+    }
+
+    public void Dispose()
+    {
+        foreach (var process in new[] { _typists, _server })
+        {
+            process.Kill();
+            process.WaitForExit();
+            process.Dispose();
+        }
+
+        _folder.Delete(recursive: true);
+    }
+
+    /// <summary>Reads from Linux how long and how often each thread of the server has run.</summary>
+    private Dictionary<string, (long Nanoseconds, long Switches)> ReadThreads()
+    {
+        Dictionary<string, (long, long)> threads = [];
+        foreach (var thread in Directory.GetDirectories($"/proc/{_server.Id}/task"))
+        {
+            try
+            {
+                var fields = File.ReadAllText($"{thread}/schedstat").Split(' ');
+                threads[thread] = (long.Parse(fields[0], CultureInfo.InvariantCulture), long.Parse(fields[2], CultureInfo.InvariantCulture));
+            }
+            catch (IOException) when (!Directory.Exists(thread))
+            {
+                // The thread has just ended. The pool ends only threads that were idle for long.
+            }
+        }
+
+        return threads;
+    }
+
+    private async Task<string> AskAsync(string command)
+    {
+        await _typists.StandardInput.WriteLineAsync(command);
+        return await ReadAsync(_typists);
+    }
+
+    private async Task<string> ReadAsync(Process process) =>
+        await process.StandardOutput.ReadLineAsync().WaitAsync(Patience) ?? throw new IOException($"A process of '{Kind}' has ended.");
+}
+
+/// <summary>So many rooms with so many peers each. In each room, some of them type a key every so many milliseconds.</summary>
+internal sealed record Load(int Rooms, int Peers, int Typists, int Interval);
+
+/// <summary>The server's microseconds and context switches for a key, and the milliseconds until another peer sees it.</summary>
+internal sealed record KeyCost(double Microseconds, double Switches, double MedianDelay, double SlowDelay);
