@@ -5,9 +5,6 @@ namespace Scuttlegen.Streams;
 /// <summary>Over a one-way connection, one end may only ask for updates, and the other may only send them.</summary>
 internal static class OneWayFilter
 {
-    // The type of a message that holds a piece of another frame.
-    private const uint FragmentType = 38;
-
     /// <summary>Whether a frame from the other end may reach the stores.</summary>
     /// <param name="frame">The frame.</param>
     /// <param name="gives">Whether this is the end that gives updates.</param>
@@ -19,20 +16,5 @@ internal static class OneWayFilter
     };
 
     /// <summary>A store would join fragments to a frame of any type. No connection is so narrow that it needs them.</summary>
-    private static bool IsFragment(ReadOnlySpan<byte> frame)
-    {
-        try
-        {
-            // The version, the store and the sender precede the type.
-            var reader = new CborReader(frame);
-            reader.ReadArrayHeader();
-            reader.SkipValues(3);
-            return reader.ReadUInt32() == FragmentType;
-        }
-        catch (WireFormatException)
-        {
-            // The store reads the frame, too, and reports the error.
-            return false;
-        }
-    }
+    private static bool IsFragment(ReadOnlySpan<byte> frame) => FrameHead.TypeOf(frame, out _) == FrameHead.Fragment;
 }

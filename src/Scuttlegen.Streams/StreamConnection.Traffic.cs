@@ -20,6 +20,8 @@ public sealed partial class StreamConnection
     /// <summary>Under the transport's lock: stores in which this end holds what the other held, and the reverse.</summary>
     internal (HashSet<StoreId> Here, HashSet<StoreId> There) Synchronised { get; } = ([], []);
 
+    internal EchoFilter Echoes { get; } = new();
+
     /// <summary>Whether updates pass to the other side. Decided by both greetings.</summary>
     internal bool Gives => _greeting is { Takes: true } && _use.Direction != StreamDirection.TakeOnly;
 
@@ -101,6 +103,7 @@ public sealed partial class StreamConnection
         {
             case Packet.Frame:
                 var (store, _) = Packet.ReadHead(ref content, withPeer: false);
+                Echoes.Note(EchoFilter.HashOf(store, content));
                 TakeFrame(store, null, content);
                 return true;
             case Packet.FrameToOne:

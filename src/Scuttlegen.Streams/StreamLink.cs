@@ -71,7 +71,12 @@ internal sealed class StreamLink(
         if (cancellationToken.IsCancellationRequested) return ValueTask.FromCanceled(cancellationToken);
         var route = _route;
         foreach (var sibling in route.Siblings) sibling.Receiver.OnFrame(frame.Span);
-        foreach (var connection in route.Broadcast) connection.Send(store, null, frame.Span);
+        var hash = EchoFilter.HashOf(store, frame.Span);
+        foreach (var connection in route.Broadcast)
+        {
+            if (!connection.Echoes.HasHeard(hash)) connection.Send(store, null, frame.Span);
+        }
+
         if (route.OnlyAsked.Length == 0 || GossipFrame.UseOf(frame.Span) != GossipFrameUse.Greets) return default;
         foreach (var connection in route.OnlyAsked) connection.Send(store, null, frame.Span);
         return default;
