@@ -1,12 +1,14 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Security.Cryptography;
+using Scuttlegen.Sqlite;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Benchmarks.Throughput;
 
 /// <summary>
 /// Measures what a long history costs: the time to open its log, the memory, the size of the file, and the time until a new peer has the
-/// same state. Each log is measured without a saved state, with one, and after it was cut, each time by a new process.
+/// same state. Each log is measured without a saved state, with one, after an upgrade and after a cut, each time by a new process.
 /// </summary>
 internal static class HistoryFigures
 {
@@ -114,10 +116,27 @@ internal static class HistoryFigures
             File.Delete(path + "-state");
             Measure(which, path, $"{which}, whole, folded anew");
             Measure(which, path, $"{which}, whole, with the saved state");
+            await OutdateAsync(path, StoreId.Create(log.Table.StoreName, ""));
+            Start("history-open", which, path, $"{which}, whole, after an upgrade");
+            Console.WriteLine("| | |");
         }
 
         await using (var store = await log.OpenAsync(o => o.UseSqlite(path))) await store.CutAsync(Everything);
         for (var round = 0; round < Rounds; round++) Measure(which, path, $"{which}, cut");
+    }
+
+    /// <summary>Makes a saved state look as if other code had computed it.</summary>
+    private static async Task OutdateAsync(string path, StoreId store)
+    {
+        await using var storage = new SqliteFeedStorage(path);
+        await storage.OpenAsync(store);
+        var state = (await storage.ReadStateAsync()).ToArray();
+
+        // The hash of the code follows the name of the format, and a checksum ends the record.
+        state[32]++;
+        SHA256.HashData(state.AsSpan(..^SHA256.HashSizeInBytes), state.AsSpan(^SHA256.HashSizeInBytes..));
+        await storage.WriteStateAsync(state);
+        await storage.NoteEndAsync(state, storage.End);
     }
 
     private static void Measure(string which, string path, string name)

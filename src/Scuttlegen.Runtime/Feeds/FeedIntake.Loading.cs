@@ -49,6 +49,12 @@ internal sealed partial class FeedIntake
         return true;
     }
 
+    /// <summary>Counts the unknown kinds of a batch that <see cref="TryResume"/> has left in the storage.</summary>
+    public void NoteKinds(Source source, Batch batch)
+    {
+        if (source.Peer != Self.Peer) _quotas.NoteAdmitted(source, batch, now: null);
+    }
+
     /// <summary>
     /// Loads a stored fork proof. Load all proofs before the first batch (<see cref="Load"/>), so that it is known where the frozen feeds
     /// end.

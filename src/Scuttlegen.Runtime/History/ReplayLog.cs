@@ -229,10 +229,23 @@ internal sealed partial class ReplayLog<TState>
     /// Begins the history with a saved state. The state must be the result of folding exactly the updates in <paramref name="folded"/>.
     /// Call this method before <see cref="FinishLoading"/>.
     /// </summary>
-    public void Resume(FoldedLog<TState> folded, TState state)
+    public void Resume(FoldedLog<TState> folded, TState state, bool isSaved = true)
     {
-        (_folded, _state, SavedCount) = (folded, state, folded.Count);
+        (_folded, _state, SavedCount) = (folded, state, isSaved ? folded.Count : 0);
         _checkpoints.Restart(state);
+    }
+
+    /// <summary>Folds updates into a state for <see cref="Resume"/>, and does not keep them. Halts if memory or stack runs out.</summary>
+    public void FoldAside(ReadOnlySpan<LogEntry> entries, ref TState state)
+    {
+        try
+        {
+            Fold(_table, entries, ref state, _context, _reportAndGoOn);
+        }
+        catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
+        {
+            HaltBecause(exception);
+        }
     }
 
     /// <summary>Folds all loaded updates, in steps. Enumerate the result to its end.</summary>

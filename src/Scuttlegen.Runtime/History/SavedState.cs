@@ -42,6 +42,16 @@ internal sealed record SavedState<TState>(
     /// <summary>In a store with an authority: what the state keeps of its confirmations. Otherwise empty.</summary>
     public byte[] Order { get; init; } = [];
 
+    /// <summary>
+    /// Whether other code has computed the state, as before an upgrade. Then only the description of the feeds was read, and the state has
+    /// to be computed again.
+    /// </summary>
+    public bool IsOutdated { get; private init; }
+
+    /// <summary>The stamp of the last update in some feeds, in stamp order.</summary>
+    public static Stamp LastOf(ImmutableArray<FeedOutline> feeds) =>
+        feeds.Max(static feed => new Stamp(feed.Segments[^1].LastTime, feed.Source));
+
     /// <summary>Encodes the record, with a checksum.</summary>
     /// <param name="table">Encodes the state.</param>
     /// <param name="build">The hash of the code that computed the state (<see cref="BuildHash"/>).</param>
@@ -85,7 +95,7 @@ internal sealed record SavedState<TState>(
     }
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
-    /// <returns>Whether the bytes are undamaged and the state was computed by the same code.</returns>
+    /// <returns>Whether the bytes are undamaged.</returns>
     public static bool TryRead(
         ReadOnlySpan<byte> bytes,
         ReplayTable<TState> table,
@@ -97,8 +107,8 @@ internal sealed record SavedState<TState>(
         var content = bytes[..^SHA256.HashSizeInBytes];
         if (!SHA256.HashData(content).AsSpan().SequenceEqual(bytes[^SHA256.HashSizeInBytes..])) return false;
         var reader = new CborReader(content) { IsCompact = true };
-        if (reader.ReadString() != Format || reader.ReadHash() != build) return false;
-        var last = reader.ReadStamp();
+        if (reader.ReadString() != Format) return false;
+        var (isOutdated, last) = (reader.ReadHash() != build, reader.ReadStamp());
         var feeds = ImmutableArray.CreateBuilder<FeedOutline>(reader.ReadArrayHeader());
         while (feeds.Count < feeds.Capacity) feeds.Add(FeedOutline.Read(ref reader));
         var reported = ImmutableArray.CreateBuilder<(Source, ulong)>(reader.ReadArrayHeader());
@@ -106,6 +116,14 @@ internal sealed record SavedState<TState>(
         var unknown = ImmutableArray.CreateBuilder<(Source, string)>(reader.ReadArrayHeader());
         while (unknown.Count < unknown.Capacity) unknown.Add((reader.ReadSource(), reader.ReadString()));
         var (cut, count) = (reader.ReadHash64(), (int)reader.ReadUInt32());
+        if (isOutdated)
+        {
+            // The stamp in the record is another one if that code had an authority.
+            var outlines = feeds.MoveToImmutable();
+            saved = new SavedState<TState>(default!, LastOf(outlines), outlines, Reported: [], cut, count) { IsOutdated = true };
+            return true;
+        }
+
         var order = table.HasAuthority ? reader.ReadBytes().ToArray() : [];
         saved = new SavedState<TState>(table.ReadState(ref reader), last, feeds.MoveToImmutable(), reported.MoveToImmutable(), cut, count)
         {

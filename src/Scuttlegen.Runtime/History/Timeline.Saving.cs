@@ -17,6 +17,9 @@ internal sealed partial class Timeline<TState>
     // If the history has begun with a saved state: for each feed, the batches that are folded into that state.
     private (Source Source, int Index, BatchSnapshot Batches)[] _foldedFeeds = [];
 
+    /// <summary>Gets each batch of a saved state that has to be decoded at the opening after all.</summary>
+    public Action<Source, Batch>? SavedBatchRead { get; set; }
+
     /// <inheritdoc cref="ReplayLog{TState}.SavedCount"/>
     public int SavedCount => Confirmed?.SavedCount ?? _log.SavedCount;
 
@@ -26,6 +29,8 @@ internal sealed partial class Timeline<TState>
     /// </summary>
     public void Resume(SavedState<TState> saved)
     {
+        // An authority's order, and verifiers that read earlier updates, need all updates in memory to compute the state again.
+        if (saved.IsOutdated && (Order is not null || _decoder.HasFeedReadingVerifiers)) return;
         _saved = saved;
         _savedEnds = saved.Feeds.ToDictionary(static feed => feed.Source, static feed => feed.LastSequence);
     }
@@ -64,7 +69,7 @@ internal sealed partial class Timeline<TState>
             return new SavedState<TState>(confirmed.State, newest, feeds, Reported: [], CutHash, count) { Order = order };
         }
 
-        var last = feeds.Max(static feed => new Stamp(feed.Segments[^1].LastTime, feed.Source));
+        var last = SavedState<TState>.LastOf(feeds);
         _log.NoteSaved();
         return new SavedState<TState>(
             State, last, feeds, [.. _decoder.Reported.Select(batch => (_sources[batch.Source], batch.Sequence))], CutHash, count);
@@ -100,7 +105,7 @@ internal sealed partial class Timeline<TState>
         {
             if (!_feeds.TryGet(source, out var feed)) continue;
             var after = feed.HashBefore(0);
-            foreach (var batch in feed.Snapshot(feed.FirstBatchAfter(last)))
+            foreach (var batch in ReadSaved(feed, last))
             {
                 after = after.Next(batch.HeaderBytes, batch.BodyBytes);
                 StageBatch(feed, batch, after.Prefix);

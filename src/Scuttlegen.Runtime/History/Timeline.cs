@@ -172,10 +172,11 @@ internal sealed partial class Timeline<TState>
     /// <returns>After each step, the share of updates that is folded, from 0 to 1.</returns>
     public IEnumerable<double> FinishLoading()
     {
+        foreach (var share in _saved is { IsOutdated: true } outdated && Fits(outdated) ? Refold(outdated) : []) yield return share;
         var (saved, folded) = (_saved, TakeFolded());
         var change = TakeChange();
         if (Order is null) _log.ChangeLoaded(change.Removed, change.Incoming);
-        if (folded is not null) _log.Resume(folded, saved!.State);
+        if (folded is not null) _log.Resume(folded, saved!.State, isSaved: !saved.IsOutdated);
         foreach (var share in Order is null ? _log.FinishLoading() : _log.LoadConfirmed(change)) yield return share;
         change.Shown?.Invoke();
         NoteChange();

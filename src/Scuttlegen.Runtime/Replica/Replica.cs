@@ -105,6 +105,7 @@ internal sealed partial class Replica<TState>
             Output,
             Context.Refusals,
             forks);
+        _timeline.SavedBatchRead = _intake.NoteKinds;
         var fingerprint = Fingerprint.Of(table);
         _gossip = new GossipProtocol(Context, _feeds, _intake, forks, fingerprint);
         _rules = new PeerRulesWatch(Context, Rules.Of(table));

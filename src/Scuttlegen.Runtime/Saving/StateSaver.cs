@@ -63,7 +63,7 @@ internal sealed class StateSaver<TState> : Module
         return BuildHash.Of(replica.Table) is { } build ? new StateSaver<TState>(replica, states, build, logger) : null;
     }
 
-    /// <summary>Lets the history begin with the saved state, if the same code has computed it. Call this before loading the log.</summary>
+    /// <summary>Lets the history begin with the saved state, if there is one. Call this before loading the log.</summary>
     public async ValueTask ResumeAsync(CancellationToken cancellationToken)
     {
         try
