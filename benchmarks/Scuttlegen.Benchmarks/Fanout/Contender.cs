@@ -41,11 +41,12 @@ internal sealed class Contender : IDisposable
     {
         var (keys, before) = (seconds * 1000 / load.Interval, ReadThreads());
         var delays = (await AskAsync($"type {load.Typists} {load.Interval} {keys}")).Split(' ');
-        var used = ReadThreads().Select(thread => (Now: thread.Value, Before: before.GetValueOrDefault(thread.Key))).ToList();
+        var used = ReadThreads().Select(thread => thread.Value.Since(before.GetValueOrDefault(thread.Key))).ToLookup(use => use.Compiles);
         double all = keys * load.Typists * load.Rooms;
         return new KeyCost(
-            used.Sum(static thread => thread.Now.Nanoseconds - thread.Before.Nanoseconds) / all / 1000,
-            used.Sum(static thread => thread.Now.Switches - thread.Before.Switches) / all,
+            used[false].Sum(static use => use.Nanoseconds) / all / 1000,
+            used[true].Sum(static use => use.Nanoseconds) / all / 1000,
+            used[false].Sum(static use => use.Switches) / all,
             double.Parse(delays[0], CultureInfo.InvariantCulture),
             double.Parse(delays[1], CultureInfo.InvariantCulture));
     }
@@ -63,15 +64,18 @@ internal sealed class Contender : IDisposable
     }
 
     /// <summary>Reads from Linux how long and how often each thread of the server has run.</summary>
-    private Dictionary<string, (long Nanoseconds, long Switches)> ReadThreads()
+    private Dictionary<string, ThreadUse> ReadThreads()
     {
-        Dictionary<string, (long, long)> threads = [];
+        Dictionary<string, ThreadUse> threads = [];
         foreach (var thread in Directory.GetDirectories($"/proc/{_server.Id}/task"))
         {
             try
             {
                 var fields = File.ReadAllText($"{thread}/schedstat").Split(' ');
-                threads[thread] = (long.Parse(fields[0], CultureInfo.InvariantCulture), long.Parse(fields[2], CultureInfo.InvariantCulture));
+                threads[thread] = new ThreadUse(
+                    long.Parse(fields[0], CultureInfo.InvariantCulture),
+                    long.Parse(fields[2], CultureInfo.InvariantCulture),
+                    File.ReadAllText($"{thread}/comm").StartsWith(".NET Tiered", StringComparison.Ordinal));
             }
             catch (IOException) when (!Directory.Exists(thread))
             {
@@ -90,10 +94,18 @@ internal sealed class Contender : IDisposable
 
     private async Task<string> ReadAsync(Process process) =>
         await process.StandardOutput.ReadLineAsync().WaitAsync(Patience) ?? throw new IOException($"A process of '{Kind}' has ended.");
+
+    private readonly record struct ThreadUse(long Nanoseconds, long Switches, bool Compiles)
+    {
+        public ThreadUse Since(ThreadUse before) => new(Nanoseconds - before.Nanoseconds, Switches - before.Switches, Compiles);
+    }
 }
 
 /// <summary>So many rooms with so many peers each. In each room, some of them type a key every so many milliseconds.</summary>
 internal sealed record Load(int Rooms, int Peers, int Typists, int Interval);
 
-/// <summary>The server's microseconds and context switches for a key, and the milliseconds until another peer sees it.</summary>
-internal sealed record KeyCost(double Microseconds, double Switches, double MedianDelay, double SlowDelay);
+/// <summary>
+/// The server's microseconds and context switches for a key, and the milliseconds until another peer sees it. <c>Compiling</c> has the
+/// microseconds of the thread on which .NET optimizes code in the first minutes of a process. They are not part of the others.
+/// </summary>
+internal sealed record KeyCost(double Microseconds, double Compiling, double Switches, double MedianDelay, double SlowDelay);

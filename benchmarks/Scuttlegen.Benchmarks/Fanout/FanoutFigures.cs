@@ -39,8 +39,8 @@ internal static class FanoutFigures
         try
         {
             foreach (var contender in contenders) await MeasureAsync(contender, WarmUp, seconds: 6);
-            Console.WriteLine("| rooms | peers in each | keys a second | server | µs a key | context switches | seen after, ms | 95 % |");
-            Console.WriteLine("| ---: | ---: | ---: | --- | ---: | ---: | ---: | ---: |");
+            Console.WriteLine("| rooms | peers | keys/s | server | µs a key | compiling | context switches | seen after, ms | 95 % |");
+            Console.WriteLine("| ---: | ---: | ---: | --- | ---: | ---: | ---: | ---: | ---: |");
             foreach (var load in loads)
             {
                 // Each device that enters a host's room is an update for all others. With 1,000, the clients take minutes to check these.
@@ -50,7 +50,7 @@ internal static class FanoutFigures
                     Console.WriteLine(string.Create(
                         CultureInfo.InvariantCulture,
                         $"| {load.Rooms} | {load.Peers:N0} | {load.Rooms * load.Typists * 1000 / load.Interval} | {contender.Kind} "
-                        + $"| {cost.Microseconds:N0} | {cost.Switches:N1} | {cost.MedianDelay:N1} | {cost.SlowDelay:N1} |"));
+                        + $"| {cost.Microseconds:N0} | {cost.Compiling:N0} | {cost.Switches:N1} | {cost.MedianDelay:N1} | {cost.SlowDelay:N1} |"));
                 }
             }
         }
