@@ -112,12 +112,12 @@ public sealed class UpgradeTests : IDisposable
         var (store, random, batches) = (StoreId.Create("Ledger", ""), new Random(1), new List<StoredBatch>());
         for (var author = 0; author < Authors; author++)
         {
-            var source = Batches.NewSource();
+            var (source, kind) = (Batches.NewSource(), author == 0 ? "Multiplied" : "Added");
             var (chain, time) = (ChainHash.StartOf(store, source), 0UL);
             for (var first = 1UL; first <= Rounds; first += 10)
             {
                 var builder = new BatchBuilder();
-                for (var i = 0; i < 10; i++) builder.TryAdd(author == 0 ? "Multiplied" : "Added", time += (uint)random.Next(1, 4), 0, [0x81, 3]);
+                for (var i = 0; i < 10; i++) builder.TryAdd(kind, time += (uint)random.Next(1, 4), 0, [0x81, 3]);
                 var batch = builder.Seal(first);
                 batches.Add(batch.ToStored(source, chain.Prefix));
                 chain = chain.Next(batch.HeaderBytes, batch.BodyBytes);
