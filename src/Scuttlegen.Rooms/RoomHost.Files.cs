@@ -46,7 +46,7 @@ public sealed partial class RoomHost<TState>
             if ((await use.Room.FindFilesAsync(cancellationToken).ConfigureAwait(false))?.Contains(file) != false) return false;
         }
 
-        files.List.BeginErasing(room, file);
+        await files.List.BeginErasingAsync(room, file).ConfigureAwait(false);
         await files.DeleteAsync(room, file, cancellationToken).ConfigureAwait(false);
         return true;
     }

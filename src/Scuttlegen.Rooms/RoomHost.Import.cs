@@ -1,5 +1,3 @@
-using Scuttlegen.Sqlite;
-
 namespace Scuttlegen.Rooms;
 
 public sealed partial class RoomHost<TState>
@@ -25,24 +23,10 @@ public sealed partial class RoomHost<TState>
             throw new ArgumentException($"'{typeof(TState).Name}' has no access control, so its rooms have no genesis.", nameof(genesis));
         if (Parts.Settings.HasOwner && genesis?.Owner != Parts.Key)
             throw new ArgumentException($"Pass the store's genesis. Its owner must be the host's key, {Parts.Key}.", nameof(genesis));
-        if (Parts.Rooms.FindVersion(room) is not null) return false;
-
-        // If the list of rooms was lost, an earlier copy may hold newer updates. So it is only checked, and never replaced.
-        var copy = Parts.PathOf(room);
-        var isCopied = File.Exists(copy);
-        if (!isCopied && !File.Exists(path)) throw new FileNotFoundException($"There is no log '{path}'.", path);
-        var log = new SqliteFeedStorage(isCopied ? copy : path);
-        await using (log.ConfigureAwait(false))
-        {
-            await log.OpenAsync(await FindIdAsync(room, genesis, cancellationToken).ConfigureAwait(false), cancellationToken)
-                .ConfigureAwait(false);
-            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            if (!isCopied) await log.BackupAsync(copy, cancellationToken).ConfigureAwait(false);
-        }
-
-        var isNew = Parts.Rooms.Add(room, genesis ?? Genesis.Create(Parts.Key, room), isDue: Parts.Settings.Projections.Count > 0);
-        if (isNew) Sessions.NoteChanged(room);
-        return isNew;
+        if (await Rooms.ExistsAsync(room).ConfigureAwait(false)) return false;
+        var store = await FindIdAsync(room, genesis, cancellationToken).ConfigureAwait(false);
+        await Parts.Database.ImportAsync(room, path, store, cancellationToken).ConfigureAwait(false);
+        return await AddAsync(room, genesis ?? Genesis.Create(Parts.Key, room)).ConfigureAwait(false);
     }
 
     /// <summary>The id depends on the store's name, which only an open store tells. So this opens an empty one in memory.</summary>

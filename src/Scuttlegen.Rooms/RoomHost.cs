@@ -35,7 +35,7 @@ public sealed partial class RoomHost<TState>
     /// <param name="room">Any text.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     public Task<bool> ExistsAsync(string? room, CancellationToken cancellationToken = default) =>
-        Task.Run(() => IsValidName(room) && Rooms.FindVersion(room) is not null, cancellationToken);
+        Task.Run(async () => IsValidName(room) && await Rooms.ExistsAsync(room).ConfigureAwait(false), cancellationToken);
 
     /// <summary>
     /// Lists the names of all rooms in ordinal order, whoever may enter them. This opens none. A room that is created meanwhile may be
@@ -45,7 +45,8 @@ public sealed partial class RoomHost<TState>
     public async IAsyncEnumerable<string> ListAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         var after = "";
-        while (await Task.Run(() => Parts.Rooms.FindNames(after, NamesPerQuery), cancellationToken).ConfigureAwait(false) is [_, ..] names)
+        while (await Task.Run(() => Parts.Rooms.FindNamesAsync(after, NamesPerQuery), cancellationToken).ConfigureAwait(false)
+            is [_, ..] names)
         {
             foreach (var name in names) yield return name;
             after = names[^1];
@@ -60,14 +61,7 @@ public sealed partial class RoomHost<TState>
     public Task<bool> CreateAsync(string room, CancellationToken cancellationToken = default)
     {
         RoomMessage.CheckName(room);
-        return Task.Run(Create, cancellationToken);
-
-        bool Create()
-        {
-            var isNew = Parts.Rooms.Add(room, Genesis.Create(Parts.Key, room), isDue: Parts.Settings.Projections.Count > 0);
-            if (isNew) Sessions.NoteChanged(room);
-            return isNew;
-        }
+        return Task.Run(() => AddAsync(room, Genesis.Create(Parts.Key, room)), cancellationToken);
     }
 
     /// <summary>
@@ -119,7 +113,7 @@ public sealed partial class RoomHost<TState>
         ClaimsPrincipal user, CancellationToken cancellationToken = default)
     {
         var person = PersonOf(user);
-        return Task.Run(() => Parts.Devices.DevicesOf(person), cancellationToken);
+        return Task.Run(() => Parts.Devices.DevicesOfAsync(person), cancellationToken);
     }
 
     /// <summary>
@@ -131,8 +125,8 @@ public sealed partial class RoomHost<TState>
     /// <returns>Whether a device with this key has ever connected.</returns>
     public async Task<bool> RemoveDeviceAsync(PeerId key, CancellationToken cancellationToken = default)
     {
-        if (Parts.Devices.Find(key) is not var (person, _)) return false;
-        Parts.Devices.Remove(key, person, Parts.Time.GetUtcNow());
+        if (await Parts.Devices.FindAsync(key).ConfigureAwait(false) is not var (person, _)) return false;
+        await Parts.Devices.RemoveAsync(key, person, Parts.Time.GetUtcNow()).ConfigureAwait(false);
         var leaving = Sessions.Of(person).Where(session => session.Key == key).Select(static session => session.EndAsync());
         await Task.WhenAll([.. leaving, UpdateOpenRoomsAsync(person, [key])]).WaitAsync(cancellationToken).ConfigureAwait(false);
         return true;
@@ -147,9 +141,7 @@ public sealed partial class RoomHost<TState>
     public Task RecheckAsync(ClaimsPrincipal user, CancellationToken cancellationToken = default)
     {
         var person = PersonOf(user);
-        Parts.NoteRecheck();
-        var rooms = UpdateOpenRoomsAsync(person, [.. Parts.Devices.DevicesOf(person).Select(static device => device.Key)]);
-        return Task.WhenAll([rooms, .. Sessions.Of(person).Select(static session => session.RecheckAsync())]).WaitAsync(cancellationToken);
+        return RecheckAsync(person).WaitAsync(cancellationToken);
     }
 
     /// <summary>
@@ -157,14 +149,14 @@ public sealed partial class RoomHost<TState>
     /// Let the devices connect first, because they return the confirmations that a backup lacks.
     /// </summary>
     /// <exception cref="InvalidOperationException">Resuming does not end the pause of an open room. The message says why.</exception>
-    public Task ResumeAsync(CancellationToken cancellationToken = default)
+    public async Task ResumeAsync(CancellationToken cancellationToken = default)
     {
-        Parts.Rooms.ResumeAll();
-        return Task.WhenAll(Rooms.Names().Select(async name =>
+        await Parts.Rooms.ResumeAllAsync().ConfigureAwait(false);
+        await Task.WhenAll(Rooms.Names().Select(async name =>
         {
             using var use = await Rooms.UseAsync(name, isVisit: false, cancellationToken).ConfigureAwait(false);
             await use.Room.ResumeAsync(cancellationToken).ConfigureAwait(false);
-        }));
+        })).ConfigureAwait(false);
     }
 
     private static PeerId PersonOf(ClaimsPrincipal user)
@@ -173,9 +165,24 @@ public sealed partial class RoomHost<TState>
         return SignedInUser.PersonOf(user) ?? throw new ArgumentException(SignedInUser.NoId, nameof(user));
     }
 
+    private async Task<bool> AddAsync(string room, Genesis genesis)
+    {
+        var isNew = await Parts.Rooms.AddAsync(room, genesis, isDue: Parts.Settings.Projections.Count > 0).ConfigureAwait(false);
+        if (isNew) Sessions.NoteChanged(room);
+        return isNew;
+    }
+
+    private async Task RecheckAsync(PeerId person)
+    {
+        Parts.NoteRecheck();
+        var devices = await Parts.Devices.DevicesOfAsync(person).ConfigureAwait(false);
+        var rooms = UpdateOpenRoomsAsync(person, [.. devices.Select(static device => device.Key)]);
+        await Task.WhenAll([rooms, .. Sessions.Of(person).Select(static session => session.RecheckAsync())]).ConfigureAwait(false);
+    }
+
     /// <summary>A closed room checks each key before it confirms anything of it, so only the open ones need to be told.</summary>
-    private Task UpdateOpenRoomsAsync(PeerId person, PeerId[] keys) =>
-        Task.WhenAll(Parts.Devices.RoomsOf(person).Where(Rooms.Contains).Select(async name =>
+    private async Task UpdateOpenRoomsAsync(PeerId person, PeerId[] keys) =>
+        await Task.WhenAll((await Parts.Devices.RoomsOfAsync(person).ConfigureAwait(false)).Where(Rooms.Contains).Select(async name =>
         {
             using var use = await Rooms.UseAsync(name, isVisit: false, CancellationToken.None).ConfigureAwait(false);
             foreach (var key in keys)
@@ -184,5 +191,5 @@ public sealed partial class RoomHost<TState>
                 var (_, decided) = await use.Room.UpdateMemberAsync(key, known: null, CancellationToken.None).ConfigureAwait(false);
                 if (use.Room.Store.Health.AuthorityPause is null) await decided.ConfigureAwait(false);
             }
-        }));
+        })).ConfigureAwait(false);
 }

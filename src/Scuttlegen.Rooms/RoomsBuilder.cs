@@ -4,20 +4,24 @@ using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>Configures a <see cref="RoomHost{TState}"/>. It needs <see cref="UseSqliteFolder"/> and <see cref="Authorize"/>.</summary>
+/// <summary>
+/// Configures a <see cref="RoomHost{TState}"/>. It needs <see cref="Authorize"/>, and <see cref="UseSqliteFolder"/> or <c>UsePostgres</c>
+/// of the package <c>Scuttlegen.Postgres</c>.
+/// </summary>
 /// <typeparam name="TState">The state of a room.</typeparam>
 public sealed class RoomsBuilder<TState>
 {
     internal RoomsBuilder(RoomSettings<TState> settings) => Settings = settings;
 
-    private RoomSettings<TState> Settings { get; }
+    internal RoomSettings<TState> Settings { get; }
 
     /// <summary>Keeps the rooms in a folder: one SQLite file for each, and one that lists rooms, users and devices.</summary>
     /// <param name="path">The folder, on a local disk. It is created if it is missing. Only one process can use it at a time.</param>
     public RoomsBuilder<TState> UseSqliteFolder(string path)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(path);
-        Settings.Folder = Path.GetFullPath(path);
+        var folder = Path.GetFullPath(path);
+        Settings.OpenDatabase = _ => SqliteFolder.OpenAsync(folder);
         return this;
     }
 
@@ -59,7 +63,7 @@ public sealed class RoomsBuilder<TState>
         return this;
     }
 
-    /// <summary>Limits the open rooms. Each takes four file handles, and memory for its state and history.</summary>
+    /// <summary>Limits the open rooms. Each takes memory for its state and history, and in SQLite four file handles.</summary>
     /// <param name="maxOpen">
     /// How many rooms may be open. Beyond that, the longest idle one closes, or devices are told to try again. Default 1,000.
     /// </param>

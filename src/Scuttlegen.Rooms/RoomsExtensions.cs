@@ -59,7 +59,7 @@ public static class RoomsExtensions
     /// <param name="pattern">The path of the endpoint.</param>
     /// <param name="allowedOrigins">The origins of other sites whose pages may connect, such as <c>https://app.example</c>.</param>
     /// <exception cref="InvalidOperationException">The rooms are not registered, or a setting or <c>{room}</c> is missing.</exception>
-    /// <exception cref="IOException">The folder or the key cannot be opened.</exception>
+    /// <exception cref="IOException">The folder, the database or the key cannot be opened.</exception>
     public static IEndpointConventionBuilder MapRooms<TState>(
         this IEndpointRouteBuilder endpoints, string pattern, params IEnumerable<string> allowedOrigins)
     {

@@ -90,6 +90,11 @@ internal static partial class ToolApplication
             files.AddCommand<ListFilesCommand>("list").WithData(terminal).WithDescription("Lists the attachments, without reading them.");
             files.AddCommand<VerifyFilesCommand>("verify").WithData(terminal).WithDescription("Lists them, and checks all their bytes.");
         });
+        configuration.AddBranch("rooms", rooms =>
+        {
+            rooms.SetDescription("Works on all rooms of a host.");
+            rooms.AddCommand<MoveRoomsCommand>("move").WithData(terminal).WithDescription("Moves a folder of rooms to PostgreSQL.");
+        });
         configuration.AddBranch("keys", keys =>
         {
             keys.SetDescription("Creates and shows the keys with which peers sign.");

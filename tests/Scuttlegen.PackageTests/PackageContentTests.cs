@@ -67,6 +67,7 @@ public sealed class PackageContentTests(Packages packages)
             "Scuttlegen.EntityFrameworkCore",
             "Scuttlegen.Inspector",
             "Scuttlegen.Nats",
+            "Scuttlegen.Postgres",
             "Scuttlegen.Rooms",
             "Scuttlegen.Runtime",
             "Scuttlegen.S3",
@@ -93,6 +94,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
+    [InlineData("Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
@@ -128,6 +130,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Streams", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.AspNetCore", "OpenTelemetry.Api.ProviderBuilderExtensions", "Scuttlegen.Inspector", "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.EntityFrameworkCore", "Microsoft.EntityFrameworkCore", "Scuttlegen.Rooms")]
+    [InlineData("Scuttlegen.Postgres", "Npgsql", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Blazor", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Browser", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Inspector", "Scuttlegen.Runtime", "Scuttlegen.Streams")]
@@ -172,6 +175,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
+    [InlineData("Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
@@ -205,6 +209,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
+    [InlineData("Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]

@@ -36,6 +36,9 @@ internal sealed class Company(string? folder = null) : IAsyncDisposable
     /// <summary>Connects the devices with each other, if it is set.</summary>
     public InMemoryNetwork? Nearby { get; set; }
 
+    /// <summary>The connection string of PostgreSQL; <see langword="null"/> for a folder.</summary>
+    public string? Database { get; set; }
+
     public bool HasAuthority { get; set; } = true;
 
     public LogRecorder Log { get; } = new();
@@ -79,6 +82,7 @@ internal sealed class Company(string? folder = null) : IAsyncDisposable
             ? builder.Services.AddRooms<SiteStore, Site>(SiteStore.OpenAsync, Options)
             : builder.Services.AddRooms<PlainSiteStore, Site>(PlainSiteStore.OpenAsync, Options);
         host.UseSqliteFolder(Path.Combine(Folder, "sites")).Authorize((user, room, _) => Task.FromResult(Authorize(user, room)));
+        if (Database is not null) host.UsePostgres(Database);
         Configure?.Invoke(host, builder.Services);
         builder.Services.AddHealthChecks().AddRoomsCheck<Site>();
         _application = builder.Build();
@@ -137,6 +141,8 @@ internal sealed class Company(string? folder = null) : IAsyncDisposable
 
     public Task HealthSaysAsync(string part) =>
         Waiting.UntilAsync(async () => (await CheckHealthAsync()).Contains(part, StringComparison.Ordinal));
+
+    public string PathOf(string room) => SqliteFolder.PathOf(Path.Combine(Folder, "sites"), room);
 
     /// <summary>Copies one subfolder to another.</summary>
     public void Copy(string from, string to)

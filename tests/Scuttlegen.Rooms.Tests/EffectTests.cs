@@ -47,7 +47,7 @@ public sealed class EffectTests : IAsyncDisposable
         await _company.StartAsync();
         await Waiting.UntilAsync(() => Texts.Contains("b"));
         Assert.Single(_mails.SkipLast(1).Distinct());
-        await Waiting.UntilAsync(() => _company.Host.Parts.Rooms.FindDue("", 9).Count == 0);
+        await Waiting.UntilAsync(async () => await _company.Host.Parts.Rooms.FindDueAsync("", 9) is []);
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class EffectTests : IAsyncDisposable
         await using var harbour = await ann.OpenAsync("harbour", Soon);
         await harbour.Store.DecideAsync(new Found("a"));
         await Waiting.UntilAsync(() => _mails.Count == 1);
-        var log = _company.Host.Parts.PathOf("harbour");
+        var log = _company.PathOf("harbour");
         await _company.StopAsync();
         Directory.Delete(Path.GetDirectoryName(log)!, recursive: true);
 

@@ -49,7 +49,7 @@ public sealed class FormatTests
         await company.StartAsync("mill");
         await company.Host.DispatchAsync("mill", new Found("rust"), Soon);
         var (key, store) = (await called.Task.WaitAsync(Soon), company.Host.Rooms.List()[0].Store);
-        var (id, source, log) = (new byte[StoreId.Size], new byte[Source.Size], company.Host.Parts.PathOf("mill"));
+        var (id, source, log) = (new byte[StoreId.Size], new byte[Source.Size], company.PathOf("mill"));
         store.StoreId.CopyTo(id);
         store.Source.CopyTo(source);
         await company.StopAsync();

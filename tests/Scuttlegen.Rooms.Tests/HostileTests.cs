@@ -78,7 +78,7 @@ public sealed class HostileTests : IAsyncDisposable
     public async Task A_store_without_a_room_set_gets_nothing_and_keeps_its_work()
     {
         await _company.StartAsync("harbour");
-        var genesis = _company.Host.Parts.Rooms.BeginOpening("harbour").Genesis;
+        var genesis = (await _company.Host.Parts.Rooms.BeginOpeningAsync("harbour")).Genesis;
         await using var store = await SiteStore.OpenAsync(
             o => _company.OptionsOf("ann", "harbour", o).UseWebSocket(_company.Address, static _ => Task.FromResult<string?>(Token("ann")))
                 with

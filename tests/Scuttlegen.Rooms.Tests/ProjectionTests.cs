@@ -72,7 +72,7 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         await StartAsync(Office.RowsOf);
         await _company.Host.DispatchAsync("harbour", new Found("rust"), Soon);
         await ShowsAsync("harbour rust 0");
-        var (log, key) = (_company.Host.Parts.PathOf("harbour"), Path.Combine(_company.Folder, "server.key"));
+        var (log, key) = (_company.PathOf("harbour"), Path.Combine(_company.Folder, "server.key"));
         var genesis = _company.Host.Rooms.List().Single(static room => room.Name == "harbour").Genesis;
         await _company.StopAsync();
         var options = new StoreOptions { Room = "harbour", Genesis = genesis, IsAuthority = true };

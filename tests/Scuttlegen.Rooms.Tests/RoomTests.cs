@@ -135,14 +135,14 @@ public sealed class RoomTests : IAsyncDisposable
 
         await harbour.DisposeAsync();
         await (await mill).DisposeAsync();
-        await Waiting.UntilAsync(() => _company.Host.Rooms.Count == 0 && _company.Host.Parts.Rooms.FindDue("", 9).Count == 0);
+        await Waiting.UntilAsync(async () => _company.Host.Rooms.Count == 0 && await _company.Host.Parts.Rooms.FindDueAsync("", 9) is []);
     }
 
     [Fact]
     public async Task A_damaged_room_fails_alone_and_the_health_check_names_it()
     {
         await _company.StartAsync("harbour", "mill");
-        var path = _company.Host.Parts.PathOf("mill");
+        var path = _company.PathOf("mill");
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         await File.WriteAllTextAsync(path, new string('x', 5000), Soon);
         await Assert.ThrowsAnyAsync<IOException>(() => _company.Host.ReadAsync("mill", Soon));
@@ -188,7 +188,7 @@ public sealed class RoomTests : IAsyncDisposable
         await using var ann = _company.Device("ann-laptop");
         await using var harbour = await ann.OpenAsync("harbour", Soon);
         await harbour.Store.DecideAsync(new Found("rust"));
-        var log = _company.Host.Parts.PathOf("harbour");
+        var log = _company.PathOf("harbour");
         await _company.StopAsync();
         _company.Copy("sites", "backup");
         await _company.StartAsync();

@@ -29,7 +29,7 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
         try
         {
             role = RoomMessage.IsName(room) ? await AuthorizeAsync(context, room, admission.Ended).ConfigureAwait(false) : null;
-            use = role is not null && host.Rooms.FindVersion(room) is not null
+            use = role is not null && await host.Rooms.ExistsAsync(room).ConfigureAwait(false)
                 ? await host.Rooms.UseAsync(room, isVisit: true, admission.Ended).ConfigureAwait(false)
                 : null;
         }

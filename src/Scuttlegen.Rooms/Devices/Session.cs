@@ -65,7 +65,8 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         await Task.WhenAny(closed, serving).ConfigureAwait(false);
         End();
         await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (serving.IsFaulted) await serving.ConfigureAwait(false);
+        if (serving.Exception?.InnerException is IOException failure) _host.Logger.SessionFailed(failure, _remote);
+        else if (serving.IsFaulted) await serving.ConfigureAwait(false);
     }
 
     public void Send(RoomMessageType type, string room, ReadOnlyMemory<byte> content) =>
@@ -166,7 +167,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
         // A removal that comes after the next line finds this session by its key.
         Key = key;
-        return _host.Devices.Connect(key, _user, _host.Time.GetUtcNow()) switch
+        return await _host.Devices.ConnectAsync(key, _user, _host.Time.GetUtcNow()).ConfigureAwait(false) switch
         {
             null => null,
             DeviceRefusal.Removed => (RoomMessageType.Forbidden, "This device was removed."),
@@ -183,7 +184,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         return key != _host.Key && _host.Verify(key, RoomMessage.ToSign(_challenge, hostName), content.Span[PeerId.Size..]) ? key : null;
     }
 
-    private Task SendVersionsAsync()
+    private async Task SendVersionsAsync()
     {
         string[] rooms;
         lock (_changed)
@@ -192,7 +193,6 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
             _changed.Clear();
         }
 
-        Array.ForEach(rooms, _rooms.SendVersion);
-        return Task.CompletedTask;
+        foreach (var room in rooms) await _rooms.SendVersionAsync(room).ConfigureAwait(false);
     }
 }

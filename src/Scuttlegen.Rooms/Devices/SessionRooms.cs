@@ -39,9 +39,9 @@ internal sealed class SessionRooms<TState>(
         foreach (var room in _watched.Keys.ToList()) await WatchAsync(room).ConfigureAwait(false);
     }
 
-    public void SendVersion(string room)
+    public async Task SendVersionAsync(string room)
     {
-        if (_watched.GetValueOrDefault(room) && rooms.FindVersion(room) is { } version)
+        if (_watched.GetValueOrDefault(room) && await rooms.FindVersionAsync(room).ConfigureAwait(false) is { } version)
             session.Send(RoomMessageType.Version, room, version);
     }
 
@@ -58,7 +58,7 @@ internal sealed class SessionRooms<TState>(
         {
             // A room that does not exist looks like a forbidden one.
             var decision = await host.AuthorizeAsync(user, room, stop).ConfigureAwait(false);
-            var mayTry = _open.ContainsKey(room) || (decision.Access is not null && rooms.FindVersion(room) is not null);
+            var mayTry = _open.ContainsKey(room) || (decision.Access is not null && await rooms.ExistsAsync(room).ConfigureAwait(false));
             if (mayTry && await TryEnterAsync(room, decision).ConfigureAwait(false)) return;
             await LeaveAsync(room).ConfigureAwait(false);
             await DelayRefusalAsync().ConfigureAwait(false);
@@ -120,7 +120,7 @@ internal sealed class SessionRooms<TState>(
         }
 
         session.Watch(room, _watched[room] = mayEnter);
-        SendVersion(room);
+        await SendVersionAsync(room).ConfigureAwait(false);
         if (!mayEnter) await DelayRefusalAsync().ConfigureAwait(false);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Data.Common;
 
 namespace Scuttlegen.Rooms;
 
@@ -19,64 +20,84 @@ internal sealed class DeviceList(Database database)
 
     /// <summary>Binds a key to a user, unless it is bound already, and stores the user's claims.</summary>
     /// <returns>Why not; <see langword="null"/> if the key is this user's now.</returns>
-    public DeviceRefusal? Connect(PeerId key, SignedInUser user, DateTimeOffset now) => database.InTransaction(() =>
-    {
-        if (FindRefusal(key, user) is { } refusal) return refusal;
-        database.Execute(
-            "INSERT INTO person (id, claims) VALUES (@0, @1) ON CONFLICT DO UPDATE SET claims = @1", user.Person, user.ClaimsToBytes());
-        database.Execute(
-            "INSERT INTO device (key, person, connected_at) VALUES (@0, @1, @2) ON CONFLICT DO UPDATE SET connected_at = @2",
-            key,
-            user.Person,
-            now.ToUnixTimeSeconds());
-        return (DeviceRefusal?)null;
-    });
+    public Task<DeviceRefusal?> ConnectAsync(PeerId key, SignedInUser user, DateTimeOffset now) =>
+        database.InTransactionAsync([key, user.Person], async connection =>
+        {
+            if (await FindRefusalAsync(connection, key, user).ConfigureAwait(false) is { } refusal) return refusal;
+            await connection.ExecuteAsync(
+                """
+                INSERT INTO person (id, claims) VALUES (@0, @1) ON CONFLICT (id) DO UPDATE SET claims = @1;
+                INSERT INTO device (key, person, connected_at) VALUES (@2, @0, @3) ON CONFLICT (key) DO UPDATE SET connected_at = @3
+                """,
+                user.Person,
+                user.ClaimsToBytes(),
+                key,
+                now.ToUnixTimeSeconds()).ConfigureAwait(false);
+            return (DeviceRefusal?)null;
+        });
 
     /// <summary>The person of a key; <see langword="null"/> if the key has never connected.</summary>
-    public (PeerId Person, bool IsRemoved)? Find(PeerId key) => database.Query<(PeerId, bool)?>(
-        "SELECT person, is_removed FROM device WHERE key = @0", static row => (new PeerId((byte[])row[0]), row.GetBoolean(1)), key)
-        .SingleOrDefault();
+    public Task<(PeerId Person, bool IsRemoved)?> FindAsync(PeerId key) => database.UseAsync(connection => FindAsync(connection, key));
 
     /// <summary>A user with the claims of the last connection.</summary>
-    public SignedInUser UserOf(PeerId person) =>
-        database.Query("SELECT claims FROM person WHERE id = @0", row => SignedInUser.FromBytes(person, (byte[])row[0]), person)[0];
+    public async Task<SignedInUser> UserOfAsync(PeerId person) => (await database.QueryAsync(
+        "SELECT claims FROM person WHERE id = @0", row => SignedInUser.FromBytes(person, (byte[])row[0]), person).ConfigureAwait(false))[0];
 
     /// <summary>The devices of a person that are not removed, the last connected one first.</summary>
-    public ImmutableArray<(PeerId Key, DateTimeOffset LastConnected)> DevicesOf(PeerId person) =>
-    [
-        .. database.Query(
-            "SELECT key, connected_at FROM device WHERE person = @0 AND NOT is_removed ORDER BY connected_at DESC, key",
-            static row => (new PeerId((byte[])row[0]), DateTimeOffset.FromUnixTimeSeconds(row.GetInt64(1))),
-            person),
-    ];
+    public Task<ImmutableArray<(PeerId Key, DateTimeOffset LastConnected)>> DevicesOfAsync(PeerId person) =>
+        database.UseAsync(connection => DevicesOfAsync(connection, person));
 
     /// <summary>Marks a key as removed and the rooms of its user as due, in one transaction.</summary>
-    public void Remove(PeerId key, PeerId person, DateTimeOffset now) => database.InTransaction(() =>
+    public Task RemoveAsync(PeerId key, PeerId person, DateTimeOffset now) => database.InTransactionAsync([key, person], async connection =>
     {
-        if (database.Execute("UPDATE device SET is_removed = 1 WHERE key = @0 AND NOT is_removed", key) == 0) return 0;
-        database.Execute("UPDATE person SET removed_at = @1 WHERE id = @0", person, now.ToUnixTimeSeconds());
-        return database.Execute("UPDATE room SET due = due + 1 WHERE name IN (SELECT room FROM member WHERE person = @0)", person);
+        const string Remove = "UPDATE device SET is_removed = TRUE WHERE key = @0 AND NOT is_removed";
+        if (await connection.ExecuteAsync(Remove, key).ConfigureAwait(false) == 0) return 0;
+        return await connection.ExecuteAsync(
+            """
+            UPDATE person SET removed_at = @1 WHERE id = @0;
+            UPDATE room SET due = due + 1 WHERE name IN (SELECT room FROM member WHERE person = @0)
+            """,
+            person,
+            now.ToUnixTimeSeconds()).ConfigureAwait(false);
     });
 
-    public void AddMember(PeerId person, string room) => database.Execute("INSERT OR IGNORE INTO member VALUES (@0, @1)", person, room);
+    public Task AddMemberAsync(PeerId person, string room) =>
+        database.ExecuteAsync("INSERT INTO member VALUES (@0, @1) ON CONFLICT DO NOTHING", person, room);
 
-    public List<string> RoomsOf(PeerId person) =>
-        database.Query("SELECT room FROM member WHERE person = @0", static row => row.GetString(0), person);
+    public Task<List<string>> RoomsOfAsync(PeerId person) =>
+        database.QueryAsync("SELECT room FROM member WHERE person = @0", static row => row.GetString(0), person);
 
     /// <summary>The removed keys of all who have entered a room.</summary>
-    public List<PeerId> RemovedIn(string room) => database.Query(
+    public Task<List<PeerId>> RemovedInAsync(string room) => database.QueryAsync(
         "SELECT key FROM member JOIN device USING (person) WHERE room = @0 AND is_removed", static row => new PeerId((byte[])row[0]), room);
 
     /// <summary>Whether a device of the user was removed after this sign-in. Its thief may have the cookie or token.</summary>
-    public bool NeedsFreshSignIn(SignedInUser user) =>
-        database.Query("SELECT removed_at FROM person WHERE id = @0 AND removed_at NOT NULL", static row => row.GetInt64(0), user.Person)
-            is [var removedAt] && !(user.SignedInAt?.ToUnixTimeSeconds() > removedAt);
+    public Task<bool> NeedsFreshSignInAsync(SignedInUser user) => database.UseAsync(connection => NeedsFreshSignInAsync(connection, user));
 
-    private DeviceRefusal? FindRefusal(PeerId key, SignedInUser user)
+    private static async Task<(PeerId Person, bool IsRemoved)?> FindAsync(DbConnection connection, PeerId key) =>
+        (await connection.QueryAsync<(PeerId, bool)?>(
+            "SELECT person, is_removed FROM device WHERE key = @0", static row => (new PeerId((byte[])row[0]), row.GetBoolean(1)), key)
+            .ConfigureAwait(false)).SingleOrDefault();
+
+    private static async Task<ImmutableArray<(PeerId Key, DateTimeOffset LastConnected)>> DevicesOfAsync(
+        DbConnection connection, PeerId person) =>
+    [
+        .. await connection.QueryAsync(
+            "SELECT key, connected_at FROM device WHERE person = @0 AND NOT is_removed ORDER BY connected_at DESC, key",
+            static row => (new PeerId((byte[])row[0]), DateTimeOffset.FromUnixTimeSeconds(row.GetInt64(1))),
+            person).ConfigureAwait(false),
+    ];
+
+    private static async Task<bool> NeedsFreshSignInAsync(DbConnection connection, SignedInUser user) =>
+        await connection.QueryAsync(
+            "SELECT removed_at FROM person WHERE id = @0 AND removed_at IS NOT NULL", static row => row.GetInt64(0), user.Person)
+            .ConfigureAwait(false) is [var removedAt] && !(user.SignedInAt?.ToUnixTimeSeconds() > removedAt);
+
+    private static async Task<DeviceRefusal?> FindRefusalAsync(DbConnection connection, PeerId key, SignedInUser user)
     {
-        if (Find(key) is var (person, isRemoved))
+        if (await FindAsync(connection, key).ConfigureAwait(false) is var (person, isRemoved))
             return isRemoved ? DeviceRefusal.Removed : person != user.Person ? DeviceRefusal.OfAnotherUser : null;
-        if (DevicesOf(user.Person).Length >= MaxDevices) return DeviceRefusal.TooMany;
-        return NeedsFreshSignIn(user) ? DeviceRefusal.NeedsFreshSignIn : null;
+        if ((await DevicesOfAsync(connection, user.Person).ConfigureAwait(false)).Length >= MaxDevices) return DeviceRefusal.TooMany;
+        return await NeedsFreshSignInAsync(connection, user).ConfigureAwait(false) ? DeviceRefusal.NeedsFreshSignIn : null;
     }
 }

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Security.Cryptography;
 
 namespace Scuttlegen.Rooms;
@@ -9,65 +10,73 @@ namespace Scuttlegen.Rooms;
 /// <param name="Due">How often it was marked as due, including the mark of this opening.</param>
 /// <param name="Updates">The most updates that it had at a closing.</param>
 /// <param name="Resumes">Whether the operator has resumed all rooms since it was last open.</param>
-internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, long Due, long Updates, bool Resumes);
+/// <param name="Epoch">The number of this opening. Only the last opening of a room can write.</param>
+internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, long Due, long Updates, bool Resumes, long Epoch);
 
 /// <summary>The rooms of a host. A room is <em>due</em> if it may have unfinished work; the host then opens it by itself.</summary>
 internal sealed class RoomList(Database database)
 {
     public static byte[] NewVersion() => RandomNumberGenerator.GetBytes(16);
 
+    /// <summary>Lets each room pause when it is next open, as one does that has lost updates.</summary>
+    public static Task<int> NoteRestoredAsync(DbConnection connection) =>
+        connection.ExecuteAsync("UPDATE room SET resumes = FALSE, updates = @0, epoch = epoch + 1", long.MaxValue);
+
     /// <returns>Whether the name was free.</returns>
-    public bool Add(string name, Genesis genesis, bool isDue) => database.Execute(
-        "INSERT OR IGNORE INTO room (name, genesis, version, due) VALUES (@0, @1, @2, @3)",
+    public async Task<bool> AddAsync(string name, Genesis genesis, bool isDue) => await database.ExecuteAsync(
+        "INSERT INTO room (name, genesis, version, due) VALUES (@0, @1, @2, @3) ON CONFLICT DO NOTHING",
         name,
         genesis.Bytes.ToArray(),
         NewVersion(),
-        isDue) > 0;
-
-    /// <summary>The version of a closed room; <see langword="null"/> if there is no such room.</summary>
-    public byte[]? FindVersion(string name) =>
-        database.Query("SELECT version FROM room WHERE name = @0", static row => (byte[])row[0], name).SingleOrDefault();
+        isDue ? 1 : 0).ConfigureAwait(false) > 0;
 
     /// <summary>Marks a room as due, and gives it a version that nobody has heard. Both stay if the process is killed.</summary>
-    public ListedRoom BeginOpening(string name) => database.InTransaction(() =>
+    public async Task<ListedRoom> BeginOpeningAsync(string name)
     {
-        var room = database.Query(
-            "SELECT genesis, version, due + 1, updates, resumes FROM room WHERE name = @0",
+        var version = (await database.FindVersionAsync(name).ConfigureAwait(false))!;
+        var rooms = await database.QueryAsync(
+            """
+            UPDATE room SET due = due + 1, epoch = epoch + 1, version = @1 WHERE name = @0
+            RETURNING genesis, due, updates, resumes, epoch
+            """,
             row => new ListedRoom(
-                name, Genesis.FromBytes((byte[])row[0]), (byte[])row[1], row.GetInt64(2), row.GetInt64(3), row.GetBoolean(4)),
-            name)[0];
-        database.Execute("UPDATE room SET due = due + 1, version = @1 WHERE name = @0", name, NewVersion());
-        return room;
-    });
+                name, Genesis.FromBytes((byte[])row[0]), version, row.GetInt64(1), row.GetInt64(2), row.GetBoolean(3), row.GetInt64(4)),
+            name,
+            NewVersion()).ConfigureAwait(false);
+        return rooms[0];
+    }
 
     /// <summary>Stores what a room had at its closing. It stays due if it is not done, or if it was marked again meanwhile.</summary>
-    public void NoteClosed(ListedRoom room, byte[] version, long updates, bool isDone) => database.Execute(
-        "UPDATE room SET version = @1, updates = max(updates, @2), due = iif(@3 AND due = @4, 0, due) WHERE name = @0",
+    public Task NoteClosedAsync(ListedRoom room, byte[] version, long updates, bool isDone) => database.ExecuteAsync(
+        """
+        UPDATE room
+        SET version = @2, updates = CASE WHEN updates < @3 THEN @3 ELSE updates END, due = CASE WHEN @4 AND due = @5 THEN 0 ELSE due END
+        WHERE name = @0 AND epoch = @1
+        """,
         room.Name,
+        room.Epoch,
         version,
         updates,
         isDone,
         room.Due);
 
     /// <summary>Lets each room resume when it is next open. That is soon, or the consent would cover later changes too.</summary>
-    public void ResumeAll() => database.Execute("UPDATE room SET resumes = 1, due = due + 1");
+    public Task ResumeAllAsync() => database.ExecuteAsync("UPDATE room SET resumes = TRUE, due = due + 1");
 
-    /// <summary>Lets each room pause when it is next open, as one does that has lost updates.</summary>
-    public void NoteRestored() => database.Execute("UPDATE room SET resumes = 0, updates = @0", long.MaxValue);
-
-    public void NoteResumed(string name) => database.Execute("UPDATE room SET resumes = 0, updates = 0 WHERE name = @0", name);
+    public Task NoteResumedAsync(ListedRoom room) =>
+        database.ExecuteAsync("UPDATE room SET resumes = FALSE, updates = 0 WHERE name = @0 AND epoch = @1", room.Name, room.Epoch);
 
     /// <summary>The next rooms after a name.</summary>
-    public List<string> FindNames(string after, int count) => database.Query(
+    public Task<List<string>> FindNamesAsync(string after, int count) => database.QueryAsync(
         "SELECT name FROM room WHERE name > @0 ORDER BY name LIMIT @1", static row => row.GetString(0), after, count);
 
     /// <summary>The next due rooms after a name.</summary>
-    public List<string> FindDue(string after, int count) => database.Query(
+    public Task<List<string>> FindDueAsync(string after, int count) => database.QueryAsync(
         "SELECT name FROM room WHERE due > 0 AND name > @0 ORDER BY name LIMIT @1", static row => row.GetString(0), after, count);
 
     /// <summary>Marks all rooms as due if other projections, or other code, have run before.</summary>
-    public void NoteProjections(string build) => database.InTransaction(() =>
-        database.Execute("UPDATE host SET build = @0 WHERE build <> @0", build) > 0 && build.Length > 0
-            ? database.Execute("UPDATE room SET due = due + 1")
+    public Task NoteProjectionsAsync(string build) => database.InTransactionAsync([], async connection =>
+        await connection.ExecuteAsync("UPDATE host SET build = @0 WHERE build <> @0", build).ConfigureAwait(false) > 0 && build.Length > 0
+            ? await connection.ExecuteAsync("UPDATE room SET due = due + 1").ConfigureAwait(false)
             : 0);
 }

@@ -21,16 +21,16 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
     /// <summary>Does all that is due.</summary>
     public async Task CollectAsync(CancellationToken stop)
     {
-        while (files.List.FindDueScans(files.Now, files.Limits, MostAtOnce) is [_, ..] scans)
+        while (await files.List.FindDueScansAsync(files.Now, files.Limits, MostAtOnce).ConfigureAwait(false) is [_, ..] scans)
         {
             foreach (var scan in scans)
             {
-                files.List.PlanScan(scan.Room, files.Now + RetrySeconds);
+                await files.List.PlanScanAsync(scan.Room, files.Now + RetrySeconds).ConfigureAwait(false);
                 await TryAsync(scan.Room, () => ScanAsync(scan, stop), stop).ConfigureAwait(false);
             }
         }
 
-        while (files.List.FindDeletions(MostAtOnce) is [_, ..] deletions)
+        while (await files.List.FindDeletionsAsync(MostAtOnce).ConfigureAwait(false) is [_, ..] deletions)
         {
             foreach (var (room, file) in deletions) await files.DeleteAsync(room, file, stop).ConfigureAwait(false);
         }
@@ -39,16 +39,16 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
     private async Task ScanAsync(FileScan scan, CancellationToken stop)
     {
         var began = files.Now;
-        if (scan.HasExpired || !scan.Version.AsSpan().SequenceEqual(host.Rooms.FindVersion(scan.Room)))
+        var version = (await host.Rooms.FindVersionAsync(scan.Room).ConfigureAwait(false))!;
+        if (scan.HasExpired || !scan.Version.AsSpan().SequenceEqual(version))
         {
             using var use = await host.Rooms.UseAsync(scan.Room, isVisit: false, stop).ConfigureAwait(false);
-            var version = use.Room.Version;
             var named = await use.Room.FindFilesAsync(stop).ConfigureAwait(false);
-            if (named is not null) files.List.NoteScan(scan.Room, version, named, files.Limits, began);
+            if (named is not null) await files.List.NoteScanAsync(scan.Room, version, named, files.Limits, began).ConfigureAwait(false);
             else if (!use.Room.IsQuiet) return;
         }
 
-        files.List.PlanScan(scan.Room, began + FileScan.IntervalSeconds);
+        await files.List.PlanScanAsync(scan.Room, began + FileScan.IntervalSeconds).ConfigureAwait(false);
     }
 
     private async Task TryAsync(string? room, Func<Task> work, CancellationToken stop)

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Globalization;
 using Scuttlegen.Attachments;
 
@@ -43,9 +44,7 @@ internal sealed class FileList(Database database)
     // So long, a reader learns that a file was deleted, and not that it has yet to arrive.
     private const long RememberDeletedSeconds = 365L * 24 * 60 * 60;
 
-    public FileState? Find(string room, Attachment file) => database.Query<FileState?>(
-        "SELECT state FROM file WHERE room = @0 AND reference = @1", static row => (FileState)row.GetInt32(0), room, file.ToString())
-        .SingleOrDefault();
+    public Task<FileState?> FindAsync(string room, Attachment file) => database.UseAsync(connection => FindAsync(connection, room, file));
 
     /// <summary>Reserves the whole length of a file, unless it is reserved already, or was erased.</summary>
     /// <param name="room">The room.</param>
@@ -54,32 +53,34 @@ internal sealed class FileList(Database database)
     /// <param name="limits">The limits.</param>
     /// <param name="now">The time.</param>
     /// <returns>The state of the file, or the limit that it exceeds.</returns>
-    public (FileState? State, string? Excess) Reserve(string room, Attachment file, PeerId? person, FileLimits limits, long now) =>
-        database.InTransaction<(FileState?, string?)>(() =>
+    public Task<(FileState? State, string? Excess)> ReserveAsync(
+        string room, Attachment file, PeerId? person, FileLimits limits, long now) =>
+        database.InTransactionAsync<(FileState?, string?)>([room, person], async connection =>
         {
-            var (state, bytes) = (Find(room, file), Math.Max(file.Length, LeastBytes));
+            var (state, bytes) = (await FindAsync(connection, room, file).ConfigureAwait(false), Math.Max(file.Length, LeastBytes));
             if (state is not (null or FileState.Reserved or FileState.Deleted)) return (state, null);
-            if (state != FileState.Reserved && FindExcess(room, file.Length, bytes, person, limits) is { } excess) return (state, excess);
-            database.Execute(
+            if (state != FileState.Reserved
+                && await FindExcessAsync(connection, room, file.Length, bytes, person, limits).ConfigureAwait(false) is { } excess)
+                return (state, excess);
+
+            // No room has an empty version, so the next scan is not left out.
+            await connection.ExecuteAsync(
                 """
-                INSERT INTO file VALUES (@0, @1, @2, @3, 0, NULL)
-                ON CONFLICT DO UPDATE SET person = iif(state = 0, person, @2), state = 0, unnamed_since = NULL
+                INSERT INTO file VALUES (@0, @1, @2, @3, 0, NULL) ON CONFLICT (room, reference)
+                DO UPDATE SET person = CASE WHEN file.state = 0 THEN file.person ELSE @2 END, state = 0, unnamed_since = NULL;
+                INSERT INTO file_scan VALUES (@0, @4, @5) ON CONFLICT (room) DO UPDATE SET version = @4
                 """,
                 room,
                 file.ToString(),
                 person ?? default,
-                bytes);
-
-            // No room has an empty version, so the next scan is not left out.
-            database.Execute(
-                "INSERT INTO file_scan VALUES (@0, x'', @1) ON CONFLICT DO UPDATE SET version = x''",
-                room,
-                now + FileScan.IntervalSeconds);
+                bytes,
+                Array.Empty<byte>(),
+                now + FileScan.IntervalSeconds).ConfigureAwait(false);
             return (FileState.Reserved, null);
         });
 
     /// <summary>The rooms whose scan is due.</summary>
-    public List<FileScan> FindDueScans(long now, FileLimits limits, int count) => database.Query(
+    public Task<List<FileScan>> FindDueScansAsync(long now, FileLimits limits, int count) => database.QueryAsync(
         """
         SELECT room, version, EXISTS (SELECT 1 FROM file WHERE file.room = file_scan.room AND state = 0 AND unnamed_since <= @1)
         FROM file_scan WHERE next_at <= @0 ORDER BY next_at LIMIT @2
@@ -89,7 +90,7 @@ internal sealed class FileList(Database database)
         now - (long)limits.KeepRemoved.TotalSeconds,
         count);
 
-    public void PlanScan(string room, long at) => database.Execute("UPDATE file_scan SET next_at = @1 WHERE room = @0", room, at);
+    public Task PlanScanAsync(string room, long at) => database.ExecuteAsync("UPDATE file_scan SET next_at = @1 WHERE room = @0", room, at);
 
     /// <summary>Notes which files a room names, and begins to delete those that it has not named for too long.</summary>
     /// <param name="room">The room.</param>
@@ -97,14 +98,14 @@ internal sealed class FileList(Database database)
     /// <param name="named">The files that the scan has found.</param>
     /// <param name="limits">The limits.</param>
     /// <param name="began">When the scan began.</param>
-    public void NoteScan(string room, byte[] version, IReadOnlySet<Attachment> named, FileLimits limits, long began) =>
-        database.InTransaction(() =>
+    public Task NoteScanAsync(string room, byte[] version, IReadOnlySet<Attachment> named, FileLimits limits, long began) =>
+        database.InTransactionAsync([room], async connection =>
         {
             var expired = began - (long)limits.KeepRemoved.TotalSeconds;
-            var files = database.Query(
+            var files = await connection.QueryAsync(
                 "SELECT reference, unnamed_since FROM file WHERE room = @0 AND state = 0",
                 static row => (Reference: row.GetString(0), Since: row.IsDBNull(1) ? (long?)null : row.GetInt64(1)),
-                room);
+                room).ConfigureAwait(false);
             foreach (var (reference, since) in files)
             {
                 var change = (named.Contains(Attachment.Parse(reference, provider: null)), since) switch
@@ -114,38 +115,60 @@ internal sealed class FileList(Database database)
                     (false, _) when since <= expired => "state = 1, unnamed_since = @2",
                     _ => null,
                 };
-                if (change is not null)
-                    database.Execute($"UPDATE file SET {change} WHERE room = @0 AND reference = @1", room, reference, began);
+                if (change is null) continue;
+                await connection.ExecuteAsync($"UPDATE file SET {change} WHERE room = @0 AND reference = @1", room, reference, began)
+                    .ConfigureAwait(false);
             }
 
-            database.Execute("DELETE FROM file WHERE room = @0 AND state = 3 AND unnamed_since < @1", room, began - RememberDeletedSeconds);
-            return database.Execute("UPDATE file_scan SET version = @1 WHERE room = @0", room, version);
+            return await connection.ExecuteAsync(
+                """
+                DELETE FROM file WHERE room = @0 AND state = 3 AND unnamed_since < @1;
+                UPDATE file_scan SET version = @2 WHERE room = @0
+                """,
+                room,
+                began - RememberDeletedSeconds,
+                version).ConfigureAwait(false);
         });
 
     /// <summary>Refuses all further uploads of a file, also if it was never reserved.</summary>
-    public void BeginErasing(string room, Attachment file) => database.Execute(
-        "INSERT INTO file VALUES (@0, @1, x'', 0, 2, NULL) ON CONFLICT DO UPDATE SET state = 2", room, file.ToString());
+    public Task BeginErasingAsync(string room, Attachment file) => database.InTransactionAsync([room], connection =>
+        connection.ExecuteAsync(
+            "INSERT INTO file VALUES (@0, @1, @2, 0, 2, NULL) ON CONFLICT (room, reference) DO UPDATE SET state = 2",
+            room,
+            file.ToString(),
+            Array.Empty<byte>()));
 
     /// <summary>The files whose pieces still have to be deleted.</summary>
-    public List<(string Room, Attachment File)> FindDeletions(int count) => database.Query(
+    public Task<List<(string Room, Attachment File)>> FindDeletionsAsync(int count) => database.QueryAsync(
         "SELECT room, reference FROM file WHERE state IN (1, 2) LIMIT @0",
         static row => (row.GetString(0), Attachment.Parse(row.GetString(1), provider: null)),
         count);
 
-    public void NoteDeleted(string room, Attachment file) => database.Execute(
+    public Task NoteDeletedAsync(string room, Attachment file) => database.ExecuteAsync(
         "UPDATE file SET state = state + 2 WHERE room = @0 AND reference = @1 AND state IN (1, 2)", room, file.ToString());
 
-    private string? FindExcess(string room, long length, long bytes, PeerId? person, FileLimits limits) =>
-        length > limits.FileBytes ? Describe("A file", limits.FileBytes)
-        : Sum("room", room) + bytes > limits.RoomBytes ? Describe("The files of a room", limits.RoomBytes)
-        : person is { } id && Sum("person", id) + bytes > limits.PersonBytes ? Describe("The files of a user", limits.PersonBytes)
-        : null;
+    private static async Task<FileState?> FindAsync(DbConnection connection, string room, Attachment file) =>
+        (await connection.QueryAsync<FileState?>(
+            "SELECT state FROM file WHERE room = @0 AND reference = @1", static row => (FileState)row.GetInt32(0), room, file.ToString())
+            .ConfigureAwait(false)).SingleOrDefault();
+
+    private static async Task<string?> FindExcessAsync(
+        DbConnection connection, string room, long length, long bytes, PeerId? person, FileLimits limits)
+    {
+        if (length > limits.FileBytes) return Describe("A file", limits.FileBytes);
+        if (await SumAsync(connection, "room", room).ConfigureAwait(false) + bytes > limits.RoomBytes)
+            return Describe("The files of a room", limits.RoomBytes);
+        return person is { } id && await SumAsync(connection, "person", id).ConfigureAwait(false) + bytes > limits.PersonBytes
+            ? Describe("The files of a user", limits.PersonBytes)
+            : null;
+    }
 
     private static string Describe(string what, long bytes) =>
         string.Create(CultureInfo.InvariantCulture, $"{what} may have at most {bytes:N0} bytes.");
 
-    private long Sum(string column, object value) => database.Query(
-        $"SELECT ifnull(sum(bytes), 0) FROM file WHERE {column} = @0 AND state = 0", static row => row.GetInt64(0), value)[0];
+    private static async Task<long> SumAsync(DbConnection connection, string column, object value) => (await connection.QueryAsync(
+        $"SELECT CAST(coalesce(sum(bytes), 0) AS BIGINT) FROM file WHERE {column} = @0 AND state = 0", static row => row.GetInt64(0), value)
+        .ConfigureAwait(false))[0];
 }
 
 /// <summary>A room whose files are due to be looked at.</summary>

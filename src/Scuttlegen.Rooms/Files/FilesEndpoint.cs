@@ -31,7 +31,7 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
     private static async Task<IResult> ReserveAsync(FileRequest request)
     {
         var (_, files, room, file, person, _) = request;
-        var (state, excess) = files.List.Reserve(room, file, person, files.Limits, files.Now);
+        var (state, excess) = await files.List.ReserveAsync(room, file, person, files.Limits, files.Now).ConfigureAwait(false);
         if (excess is not null) return Refuse(Status413PayloadTooLarge, excess);
         if (state is FileState.Erasing or FileState.Erased) return Refuse(Status410Gone, "The file was erased.");
         if (state != FileState.Reserved) return Refuse(Status409Conflict, "The file is being deleted. Try again.");
@@ -121,14 +121,14 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
         if (writes && !context.Request.Headers.ContainsKey(HeaderNames.XRequestedWith))
             return Refuse(Status400BadRequest, $"An upload needs the header {HeaderNames.XRequestedWith}.");
         var user = SignedInUser.Of(context);
-        if (host.Parts.Settings.HasOwner && (user is null || (host.Parts.Devices.NeedsFreshSignIn(user) && !IsConnected(context, user))))
+        if (host.Parts.Settings.HasOwner && (user is null || await NeedsSignInAsync(context, user).ConfigureAwait(false)))
             return Refuse(Status401Unauthorized, "Sign in first.");
 
         // A room that does not exist looks like a forbidden one.
         var decision = RoomMessage.IsName(room)
             ? await host.Parts.AuthorizeAsync(user ?? new(default, context.User), room, context.RequestAborted).ConfigureAwait(false)
             : null;
-        if (decision?.Access is not { } access || host.Rooms.FindVersion(room) is null)
+        if (decision?.Access is not { } access || !await host.Rooms.ExistsAsync(room).ConfigureAwait(false))
             return Refuse(Status403Forbidden, "The user may not enter this room, or it does not exist.");
         if (writes && access.Role != AccessRole.Writer) return Refuse(Status403Forbidden, "Only writers may upload files.");
         if (host.Parts.Files is not { } files) return Refuse(Status403Forbidden, "It has no storage for attachments.");
@@ -139,6 +139,9 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
             return Refuse(Status400BadRequest, "The file has no such piece.");
         return await answer(new FileRequest(context, files, room, file, user?.Person, piece)).ConfigureAwait(false);
     }
+
+    private async Task<bool> NeedsSignInAsync(HttpContext context, SignedInUser user) =>
+        await host.Parts.Devices.NeedsFreshSignInAsync(user).ConfigureAwait(false) && !IsConnected(context, user);
 
     /// <summary>Whether the request comes from a device that has proved its key, and is not removed.</summary>
     private bool IsConnected(HttpContext context, SignedInUser user) =>

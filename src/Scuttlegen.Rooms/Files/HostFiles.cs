@@ -47,7 +47,7 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
     /// <summary>Stores a verified piece, if its file is reserved.</summary>
     public Task<bool> TryWriteAsync(string room, Attachment file, int piece, ReadOnlyMemory<byte> bytes) => RunAsync(room, file, async _ =>
     {
-        if (list.Find(room, file) != FileState.Reserved) return false;
+        if (await list.FindAsync(room, file).ConfigureAwait(false) != FileState.Reserved) return false;
         await storage.WriteValueAsync(KeyOf(room, file, piece), bytes).ConfigureAwait(false);
         return true;
     });
@@ -58,10 +58,10 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
         await earlier.ConfigureAwait(false);
 
         // An earlier deletion may have ended, and the file may have been reserved again.
-        if (list.Find(room, file) is not (FileState.Deleting or FileState.Erasing)) return false;
+        if (await list.FindAsync(room, file).ConfigureAwait(false) is not (FileState.Deleting or FileState.Erasing)) return false;
         foreach (var key in await storage.ListKeysAsync(PrefixOf(room, file), cancellationToken).ConfigureAwait(false))
             await storage.DeleteValueAsync(key, cancellationToken).ConfigureAwait(false);
-        list.NoteDeleted(room, file);
+        await list.NoteDeletedAsync(room, file).ConfigureAwait(false);
         return true;
     });
 
@@ -100,7 +100,7 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
         {
             if (await storage.ReadValueAsync(KeyOf(room, File, piece), cancellationToken).ConfigureAwait(false) is not { } bytes)
             {
-                throw list.Find(room, File) is null or FileState.Reserved
+                throw await list.FindAsync(room, File).ConfigureAwait(false) is null or FileState.Reserved
                     ? new AttachmentUnavailableException(AttachmentUnavailableReason.NotArrived, "The file has not arrived yet.")
                     : new AttachmentUnavailableException(AttachmentUnavailableReason.Deleted, "The file was deleted.");
             }

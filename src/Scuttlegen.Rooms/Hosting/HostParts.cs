@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -9,15 +7,15 @@ namespace Scuttlegen.Rooms;
 internal sealed class HostParts<TState> : IDisposable
 {
     private readonly IServiceProvider _services;
-    private readonly Database _database;
     private readonly ISigner _signer;
     private int _rechecks;
 
     /// <exception cref="InvalidOperationException">A setting is missing.</exception>
-    /// <exception cref="IOException">The folder or the key cannot be opened.</exception>
+    /// <exception cref="IOException">The database or the key cannot be opened.</exception>
     public HostParts(RoomSettings<TState> settings, IServiceProvider services)
     {
-        if (settings.Folder is null) throw new InvalidOperationException("The host needs a storage: call UseSqliteFolder after AddRooms.");
+        if (settings.OpenDatabase is null)
+            throw new InvalidOperationException("The host needs a storage: call UseSqliteFolder or UsePostgres after AddRooms.");
         if (settings.Authorize is null) throw new InvalidOperationException("Nobody may enter a room: call Authorize after AddRooms.");
         (Settings, _services, Time) = (settings, services, services.GetService<TimeProvider>() ?? TimeProvider.System);
         Loggers = services.GetRequiredService<ILoggerFactory>();
@@ -25,24 +23,22 @@ internal sealed class HostParts<TState> : IDisposable
         var options = Configure(new StoreOptions());
         _signer = options.SignerFactory?.Invoke(options)
             ?? throw new InvalidOperationException("The host needs a key: pass o => o.UseEd25519(\"server.key\") to AddRooms.");
-        Directory.CreateDirectory(settings.Folder);
-        _database = new Database(Path.Combine(settings.Folder, "rooms.db"));
-        (Rooms, Devices) = (new RoomList(_database), new DeviceList(_database));
-        Files = settings.CreateFileStorage is { } create
-            ? new HostFiles(new FileList(_database), create(), settings.FileLimits, Time)
-            : null;
-        Rooms.NoteProjections(settings.ProjectionBuild);
 
-        // Nothing else shows that a snapshot was restored, or that the files were overwritten.
-        var restored = Path.Combine(settings.Folder, "restored");
-        if (File.Exists(restored)) Rooms.NoteRestored();
-        File.Delete(restored);
+        // The application is starting, and must not go on without its database.
+        Database = settings.OpenDatabase(services).GetAwaiter().GetResult();
+        (Rooms, Devices) = (new RoomList(Database), new DeviceList(Database));
+        Files = settings.CreateFileStorage is { } create
+            ? new HostFiles(new FileList(Database), create(), settings.FileLimits, Time)
+            : null;
+        Rooms.NoteProjectionsAsync(settings.ProjectionBuild).GetAwaiter().GetResult();
     }
 
     /// <summary>How long an answer of <c>Authorize</c> holds.</summary>
     public static TimeSpan RecheckInterval { get; } = TimeSpan.FromMinutes(5);
 
     public RoomSettings<TState> Settings { get; }
+
+    public Database Database { get; }
 
     public RoomList Rooms { get; }
 
@@ -68,10 +64,6 @@ internal sealed class HostParts<TState> : IDisposable
     public StoreOptions Configure(StoreOptions options) =>
         Settings.Configure(options with { TimeProvider = Time, LoggerFactory = Loggers });
 
-    /// <summary>The file of a room. Its folder is one of 256, so that no folder gets too large.</summary>
-    public string PathOf(string room) =>
-        Path.Combine(Settings.Folder!, Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(room)), 0, 1), $"room-{room}.db");
-
     public bool Verify(PeerId key, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)
     {
         lock (_signer) return _signer.Verify(key, message, signature);
@@ -95,7 +87,7 @@ internal sealed class HostParts<TState> : IDisposable
 
     public void Dispose()
     {
-        _database.Dispose();
+        Database.Dispose();
         lock (_signer) _signer.Dispose();
     }
 }

@@ -44,6 +44,23 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.WhenAll(
+        PollAsync(stoppingToken),
         new Sweeper<TState>(_host.Parts, _host.Rooms).RunAsync(stoppingToken),
         _host.Parts.Files is { } files ? new FileCollector<TState>(_host, files).RunAsync(stoppingToken) : Task.CompletedTask);
+
+    private async Task PollAsync(CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), _host.Parts.Time);
+        while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
+        {
+            try
+            {
+                (await _host.Parts.Database.PollAsync().WaitAsync(stop).ConfigureAwait(false)).ForEach(_host.Sessions.NoteChanged);
+            }
+            catch (IOException failure)
+            {
+                _host.Parts.Logger.PollFailed(failure);
+            }
+        }
+    }
 }

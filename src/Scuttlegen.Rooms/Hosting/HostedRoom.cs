@@ -13,6 +13,7 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
     private readonly List<ProjectionLoop<TState>> _projections;
     private readonly Action<string> _changed;
     private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task[] _loops = [];
     private volatile byte[] _version;
 
@@ -62,11 +63,10 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
     /// <param name="changed">Gets the name after each write.</param>
     public static async Task<HostedRoom<TState>> OpenAsync(HostParts<TState> host, string name, Action<string> changed)
     {
-        var listed = host.Rooms.BeginOpening(name);
+        var listed = await host.Rooms.BeginOpeningAsync(name).ConfigureAwait(false);
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
-        var (room, path) = (new HostedRoom<TState>(host, listed, changed), host.PathOf(name));
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        var room = new HostedRoom<TState>(host, listed, changed);
         room.Store = await host.Settings.Open(Configure, CancellationToken.None).ConfigureAwait(false);
         try
         {
@@ -79,10 +79,13 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
             throw;
         }
 
-        StoreOptions Configure(StoreOptions options) => room.Attach(
-            host.Configure(options with { Room = name }).UseSqlite(path).UseTransport(_ => room.Transport)
-                with
-            { Room = name, Genesis = host.Settings.HasOwner ? listed.Genesis : null });
+        StoreOptions Configure(StoreOptions options) =>
+            room.Attach(host.Configure(options with { Room = name }).UseTransport(_ => room.Transport) with
+            {
+                Room = name,
+                Genesis = host.Settings.HasOwner ? listed.Genesis : null,
+                StorageFactory = _ => host.Database.CreateLog(listed, cause => room._lost.TrySetException(cause)),
+            });
     }
 
     /// <inheritdoc cref="RoomMembers{TState}.UpdateAsync"/>
@@ -117,7 +120,7 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
     {
         if (HasAuthority) await Store.Sync.ResumeAsync(cancellationToken).ConfigureAwait(false);
         _projections.ForEach(static loop => loop.Resume());
-        _host.Rooms.NoteResumed(Name);
+        await _host.Rooms.NoteResumedAsync(_listed).ConfigureAwait(false);
     }
 
     public async ValueTask DisposeAsync()
@@ -130,7 +133,8 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
         // After a failure, the room keeps the version and the mark that it got when it began to open.
         if (_loops.Length == 0 || Array.Exists(_loops, static loop => loop.IsFaulted) || Store.Health.Fault is not null) return;
         var updates = DurableUpdates;
-        _host.Rooms.NoteClosed(_listed, updates == _updates ? _version : RoomList.NewVersion(), HasAuthority ? updates : 0, IsDone);
+        var version = updates == _updates ? _version : RoomList.NewVersion();
+        await _host.Rooms.NoteClosedAsync(_listed, version, HasAuthority ? updates : 0, IsDone).ConfigureAwait(false);
     }
 
     protected override bool MayConfirm(PeerId author) => _members.MayConfirm(author);
@@ -147,9 +151,11 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
 
         // If something keeps the authority from resuming, the room still opens, and its health says why.
         if (_listed.Resumes) await ResumeAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        foreach (var key in _host.Devices.RemovedIn(Name).Where(key => !_host.Settings.AccessIn(Store.State).IsRemoved(key)))
+        var removed = await _host.Devices.RemovedInAsync(Name).ConfigureAwait(false);
+        foreach (var key in removed.Where(key => !_host.Settings.AccessIn(Store.State).IsRemoved(key)))
             await UpdateMemberAsync(key, known: null, stop).ConfigureAwait(false);
-        _loops = [FollowAsync(stop), _members.RunAsync(Store, stop), .. _projections.Select(loop => loop.RunAsync(stop))];
+        _loops = [_lost.Task.WaitAsync(stop), FollowAsync(stop), _members.RunAsync(Store, stop)];
+        _loops = [.. _loops, .. _projections.Select(loop => loop.RunAsync(stop))];
         if (!Effects.IsEmpty) _loops = [.. _loops, RunEffectsAsync(stop)];
         Failed = Task.WhenAny(_loops);
     }

@@ -55,15 +55,13 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
     }
 
     /// <summary>The version of a room; <see langword="null"/> if there is no such room.</summary>
-    public byte[]? FindVersion(string name)
-    {
-        lock (_gate)
-        {
-            if (_slots.GetValueOrDefault(name)?.Room is { } room) return room.Version;
-        }
+    public Task<byte[]?> FindVersionAsync(string name) =>
+        !host.Database.StoresVersions && Find(name) is { } room
+            ? Task.FromResult<byte[]?>(room.Version)
+            : host.Database.FindVersionAsync(name);
 
-        return host.Rooms.FindVersion(name);
-    }
+    public async Task<bool> ExistsAsync(string name) =>
+        Find(name) is not null || await host.Database.FindVersionAsync(name).ConfigureAwait(false) is not null;
 
     /// <summary>Opens a room if it is closed. It stays open until the result is disposed.</summary>
     /// <param name="name">The room.</param>
@@ -73,7 +71,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
     /// <exception cref="IOException">Too many rooms are in use, or this one has failed a short time ago.</exception>
     public async Task<Use> UseAsync(string name, bool isVisit, CancellationToken cancellationToken)
     {
-        if (FindVersion(name) is null) throw new KeyNotFoundException($"There is no room '{name}'. Create it with CreateAsync.");
+        if (!await ExistsAsync(name).ConfigureAwait(false))
+            throw new KeyNotFoundException($"There is no room '{name}'. Create it with CreateAsync.");
         while (true)
         {
             var (slot, closing) = Take(name, isVisit);
@@ -116,6 +115,11 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
             _isStopped = true;
             return Task.WhenAll(_slots.Values.Select(slot => Close(slot)).ToList());
         }
+    }
+
+    private HostedRoom<TState>? Find(string name)
+    {
+        lock (_gate) return _slots.GetValueOrDefault(name)?.Room;
     }
 
     /// <returns>The room's slot, or else a closing to wait for.</returns>
@@ -176,7 +180,10 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
         host.Logger.RoomFailed(cause, slot.Name);
         lock (_gate)
         {
-            var pause = _failures.TryGetValue(slot.Name, out var before) ? before.Pause * 2 : FirstRetry;
+            // A room that has worked for a while since its last failure begins with the shortest pause again.
+            var isRepeated = _failures.TryGetValue(slot.Name, out var before)
+                && (slot.Room is null || host.Time.GetElapsedTime(before.At) < before.Pause + Patience);
+            var pause = isRepeated ? before.Pause * 2 : FirstRetry;
             _failures[slot.Name] = (cause, host.Time.GetTimestamp(), pause < LastRetry ? pause : LastRetry);
             slot.HasFailed = true;
             Close(slot);

@@ -94,16 +94,20 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         Store<TState> store, PeerId key, Decision? known, CancellationToken cancellationToken)
     {
         // A key that has never connected has no role, so the guards reject its updates.
-        if (host.Devices.Find(key) is not var (person, isRemoved)) return (null, []);
+        if (await host.Devices.FindAsync(key).ConfigureAwait(false) is not var (person, isRemoved)) return (null, []);
 
         // After a restore, the room may know of a removal that the list of devices has lost.
         if (host.Settings.AccessIn(store.State).IsRemoved(key)) return (null, []);
         if (isRemoved) return (null, [new DeviceRemoved(key)]);
         if (known?.Rechecks != host.Rechecks)
-            known = await host.AuthorizeAsync(known?.User ?? host.Devices.UserOf(person), room, cancellationToken).ConfigureAwait(false);
+        {
+            var user = known?.User ?? await host.Devices.UserOfAsync(person).ConfigureAwait(false);
+            known = await host.AuthorizeAsync(user, room, cancellationToken).ConfigureAwait(false);
+        }
+
         var state = host.Settings.AccessIn(store.State);
         if (known.Access is not { } access) return (null, state.RoleOf(person) == AccessRole.None ? [] : [new AccessRevoked(person)]);
-        host.Devices.AddMember(person, room);
+        await host.Devices.AddMemberAsync(person, room).ConfigureAwait(false);
         var (described, actions) = (new Person(person, access.Name, access.Roles), new List<IGossipAction>());
         if (state.PersonOf(person) != described) actions.Add(new PersonSet(described));
         if (state.RoleOf(person) != access.Role) actions.Add(new AccessGranted(person, access.Role));

@@ -14,7 +14,7 @@ internal sealed record RoomSettings<TState>(
         typeof(TState).GetProperties(BindingFlags.Public | BindingFlags.Instance),
         static property => property.PropertyType == typeof(AccessControl));
 
-    public string? Folder { get; set; }
+    public Func<IServiceProvider, Task<Database>>? OpenDatabase { get; set; }
 
     public Func<ClaimsPrincipal, string, IServiceProvider, Task<RoomAccess?>>? Authorize { get; set; }
 

@@ -26,6 +26,16 @@ internal static partial class RoomsLog
     [LoggerMessage(4107, LogLevel.Error, "A user was refused. " + SignedInUser.NoId)]
     public static partial void UserWithoutId(this ILogger logger);
 
+    [LoggerMessage(4108, LogLevel.Error, "The host has not found out which rooms have changed. It tries again.")]
+    public static partial void PollFailed(this ILogger logger, Exception exception);
+
+    [LoggerMessage(4109, LogLevel.Warning, "The host's database has failed while it served {Remote}, who connects again.")]
+    public static partial void SessionFailed(this ILogger logger, Exception exception, string remote);
+
+    [LoggerMessage(
+        4110, LogLevel.Warning, "The database was restored, or replaced by a standby. All rooms pause until ResumeAsync is called.")]
+    public static partial void DatabaseRestored(this ILogger logger);
+
     [LoggerMessage(4120, LogLevel.Error, "Unused files were not deleted. It is tried again. The room, if any, is '{Room}'.")]
     public static partial void FilesNotCollected(this ILogger logger, Exception exception, string? room);
 

@@ -39,7 +39,8 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
 
         // All open rooms are due, so read far enough to get past them.
         var limit = rooms.Count + _sweptAt.Count + MostRoomsAtOnce;
-        var due = host.Rooms.FindDue(_last, limit).Where(name => !rooms.Contains(name) && !_sweptAt.ContainsKey(name));
+        var due = (await host.Rooms.FindDueAsync(_last, limit).ConfigureAwait(false))
+            .Where(name => !rooms.Contains(name) && !_sweptAt.ContainsKey(name));
         var chosen = due.Take(Math.Min(MostRoomsAtOnce, host.Settings.MaxOpen - rooms.Count)).ToList();
         _last = chosen.LastOrDefault("");
         foreach (var name in chosen)

@@ -1,0 +1,115 @@
+using System.Data.Common;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>The tables of a host.</summary>
+internal static class PostgresSchema
+{
+    /// <summary>
+    /// The value of <c>log.changed</c> now. It grows only every few seconds, so most commits leave the index of that column alone.
+    /// </summary>
+    public const string Now = "(extract(epoch FROM statement_timestamp())::bigint / 8)";
+
+    private const int Format = 1;
+
+    // The tables from room to file_scan are those of SqliteFolder.
+    // Because (id, epoch) is a key, FOR KEY SHARE on a log holds up its next opening, but not the commits of its batches.
+    private static readonly string Tables = $"""
+        CREATE TABLE host (format integer NOT NULL, build text NOT NULL, origin text NOT NULL, timeline text NOT NULL);
+        INSERT INTO host SELECT {Format}, '', * FROM ({Restores.Present}) AS present;
+        CREATE TABLE room (
+          name text COLLATE "C" PRIMARY KEY,
+          genesis bytea NOT NULL,
+          version bytea NOT NULL,
+          due bigint NOT NULL,
+          updates bigint NOT NULL DEFAULT 0,
+          resumes boolean NOT NULL DEFAULT false,
+          epoch bigint NOT NULL DEFAULT 0
+        );
+        CREATE INDEX due_room ON room (name) WHERE due > 0;
+        CREATE TABLE person (id bytea PRIMARY KEY, claims bytea NOT NULL, removed_at bigint);
+        CREATE TABLE device (
+          key bytea PRIMARY KEY, person bytea NOT NULL, connected_at bigint NOT NULL, is_removed boolean NOT NULL DEFAULT false
+        );
+        CREATE INDEX device_of_person ON device (person);
+        CREATE TABLE member (person bytea, room text COLLATE "C", PRIMARY KEY (person, room));
+        CREATE INDEX member_of_room ON member (room);
+        CREATE TABLE file (
+          room text COLLATE "C",
+          reference text COLLATE "C",
+          person bytea NOT NULL,
+          bytes bigint NOT NULL,
+          state integer NOT NULL,
+          unnamed_since bigint,
+          PRIMARY KEY (room, reference)
+        );
+        CREATE INDEX file_of_person ON file (person, bytes) WHERE state = 0;
+        CREATE INDEX file_to_delete ON file (state) WHERE state IN (1, 2);
+        CREATE TABLE file_scan (room text COLLATE "C" PRIMARY KEY, version bytea NOT NULL, next_at bigint NOT NULL);
+        CREATE INDEX next_file_scan ON file_scan (next_at);
+
+        CREATE TABLE log (
+          room text COLLATE "C" PRIMARY KEY,
+          id bigint GENERATED ALWAYS AS IDENTITY,
+          epoch bigint NOT NULL,
+          version bytea NOT NULL,
+          changed bigint NOT NULL DEFAULT {Now},
+          store bytea NOT NULL,
+          self bytea NOT NULL,
+          is_copy boolean NOT NULL,
+          replays integer NOT NULL DEFAULT 0,
+          UNIQUE (id, epoch)
+        ) WITH (fillfactor = 70);
+        CREATE INDEX changed_log ON log (changed);
+        CREATE TABLE batch (
+          log bigint,
+          number bigint,
+          last_sequence bigint NOT NULL,
+          chain_before bigint NOT NULL,
+          source bytea NOT NULL,
+          header bytea NOT NULL,
+          body bytea NOT NULL,
+          signature bytea NOT NULL,
+          PRIMARY KEY (log, number)
+        );
+        CREATE TABLE proof (log bigint, source bytea, record bytea NOT NULL, PRIMARY KEY (log, source));
+        CREATE TABLE cut (
+          log bigint PRIMARY KEY,
+          record bytea NOT NULL,
+          snapshot bytea NOT NULL,
+          sources bytea[] NOT NULL,
+          sequences bigint[] NOT NULL,
+          times bigint[] NOT NULL,
+          chain_hashes bytea[] NOT NULL,
+          branches boolean[] NOT NULL
+        );
+        CREATE TABLE saved_state (log bigint PRIMARY KEY, bytes bytea NOT NULL);
+        CREATE TABLE local_value (log bigint, key text COLLATE "C", bytes bytea NOT NULL, PRIMARY KEY (log, key));
+        """;
+
+    /// <summary>Creates the tables if they are missing, in a transaction that no other host runs at the same time.</summary>
+    /// <exception cref="IOException">The schema or the server does not suit.</exception>
+    public static async Task<int> PrepareAsync(DbConnection connection, string schema)
+    {
+        var found = await connection.QueryAsync(
+            """
+            SELECT current_setting('synchronous_commit') = 'off',
+              EXISTS (SELECT FROM pg_namespace WHERE nspname = @0),
+              EXISTS (SELECT FROM pg_tables WHERE schemaname = @0),
+              EXISTS (SELECT FROM information_schema.columns WHERE table_schema = @0 AND table_name = 'host' AND column_name = 'format')
+            """,
+            static row => (row.GetBoolean(0), row.GetBoolean(1), row.GetBoolean(2), row.GetBoolean(3)),
+            schema).ConfigureAwait(false);
+        var (losesCommits, hasSchema, hasTables, hasFormat) = found[0];
+        if (losesCommits)
+            throw new IOException("With synchronous_commit = off, a crash loses confirmed updates. Switch it on for the host's role.");
+
+        // Even with IF NOT EXISTS, creating a schema needs a right that the role may lack.
+        if (!hasSchema) await connection.ExecuteAsync($"CREATE SCHEMA \"{schema}\"").ConfigureAwait(false);
+        if (!hasTables) return await connection.ExecuteAsync(Tables).ConfigureAwait(false);
+        if (!hasFormat) throw new IOException($"The schema '{schema}' has tables of another application. Give the host its own schema.");
+        return await connection.QueryAsync("SELECT format FROM host", static row => row.GetInt32(0)).ConfigureAwait(false) is [Format]
+            ? 0
+            : throw new IOException($"A later version of Scuttlegen has written the schema '{schema}'.");
+    }
+}
