@@ -2,7 +2,7 @@
 # Records the public API of every package in its PublicAPI.Unshipped.txt, after a change of it that is meant.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-for name in AspNetCore Blazor Browser Runtime Crdt Ed25519 Editors Encryption EntityFrameworkCore Inspector Nats Postgres Rooms S3 Sqlite Streams Testing; do
+for name in AspNetCore Blazor Browser Runtime Crdt Ed25519 Editors Encryption EntityFrameworkCore Inspector Nats Orleans Postgres Rooms S3 Sqlite Streams Testing; do
   project="src/Scuttlegen.$name"
   # The fix only ever adds lines: what is gone must be gone from the file as well.
   echo '#nullable enable' >"$project/PublicAPI.Unshipped.txt"

@@ -32,6 +32,7 @@ internal sealed class TableProjection<TState, TContext, TRow>(
         var table = findTable(database);
         var type = Check(table.EntityType);
         var keys = new RowComparer<TRow>(type.FindPrimaryKey()!.Properties);
+        var isFirst = _stored is null;
         var (stored, mark) = _stored ?? await ReadAsync(database, table, keys, cancellationToken).ConfigureAwait(false);
 
         // If the answer to a commit is lost, nobody knows what the database holds.
@@ -47,7 +48,9 @@ internal sealed class TableProjection<TState, TContext, TRow>(
 
         var rows = Project(state, type, keys);
         Track(table, stored, rows);
-        if (isBehind || database.ChangeTracker.Entries().Any())
+
+        // An earlier opening of the room may still be about to write an older state. A new mark refuses that, even if no row changes.
+        if (isBehind || (isFirst && !HasAllRows && updates > (mark?.Updates ?? 0)) || database.ChangeTracker.Entries().Any())
         {
             var next = new ProjectionMark(type.ShortName(), room, updates, Guid.NewGuid());
             if (mark is null) database.Add(next);

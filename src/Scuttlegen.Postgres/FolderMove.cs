@@ -66,7 +66,7 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
 
     private async Task<(int Rooms, long Batches)> CopyLogsAsync(Database from, DbConnection to)
     {
-        var (rooms, batches) = (await new RoomList(from).FindNamesAsync("", int.MaxValue).ConfigureAwait(false), 0L);
+        var (rooms, batches) = (await new RoomList(from, build: "").FindNamesAsync("", int.MaxValue).ConfigureAwait(false), 0L);
         foreach (var (index, room) in rooms.Index())
         {
             // A room that was never open has no file. One that has lost its file pauses, as it would have in the folder.

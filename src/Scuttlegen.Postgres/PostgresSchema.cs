@@ -12,7 +12,7 @@ internal static class PostgresSchema
 
     private const int Format = 1;
 
-    // The tables from room to file_scan are those of SqliteFolder.
+    // The tables from room to file_scan are those of SqliteFolder. The last two are for Scuttlegen.Orleans.
     // Because (id, epoch) is a key, FOR KEY SHARE on a log holds up its next opening, but not the commits of its batches.
     private static readonly string Tables = $"""
         CREATE TABLE host (format integer NOT NULL, build text NOT NULL, origin text NOT NULL, timeline text NOT NULL);
@@ -24,7 +24,8 @@ internal static class PostgresSchema
           due bigint NOT NULL,
           updates bigint NOT NULL DEFAULT 0,
           resumes boolean NOT NULL DEFAULT false,
-          epoch bigint NOT NULL DEFAULT 0
+          epoch bigint NOT NULL DEFAULT 0,
+          holder text NOT NULL DEFAULT ''
         );
         CREATE INDEX due_room ON room (name) WHERE due > 0;
         CREATE TABLE person (id bytea PRIMARY KEY, claims bytea NOT NULL, removed_at bigint);
@@ -85,6 +86,20 @@ internal static class PostgresSchema
         );
         CREATE TABLE saved_state (log bigint PRIMARY KEY, bytes bytea NOT NULL);
         CREATE TABLE local_value (log bigint, key text COLLATE "C", bytes bytea NOT NULL, PRIMARY KEY (log, key));
+
+        CREATE TABLE membership (version integer NOT NULL);
+        INSERT INTO membership VALUES (0);
+        CREATE TABLE silo (
+          address text PRIMARY KEY,
+          status integer NOT NULL,
+          name text NOT NULL,
+          host_name text NOT NULL,
+          gateway_port integer NOT NULL,
+          started_at timestamptz NOT NULL,
+          alive_at timestamptz NOT NULL,
+          suspected_by text[] NOT NULL,
+          suspected_at timestamptz[] NOT NULL
+        );
         """;
 
     /// <summary>Creates the tables if they are missing, in a transaction that no other host runs at the same time.</summary>

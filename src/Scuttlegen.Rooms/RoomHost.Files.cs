@@ -13,7 +13,7 @@ public sealed partial class RoomHost<TState>
     /// <see cref="AttachmentUnavailableException"/> if its part of the file has not arrived yet. An effect that throws is tried again.
     /// </summary>
     /// <param name="room">The room's name.</param>
-    /// <param name="file">The file. An encrypted one needs the room key on the host, and keeps the room open until it is disposed.</param>
+    /// <param name="file">The file. An encrypted one needs the room key on the host.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ArgumentException">No room can have this name.</exception>
     /// <exception cref="InvalidOperationException">The host keeps no attachments.</exception>
@@ -23,8 +23,10 @@ public sealed partial class RoomHost<TState>
         RoomMessage.CheckName(room);
         var pieces = Files.PiecesOf(room, file);
         if (!file.IsEncrypted) return pieces.OpenRead();
-        var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return use.Room.OpenFile(pieces, owned: use);
+        var genesis = await Parts.Rooms.FindGenesisAsync(room).ConfigureAwait(false) ?? throw RoomList.NotFound(room);
+        var keys = await EmptyRoom<TState>.OpenAsync(Parts, room, Parts.Settings.HasOwner ? genesis : null, cancellationToken)
+            .ConfigureAwait(false);
+        return keys.OpenFile(pieces);
     }
 
     /// <summary>Deletes an attachment from the host at once, and refuses further uploads of it. Copies on devices stay.</summary>
@@ -41,11 +43,7 @@ public sealed partial class RoomHost<TState>
     {
         ArgumentNullException.ThrowIfNull(room);
         var files = Files;
-        using (var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false))
-        {
-            if ((await use.Room.FindFilesAsync(cancellationToken).ConfigureAwait(false))?.Contains(file) != false) return false;
-        }
-
+        if ((await Router.FindFilesAsync(room, cancellationToken).ConfigureAwait(false)).Files?.Contains(file) != false) return false;
         await files.List.BeginErasingAsync(room, file).ConfigureAwait(false);
         await files.DeleteAsync(room, file, cancellationToken).ConfigureAwait(false);
         return true;

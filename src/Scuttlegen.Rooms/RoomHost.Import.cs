@@ -24,18 +24,11 @@ public sealed partial class RoomHost<TState>
         if (Parts.Settings.HasOwner && genesis?.Owner != Parts.Key)
             throw new ArgumentException($"Pass the store's genesis. Its owner must be the host's key, {Parts.Key}.", nameof(genesis));
         if (await Rooms.ExistsAsync(room).ConfigureAwait(false)) return false;
-        var store = await FindIdAsync(room, genesis, cancellationToken).ConfigureAwait(false);
-        await Parts.Database.ImportAsync(room, path, store, cancellationToken).ConfigureAwait(false);
+
+        // The id depends on the store's name, which only an open store tells.
+        var empty = (await EmptyRoom<TState>.OpenAsync(Parts, room, genesis, cancellationToken).ConfigureAwait(false)).Store;
+        await empty.DisposeAsync().ConfigureAwait(false);
+        await Parts.Database.ImportAsync(room, path, empty.StoreId, cancellationToken).ConfigureAwait(false);
         return await AddAsync(room, genesis ?? Genesis.Create(Parts.Key, room)).ConfigureAwait(false);
-    }
-
-    /// <summary>The id depends on the store's name, which only an open store tells. So this opens an empty one in memory.</summary>
-    private async Task<StoreId> FindIdAsync(string room, Genesis? genesis, CancellationToken cancellationToken)
-    {
-        var store = await Parts.Settings.Open(Configure, cancellationToken).ConfigureAwait(false);
-        await using (store.ConfigureAwait(false)) return store.StoreId;
-
-        StoreOptions Configure(StoreOptions options) =>
-            options with { Room = room, Genesis = genesis, SignerFactory = Parts.Configure(options).SignerFactory };
     }
 }

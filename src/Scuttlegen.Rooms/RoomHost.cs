@@ -15,13 +15,16 @@ public sealed partial class RoomHost<TState>
     // All connections share the database, so a list must not hold it for long.
     private const int NamesPerQuery = 256;
 
-    internal RoomHost(HostParts<TState> parts) => (Parts, Rooms) = (parts, new OpenRooms<TState>(parts, Sessions.NoteChanged));
+    internal RoomHost(HostParts<TState> parts, OpenRooms<TState> rooms, Sessions<TState> sessions, IRoomRouter<TState> router) =>
+        (Parts, Rooms, Sessions, Router) = (parts, rooms, sessions, router);
 
     internal HostParts<TState> Parts { get; }
 
     internal OpenRooms<TState> Rooms { get; }
 
-    internal Sessions<TState> Sessions { get; } = new();
+    internal Sessions<TState> Sessions { get; }
+
+    internal IRoomRouter<TState> Router { get; }
 
     /// <summary>
     /// Whether a room can have this name: 1 to 64 of the characters <c>a</c> to <c>z</c>, <c>0</c> to <c>9</c>, <c>-</c> and <c>_</c>,
@@ -35,7 +38,7 @@ public sealed partial class RoomHost<TState>
     /// <param name="room">Any text.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     public Task<bool> ExistsAsync(string? room, CancellationToken cancellationToken = default) =>
-        Task.Run(async () => IsValidName(room) && await Rooms.ExistsAsync(room).ConfigureAwait(false), cancellationToken);
+        Task.Run(async () => room is not null && await Rooms.ExistsAsync(room).ConfigureAwait(false), cancellationToken);
 
     /// <summary>
     /// Lists the names of all rooms in ordinal order, whoever may enter them. This opens none. A room that is created meanwhile may be
@@ -70,12 +73,13 @@ public sealed partial class RoomHost<TState>
     /// <param name="room">The room's name.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="KeyNotFoundException">There is no such room: see <see cref="ExistsAsync"/>.</exception>
-    /// <exception cref="IOException">The room cannot be opened, or too many rooms are in use.</exception>
+    /// <exception cref="IOException">
+    /// The room cannot be opened, too many rooms are in use, or the room's instance does not answer. An action may still be accepted.
+    /// </exception>
     public async Task<TState> ReadAsync(string room, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(room);
-        using var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return await use.Room.ReadAsync(cancellationToken).ConfigureAwait(false);
+        return await Router.ReadAsync(room, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -90,8 +94,8 @@ public sealed partial class RoomHost<TState>
     public async Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(room);
-        using var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return await use.Room.DispatchAsync(action, cancellationToken).ConfigureAwait(false);
+        ArgumentNullException.ThrowIfNull(action);
+        return await Router.DispatchAsync(room, action, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Replaces the old updates of one room by a snapshot now. See <see cref="Store{TState}.CutAsync"/>.</summary>
@@ -101,8 +105,7 @@ public sealed partial class RoomHost<TState>
     public async Task<LogCut?> CutAsync(string room, CutOptions? options = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(room);
-        using var use = await Rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return await use.Room.Store.CutAsync(options, cancellationToken).ConfigureAwait(false);
+        return await Router.CutAsync(room, options, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>The devices with which a user has connected and that are not removed, the last connected one first.</summary>
@@ -127,8 +130,7 @@ public sealed partial class RoomHost<TState>
     {
         if (await Parts.Devices.FindAsync(key).ConfigureAwait(false) is not var (person, _)) return false;
         await Parts.Devices.RemoveAsync(key, person, Parts.Time.GetUtcNow()).ConfigureAwait(false);
-        var leaving = Sessions.Of(person).Where(session => session.Key == key).Select(static session => session.EndAsync());
-        await Task.WhenAll([.. leaving, UpdateOpenRoomsAsync(person, [key])]).WaitAsync(cancellationToken).ConfigureAwait(false);
+        await Router.RemoveDeviceAsync(person, key).WaitAsync(cancellationToken).ConfigureAwait(false);
         return true;
     }
 
@@ -140,8 +142,7 @@ public sealed partial class RoomHost<TState>
     /// <inheritdoc cref="DevicesOfAsync" path="/exception"/>
     public Task RecheckAsync(ClaimsPrincipal user, CancellationToken cancellationToken = default)
     {
-        var person = PersonOf(user);
-        return RecheckAsync(person).WaitAsync(cancellationToken);
+        return Router.RecheckAsync(PersonOf(user)).WaitAsync(cancellationToken);
     }
 
     /// <summary>
@@ -152,11 +153,7 @@ public sealed partial class RoomHost<TState>
     public async Task ResumeAsync(CancellationToken cancellationToken = default)
     {
         await Parts.Rooms.ResumeAllAsync().ConfigureAwait(false);
-        await Task.WhenAll(Rooms.Names().Select(async name =>
-        {
-            using var use = await Rooms.UseAsync(name, isVisit: false, cancellationToken).ConfigureAwait(false);
-            await use.Room.ResumeAsync(cancellationToken).ConfigureAwait(false);
-        })).ConfigureAwait(false);
+        await Router.ResumeAsync(cancellationToken).ConfigureAwait(false);
     }
 
     private static PeerId PersonOf(ClaimsPrincipal user)
@@ -171,25 +168,4 @@ public sealed partial class RoomHost<TState>
         if (isNew) Sessions.NoteChanged(room);
         return isNew;
     }
-
-    private async Task RecheckAsync(PeerId person)
-    {
-        Parts.NoteRecheck();
-        var devices = await Parts.Devices.DevicesOfAsync(person).ConfigureAwait(false);
-        var rooms = UpdateOpenRoomsAsync(person, [.. devices.Select(static device => device.Key)]);
-        await Task.WhenAll([rooms, .. Sessions.Of(person).Select(static session => session.RecheckAsync())]).ConfigureAwait(false);
-    }
-
-    /// <summary>A closed room checks each key before it confirms anything of it, so only the open ones need to be told.</summary>
-    private async Task UpdateOpenRoomsAsync(PeerId person, PeerId[] keys) =>
-        await Task.WhenAll((await Parts.Devices.RoomsOfAsync(person).ConfigureAwait(false)).Where(Rooms.Contains).Select(async name =>
-        {
-            using var use = await Rooms.UseAsync(name, isVisit: false, CancellationToken.None).ConfigureAwait(false);
-            foreach (var key in keys)
-            {
-                // A paused room decides nothing, but holds the key's updates back.
-                var (_, decided) = await use.Room.UpdateMemberAsync(key, known: null, CancellationToken.None).ConfigureAwait(false);
-                if (use.Room.Store.Health.AuthorityPause is null) await decided.ConfigureAwait(false);
-            }
-        })).ConfigureAwait(false);
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Security.Claims;
+using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
@@ -11,9 +12,11 @@ namespace Scuttlegen.Rooms;
 /// <typeparam name="TState">The state of a room.</typeparam>
 public sealed class RoomsBuilder<TState>
 {
-    internal RoomsBuilder(RoomSettings<TState> settings) => Settings = settings;
+    internal RoomsBuilder(RoomSettings<TState> settings, IServiceCollection services) => (Settings, Services) = (settings, services);
 
     internal RoomSettings<TState> Settings { get; }
+
+    internal IServiceCollection Services { get; }
 
     /// <summary>Keeps the rooms in a folder: one SQLite file for each, and one that lists rooms, users and devices.</summary>
     /// <param name="path">The folder, on a local disk. It is created if it is missing. Only one process can use it at a time.</param>
@@ -100,7 +103,7 @@ public sealed class RoomsBuilder<TState>
     }
 
     /// <summary>Keeps the attachments of all rooms in any storage, such as that of the package <c>Scuttlegen.S3</c>.</summary>
-    /// <param name="storage">The storage, which no other host may use. The caller disposes it.</param>
+    /// <param name="storage">The storage, which only the instances of this host may use. The caller disposes it.</param>
     public RoomsBuilder<TState> UseAttachments(IKeyValueStorage storage)
     {
         ArgumentNullException.ThrowIfNull(storage);

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Scuttlegen.Runtime;
 
 namespace Scuttlegen.Rooms;
 
@@ -27,22 +28,29 @@ public static class RoomsExtensions
         this IServiceCollection services,
         Func<Func<StoreOptions, StoreOptions>, CancellationToken, ValueTask<TStore>> open,
         Func<StoreOptions, StoreOptions> configure)
-        where TStore : Store<TState>
+        where TStore : Store<TState>, ITableSource<TState>
     {
         ArgumentNullException.ThrowIfNull(services);
         ArgumentNullException.ThrowIfNull(open);
         ArgumentNullException.ThrowIfNull(configure);
         if (services.Any(static service => service.ServiceType == typeof(RoomHost<TState>)))
             throw new InvalidOperationException($"AddRooms was called twice for '{typeof(TState).Name}'. Use the first builder.");
-        var settings = new RoomSettings<TState>(async (options, token) => await open(options, token).ConfigureAwait(false), configure);
+        var settings = new RoomSettings<TState>(
+            async (options, token) => await open(options, token).ConfigureAwait(false), configure, TStore.CreateTable);
         services.AddSingleton(provider => new HostParts<TState>(settings, provider));
-        services.AddSingleton(static provider => new RoomHost<TState>(provider.GetRequiredService<HostParts<TState>>()));
+        services.AddSingleton<Sessions<TState>>().AddSingleton<OpenRooms<TState>>().AddSingleton<LocalRouter<TState>>();
+        services.AddSingleton<IRoomRouter<TState>>(static provider => provider.GetRequiredService<LocalRouter<TState>>());
+        services.AddSingleton(static provider => new RoomHost<TState>(
+            provider.GetRequiredService<HostParts<TState>>(),
+            provider.GetRequiredService<OpenRooms<TState>>(),
+            provider.GetRequiredService<Sessions<TState>>(),
+            provider.GetRequiredService<IRoomRouter<TState>>()));
         services.AddHostedService<HostService<TState>>();
 
         // The inspector shows the stores of such functions.
         services.AddSingleton<Func<IEnumerable<IGossipStore>>>(static provider =>
             () => provider.GetRequiredService<RoomHost<TState>>().Rooms.List().Select(static room => room.Store));
-        return new RoomsBuilder<TState>(settings);
+        return new RoomsBuilder<TState>(settings, services);
     }
 
     /// <summary>

@@ -67,6 +67,7 @@ public sealed class PackageContentTests(Packages packages)
             "Scuttlegen.EntityFrameworkCore",
             "Scuttlegen.Inspector",
             "Scuttlegen.Nats",
+            "Scuttlegen.Orleans",
             "Scuttlegen.Postgres",
             "Scuttlegen.Rooms",
             "Scuttlegen.Runtime",
@@ -94,6 +95,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
+    [InlineData("Scuttlegen.Orleans")]
     [InlineData("Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.S3")]
@@ -130,6 +132,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Streams", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.AspNetCore", "OpenTelemetry.Api.ProviderBuilderExtensions", "Scuttlegen.Inspector", "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.EntityFrameworkCore", "Microsoft.EntityFrameworkCore", "Scuttlegen.Rooms")]
+    [InlineData("Scuttlegen.Orleans", "Microsoft.Orleans.Runtime", "Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Postgres", "Npgsql", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Blazor", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Runtime")]
@@ -175,6 +178,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
+    [InlineData("Scuttlegen.Orleans")]
     [InlineData("Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.S3")]
@@ -209,6 +213,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Editors")]
     [InlineData("Scuttlegen.EntityFrameworkCore")]
     [InlineData("Scuttlegen.Nats")]
+    [InlineData("Scuttlegen.Orleans")]
     [InlineData("Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.S3")]

@@ -37,7 +37,7 @@ internal static class KilledHost
         await Console.In.ReadToEndAsync();
     }
 
-    private static async Task NumberAsync(Confirmed<Found, Site> found)
+    public static async Task NumberAsync(Confirmed<Found, Site> found)
     {
         var office = found.Services.GetRequiredService<Office>();
         var report = await office.Reports.SingleOrDefaultAsync(report => report.Key == found.Key)

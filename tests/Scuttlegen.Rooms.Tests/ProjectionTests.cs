@@ -104,6 +104,24 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         await ShowsAsync("harbour leak 0", "harbour rust 0");
     }
 
+    [Fact]
+    public async Task An_earlier_opening_cannot_write_its_older_state_although_the_later_one_has_changed_no_row()
+    {
+        await CreateDatabaseAsync("SQLite");
+        await StartAsync(Office.RowsOf);
+        var host = _company.Host.Parts;
+        var (earlier, later) = (host.Settings.Projections[0].Create("quay"), host.Settings.Projections[0].Create("quay"));
+        var withRust = Site.Initial with { Findings = [new("rust", "ann", 1, 0)] };
+        await WriteAsync(earlier, Site.Initial, updates: 1);
+        await WriteAsync(later, Site.Initial, updates: 3);
+        await Assert.ThrowsAnyAsync<DbUpdateException>(() => WriteAsync(earlier, withRust, updates: 2));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => WriteAsync(earlier, withRust, updates: 2));
+        await ShowsAsync();
+
+        Task WriteAsync(IRoomProjection<Site> projection, Site site, long updates) =>
+            host.InScopeAsync(services => projection.WriteAsync(site, updates, isResumed: false, services, Soon));
+    }
+
     [Theory]
     [InlineData("harbour", "have one key")]
     [InlineData("elsewhere", "names another room")]

@@ -3,7 +3,10 @@ using System.Net.WebSockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using Scuttlegen.Rooms.Tests.Instances;
+using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Sync;
+using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
 namespace Scuttlegen.Rooms.Tests;
@@ -24,11 +27,12 @@ public sealed partial class WallStore
 }
 
 /// <summary>Rooms whose state has no access control. Ordinary stores connect to them, without a sign-in.</summary>
-public sealed class WithoutUsersTests : IAsyncDisposable
+public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("scuttlegen-rooms-").FullName;
     private readonly ManualTime _time = new();
     private WebApplication? _application;
+    private Action<RoomsBuilder<Wall>>? _configure;
     private volatile Func<string, AccessRole?> _roleIn = static _ => AccessRole.Writer;
 
     private RoomHost<Wall> Host => _application!.Services.GetRequiredService<RoomHost<Wall>>();
@@ -94,6 +98,22 @@ public sealed class WithoutUsersTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Peers_of_two_instances_share_a_room()
+    {
+        var database = await server.CreateDatabaseAsync();
+        _configure = rooms => rooms.UsePostgres(database).JoinCluster(OwnServer.FindFreePort());
+        await StartAsync();
+        await using var first = _application!;
+        await using var ann = await ConnectAsync("ann", "hall");
+        await StartAsync();
+        await using var bob = await ConnectAsync("bob", "hall");
+        ann.Dispatch(new Scribbled("a"));
+        bob.Dispatch(new Scribbled("b"));
+        await Waiting.UntilAsync(() => ann.State.Text.Length == 2 && bob.State.Text.Length == 2);
+        await first.StopAsync(Soon);
+    }
+
+    [Fact]
     public async Task A_path_without_the_room_says_what_is_missing()
     {
         var mistake = await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync("/walls"));
@@ -104,10 +124,11 @@ public sealed class WithoutUsersTests : IAsyncDisposable
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
-        builder.Services.AddRoutingCore().AddSingleton<TimeProvider>(_time)
+        var rooms = builder.Services.AddRoutingCore().AddSingleton<TimeProvider>(_time)
             .AddRooms<WallStore, Wall>(WallStore.OpenAsync, o => o.UseEd25519(Path.Combine(_folder, "server.key")))
             .UseSqliteFolder(_folder)
             .Authorize((_, room, _) => Task.FromResult(_roleIn(room) is { } role ? new RoomAccess(role, "Anybody") : null));
+        _configure?.Invoke(rooms);
         _application = builder.Build();
         _application.MapRooms<Wall>(pattern);
         await _application.StartAsync();

@@ -24,14 +24,19 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
     private async Task AdmitAsync(HttpContext context, Admission admission)
     {
         var room = context.GetRouteValue(Parameter) as string ?? "";
-        AccessRole? role;
-        OpenRooms<TState>.Use? use;
+        var transport = new StreamTransport(new() { Referrals = false, TimeProvider = _parts.Time, LoggerFactory = _parts.Loggers });
+        await using var closing = transport.ConfigureAwait(false);
+        var dropped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Decision? decision;
+        ISeat? seat = null;
         try
         {
-            role = RoomMessage.IsName(room) ? await AuthorizeAsync(context, room, admission.Ended).ConfigureAwait(false) : null;
-            use = role is not null && await host.Rooms.ExistsAsync(room).ConfigureAwait(false)
-                ? await host.Rooms.UseAsync(room, isVisit: true, admission.Ended).ConfigureAwait(false)
-                : null;
+            decision = RoomMessage.IsName(room) ? await AuthorizeAsync(context, room, admission.Ended).ConfigureAwait(false) : null;
+            if (decision?.Access is not null && await host.Rooms.ExistsAsync(room).ConfigureAwait(false))
+            {
+                seat = await host.Router.EnterAsync(room, key: null, decision, transport, () => dropped.TrySetResult(), admission.Ended)
+                    .ConfigureAwait(false);
+            }
         }
         catch (Exception failure)
         {
@@ -43,26 +48,18 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
         }
 
         // A forbidden room looks like one that does not exist.
-        using (use)
+        if (seat is null)
         {
-            if (use is not null) await ServeAsync(context, admission, use.Room, role).ConfigureAwait(false);
-            else await WebSocketGate.RefuseAsync(context, StatusCodes.Status404NotFound, "There is no such room.").ConfigureAwait(false);
+            await WebSocketGate.RefuseAsync(context, StatusCodes.Status404NotFound, "There is no such room.").ConfigureAwait(false);
+            return;
         }
-    }
 
-    private async Task ServeAsync(HttpContext context, Admission admission, HostedRoom<TState> room, AccessRole? role)
-    {
-        var transport = new StreamTransport(new() { Referrals = false, TimeProvider = _parts.Time, LoggerFactory = _parts.Loggers });
-        await using var closing = transport.ConfigureAwait(false);
-        var dropped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var visitor = await room.Transport.AddAsync(transport, role == AccessRole.Writer, () => dropped.TrySetResult())
-            .ConfigureAwait(false);
-        await using var leaving = visitor.ConfigureAwait(false);
+        await using var leaving = seat.ConfigureAwait(false);
         var socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
         var closed = transport.AddConnection(socket.ToStream(), remote: admission.Remote).Closed;
 
         using var end = CancellationTokenSource.CreateLinkedTokenSource(admission.Ended);
-        var watching = WatchAccessAsync(context, room.Name, role, end.Token);
+        var watching = WatchAccessAsync(context, room, decision!.Access!.Role, end.Token);
         await Task.WhenAny(closed, dropped.Task, watching).ConfigureAwait(false);
         await end.CancelAsync().ConfigureAwait(false);
         await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -76,7 +73,7 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
         {
             try
             {
-                if (await AuthorizeAsync(context, room, end).ConfigureAwait(false) != role) return;
+                if ((await AuthorizeAsync(context, room, end).ConfigureAwait(false)).Access?.Role != role) return;
             }
             catch (Exception failure) when (!end.IsCancellationRequested)
             {
@@ -85,6 +82,6 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
         }
     }
 
-    private async Task<AccessRole?> AuthorizeAsync(HttpContext context, string room, CancellationToken cancellationToken) =>
-        (await _parts.AuthorizeAsync(new SignedInUser(default, context.User), room, cancellationToken).ConfigureAwait(false)).Access?.Role;
+    private Task<Decision> AuthorizeAsync(HttpContext context, string room, CancellationToken cancellationToken) =>
+        _parts.AuthorizeAsync(new SignedInUser(default, context.User), room, cancellationToken);
 }

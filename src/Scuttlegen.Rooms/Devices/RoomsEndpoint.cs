@@ -24,7 +24,7 @@ internal sealed class RoomsEndpoint<TState>(RoomHost<TState> host, ImmutableArra
 
     private async Task ServeAsync(HttpContext context, Admission admission, SignedInUser user)
     {
-        var session = new Session<TState>(host.Parts, host.Rooms, host.Sessions, user, admission.Remote);
+        var session = new Session<TState>(host, user, admission.Remote);
         try
         {
             if (!host.Sessions.TryAdd(user.Person, session))

@@ -32,11 +32,12 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private ITransportLink _link = null!;
     private volatile bool _isAccepted;
 
-    public Session(HostParts<TState> host, OpenRooms<TState> rooms, Sessions<TState> sessions, SignedInUser user, string remote)
+    public Session(RoomHost<TState> rooms, SignedInUser user, string remote)
     {
-        (_host, _sessions, _user, _remote) = (host, sessions, user, remote);
+        var host = rooms.Parts;
+        (_host, _sessions, _user, _remote) = (host, rooms.Sessions, user, remote);
         _transport = new StreamTransport(new() { Referrals = false, TimeProvider = host.Time, LoggerFactory = host.Loggers });
-        _rooms = new SessionRooms<TState>(host, rooms, this, user, _transport, _stop.Token);
+        _rooms = new SessionRooms<TState>(host, rooms.Rooms, rooms.Router, this, user, _transport, _stop.Token);
         _versions = host.Time.CreateTimer(_ => Add(SendVersionsAsync), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -45,11 +46,13 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
     public string Remote => _remote;
 
+    /// <summary>The secret with which the device's requests for files name this connection.</summary>
+    public string Ticket => Convert.ToHexStringLower(_challenge);
+
     /// <summary>Whether a ticket is that of this connection, and the host has accepted its device.</summary>
     public bool HasTicket(string ticket) =>
         _isAccepted && !_stop.IsCancellationRequested
-        && CryptographicOperations.FixedTimeEquals(
-            Encoding.ASCII.GetBytes(Convert.ToHexStringLower(_challenge)), Encoding.ASCII.GetBytes(ticket));
+        && CryptographicOperations.FixedTimeEquals(Encoding.ASCII.GetBytes(Ticket), Encoding.ASCII.GetBytes(ticket));
 
     /// <summary>Serves the device until its connection ends.</summary>
     /// <param name="stream">The WebSocket.</param>

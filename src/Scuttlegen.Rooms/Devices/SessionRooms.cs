@@ -7,6 +7,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class SessionRooms<TState>(
     HostParts<TState> host,
     OpenRooms<TState> rooms,
+    IRoomRouter<TState> router,
     Session<TState> session,
     SignedInUser user,
     StreamTransport transport,
@@ -16,7 +17,7 @@ internal sealed class SessionRooms<TState>(
     private const int FreeRefusals = 32;
     private static readonly TimeSpan RefusalDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly Dictionary<string, (OpenRooms<TState>.Use Use, RoomTransport.Visitor Visitor)> _open = [];
+    private readonly Dictionary<string, ISeat> _open = [];
 
     // The watched rooms, and whether the user may enter each.
     private readonly Dictionary<string, bool> _watched = [];
@@ -76,34 +77,18 @@ internal sealed class SessionRooms<TState>(
 
     private async Task<bool> TryEnterAsync(string room, Decision decision)
     {
-        if (_open.TryGetValue(room, out var entered))
-        {
-            var (now, _) = await entered.Use.Room.UpdateMemberAsync(session.Key, decision, stop).ConfigureAwait(false);
-            entered.Visitor.MayWrite = now?.Role == AccessRole.Writer;
-            return now is not null;
-        }
-
+        if (_open.TryGetValue(room, out var seat)) return await seat.UpdateAsync(decision, stop).ConfigureAwait(false);
         if (_open.Count == RoomMessage.MaxOpen) throw new IOException($"The device has {RoomMessage.MaxOpen} rooms open already.");
-        var use = await rooms.UseAsync(room, isVisit: true, stop).ConfigureAwait(false);
-        try
-        {
-            var (access, _) = await use.Room.UpdateMemberAsync(session.Key, decision, stop).ConfigureAwait(false);
-            if (access is null) return false;
-            var visitor = await use.Room.Transport.AddAsync(transport, access.Role == AccessRole.Writer, session.End).ConfigureAwait(false);
-            _open.Add(room, (use, visitor));
-            session.Send(RoomMessageType.Opened, room, use.Room.Genesis.Bytes);
-            return true;
-        }
-        finally
-        {
-            if (!_open.ContainsKey(room)) use.Dispose();
-        }
+        seat = await router.EnterAsync(room, session.Key, decision, transport, session.End, stop).ConfigureAwait(false);
+        if (seat is null) return false;
+        _open.Add(room, seat);
+        session.Send(RoomMessageType.Opened, room, seat.Genesis.Bytes);
+        return true;
     }
 
     private async Task LeaveAsync(string room)
     {
-        if (!_open.Remove(room, out var entered)) return;
-        using (entered.Use) await entered.Visitor.DisposeAsync().ConfigureAwait(false);
+        if (_open.Remove(room, out var seat)) await seat.DisposeAsync().ConfigureAwait(false);
     }
 
     private async Task WatchAsync(string room)

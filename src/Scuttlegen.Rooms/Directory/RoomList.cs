@@ -14,8 +14,15 @@ namespace Scuttlegen.Rooms;
 internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, long Due, long Updates, bool Resumes, long Epoch);
 
 /// <summary>The rooms of a host. A room is <em>due</em> if it may have unfinished work; the host then opens it by itself.</summary>
-internal sealed class RoomList(Database database)
+/// <param name="database">The database.</param>
+/// <param name="build">Identifies the projections of this instance.</param>
+internal sealed class RoomList(Database database, string build)
 {
+    /// <summary>Names this instance as the <em>holder</em> of its open rooms; empty if it is the only one.</summary>
+    public string Instance { get; set; } = "";
+
+    public static KeyNotFoundException NotFound(string name) => new($"There is no room '{name}'. Create it with CreateAsync.");
+
     public static byte[] NewVersion() => RandomNumberGenerator.GetBytes(16);
 
     /// <summary>Lets each room pause when it is next open, as one does that has lost updates.</summary>
@@ -30,27 +37,35 @@ internal sealed class RoomList(Database database)
         NewVersion(),
         isDue ? 1 : 0).ConfigureAwait(false) > 0;
 
+    public async Task<Genesis?> FindGenesisAsync(string name) => (await database.QueryAsync(
+        "SELECT genesis FROM room WHERE name = @0", static row => Genesis.FromBytes((byte[])row[0]), name).ConfigureAwait(false))
+        .SingleOrDefault();
+
     /// <summary>Marks a room as due, and gives it a version that nobody has heard. Both stay if the process is killed.</summary>
     public async Task<ListedRoom> BeginOpeningAsync(string name)
     {
         var version = (await database.FindVersionAsync(name).ConfigureAwait(false))!;
         var rooms = await database.QueryAsync(
             """
-            UPDATE room SET due = due + 1, epoch = epoch + 1, version = @1 WHERE name = @0
+            UPDATE room SET due = due + 1, epoch = epoch + 1, version = @1, holder = @2 WHERE name = @0
             RETURNING genesis, due, updates, resumes, epoch
             """,
             row => new ListedRoom(
                 name, Genesis.FromBytes((byte[])row[0]), version, row.GetInt64(1), row.GetInt64(2), row.GetBoolean(3), row.GetInt64(4)),
             name,
-            NewVersion()).ConfigureAwait(false);
+            NewVersion(),
+            Instance).ConfigureAwait(false);
         return rooms[0];
     }
 
-    /// <summary>Stores what a room had at its closing. It stays due if it is not done, or if it was marked again meanwhile.</summary>
+    /// <summary>
+    /// Stores what a room had at its closing. It stays due if it is not done, if it was marked again meanwhile, or if an instance with
+    /// other projections has started since this one.
+    /// </summary>
     public Task NoteClosedAsync(ListedRoom room, byte[] version, long updates, bool isDone) => database.ExecuteAsync(
         """
-        UPDATE room
-        SET version = @2, updates = CASE WHEN updates < @3 THEN @3 ELSE updates END, due = CASE WHEN @4 AND due = @5 THEN 0 ELSE due END
+        UPDATE room SET version = @2, holder = '', updates = CASE WHEN updates < @3 THEN @3 ELSE updates END,
+          due = CASE WHEN @4 AND due = @5 AND @6 = (SELECT build FROM host) THEN 0 ELSE due END
         WHERE name = @0 AND epoch = @1
         """,
         room.Name,
@@ -58,7 +73,8 @@ internal sealed class RoomList(Database database)
         version,
         updates,
         isDone,
-        room.Due);
+        room.Due,
+        build);
 
     /// <summary>Lets each room resume when it is next open. That is soon, or the consent would cover later changes too.</summary>
     public Task ResumeAllAsync() => database.ExecuteAsync("UPDATE room SET resumes = TRUE, due = due + 1");
@@ -70,12 +86,19 @@ internal sealed class RoomList(Database database)
     public Task<List<string>> FindNamesAsync(string after, int count) => database.QueryAsync(
         "SELECT name FROM room WHERE name > @0 ORDER BY name LIMIT @1", static row => row.GetString(0), after, count);
 
-    /// <summary>The next due rooms after a name.</summary>
-    public Task<List<string>> FindDueAsync(string after, int count) => database.QueryAsync(
-        "SELECT name FROM room WHERE due > 0 AND name > @0 ORDER BY name LIMIT @1", static row => row.GetString(0), after, count);
+    /// <summary>The next due rooms after a name, apart from those of running instances. An abandoned room's holder is gone.</summary>
+    public Task<List<(string Name, bool IsAbandoned)>> FindDueAsync(
+        string after, int count, params string[] running) => database.QueryAsync(
+        $"""
+        SELECT name, holder NOT IN ('', @2) FROM room
+        WHERE due > 0 AND name > @0 {string.Concat(running.Select(static (_, index) => $"AND holder <> @{index + 3} "))}
+        ORDER BY name LIMIT @1
+        """,
+        static row => (row.GetString(0), row.GetBoolean(1)),
+        [after, count, Instance, .. running]);
 
     /// <summary>Marks all rooms as due if other projections, or other code, have run before.</summary>
-    public Task NoteProjectionsAsync(string build) => database.InTransactionAsync([], async connection =>
+    public Task NoteProjectionsAsync() => database.InTransactionAsync([], async connection =>
         await connection.ExecuteAsync("UPDATE host SET build = @0 WHERE build <> @0", build).ConfigureAwait(false) > 0 && build.Length > 0
             ? await connection.ExecuteAsync("UPDATE room SET due = due + 1").ConfigureAwait(false)
             : 0);

@@ -19,7 +19,7 @@ internal sealed class SqliteFolder : Database
     private const int ApplicationId = 0x5363726D, FormatVersion = 1;
 
     // due counts the reasons why a room may have unfinished work. updates is the most that the room had at a closing. epoch counts its
-    // openings. The package Scuttlegen.Postgres has the same tables.
+    // openings, and holder names the instance that has it open. The package Scuttlegen.Postgres has the same tables.
     private const string Schema = """
         CREATE TABLE host (id INTEGER PRIMARY KEY CHECK (id = 1), build TEXT NOT NULL) STRICT;
         INSERT INTO host VALUES (1, '');
@@ -30,7 +30,8 @@ internal sealed class SqliteFolder : Database
           due INTEGER NOT NULL,
           updates INTEGER NOT NULL DEFAULT 0,
           resumes INTEGER NOT NULL DEFAULT 0,
-          epoch INTEGER NOT NULL DEFAULT 0
+          epoch INTEGER NOT NULL DEFAULT 0,
+          holder TEXT NOT NULL DEFAULT ''
         ) STRICT, WITHOUT ROWID;
         CREATE INDEX due_room ON room (name) WHERE due > 0;
         CREATE TABLE person (id BLOB PRIMARY KEY, claims BLOB NOT NULL, removed_at INTEGER) STRICT, WITHOUT ROWID;

@@ -15,7 +15,9 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
     {
         using var timer = new PeriodicTimer(Interval, host.Parts.Time);
         while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
-            await TryAsync(room: null, () => CollectAsync(stop), stop).ConfigureAwait(false);
+        {
+            if (host.Router.CollectsFiles) await TryAsync(room: null, () => CollectAsync(stop), stop).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Does all that is due.</summary>
@@ -42,10 +44,9 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
         var version = (await host.Rooms.FindVersionAsync(scan.Room).ConfigureAwait(false))!;
         if (scan.HasExpired || !scan.Version.AsSpan().SequenceEqual(version))
         {
-            using var use = await host.Rooms.UseAsync(scan.Room, isVisit: false, stop).ConfigureAwait(false);
-            var named = await use.Room.FindFilesAsync(stop).ConfigureAwait(false);
+            var (named, isQuiet) = await host.Router.FindFilesAsync(scan.Room, stop).ConfigureAwait(false);
             if (named is not null) await files.List.NoteScanAsync(scan.Room, version, named, files.Limits, began).ConfigureAwait(false);
-            else if (!use.Room.IsQuiet) return;
+            else if (!isQuiet) return;
         }
 
         await files.List.PlanScanAsync(scan.Room, began + FileScan.IntervalSeconds).ConfigureAwait(false);

@@ -141,12 +141,13 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
     }
 
     private async Task<bool> NeedsSignInAsync(HttpContext context, SignedInUser user) =>
-        await host.Parts.Devices.NeedsFreshSignInAsync(user).ConfigureAwait(false) && !IsConnected(context, user);
+        await host.Parts.Devices.NeedsFreshSignInAsync(user).ConfigureAwait(false)
+        && !await IsConnectedAsync(context, user).ConfigureAwait(false);
 
     /// <summary>Whether the request comes from a device that has proved its key, and is not removed.</summary>
-    private bool IsConnected(HttpContext context, SignedInUser user) =>
+    private async Task<bool> IsConnectedAsync(HttpContext context, SignedInUser user) =>
         context.Request.Headers[RoomMessage.TicketHeader] is [{ } ticket]
-        && host.Sessions.Of(user.Person).Exists(session => session.HasTicket(ticket));
+        && await host.Router.HasTicketAsync(user.Person, ticket).ConfigureAwait(false);
 
     private sealed record FileRequest(HttpContext Context, HostFiles Files, string Room, Attachment File, PeerId? Person, int Piece)
     {

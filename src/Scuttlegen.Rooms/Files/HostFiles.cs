@@ -49,7 +49,11 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
     {
         if (await list.FindAsync(room, file).ConfigureAwait(false) != FileState.Reserved) return false;
         await storage.WriteValueAsync(KeyOf(room, file, piece), bytes).ConfigureAwait(false);
-        return true;
+
+        // A deletion on another instance has not waited for this write.
+        if (await list.FindAsync(room, file).ConfigureAwait(false) == FileState.Reserved) return true;
+        await storage.DeleteValueAsync(KeyOf(room, file, piece)).ConfigureAwait(false);
+        return false;
     });
 
     /// <summary>Deletes the pieces of a file that the list has marked.</summary>

@@ -10,7 +10,7 @@ internal sealed class HostParts<TState> : IDisposable
     private readonly ISigner _signer;
     private int _rechecks;
 
-    /// <exception cref="InvalidOperationException">A setting is missing.</exception>
+    /// <exception cref="InvalidOperationException">A setting is missing, or the key is not that of the rooms.</exception>
     /// <exception cref="IOException">The database or the key cannot be opened.</exception>
     public HostParts(RoomSettings<TState> settings, IServiceProvider services)
     {
@@ -26,11 +26,20 @@ internal sealed class HostParts<TState> : IDisposable
 
         // The application is starting, and must not go on without its database.
         Database = settings.OpenDatabase(services).GetAwaiter().GetResult();
-        (Rooms, Devices) = (new RoomList(Database), new DeviceList(Database));
+        (Rooms, Devices) = (new RoomList(Database, settings.ProjectionBuild), new DeviceList(Database));
         Files = settings.CreateFileStorage is { } create
             ? new HostFiles(new FileList(Database), create(), settings.FileLimits, Time)
             : null;
-        Rooms.NoteProjectionsAsync(settings.ProjectionBuild).GetAwaiter().GetResult();
+        try
+        {
+            CheckKeyAsync().GetAwaiter().GetResult();
+            Rooms.NoteProjectionsAsync().GetAwaiter().GetResult();
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
     }
 
     /// <summary>How long an answer of <c>Authorize</c> holds.</summary>
@@ -89,6 +98,14 @@ internal sealed class HostParts<TState> : IDisposable
     {
         Database.Dispose();
         lock (_signer) _signer.Dispose();
+    }
+
+    /// <summary>A missing key file is created. An instance with such a key would make rooms that no other one can open.</summary>
+    private async Task CheckKeyAsync()
+    {
+        if (!Settings.HasOwner || await Rooms.FindNamesAsync("", 1).ConfigureAwait(false) is not [var first]) return;
+        if ((await Rooms.FindGenesisAsync(first).ConfigureAwait(false))!.Owner is var owner && owner != Key)
+            throw new InvalidOperationException($"The rooms belong to the key {owner}, but the host has {Key}. Give it their key.");
     }
 }
 

@@ -44,8 +44,9 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.WhenAll(
+        _host.Router.RunAsync(stoppingToken),
         PollAsync(stoppingToken),
-        new Sweeper<TState>(_host.Parts, _host.Rooms).RunAsync(stoppingToken),
+        new Sweeper<TState>(_host.Parts, _host.Rooms, _host.Router).RunAsync(stoppingToken),
         _host.Parts.Files is { } files ? new FileCollector<TState>(_host, files).RunAsync(stoppingToken) : Task.CompletedTask);
 
     private async Task PollAsync(CancellationToken stop)
@@ -57,7 +58,7 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
             {
                 (await _host.Parts.Database.PollAsync().WaitAsync(stop).ConfigureAwait(false)).ForEach(_host.Sessions.NoteChanged);
             }
-            catch (IOException failure)
+            catch (Exception failure) when (!stop.IsCancellationRequested)
             {
                 _host.Parts.Logger.PollFailed(failure);
             }

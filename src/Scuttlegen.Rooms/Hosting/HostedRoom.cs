@@ -112,9 +112,6 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
         return IsQuiet ? files : null;
     }
 
-    /// <inheritdoc cref="StoreHost{TState}.Decrypt"/>
-    public Stream OpenFile(AttachmentPieces pieces, IDisposable owned) => Decrypt(pieces, owned);
-
     /// <summary>Lets the authority and the projections go on, although the room may have lost updates.</summary>
     public async Task ResumeAsync(CancellationToken cancellationToken)
     {

@@ -1,9 +1,19 @@
 namespace Scuttlegen.Rooms;
 
+/// <summary>The open rooms of this instance, whatever their state.</summary>
+internal interface IOpenRooms
+{
+    /// <summary>Whether a room is open, or about to open or close.</summary>
+    bool Contains(string name);
+
+    /// <summary>Closes a room if it is open, even if it is in use.</summary>
+    Task CloseAsync(string name);
+}
+
 /// <summary>Opens rooms when they are used, and closes them when they are idle. All members may be called from any thread.</summary>
 /// <param name="host">The host.</param>
-/// <param name="changed">Gets the name of a room after each write.</param>
-internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> changed)
+/// <param name="sessions">Hears of each write.</param>
+internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState> sessions) : IOpenRooms
 {
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1), LastRetry = TimeSpan.FromMinutes(5);
 
@@ -42,7 +52,6 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
         }
     }
 
-    /// <summary>Whether a room is open, or about to open or close.</summary>
     public bool Contains(string name)
     {
         lock (_gate) return _slots.ContainsKey(name);
@@ -61,7 +70,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
             : host.Database.FindVersionAsync(name);
 
     public async Task<bool> ExistsAsync(string name) =>
-        Find(name) is not null || await host.Database.FindVersionAsync(name).ConfigureAwait(false) is not null;
+        Find(name) is not null || (RoomMessage.IsName(name) && await FindVersionAsync(name).ConfigureAwait(false) is not null);
 
     /// <summary>Opens a room if it is closed. It stays open until the result is disposed.</summary>
     /// <param name="name">The room.</param>
@@ -71,8 +80,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
     /// <exception cref="IOException">Too many rooms are in use, or this one has failed a short time ago.</exception>
     public async Task<Use> UseAsync(string name, bool isVisit, CancellationToken cancellationToken)
     {
-        if (!await ExistsAsync(name).ConfigureAwait(false))
-            throw new KeyNotFoundException($"There is no room '{name}'. Create it with CreateAsync.");
+        if (!await ExistsAsync(name).ConfigureAwait(false)) throw RoomList.NotFound(name);
         while (true)
         {
             var (slot, closing) = Take(name, isVisit);
@@ -105,6 +113,11 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
                 if (overdue >= Patience || (overdue >= TimeSpan.Zero && slot.Room!.IsDone)) Close(slot);
             }
         }
+    }
+
+    public Task CloseAsync(string name)
+    {
+        lock (_gate) return _slots.TryGetValue(name, out var slot) ? Close(slot) : Task.CompletedTask;
     }
 
     /// <summary>Closes all rooms, and opens no more.</summary>
@@ -158,7 +171,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Action<string> c
     {
         try
         {
-            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, changed).ConfigureAwait(false);
+            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged).ConfigureAwait(false);
             lock (_gate) (slot.Room, slot.UsedAt) = (room, host.Time.GetTimestamp());
             _ = CloseAfterFailureAsync(slot, room);
             return room;

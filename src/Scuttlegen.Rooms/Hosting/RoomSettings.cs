@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Security.Claims;
+using Scuttlegen.Runtime;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
@@ -7,8 +8,11 @@ namespace Scuttlegen.Rooms;
 /// <summary>What the application has told a <see cref="RoomsBuilder{TState}"/>.</summary>
 /// <param name="Open">Opens a store.</param>
 /// <param name="Configure">Sets the host's key, and other options of all rooms.</param>
+/// <param name="CreateTable">Creates the codecs of the store.</param>
 internal sealed record RoomSettings<TState>(
-    Func<Func<StoreOptions, StoreOptions>, CancellationToken, Task<Store<TState>>> Open, Func<StoreOptions, StoreOptions> Configure)
+    Func<Func<StoreOptions, StoreOptions>, CancellationToken, Task<Store<TState>>> Open,
+    Func<StoreOptions, StoreOptions> Configure,
+    Func<ReplayTable<TState>> CreateTable)
 {
     private readonly PropertyInfo? _access = Array.Find(
         typeof(TState).GetProperties(BindingFlags.Public | BindingFlags.Instance),

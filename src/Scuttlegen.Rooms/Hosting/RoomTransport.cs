@@ -20,7 +20,7 @@ internal sealed class RoomTransport : ITransport
     /// <param name="mayWrite">Whether the room takes updates from it.</param>
     /// <param name="dropped">Called if the room can no longer serve the connection.</param>
     /// <exception cref="ObjectDisposedException">The room is closed.</exception>
-    public async Task<Visitor> AddAsync(StreamTransport connection, bool mayWrite, Action dropped)
+    public async Task<Visitor> AddAsync(ITransport connection, bool mayWrite, Action dropped)
     {
         var (store, self, receiver) = _joined!.Value;
         var visitor = new Visitor(this, receiver, dropped) { MayWrite = mayWrite };

@@ -36,6 +36,12 @@ internal static partial class RoomsLog
         4110, LogLevel.Warning, "The database was restored, or replaced by a standby. All rooms pause until ResumeAsync is called.")]
     public static partial void DatabaseRestored(this ILogger logger);
 
+    [LoggerMessage(4111, LogLevel.Warning, "The instance {Instance} has not answered. It is asked again until it is given up.")]
+    public static partial void InstanceNotAnswering(this ILogger logger, Exception exception, string instance);
+
+    [LoggerMessage(4112, LogLevel.Warning, "Frames for the instance {Instance} were lost. Their devices connect again.")]
+    public static partial void FramesNotRelayed(this ILogger logger, Exception exception, string instance);
+
     [LoggerMessage(4120, LogLevel.Error, "Unused files were not deleted. It is tried again. The room, if any, is '{Room}'.")]
     public static partial void FilesNotCollected(this ILogger logger, Exception exception, string? room);
 

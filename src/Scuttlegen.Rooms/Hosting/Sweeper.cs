@@ -1,7 +1,7 @@
 namespace Scuttlegen.Rooms;
 
 /// <summary>Closes idle rooms, and opens those with unfinished work: after a crash, a removed device, or a changed projection.</summary>
-internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> rooms)
+internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> rooms, IRoomRouter<TState> router)
 {
     private const int MostRoomsAtOnce = 32;
 
@@ -39,18 +39,18 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
 
         // All open rooms are due, so read far enough to get past them.
         var limit = rooms.Count + _sweptAt.Count + MostRoomsAtOnce;
-        var due = (await host.Rooms.FindDueAsync(_last, limit).ConfigureAwait(false))
-            .Where(name => !rooms.Contains(name) && !_sweptAt.ContainsKey(name));
+        var others = await router.FindOtherInstancesAsync(stop).ConfigureAwait(false);
+        var due = (await host.Rooms.FindDueAsync(_last, limit, others).ConfigureAwait(false))
+            .Where(room => !rooms.Contains(room.Name) && (room.IsAbandoned || !_sweptAt.ContainsKey(room.Name)))
+            .Select(static room => room.Name);
         var chosen = due.Take(Math.Min(MostRoomsAtOnce, host.Settings.MaxOpen - rooms.Count)).ToList();
         _last = chosen.LastOrDefault("");
         foreach (var name in chosen)
         {
             // A room that fails to open is logged and listed where it opens.
-            var opening = rooms.UseAsync(name, isVisit: false, stop);
-            await ((Task)opening).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (!opening.IsCompletedSuccessfully) continue;
-            (await opening.ConfigureAwait(false)).Dispose();
-            _sweptAt[name] = host.Time.GetTimestamp();
+            var opening = router.WakeAsync(name, stop);
+            await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (opening.IsCompletedSuccessfully) _sweptAt[name] = host.Time.GetTimestamp();
         }
     }
 }

@@ -55,7 +55,8 @@ public sealed class LogTests(PostgreSqlServer server) : IAsyncLifetime
 
         Assert.Single(await later.ReadAsync().ToListAsync());
         Assert.Equal(["kept"], await later.ListKeysAsync(""));
-        Assert.Equal((0, null, 0), ((await later.ReadProofsAsync()).Count, await later.ReadCutAsync(), (await later.ReadStateAsync()).Length));
+        Assert.Empty(await later.ReadProofsAsync());
+        Assert.Equal((null, 0), (await later.ReadCutAsync(), (await later.ReadStateAsync()).Length));
 
         // An opening that was frozen before it reached its log does not take it back.
         await earlier.DisposeAsync();
@@ -88,6 +89,27 @@ public sealed class LogTests(PostgreSqlServer server) : IAsyncLifetime
         await Assert.ThrowsAsync<IOException>(() => Task.WhenAll(appends));
         Assert.Same(appends[5], Assert.Single(appends, static append => append.IsFaulted));
         Assert.Equal([1L, 8L], await RunSqlAsync(_address, "SELECT count(*) FROM scuttlegen.batch GROUP BY xmin::text ORDER BY 1"));
+    }
+
+    [Fact]
+    public async Task Neither_an_earlier_opening_nor_an_earlier_build_says_that_a_room_is_done()
+    {
+        var (old, next) = (new RoomList(_database, "1") { Instance = "old" }, new RoomList(_database, "2") { Instance = "next" });
+        await old.AddAsync("harbour", Genesis.Create(Author.Peer), isDue: false);
+        await next.NoteProjectionsAsync();
+        await CloseAsync(old, await old.BeginOpeningAsync("harbour"));
+        Assert.Equal([("harbour", false)], await next.FindDueAsync("", 9));
+        await CloseAsync(next, await next.BeginOpeningAsync("harbour"));
+        Assert.Empty(await next.FindDueAsync("", 9));
+
+        var frozen = await next.BeginOpeningAsync("harbour");
+        await CloseAsync(next, await next.BeginOpeningAsync("harbour"));
+        await old.BeginOpeningAsync("harbour");
+        await CloseAsync(next, frozen);
+        Assert.Empty(await next.FindDueAsync("", 9, running: "old"));
+        Assert.Equal([("harbour", true)], await next.FindDueAsync("", 9));
+
+        static Task CloseAsync(RoomList rooms, ListedRoom room) => rooms.NoteClosedAsync(room, room.Version, updates: 0, isDone: true);
     }
 
     [Fact]

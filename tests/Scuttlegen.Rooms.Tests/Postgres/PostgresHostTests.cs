@@ -92,6 +92,15 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_host_with_another_key_does_not_start()
+    {
+        await _company.StartAsync("harbour");
+        await using var other = new Company { Database = _database };
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => other.StartAsync());
+        Assert.Contains("Give it their key", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task No_row_keeps_what_a_cut_forgets()
     {
         await _company.StartAsync("harbour");
@@ -106,7 +115,8 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
         async Task<List<object>> FindSecretAsync() => await RunSqlAsync(_database, $"""
             SET xmlbinary = hex;
             SELECT tablename::text FROM pg_tables WHERE schemaname = 'scuttlegen'
-            AND query_to_xml('TABLE scuttlegen.' || tablename, true, false, '')::text LIKE '%{Convert.ToHexString("a secret"u8)}%' ORDER BY 1
+            AND query_to_xml('TABLE scuttlegen.' || tablename, true, false, '')::text LIKE '%{Convert.ToHexString("a secret"u8)}%'
+            ORDER BY 1
             """);
     }
 

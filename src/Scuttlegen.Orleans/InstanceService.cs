@@ -1,0 +1,121 @@
+using Microsoft.Extensions.Logging;
+using Orleans.Runtime;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Answers the other instances from the rooms and connections of this one.</summary>
+internal sealed class InstanceService<TState>(
+    GrainId id, Silo silo, ILoggerFactory loggers, HostParts<TState> host, LocalRouter<TState> local, Relay relay)
+    : GrainService(id, silo, loggers), IInstance
+{
+    private readonly RoomCodec<TState> _codec = new(host.Settings.CreateTable());
+
+    public Task DeliverAsync(SiloAddress from, Parcel[] parcels) => Task.Run(() => relay.Deliver(from, parcels));
+
+    public Task<(byte[] Genesis, byte[] Store, byte[] Self)?> EnterAsync(
+        SiloAddress from, Guid seat, string room, byte[]? key, byte[] person, byte[] claims)
+    {
+        var connection = new RemoteConnection(relay, seat, from, room, SignedInUser.FromBytes(new PeerId(person), claims));
+        relay.Add(connection);
+        return RunAsync<(byte[], byte[], byte[])?>(async () =>
+        {
+            try
+            {
+                var decision = await host.AuthorizeAsync(connection.User, room, CancellationToken.None).ConfigureAwait(false);
+                PeerId? device = key is null ? null : new PeerId(key);
+                var entered = await local.EnterAsync(room, device, decision, connection, connection.Drop, default).ConfigureAwait(false);
+                if (entered is null) return null;
+                _ = connection.HoldAsync(entered);
+                return (entered.Genesis.Bytes.ToArray(), connection.Joined.Store.ToBytes(), connection.Joined.Self.ToBytes());
+            }
+            finally
+            {
+                if (connection.Seat is null) relay.Remove(connection);
+            }
+        });
+    }
+
+    public Task<bool> UpdateSeatAsync(Guid seat) => RunAsync(async () =>
+    {
+        if (relay.Find(seat) is not RemoteConnection { Seat: { } entered } connection) throw new IOException("The room has closed.");
+        var decision = await host.AuthorizeAsync(connection.User, connection.Room, CancellationToken.None).ConfigureAwait(false);
+        return await entered.UpdateAsync(decision, CancellationToken.None).ConfigureAwait(false);
+    });
+
+    public Task<byte[]> ReadAsync(string room, CancellationToken cancellationToken) =>
+        RunAsync(async () => _codec.WriteState(await local.ReadAsync(room, cancellationToken).ConfigureAwait(false)), cancellationToken);
+
+    public Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchAsync(
+        string room, string kind, byte[] action, CancellationToken cancellationToken) => RunAsync<(int, string?, string?, string?)?>(
+        async () => await local.DispatchAsync(room, _codec.ReadAction(kind, action), cancellationToken).ConfigureAwait(false) is { } cause
+            ? ((int)cause.Reason, cause.Kind, cause.DecidedBy, cause.Detail)
+            : null,
+        cancellationToken);
+
+    public Task<((long Number, long Updates, long Bytes, DateTimeOffset Made)? Cut, string? Refusal)> CutAsync(
+        string room, (TimeSpan OlderThan, TimeSpan Remember, bool GiveUpUnreadable)? options, CancellationToken cancellationToken) =>
+        RunAsync<((long, long, long, DateTimeOffset)?, string?)>(
+            async () =>
+            {
+                try
+                {
+                    var asked = options is var (olderThan, remember, givesUp)
+                        ? new CutOptions { OlderThan = olderThan, Remember = remember, GiveUpUnreadable = givesUp }
+                        : null;
+                    var cut = await local.CutAsync(room, asked, cancellationToken).ConfigureAwait(false);
+                    return (cut is null ? null : (cut.Number, cut.Updates, cut.Bytes, cut.Made), null);
+                }
+                catch (CutRefusedException refusal)
+                {
+                    return (null, refusal.Message);
+                }
+            },
+            cancellationToken);
+
+    public Task<(string[]? Files, bool IsQuiet)> FindFilesAsync(string room, CancellationToken cancellationToken) => RunAsync(
+        async () =>
+        {
+            var (files, isQuiet) = await local.FindFilesAsync(room, cancellationToken).ConfigureAwait(false);
+            return (files?.Select(static file => file.ToString()).ToArray(), isQuiet);
+        },
+        cancellationToken);
+
+    public Task WakeAsync(string room, CancellationToken cancellationToken) =>
+        RunAsync(() => local.WakeAsync(room, cancellationToken), cancellationToken);
+
+    public Task RemoveDeviceAsync(byte[] person, byte[] key) => RunAsync(() => local.RemoveDeviceAsync(new(person), new(key)));
+
+    public Task RecheckAsync(byte[] person) => RunAsync(() => local.RecheckAsync(new(person)));
+
+    public Task ResumeAsync(CancellationToken cancellationToken) => RunAsync(() => local.ResumeAsync(cancellationToken), cancellationToken);
+
+    public Task<bool> HasTicketAsync(byte[] person, string ticket) => local.HasTicketAsync(new(person), ticket);
+
+    private static Task<bool> RunAsync(Func<Task> work, CancellationToken cancellationToken = default) => RunAsync(
+        async () =>
+        {
+            await work().ConfigureAwait(false);
+            return true;
+        },
+        cancellationToken);
+
+    /// <summary>Leaves the one thread of this service. Orleans sends only exceptions of .NET, so others become the nearest.</summary>
+    private static async Task<T> RunAsync<T>(Func<Task<T>> work, CancellationToken cancellationToken = default)
+    {
+        try
+        {
+            return await Task.Run(work, cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw failure switch
+            {
+                KeyNotFoundException => new KeyNotFoundException(failure.Message),
+                ArgumentException => new ArgumentException(failure.Message),
+                InvalidOperationException and not (ObjectDisposedException or StoreFaultedException) =>
+                    new InvalidOperationException(failure.Message),
+                _ => new IOException($"{failure.GetType().Name} on the room's instance: {failure.Message}"),
+            };
+        }
+    }
+}

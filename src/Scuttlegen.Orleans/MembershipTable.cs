@@ -1,0 +1,86 @@
+using System.Data.Common;
+using System.Globalization;
+using Orleans;
+using Orleans.Runtime;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Keeps the membership of Orleans in the host's schema. Orleans' own provider for PostgreSQL needs scripts that its package does not hold.
+/// Each change raises the version of the table, so that version also serves as the tag of each row.
+/// </summary>
+internal sealed class MembershipTable(Database database) : IMembershipTable
+{
+    private const string Raise = "UPDATE membership SET version = @0 WHERE version = @1";
+    private const string Exists = "EXISTS (SELECT FROM silo WHERE address = @2)";
+
+    // The host has created the tables.
+    public Task InitializeMembershipTable(bool tryInitTableVersion) => Task.CompletedTask;
+
+    public Task DeleteMembershipTableEntries(string clusterId) => database.ExecuteAsync("DELETE FROM silo");
+
+    public Task CleanupDefunctSiloEntries(DateTimeOffset beforeDate) => database.ExecuteAsync(
+        "DELETE FROM silo WHERE status = @0 AND greatest(started_at, alive_at) < @1 AND @1 > ALL (suspected_at)",
+        (int)SiloStatus.Dead,
+        beforeDate.UtcDateTime);
+
+    public Task<MembershipTableData> ReadRow(SiloAddress key) => ReadAsync("address = @0", key.ToParsableString());
+
+    public Task<MembershipTableData> ReadAll() => ReadAsync("true");
+
+    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion) => WriteAsync(
+        $"WITH raised AS ({Raise} AND NOT {Exists} RETURNING 1) INSERT INTO silo SELECT @2, @3, @4, @5, @6, @7, @8, @9, @10 FROM raised",
+        entry,
+        tableVersion);
+
+    public Task<bool> UpdateRow(MembershipEntry entry, string etag, TableVersion tableVersion) => WriteAsync(
+        $"""
+        WITH raised AS ({Raise} AND {Exists} RETURNING 1)
+        UPDATE silo SET status = @3, alive_at = greatest(alive_at, @8), suspected_by = @9, suspected_at = @10 FROM raised WHERE address = @2
+        """,
+        entry,
+        tableVersion);
+
+    public Task UpdateIAmAlive(MembershipEntry entry) => database.ExecuteAsync(
+        "UPDATE silo SET alive_at = @1 WHERE address = @0", entry.SiloAddress.ToParsableString(), InUtc(entry.IAmAliveTime));
+
+    private static DateTime InUtc(DateTime time) => DateTime.SpecifyKind(time, DateTimeKind.Utc);
+
+    private static MembershipEntry ReadEntry(DbDataReader row) => new()
+    {
+        SiloAddress = SiloAddress.FromParsableString(row.GetString(1)),
+        Status = (SiloStatus)row.GetInt32(2),
+        SiloName = row.GetString(3),
+        HostName = row.GetString(4),
+        ProxyPort = row.GetInt32(5),
+        StartTime = row.GetDateTime(6),
+        IAmAliveTime = row.GetDateTime(7),
+        SuspectTimes =
+            [.. row.GetFieldValue<string[]>(8).Select(SiloAddress.FromParsableString).Zip(row.GetFieldValue<DateTime[]>(9), Tuple.Create)],
+    };
+
+    private async Task<MembershipTableData> ReadAsync(string condition, params object[] values)
+    {
+        var rows = await database.QueryAsync(
+            $"SELECT version, silo.* FROM membership LEFT JOIN silo ON {condition}",
+            static row => (Version: row.GetInt32(0), Entry: row.IsDBNull(1) ? null : ReadEntry(row)),
+            values).ConfigureAwait(false);
+        var tag = rows[0].Version.ToString(CultureInfo.InvariantCulture);
+        var entries = rows.Select(static row => row.Entry).OfType<MembershipEntry>();
+        return new([.. entries.Select(entry => Tuple.Create(entry, tag))], new TableVersion(rows[0].Version, tag));
+    }
+
+    private async Task<bool> WriteAsync(string sql, MembershipEntry entry, TableVersion version) => await database.ExecuteAsync(
+        sql,
+        version.Version,
+        int.Parse(version.VersionEtag, CultureInfo.InvariantCulture),
+        entry.SiloAddress.ToParsableString(),
+        (int)entry.Status,
+        entry.SiloName,
+        entry.HostName,
+        entry.ProxyPort,
+        InUtc(entry.StartTime),
+        InUtc(entry.IAmAliveTime),
+        (entry.SuspectTimes ?? []).Select(static vote => vote.Item1.ToParsableString()).ToArray(),
+        (entry.SuspectTimes ?? []).Select(static vote => InUtc(vote.Item2)).ToArray()).ConfigureAwait(false) > 0;
+}

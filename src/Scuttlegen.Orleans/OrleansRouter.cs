@@ -1,0 +1,143 @@
+using Orleans;
+using Orleans.Runtime;
+using Scuttlegen.Attachments;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Takes each request to the <see cref="InstanceService{TState}"/> that has its room, or to all of them.</summary>
+internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
+{
+    private readonly LocalRouter<TState> _local;
+    private readonly Cluster _cluster;
+    private readonly Relay _relay;
+    private readonly IGrainFactory _grains;
+    private readonly RoomCodec<TState> _codec;
+
+    public OrleansRouter(HostParts<TState> host, LocalRouter<TState> local, Cluster cluster, Relay relay, IGrainFactory grains)
+    {
+        (_local, _cluster, _relay, _grains, _codec) = (local, cluster, relay, grains, new(host.Settings.CreateTable()));
+        host.Rooms.Instance = cluster.Self.ToParsableString();
+    }
+
+    public bool CollectsFiles => _cluster.Self.Equals(_cluster.Members.Min());
+
+    public Task RunAsync(CancellationToken stop) => _cluster.RunAsync(_relay.DropGone, stop);
+
+    public async Task<string[]> FindOtherInstancesAsync(CancellationToken cancellationToken)
+    {
+        await _cluster.WhenJoinedAsync(cancellationToken).ConfigureAwait(false);
+        return [.. _cluster.Others.Select(static member => member.ToParsableString())];
+    }
+
+    public Task<ISeat?> EnterAsync(
+        string room, PeerId? key, Decision decision, ITransport connection, Action dropped, CancellationToken cancellationToken) =>
+        AskAsync(
+            room,
+            () => _local.EnterAsync(room, key, decision, connection, dropped, cancellationToken),
+            holder => new RemoteSeat(_cluster, _relay, holder, dropped).EnterAsync(room, key, decision.User, connection, cancellationToken),
+            cancellationToken);
+
+    public Task<TState> ReadAsync(string room, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => _local.ReadAsync(room, cancellationToken),
+        async holder => _codec.ReadState(await _cluster[holder].ReadAsync(room, cancellationToken).ConfigureAwait(false)),
+        cancellationToken);
+
+    public Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => _local.DispatchAsync(room, action, cancellationToken),
+        async holder =>
+        {
+            var (name, bytes) = _codec.WriteAction(action);
+            var cause = await _cluster[holder].DispatchAsync(room, name, bytes, cancellationToken).ConfigureAwait(false);
+            return cause is var (reason, kind, decidedBy, detail) ? new((UnappliedReason)reason, kind, decidedBy, detail) : null;
+        },
+        cancellationToken);
+
+    public Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => _local.CutAsync(room, options, cancellationToken),
+        async holder =>
+        {
+            var (cut, refusal) = await _cluster[holder]
+                .CutAsync(room, options is null ? null : (options.OlderThan, options.Remember, options.GiveUpUnreadable), cancellationToken)
+                .ConfigureAwait(false);
+            if (refusal is not null) throw new CutRefusedException(refusal);
+            return cut is var (number, updates, bytes, made) ? new LogCut(number, updates, bytes, made) : null;
+        },
+        cancellationToken);
+
+    public Task<(IReadOnlySet<Attachment>? Files, bool IsQuiet)> FindFilesAsync(string room, CancellationToken cancellationToken) =>
+        AskAsync<(IReadOnlySet<Attachment>?, bool)>(
+            room,
+            () => _local.FindFilesAsync(room, cancellationToken),
+            async holder =>
+            {
+                var (files, isQuiet) = await _cluster[holder].FindFilesAsync(room, cancellationToken).ConfigureAwait(false);
+                return (files?.Select(static file => Attachment.Parse(file, provider: null)).ToHashSet(), isQuiet);
+            },
+            cancellationToken);
+
+    public Task WakeAsync(string room, CancellationToken cancellationToken)
+    {
+        return AskAsync(
+            room,
+            () => DoneAsync(_local.WakeAsync(room, cancellationToken)),
+            holder => DoneAsync(_cluster[holder].WakeAsync(room, cancellationToken)),
+            cancellationToken);
+
+        static async Task<bool> DoneAsync(Task waking)
+        {
+            await waking.ConfigureAwait(false);
+            return true;
+        }
+    }
+
+    public Task RemoveDeviceAsync(PeerId person, PeerId key) => Task.WhenAll(
+        _local.RemoveDeviceAsync(person, key), TellOthersAsync(other => other.RemoveDeviceAsync(person.ToBytes(), key.ToBytes())));
+
+    public Task RecheckAsync(PeerId person) =>
+        Task.WhenAll(_local.RecheckAsync(person), TellOthersAsync(other => other.RecheckAsync(person.ToBytes())));
+
+    public Task ResumeAsync(CancellationToken cancellationToken) => Task.WhenAll(
+        _local.ResumeAsync(cancellationToken), TellOthersAsync(other => other.ResumeAsync(cancellationToken), cancellationToken));
+
+    public async Task<bool> HasTicketAsync(PeerId person, string ticket)
+    {
+        var isKnown = await _local.HasTicketAsync(person, ticket).ConfigureAwait(false);
+        if (isKnown) return true;
+        await TellOthersAsync(async other =>
+        {
+            if (await other.HasTicketAsync(person.ToBytes(), ticket).ConfigureAwait(false)) isKnown = true;
+        }).ConfigureAwait(false);
+        return isKnown;
+    }
+
+    /// <exception cref="IOException">The room's instance does not answer.</exception>
+    private async Task<T> AskAsync<T>(
+        string room, Func<Task<T>> here, Func<SiloAddress, Task<T>> there, CancellationToken cancellationToken)
+    {
+        // No instance has a room with such a name, and it may be no key of a grain.
+        if (!RoomMessage.IsName(room)) return await here().ConfigureAwait(false);
+        await _cluster.WhenJoinedAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            var holder = await _grains.GetGrain<IRoomGrain>(room).LocateAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+            return await (holder.Equals(_cluster.Self) ? here() : there(holder)).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (Cluster.IsUnanswered(failure) || failure is WireFormatException)
+        {
+            throw new IOException($"The instance of the room '{room}' has given no usable answer: {failure.Message}", failure);
+        }
+    }
+
+    private async Task TellOthersAsync(Func<IInstance, Task> call, CancellationToken cancellationToken = default)
+    {
+        await _cluster.WhenJoinedAsync(cancellationToken).ConfigureAwait(false);
+
+        // Another instance may have joined a moment ago.
+        await _cluster.RefreshAsync().ConfigureAwait(false);
+        await Task.WhenAll(_cluster.Others.Select(other => _cluster.TellAsync(other, call, cancellationToken))).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,50 @@
+using Orleans;
+using Orleans.Placement;
+using Orleans.Runtime;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>The place of a room. Its key is the room's name.</summary>
+[Alias("Scuttlegen.Room")]
+internal interface IRoomGrain : IGrainWithStringKey
+{
+    /// <summary>The instance that may open the room.</summary>
+    [Alias("Locate")]
+    Task<SiloAddress> LocateAsync();
+}
+
+/// <summary>
+/// Holds the place of a room while it is open. Orleans may activate it twice, so it only keeps instances from taking a room from each
+/// other. Safety comes from the database, which lets only the last opening write.
+/// </summary>
+[GrainType("scuttlegen-room")]
+[PreferLocalPlacement]
+internal sealed class RoomGrain(IOpenRooms rooms, ILocalSiloDetails silo) : Grain, IRoomGrain
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
+
+    // The caller is about to open the room.
+    private bool _wasAsked;
+
+    public Task<SiloAddress> LocateAsync()
+    {
+        _wasAsked = true;
+        return Task.FromResult(silo.SiloAddress);
+    }
+
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        this.RegisterGrainTimer(CheckAsync, new GrainTimerCreationOptions(Interval, Interval) { KeepAlive = true });
+        return Task.CompletedTask;
+    }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
+        rooms.CloseAsync(this.GetPrimaryKeyString()).WaitAsync(cancellationToken);
+
+    private Task CheckAsync()
+    {
+        if (!_wasAsked && !rooms.Contains(this.GetPrimaryKeyString())) DeactivateOnIdle();
+        _wasAsked = false;
+        return Task.CompletedTask;
+    }
+}

@@ -1,0 +1,118 @@
+using Scuttlegen.Attachments;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Works with the rooms and connections of this instance.</summary>
+internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TState> rooms, Sessions<TState> sessions) : IRoomRouter<TState>
+{
+    public bool CollectsFiles => true;
+
+    public Task RunAsync(CancellationToken stop) => Task.CompletedTask;
+
+    public Task<string[]> FindOtherInstancesAsync(CancellationToken cancellationToken) => Task.FromResult<string[]>([]);
+
+    public async Task<ISeat?> EnterAsync(
+        string room, PeerId? key, Decision decision, ITransport connection, Action dropped, CancellationToken cancellationToken)
+    {
+        var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
+        Seat? seat = null;
+        try
+        {
+            if (await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
+            var visitor = await use.Room.Transport.AddAsync(connection, role == AccessRole.Writer, dropped).ConfigureAwait(false);
+            return seat = new Seat(use, visitor, key);
+        }
+        finally
+        {
+            if (seat is null) use.Dispose();
+        }
+    }
+
+    public async Task<TState> ReadAsync(string room, CancellationToken cancellationToken)
+    {
+        using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
+        return await use.Room.ReadAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    public async Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken)
+    {
+        using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
+        return await use.Room.DispatchAsync(action, cancellationToken).ConfigureAwait(false);
+    }
+
+    public async Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken)
+    {
+        using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
+        return await use.Room.Store.CutAsync(options, cancellationToken).ConfigureAwait(false);
+    }
+
+    public async Task<(IReadOnlySet<Attachment>? Files, bool IsQuiet)> FindFilesAsync(string room, CancellationToken cancellationToken)
+    {
+        using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);
+        return (await use.Room.FindFilesAsync(cancellationToken).ConfigureAwait(false), use.Room.IsQuiet);
+    }
+
+    public async Task WakeAsync(string room, CancellationToken cancellationToken) =>
+        (await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false)).Dispose();
+
+    public Task RemoveDeviceAsync(PeerId person, PeerId key)
+    {
+        var leaving = sessions.Of(person).Where(session => session.Key == key).Select(static session => session.EndAsync());
+        return Task.WhenAll([.. leaving, UpdateOpenRoomsAsync(person, [key])]);
+    }
+
+    public async Task RecheckAsync(PeerId person)
+    {
+        host.NoteRecheck();
+        var devices = await host.Devices.DevicesOfAsync(person).ConfigureAwait(false);
+        var updating = UpdateOpenRoomsAsync(person, [.. devices.Select(static device => device.Key)]);
+        await Task.WhenAll([updating, .. sessions.Of(person).Select(static session => session.RecheckAsync())]).ConfigureAwait(false);
+    }
+
+    public Task ResumeAsync(CancellationToken cancellationToken) => Task.WhenAll(rooms.Names().Select(async name =>
+    {
+        using var use = await rooms.UseAsync(name, isVisit: false, cancellationToken).ConfigureAwait(false);
+        await use.Room.ResumeAsync(cancellationToken).ConfigureAwait(false);
+    }));
+
+    public Task<bool> HasTicketAsync(PeerId person, string ticket) =>
+        Task.FromResult(sessions.Of(person).Exists(session => session.HasTicket(ticket)));
+
+    private static async Task<AccessRole?> FindRoleAsync(
+        HostedRoom<TState> room, PeerId? key, Decision decision, CancellationToken cancellationToken) => key is { } device
+        ? (await room.UpdateMemberAsync(device, decision, cancellationToken).ConfigureAwait(false)).Access?.Role
+        : decision.Access?.Role;
+
+    /// <summary>A closed room checks each key before it confirms anything of it, so only the open ones need to be told.</summary>
+    private async Task UpdateOpenRoomsAsync(PeerId person, PeerId[] keys)
+    {
+        var entered = await host.Devices.RoomsOfAsync(person).ConfigureAwait(false);
+        await Task.WhenAll(entered.Where(rooms.Contains).Select(async name =>
+        {
+            using var use = await rooms.UseAsync(name, isVisit: false, CancellationToken.None).ConfigureAwait(false);
+            foreach (var key in keys)
+            {
+                // A paused room decides nothing, but holds the key's updates back.
+                var (_, decided) = await use.Room.UpdateMemberAsync(key, known: null, CancellationToken.None).ConfigureAwait(false);
+                if (use.Room.Store.Health.AuthorityPause is null) await decided.ConfigureAwait(false);
+            }
+        })).ConfigureAwait(false);
+    }
+
+    private sealed class Seat(OpenRooms<TState>.Use use, RoomTransport.Visitor visitor, PeerId? key) : ISeat
+    {
+        public Genesis Genesis => use.Room.Genesis;
+
+        public async Task<bool> UpdateAsync(Decision decision, CancellationToken cancellationToken)
+        {
+            var role = await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false);
+            visitor.MayWrite = role == AccessRole.Writer;
+            return role is not null;
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            using (use) await visitor.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+}

@@ -1,0 +1,234 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Scuttlegen.Attachments;
+using Scuttlegen.Encryption;
+using Scuttlegen.Rooms.Tests.Attachments;
+using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.S3;
+using Scuttlegen.Storage;
+using Scuttlegen.Sync;
+using ServerPeer.Tests;
+using static Scuttlegen.Rooms.Tests.Company;
+
+namespace Scuttlegen.Rooms.Tests.Instances;
+
+/// <summary>Two instances in this process. The room is on the one that has used it first.</summary>
+public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
+{
+    private const string Room = "harbour";
+
+    private readonly Company _holder = new();
+    private readonly ConcurrentQueue<string> _mails = new();
+    private IKeyValueStorage _files = new CrashingValues();
+    private Company _other = null!;
+    private volatile bool _isMailDown;
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_other is not null) await _other.DisposeAsync();
+        await _holder.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Devices_and_server_code_reach_a_room_from_any_instance()
+    {
+        await StartAsync();
+        await using var ann = _holder.Device("ann-laptop");
+        await using var bob = _other.Device("bob-phone");
+        await using var ofAnn = await ann.OpenAsync(Room, Soon);
+        await using var ofBob = await bob.OpenAsync(Room, Soon);
+        Assert.Null(await ofBob.Store.DecideAsync(new Found("rust")));
+        Assert.Null(await _other.Host.DispatchAsync(Room, new Found("leak"), Soon));
+        Assert.Equal("SiteRules.IsByInspector", (await _other.Host.DispatchAsync(Room, new Closed(), Soon))?.DecidedBy);
+        await ofAnn.Store.ShowsAsync("rust by bob, leak by ");
+        var site = await _other.Host.ReadAsync(Room, Soon);
+        Assert.Equal(("rust by bob, leak by ", 2), (site.ToString(), site.Access.Persons.Count));
+        await Assert.ThrowsAsync<KeyNotFoundException>(() => _other.Host.ReadAsync("", Soon));
+        await Assert.ThrowsAsync<KeyNotFoundException>(() => _holder.Host.ReadAsync("invented", Soon));
+        await Assert.ThrowsAsync<KeyNotFoundException>(() => _other.Host.ReadAsync("invented", Soon));
+        await Assert.ThrowsAsync<ArgumentException>(() => _other.Host.DispatchAsync(Room, new Painted(), Soon));
+
+        using var annLooks = ofAnn.Store.Join(new Looking("crane"));
+        using var bobLooks = ofBob.Store.Join(new Looking("quay"));
+        await Waiting.UntilAsync(() => annLooks.Others is [(_, { At: "quay" })] && bobLooks.Others is [(_, { At: "crane" })]);
+        await Waiting.UntilAsync(() => _mails.Count == 2);
+        await Waiting.UntilAsync(async () =>
+            await _other.Host.CutAsync(Room, new() { OlderThan = TimeSpan.Zero }, Soon) is { Updates: > 0 });
+        Assert.Equal(["rust", "leak"], _mails);
+        Assert.Equal((1, 0), (_holder.Host.Rooms.Count, _other.Host.Rooms.Count));
+
+        await ofBob.DisposeAsync();
+        await Waiting.UntilAsync(() => _holder.Services.GetRequiredService<Relay>().Count == 0);
+    }
+
+    [Fact]
+    public async Task Access_and_lock_out_hold_on_all_instances()
+    {
+        await StartAsync();
+        await using var bob = _other.Device("bob-phone");
+        await using var ofBob = await bob.OpenAsync(Room, Soon);
+        Assert.Null(await ofBob.Store.DecideAsync(new Found("rust")));
+
+        // A request for a file may come to another instance than the connection that it names.
+        var person = SignedInUser.PersonOf(User("bob"))!.Value;
+        Assert.True(await _holder.Host.Router.HasTicketAsync(person, _other.Host.Sessions.Of(person)[0].Ticket));
+        Assert.False(await _holder.Host.Router.HasTicketAsync(person, new string('0', 64)));
+
+        // The room hears of a change from the other instance.
+        _holder.Access[("bob", Room)] = _other.Access[("bob", Room)] = static () => new RoomAccess(AccessRole.Reader, "Bob");
+        await _other.Host.RecheckAsync(User("bob"), Soon);
+        var key = ofBob.Store.Source.Peer;
+        Assert.Equal(AccessRole.Reader, (await _holder.Host.ReadAsync(Room, Soon)).Access.RoleOf(key));
+
+        // The connection hears of one from the room's instance.
+        await _holder.Host.RemoveDeviceAsync(key, Soon);
+        Assert.True((await _other.Host.ReadAsync(Room, Soon)).Access.IsRemoved(key));
+        await ofBob.Store.ShowsAsync(SyncPhase.LockedOut);
+
+        // The room's instance has the last word.
+        _holder.Access[("eve", Room)] = static () => null;
+        await using var eve = _other.Device("eve-laptop");
+        await Assert.ThrowsAsync<UnauthorizedAccessException>(() => eve.OpenAsync(Room, Soon));
+        await Waiting.UntilAsync(() => _holder.Services.GetRequiredService<Relay>().Count == 0);
+    }
+
+    [Fact]
+    public async Task Encrypted_attachments_are_uploaded_read_and_erased_on_any_instance()
+    {
+        var (key, content) = (RoomKey.Import(Files.Draw(32)), Files.Draw(50_000));
+        _holder.ConfigureRooms = _holder.ConfigureDevices = options => options.UseRoomKey(key);
+        await StartAsync();
+        await using var bob = _other.Device("bob-phone");
+        await using var ofBob = await bob.OpenAsync(Room, Soon);
+        var photo = await ofBob.Store.AddAsync(content);
+        Assert.Null(await ofBob.Store.DecideAsync(new Attached(photo)));
+        await ofBob.Store.Attachments.WhenUploadedAsync(photo, cancellationToken: Soon);
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        http.DefaultRequestHeaders.Authorization = new("Bearer", Token("ann"));
+        foreach (var instance in new[] { _holder, _other })
+            Assert.Equal(content, await http.GetByteArrayAsync(AddressOf(instance), Soon));
+
+        Assert.False(await _other.Host.EraseAsync(Room, photo, Soon));
+        Assert.Null(await ofBob.Store.DecideAsync(new Detached(photo)));
+        await Waiting.UntilAsync(() => _other.Host.EraseAsync(Room, photo, Soon));
+        Assert.Equal(HttpStatusCode.Gone, (await http.GetAsync(AddressOf(_holder), Soon)).StatusCode);
+        Assert.Equal((true, 0), (_holder.Host.Router.CollectsFiles ^ _other.Host.Router.CollectsFiles, _other.Host.Rooms.Count));
+        Assert.Empty(await _files.ListKeysAsync("", Soon));
+
+        Uri AddressOf(Company instance) => new($"http://127.0.0.1:{instance.Port}/sites/{Room}/files/{photo}");
+    }
+
+    [Fact]
+    [Trait("Run", "ByHand")]
+    public async Task Attachments_in_S3_work_on_any_instance()
+    {
+        await using var seaweed = new SeaweedServer();
+        await seaweed.InitializeAsync();
+        using var client = seaweed.Connect();
+        _files = new S3Storage(client, SeaweedServer.Bucket, "host/");
+        await Encrypted_attachments_are_uploaded_read_and_erased_on_any_instance();
+    }
+
+    [Fact]
+    public async Task A_follower_hears_of_changes_on_another_instance_and_a_stopped_instance_leaves_its_work_to_it()
+    {
+        await StartAsync();
+        var opened = new ConcurrentQueue<SiteStore>();
+        await using (var bob = _other.Device(OpenAsync, "bob-phone"))
+        {
+            await bob.FollowAsync([Room], Soon);
+            for (var count = 1; count <= 3; count++)
+            {
+                await _holder.Host.DispatchAsync(Room, new Numbered("nothing", count), Soon);
+                await _holder.Host.DispatchAsync(Room, new Found($"{count}"), Soon);
+                await Waiting.UntilAsync(() => opened.Any(store => store.State.Findings.Count == count));
+            }
+        }
+
+        _isMailDown = true;
+        await _other.Host.DispatchAsync(Room, new Found("unsent"), Soon);
+        await _holder.StopAsync();
+        _isMailDown = false;
+        await Waiting.UntilAsync(() => _mails.Contains("unsent"));
+
+        async ValueTask<SiteStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, CancellationToken cancellationToken)
+        {
+            var store = await SiteStore.OpenAsync(configure, cancellationToken);
+            opened.Enqueue(store);
+            return store;
+        }
+    }
+
+    [Fact]
+    public async Task A_restored_room_is_resumed_from_another_instance()
+    {
+        await StartAsync();
+        await _holder.Host.DispatchAsync(Room, new Found("rust"), Soon);
+        await using var bob = _other.Device("bob-phone");
+        await using var ofBob = await bob.OpenAsync(Room, Soon);
+        await OwnServer.RunSqlAsync(_holder.Database!, "UPDATE scuttlegen.host SET origin = ''");
+        await _holder.HealthSaysAsync("The authority confirms nothing");
+
+        // A wait that is cancelled here ends there, too.
+        using var impatient = new CancellationTokenSource();
+        var waiting = _other.Host.DispatchAsync(Room, new Found("leak"), impatient.Token);
+        await ofBob.Store.ShowsAsync("rust by , leak by ");
+        await impatient.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting.WaitAsync(Soon));
+
+        await _other.Host.ResumeAsync(Soon);
+        Assert.Null(await ofBob.Store.DecideAsync(new Found("dust")));
+    }
+
+    [Fact]
+    public void An_instance_refuses_an_action_of_which_it_would_lose_a_part()
+    {
+        var codec = new RoomCodec<Site>(CreateTable<SiteStore>());
+        var (_, numbered) = codec.WriteAction(new Numbered("rust", 7));
+        Assert.Equal(new Numbered("rust", 7), codec.ReadAction("numbered", numbered));
+        Assert.Throws<IOException>(() => codec.ReadAction("found", numbered));
+        Assert.Throws<IOException>(() => codec.ReadAction("painted", numbered));
+
+        var large = Site.Initial with { Findings = [new(new string('x', 100_000), "", 1, 0)] };
+        Assert.Equal(large.Findings, codec.ReadState(codec.WriteState(large)).Findings);
+
+        static Runtime.ReplayTable<Site> CreateTable<TStore>()
+            where TStore : Runtime.ITableSource<Site> => TStore.CreateTable();
+    }
+
+    [Fact]
+    public async Task Orleans_without_PostgreSQL_is_refused()
+    {
+        _holder.Configure = static (rooms, _) => rooms.JoinCluster(OwnServer.FindFreePort());
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => _holder.StartAsync());
+        Assert.Contains("call UsePostgres", refusal.Message, StringComparison.Ordinal);
+    }
+
+    private async Task StartAsync()
+    {
+        _holder.Database = await server.CreateDatabaseAsync();
+        _holder.Configure = (rooms, _) =>
+            rooms.JoinCluster(OwnServer.FindFreePort()).UseAttachments(_files).OnConfirmed<Found>("mail", Mail);
+        _other = new Company(_holder.Folder)
+        {
+            Database = _holder.Database,
+            Configure = _holder.Configure,
+            ConfigureRooms = _holder.ConfigureRooms,
+            ConfigureDevices = _holder.ConfigureDevices,
+        };
+        await _holder.StartAsync(Room);
+        await _other.StartAsync();
+
+        // While the instances disagree on who is a member, Orleans may place a room twice.
+        await Waiting.UntilAsync(async () => await _holder.Host.Router.FindOtherInstancesAsync(Soon) is [_]);
+        await _holder.Host.ReadAsync(Room, Soon);
+    }
+
+    private Task Mail(Confirmed<Found, Site> found)
+    {
+        if (_isMailDown) throw new IOException("The mail server is down.");
+        _mails.Enqueue(found.Action.Text);
+        return Task.CompletedTask;
+    }
+}
