@@ -21,9 +21,9 @@ internal sealed class InstanceService<TState>(
         {
             try
             {
-                var decision = await host.AuthorizeAsync(connection.User, room, CancellationToken.None).ConfigureAwait(false);
+                var decision = await host.AuthorizeAsync(connection.User, room, CancellationToken.None);
                 PeerId? device = key is null ? null : new PeerId(key);
-                var entered = await local.EnterAsync(room, device, decision, connection, connection.Drop, default).ConfigureAwait(false);
+                var entered = await local.EnterAsync(room, device, decision, connection, connection.Drop, default);
                 if (entered is null) return null;
                 _ = connection.HoldAsync(entered);
                 return (entered.Genesis.Bytes.ToArray(), connection.Joined.Store.ToBytes(), connection.Joined.Self.ToBytes());
@@ -38,16 +38,16 @@ internal sealed class InstanceService<TState>(
     public Task<bool> UpdateSeatAsync(Guid seat) => RunAsync(async () =>
     {
         if (relay.Find(seat) is not RemoteConnection { Seat: { } entered } connection) throw new IOException("The room has closed.");
-        var decision = await host.AuthorizeAsync(connection.User, connection.Room, CancellationToken.None).ConfigureAwait(false);
-        return await entered.UpdateAsync(decision, CancellationToken.None).ConfigureAwait(false);
+        var decision = await host.AuthorizeAsync(connection.User, connection.Room, CancellationToken.None);
+        return await entered.UpdateAsync(decision, CancellationToken.None);
     });
 
     public Task<byte[]> ReadAsync(string room, CancellationToken cancellationToken) =>
-        RunAsync(async () => _codec.WriteState(await local.ReadAsync(room, cancellationToken).ConfigureAwait(false)), cancellationToken);
+        RunAsync(async () => _codec.WriteState(await local.ReadAsync(room, cancellationToken)), cancellationToken);
 
     public Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchAsync(
         string room, string kind, byte[] action, CancellationToken cancellationToken) => RunAsync<(int, string?, string?, string?)?>(
-        async () => await local.DispatchAsync(room, _codec.ReadAction(kind, action), cancellationToken).ConfigureAwait(false) is { } cause
+        async () => await local.DispatchAsync(room, _codec.ReadAction(kind, action), cancellationToken) is { } cause
             ? ((int)cause.Reason, cause.Kind, cause.DecidedBy, cause.Detail)
             : null,
         cancellationToken);
@@ -62,7 +62,7 @@ internal sealed class InstanceService<TState>(
                     var asked = options is var (olderThan, remember, givesUp)
                         ? new CutOptions { OlderThan = olderThan, Remember = remember, GiveUpUnreadable = givesUp }
                         : null;
-                    var cut = await local.CutAsync(room, asked, cancellationToken).ConfigureAwait(false);
+                    var cut = await local.CutAsync(room, asked, cancellationToken);
                     return (cut is null ? null : (cut.Number, cut.Updates, cut.Bytes, cut.Made), null);
                 }
                 catch (CutRefusedException refusal)
@@ -75,7 +75,7 @@ internal sealed class InstanceService<TState>(
     public Task<(string[]? Files, bool IsQuiet)> FindFilesAsync(string room, CancellationToken cancellationToken) => RunAsync(
         async () =>
         {
-            var (files, isQuiet) = await local.FindFilesAsync(room, cancellationToken).ConfigureAwait(false);
+            var (files, isQuiet) = await local.FindFilesAsync(room, cancellationToken);
             return (files?.Select(static file => file.ToString()).ToArray(), isQuiet);
         },
         cancellationToken);
@@ -94,7 +94,7 @@ internal sealed class InstanceService<TState>(
     private static Task<bool> RunAsync(Func<Task> work, CancellationToken cancellationToken = default) => RunAsync(
         async () =>
         {
-            await work().ConfigureAwait(false);
+            await work();
             return true;
         },
         cancellationToken);
@@ -104,7 +104,7 @@ internal sealed class InstanceService<TState>(
     {
         try
         {
-            return await Task.Run(work, cancellationToken).ConfigureAwait(false);
+            return await Task.Run(work, cancellationToken);
         }
         catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
         {

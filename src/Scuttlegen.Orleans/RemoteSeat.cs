@@ -50,7 +50,7 @@ internal sealed class RemoteSeat(Cluster cluster, Relay relay, SiloAddress holde
         try
         {
             // A link of a StreamTransport never waits.
-            _ = (parcel.Peer is { } peer ? link.SendAsync(new Source(peer), parcel.Bytes) : link.BroadcastAsync(parcel.Bytes)).AsTask();
+            _ = parcel.Peer is { } to ? link.SendAsync(new Source(to), parcel.Bytes).AsTask() : link.BroadcastAsync(parcel.Bytes).AsTask();
         }
         catch (ObjectDisposedException)
         {

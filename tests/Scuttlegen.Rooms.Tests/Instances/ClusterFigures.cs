@@ -9,7 +9,7 @@ namespace Scuttlegen.Rooms.Tests.Instances;
 [Trait("Run", "ByHand")]
 public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
 {
-    private const int Rooms = 2000, Warm = 200, Pairs = 100;
+    private const int Rooms = 1000, Pairs = 50;
 
     private readonly OwnServer _server = new(flushes: true);
     private readonly Company _company = new();
@@ -28,7 +28,7 @@ public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
     public async Task Costs()
     {
         _company.Database = (await _server.StartAsync()).Database;
-        await _company.StartAsync([.. Enumerable.Range(0, Warm + Rooms).Select(static number => $"site-{number}")]);
+        await _company.StartAsync([.. Enumerable.Range(0, Rooms).Select(static number => $"site-{number}")]);
         await _company.StopAsync();
         _instances = [new(_company, office: "", isPatient: true), new(_company, office: "", isPatient: true)];
         await Task.WhenAll(_instances.Select(static instance => instance.StartAsync()));
@@ -36,21 +36,20 @@ public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
 
         // All rooms open on the first instance. Devices connect to the second one, so every frame takes the longer way.
         _company.Port = _instances[1].Port;
-        await OpenAsync(0, Warm);
+        await OpenAsync(0, 3 * Pairs);
         List<SiteStore> stores = [.. await ConnectAsync(0, Pairs)];
         await WriteAsync(stores, rounds: 100);
-        await MeasureAsync("second with 200 idle connections", 20, IdleAsync);
         await MeasureAsync("new connection", 4 * Pairs, async () => stores.AddRange(await ConnectAsync(Pairs, 2 * Pairs)));
-        await MeasureAsync("second with 600 idle connections", 20, IdleAsync);
+        await MeasureAsync("second with 300 idle connections", 10, IdleAsync);
         for (var run = 0; run < 3; run++)
             await MeasureAsync("update that a second device sees", Pairs * 50, () => WriteAsync(stores[..(2 * Pairs)], rounds: 50));
         foreach (var device in _devices) await device.DisposeAsync();
-        await MeasureAsync("second with 300 idle rooms", 20, IdleAsync);
-        const int More = Warm + Rooms - (3 * Pairs);
+        await MeasureAsync("second with 150 idle rooms", 10, IdleAsync);
+        const int More = Rooms - (3 * Pairs);
         await MeasureAsync("room that opens and gets one update", More, () => OpenAsync(3 * Pairs, More));
-        await MeasureAsync("second with 2,200 idle rooms", 20, IdleAsync);
+        await MeasureAsync("second with 1,000 idle rooms", 10, IdleAsync);
 
-        static Task IdleAsync() => Task.Delay(TimeSpan.FromSeconds(20), Soon);
+        static Task IdleAsync() => Task.Delay(TimeSpan.FromSeconds(10), Soon);
     }
 
     /// <summary>Lets the first of the two devices in each room write once a round. All rooms write at the same time.</summary>

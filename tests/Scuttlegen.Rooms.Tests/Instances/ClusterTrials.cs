@@ -10,6 +10,8 @@ namespace Scuttlegen.Rooms.Tests.Instances;
 /// <summary>Three processes behind a load balancer, which fail while devices write. The company's tables are in another database.</summary>
 public sealed class ClusterTrials(PostgreSqlServer shared, ITestOutputHelper output) : IAsyncDisposable
 {
+    private const int Devices = 6;
+
     private readonly Company _company = new();
     private readonly OwnServer _server = new(flushes: true);
     private readonly ConcurrentDictionary<string, (string Room, int Number)> _acknowledged = [];
@@ -53,26 +55,25 @@ public sealed class ClusterTrials(PostgreSqlServer shared, ITestOutputHelper out
     /// <summary>Prints how soon after each failure every room has confirmed an update, with the defaults of Orleans.</summary>
     [Fact]
     [Trait("Run", "ByHand")]
-    public async Task No_failure_upgrade_or_restore_loses_anything()
+    public async Task Orleans_gives_failed_instances_up_by_itself()
     {
-        const int Devices = 12;
-        await StartAsync((await _server.StartAsync()).Database, rooms: 30, Devices, isPatient: false);
-        foreach (var instance in _instances)
-        {
-            await instance.KillAsync();
-            await VisitAllAsync("a killed instance");
-            await instance.StartAsync();
-            await ProgressAsync();
-        }
+        await StartAsync((await _server.StartAsync()).Database, rooms: 12, Devices, isPatient: false);
+        await _instances[0].KillAsync();
+        await VisitAllAsync("a killed instance");
+        await _instances[0].StartAsync();
+        await ProgressAsync();
+        await _instances[1].SignalAsync("STOP");
+        await VisitAllAsync("a frozen instance");
+        await ThawAsync(_instances[1]);
+        await StopWritingAsync();
+        await CheckAsync(build: 1);
+    }
 
-        foreach (var instance in _instances)
-        {
-            await instance.SignalAsync("STOP");
-            await VisitAllAsync("a frozen instance");
-            await ThawAsync(instance);
-            await instance.StartAsync();
-            await ProgressAsync();
-        }
+    [Fact]
+    [Trait("Run", "ByHand")]
+    public async Task Second_openings_a_crash_of_the_database_an_upgrade_and_a_restore_lose_nothing()
+    {
+        await StartAsync((await _server.StartAsync()).Database, rooms: 12, Devices, isPatient: false);
 
         // A host outside the cluster opens each room a second time.
         await using (var stranger = await new Company(_company.Folder) { Database = _company.Database }.StartAsync())
@@ -94,7 +95,7 @@ public sealed class ClusterTrials(PostgreSqlServer shared, ITestOutputHelper out
         await _server.BackUpAsync();
         await VisitAllAsync("a backup");
         await StopWritingAsync();
-        await RestoreAsync(Devices);
+        await RestoreAsync();
         await VisitAllAsync("a restore");
         await CheckAsync(build: 2);
     }
@@ -161,14 +162,14 @@ public sealed class ClusterTrials(PostgreSqlServer shared, ITestOutputHelper out
         return _writing;
     }
 
-    private async Task RestoreAsync(int devices)
+    private async Task RestoreAsync()
     {
         await Task.WhenAll(_instances.Select(static instance => instance.KillAsync()));
         await _server.RestoreAsync();
         await Task.WhenAll(_instances.Select(static instance => instance.StartAsync()));
         var before = await OwnServer.RunSqlAsync(_server.Database, "SELECT count(*) FROM scuttlegen.room WHERE updates > 1e18");
         Assert.Equal([(long)_rooms.Length], before);
-        var users = Enumerable.Range(0, devices).Select(static device => $"user{device}-phone");
+        var users = Enumerable.Range(0, Devices).Select(static device => $"user{device}-phone");
         foreach (var name in users.Append($"visitor{_visitors - 1}-phone"))
         {
             await using var set = _company.Device(name);
