@@ -9,7 +9,7 @@ namespace Scuttlegen.Rooms.Tests.Instances;
 [Trait("Run", "ByHand")]
 public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
 {
-    private const int Rooms = 1000, Pairs = 50;
+    private const int Rooms = 600, Pairs = 50;
 
     private readonly OwnServer _server = new(flushes: true);
     private readonly Company _company = new();
@@ -18,7 +18,7 @@ public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var device in _devices) await device.DisposeAsync();
+        await Task.WhenAll(_devices.Select(static device => device.DisposeAsync().AsTask()));
         foreach (var instance in _instances) await instance.DisposeAsync();
         await _server.DisposeAsync();
         await _company.DisposeAsync();
@@ -28,7 +28,8 @@ public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
     public async Task Costs()
     {
         _company.Database = (await _server.StartAsync()).Database;
-        await _company.StartAsync([.. Enumerable.Range(0, Rooms).Select(static number => $"site-{number}")]);
+        var host = (await _company.StartAsync()).Host;
+        await Task.WhenAll(Enumerable.Range(0, Rooms).Select(number => host.CreateAsync($"site-{number}", Soon)));
         await _company.StopAsync();
         _instances = [new(_company, office: "", isPatient: true), new(_company, office: "", isPatient: true)];
         await Task.WhenAll(_instances.Select(static instance => instance.StartAsync()));
@@ -38,16 +39,16 @@ public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
         _company.Port = _instances[1].Port;
         await OpenAsync(0, 3 * Pairs);
         List<SiteStore> stores = [.. await ConnectAsync(0, Pairs)];
-        await WriteAsync(stores, rounds: 100);
+        await WriteAsync(stores, rounds: 40);
         await MeasureAsync("new connection", 4 * Pairs, async () => stores.AddRange(await ConnectAsync(Pairs, 2 * Pairs)));
         await MeasureAsync("second with 300 idle connections", 10, IdleAsync);
         for (var run = 0; run < 3; run++)
-            await MeasureAsync("update that a second device sees", Pairs * 50, () => WriteAsync(stores[..(2 * Pairs)], rounds: 50));
-        foreach (var device in _devices) await device.DisposeAsync();
+            await MeasureAsync("update that a second device sees", Pairs * 20, () => WriteAsync(stores[..(2 * Pairs)], rounds: 20));
+        await Task.WhenAll(_devices.Select(static device => device.DisposeAsync().AsTask()));
         await MeasureAsync("second with 150 idle rooms", 10, IdleAsync);
         const int More = Rooms - (3 * Pairs);
         await MeasureAsync("room that opens and gets one update", More, () => OpenAsync(3 * Pairs, More));
-        await MeasureAsync("second with 1,000 idle rooms", 10, IdleAsync);
+        await MeasureAsync("second with 600 idle rooms", 10, IdleAsync);
 
         static Task IdleAsync() => Task.Delay(TimeSpan.FromSeconds(10), Soon);
     }
@@ -61,24 +62,21 @@ public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
 
     private async Task OpenAsync(int first, int count)
     {
-        for (var number = first; number < first + count; number++) await _instances[0].AskAsync($"write site-{number}");
+        foreach (var numbers in Enumerable.Range(first, count).Chunk(50))
+            await _instances[0].AskAsync($"write {string.Join(' ', numbers.Select(static number => $"site-{number}"))}");
     }
 
-    private async Task<List<SiteStore>> ConnectAsync(int firstRoom, int rooms)
-    {
-        var stores = new List<SiteStore>();
-        for (var number = 2 * firstRoom; number < 2 * (firstRoom + rooms); number++)
+    private Task<SiteStore[]> ConnectAsync(int firstRoom, int rooms) =>
+        Task.WhenAll(Enumerable.Range(2 * firstRoom, 2 * rooms).Select(async number =>
         {
             var (key, user) = (Ed25519Key.Create(), $"user{number}");
             var set = new RoomSet<SiteStore>(
                 SiteStore.OpenAsync, _company.Address, (_, options) => options.UseEd25519(key), _ => Task.FromResult<string?>(Token(user)));
             _devices.Add(set);
-            stores.Add((await set.OpenAsync($"site-{number / 2}", Soon)).Store);
-            await stores[^1].Sync.WhenUpToDateAsync(Soon);
-        }
-
-        return stores;
-    }
+            var store = (await set.OpenAsync($"site-{number / 2}", Soon)).Store;
+            await store.Sync.WhenUpToDateAsync(Soon);
+            return store;
+        }));
 
     private async Task MeasureAsync(string what, int count, Func<Task> work)
     {

@@ -61,7 +61,8 @@ internal sealed class Instance(Company company, string office, bool isPatient) :
         while (await Console.In.ReadLineAsync() is { } line)
         {
             if (line == "resume") await company.Host.ResumeAsync();
-            if (line.Split(' ') is ["write", var room]) await company.Host.DispatchAsync(room, new Found("rust"));
+            if (line.Split(' ') is ["write", .. var rooms])
+                await Task.WhenAll(rooms.Select(room => company.Host.DispatchAsync(room, new Found("rust"))));
             if (line == "memory") GC.Collect(2, GCCollectionMode.Aggressive, blocking: true, compacting: true);
             Console.WriteLine(line == "memory" ? Environment.WorkingSet : 0);
         }
