@@ -27,7 +27,8 @@ internal sealed class EditorConnection(TextExchange exchange, Action<Exception> 
             await using var module = await js.InvokeAsync<IJSObjectReference>("import", $"./_content/Scuttlegen.Editors/{script.File}");
             if (_isDisposed) return;
             _self = DotNetObjectReference.Create(this);
-            _editor = await module.InvokeAsync<IJSObjectReference>("attach", element, overlay, _self, ToJson(exchange.First), script.Module);
+            _editor = await module.InvokeAsync<IJSObjectReference>(
+                "attach", element, overlay, _self, ToJson(exchange.First), script.Module);
 
             // The editor has sent its first request before this method got the editor.
             await PushAsync();

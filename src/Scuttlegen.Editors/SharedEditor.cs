@@ -35,7 +35,7 @@ public abstract class SharedEditor<TState> : ComponentBase, IAsyncDisposable
     public Store<TState> Store { get; set; } = null!;
 
     /// <summary>
-    /// Finds the text in a state. Return <see langword="null"/> if it is gone, for example because somebody has removed its card. The editor
+    /// Finds the text in a state. Return <see langword="null"/> if it is gone, as when somebody has removed its card. The editor
     /// then keeps the last text, and is read-only.
     /// </summary>
     [Parameter, EditorRequired]

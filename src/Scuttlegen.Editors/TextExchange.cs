@@ -46,7 +46,9 @@ internal sealed class TextExchange
         if (request.Number != _last.Number + 1 || _last is ( > 0, null)) return null;
         _last = (request.Number, null);
 
-        _typed = FindBase(request) is { } found && TryPrepare(found.Document, request) is { } edits ? Dispatch(found, edits, request) : null;
+        _typed = FindBase(request) is { } found && TryPrepare(found.Document, request) is { } edits
+            ? Dispatch(found, edits, request)
+            : null;
         if (_typed is not null) _shared.Select(_typed.Document.Text, request.Selection);
         var before = request.Command is null ? null : _shared.Read().Document;
         if (request.Command is { } command) _shared.Run(command);

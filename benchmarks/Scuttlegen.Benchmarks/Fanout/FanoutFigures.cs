@@ -50,7 +50,8 @@ internal static class FanoutFigures
                     Console.WriteLine(string.Create(
                         CultureInfo.InvariantCulture,
                         $"| {load.Rooms} | {load.Peers:N0} | {load.Rooms * load.Typists * 1000 / load.Interval} | {contender.Kind} "
-                        + $"| {cost.Microseconds:N0} | {cost.Compiling:N0} | {cost.Switches:N1} | {cost.MedianDelay:N1} | {cost.SlowDelay:N1} |"));
+                        + $"| {cost.Microseconds:N0} | {cost.Compiling:N0} | {cost.Switches:N1} "
+                        + $"| {cost.MedianDelay:N1} | {cost.SlowDelay:N1} |"));
                 }
             }
         }

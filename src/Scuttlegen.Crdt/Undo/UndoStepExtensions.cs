@@ -50,7 +50,9 @@ public static class UndoStepExtensions
     /// <param name="step">The step.</param>
     /// <param name="selectText">Reads the text.</param>
     /// <param name="selectMarks">Reads the marks. <see langword="null"/> counts as none.</param>
-    /// <param name="edit">The action's text edit. The reducer must apply both edits and their inverses with <c>Dot.From(context)</c>.</param>
+    /// <param name="edit">
+    /// The action's text edit. The reducer must apply both edits and their inverses with <c>Dot.From(context)</c>.
+    /// </param>
     /// <param name="marks">The action's edit of marks.</param>
     /// <returns>A pair as from <see cref="TextMarks.PrepareEdits"/>; <see langword="null"/> if nothing is left to undo.</returns>
     /// <exception cref="ArgumentNullException">An argument other than <paramref name="marks"/> is <see langword="null"/>.</exception>

@@ -98,7 +98,8 @@ internal sealed class ScriptedBox
 
     public void Type(int index, int deletedLength, string text) => _box.Get("type").Call(index, deletedLength, text);
 
-    public void Format(TextFormat format) => _box.Get("format").Call([format.Index, format.Length, format.Key, format.Value ?? JsValue.Null]);
+    public void Format(TextFormat format) =>
+        _box.Get("format").Call([format.Index, format.Length, format.Key, format.Value ?? JsValue.Null]);
 
     /// <summary>The value of a key for each character and for the last newline, with a dash for none.</summary>
     public string ValuesOf(string key) => _box.Get("valuesOf").Call(key).AsString();

@@ -62,7 +62,8 @@ public sealed class SeededExchangeTests
             typing.AssertAllShow(store.State.Text.ToString(), seed);
             Assert.False(store.State.Text.IsWaiting, $"Seed {seed}");
             var fresh = NewBox();
-            foreach (var key in Keys) Assert.All(boxes, box => Assert.Equal((seed, key, fresh.ValuesOf(key)), (seed, key, box.ValuesOf(key))));
+            foreach (var key in Keys)
+                Assert.All(boxes, box => Assert.Equal((seed, key, fresh.ValuesOf(key)), (seed, key, box.ValuesOf(key))));
 
             ScriptedBox NewBox() => new(_scripts, new StoreText<Notes>(store, new SharedCarets(store, NullLogger.Instance))
             {

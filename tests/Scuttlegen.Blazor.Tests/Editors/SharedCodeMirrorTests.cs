@@ -42,7 +42,8 @@ public sealed class SharedCodeMirrorTests(Chromium chromium) : EditorPageTests
         await input.SendAsync("Input.insertText", new() { ["text"] = "日本" });
         await AgreeAsync(static text => text == "\n// two日本");
         await bob.Keyboard.PressAsync("Control+z");
-        await AgreeAsync(static text => text.EndsWith("\n// two日本", StringComparison.Ordinal) && text.Contains("one", StringComparison.Ordinal));
+        await AgreeAsync(static text =>
+            text.EndsWith("\n// two日本", StringComparison.Ordinal) && text.Contains("one", StringComparison.Ordinal));
 
         await Task.WhenAll(EditAsync(ann, new Random(1)), EditAsync(bob, new Random(2)));
         await Task.WhenAll(ann.Keyboard.InsertTextAsync("Ann"), bob.Keyboard.InsertTextAsync("Bob"));

@@ -93,7 +93,8 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
     public async Task Neither_pasted_HTML_nor_marks_run_code_and_hidden_marks_stay()
     {
         Store.Insert(0, "<img src=x onerror=alert(1)>");
-        TextFormat[] hidden = [new(0, 4, "link", " JavaScript:alert(1)"), new(0, 4, "onclick", "alert(1)"), new(0, 4, "comment:\"><b>", "x")];
+        TextFormat[] hidden =
+            [new(0, 4, "link", " JavaScript:alert(1)"), new(0, 4, "onclick", "alert(1)"), new(0, 4, "comment:\"><b>", "x")];
         Store.Format([.. hidden, new TextFormat(28, 1, "block", "script")]);
         Assert.Contains("<p>&lt;img src=x onerror=alert(1)&gt;</p>", await PrerenderAsync(Page), StringComparison.Ordinal);
         await using var browser = await chromium.NewUserAsync();
@@ -104,13 +105,15 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         await page.Keyboard.PressAsync("Control+i");
         await SelectAsync(page, 28, 0);
         await PasteAsync(page, """
-            <script>window.ran = true</script><img src="data:," onerror="window.ran = true"><iframe src="javascript:top.ran = true"></iframe>
+            <script>window.ran = true</script><img src="data:," onerror="window.ran = true">
+            <iframe src="javascript:top.ran = true"></iframe>
             <a href="javascript:ran = true" onclick="ran = true">one</a> <b style="color: red" data-comments="7">two</b>
             """);
         await ShowAsync("<p><em>&lt;img src=x onerror=alert(1)&gt;</em>one <strong>two</strong></p>", page);
         await Eventually.Holds(() => Store.State.Text.Length == 35);
         Assert.False(await page.EvaluateAsync<bool>("'ran' in window"));
-        Assert.Subset(Store.State.Marks.FormatsSince(Store.State.Text, TextMarks.Empty, ReplicatedText.Empty).ToHashSet(), hidden.ToHashSet());
+        var stored = Store.State.Marks.FormatsSince(Store.State.Text, TextMarks.Empty, ReplicatedText.Empty);
+        Assert.Subset(stored.ToHashSet(), hidden.ToHashSet());
         AssertNothingWentWrong();
     }
 
@@ -142,7 +145,8 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         AssertNothingWentWrong();
 
         static async Task<string> ContentsOf(IPage page) => (await page.EvaluateAsync<JsonElement>(
-            $"async () => ({FindQuill}).getContents().ops.map(op => [op.insert, Object.entries(op.attributes ?? {{}}).sort()])")).ToString();
+            $"async () => ({FindQuill}).getContents().ops.map(op => [op.insert, Object.entries(op.attributes ?? {{}}).sort()])"))
+            .ToString();
     }
 
     private static ILocator EditorOf(IPage page) => page.Locator(".ql-editor");
@@ -167,12 +171,14 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
 
     private static async Task EditAsync(IPage page, Random random)
     {
-        string[] keys = ["Enter", "Enter", "Backspace", "Delete", "Control+b", "Control+i", "Control+z", "Control+y", "Control+End", "Home"];
+        string[] keys =
+            ["Enter", "Enter", "Backspace", "Delete", "Control+b", "Control+i", "Control+z", "Control+y", "Control+End", "Home"];
         string[] words = ["a", "word ", "- ", "1. ", "[] ", "é字"];
         string[] pastes =
         [
             "<h2>Head</h2><p>a <b>b</b></p>", "<ul><li>x<ul><li><i>y</i></li></ul></li></ul>", "<pre>p\nq</pre>",
-            "<a href='https://example.com/'>link</a>", "<table><tr><td>1</td><td>2</td></tr></table>", "<blockquote><code>c</code></blockquote>",
+            "<a href='https://example.com/'>link</a>", "<table><tr><td>1</td><td>2</td></tr></table>",
+            "<blockquote><code>c</code></blockquote>",
         ];
         for (var step = 0; step < 70; step++)
         {

@@ -29,7 +29,9 @@ internal static class HtmlExport
             }
             else
             {
-                var tag = line.Kind == BlockKind.Heading ? $"h{(char)('0' + line.Level)}" : line.Kind == BlockKind.Quote ? "blockquote" : "p";
+                var tag = line.Kind == BlockKind.Heading ? $"h{(char)('0' + line.Level)}"
+                    : line.Kind == BlockKind.Quote ? "blockquote"
+                    : "p";
                 WriteInlines(html.Append('<').Append(tag).Append('>'), line);
                 html.Append("</").Append(tag).Append('>');
             }
