@@ -34,7 +34,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bobsBrowser.SetOfflineAsync(true);
         await bob.GetByText("Offline").WaitForAsync();
         await bob.ReloadAsync();
-        await WriteAsync(bob, "Print the posters", text => $"{text}\nTape is in the shed.");
+        await WriteAsync(bob, "Print the posters", "Control+End", "\nTape is in the shed.");
         await AddPictureAsync(bob, "Print the posters");
         await bob.Card("Print the posters").PressAsync("Shift+ArrowRight");
         await bob.CardIn("Doing", "Print the posters").WaitForAsync();
@@ -43,7 +43,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bob.GetByText(new Regex("Offline, [34] changes unsent")).WaitForAsync();
         await bob.AssertAccessibleAsync();
 
-        await WriteAsync(alice, "Print the posters", text => $"50 pieces.\n{text}");
+        await WriteAsync(alice, "Print the posters", "Control+Home", "50 pieces.\n");
         await alice.CardIn("To do", "Print the posters").GetByTitle("Vote").ClickAsync();
         await alice.CardIn("Doing", "Borrow tables").DragToAsync(alice.CardIn("Done", "Get the permit"));
         await alice.CardIn("Done", "Borrow tables").WaitForAsync();
@@ -52,7 +52,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         foreach (var page in (IPage[])[alice, bob])
         {
             var card = page.CardIn("Doing", "Print the posters");
-            await card.GetByText("50 pieces.").And(card.GetByText("Tape is in the shed.")).WaitForAsync();
+            await card.GetByText("50 pieces. A3, two colours. The school has a printer that we may use. Tape is in the shed.").WaitForAsync();
             await card.GetByText("▲ 1").WaitForAsync();
             await card.GetByAltText(PictureName).EvaluateAsync("image => image.decode()");
             await page.CardIn("Done", "Borrow tables").WaitForAsync();
@@ -111,12 +111,11 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
     private static async Task IsSavedAsync(IPage page) =>
         await page.WaitForFunctionAsync("() => document.querySelector('.sync').innerText.trim() === 'Connected'");
 
-    private static async Task WriteAsync(IPage page, string card, Func<string, string> change)
+    private static async Task WriteAsync(IPage page, string card, string keyToPlace, string text)
     {
         await page.Card(card).ClickAsync();
-        var description = page.Description();
-        var text = change(await description.EvaluateAsync<string>(TextOfEditor));
-        await description.FillAsync(text);
+        await page.Description().PressAsync(keyToPlace);
+        await page.Keyboard.TypeAsync(text);
         await page.Locator(".card").GetByText(text).WaitForAsync();
         await page.Keyboard.PressAsync("Escape");
     }
@@ -268,7 +267,17 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
     private static async Task DescriptionIsAsync(string text, params IPage[] pages)
     {
         foreach (var page in pages)
-            await page.WaitForFunctionAsync($"text => ({TextOfEditor})(document.querySelector('.ql-editor')) === text", text);
+        {
+            try
+            {
+                await page.WaitForFunctionAsync($"text => ({TextOfEditor})(document.querySelector('.ql-editor')) === text", text);
+            }
+            catch (TimeoutException)
+            {
+                // This says what the page shows instead.
+                Assert.Equal(text, await page.Description().EvaluateAsync<string>(TextOfEditor));
+            }
+        }
     }
 
     private static async Task TakePictureAsync(IPage alice, IPage bob)

@@ -58,6 +58,9 @@ class RichEditor {
         completeLinks(quill.theme.tooltip);
         quill.on('text-change', (change, before) => this.#note(change, before));
         quill.on('selection-change', () => this.#changed());
+
+        // The browser puts the caret at the start for a user who comes back with the Tab key. A click sets its own caret after this.
+        quill.root.addEventListener('focus', () => quill.setSelection(quill.selection.savedRange, 'silent'));
     }
 
     get layout() { return this; }
