@@ -193,8 +193,14 @@ public sealed class PackageContentTests(Packages packages)
         Assert.Equal(package, metadata["id"].Single().Value);
         Assert.Equal(packages.Version, metadata["version"].Single().Value);
 
-        // Scuttlegen.Browser contains libsodium.
-        Assert.Equal(package == "Scuttlegen.Browser" ? "MIT AND ISC" : "MIT", metadata["license"].Single().Value);
+        // These two contain others' scripts: libsodium, and Quill with what it needs.
+        var license = package switch
+        {
+            "Scuttlegen.Browser" => "MIT AND ISC",
+            "Scuttlegen.Editors" => "MIT AND BSD-3-Clause AND Apache-2.0",
+            _ => "MIT",
+        };
+        Assert.Equal(license, metadata["license"].Single().Value);
         Assert.Equal("expression", metadata["license"].Single().Attribute("type")!.Value);
         Assert.Equal("README.md", metadata["readme"].Single().Value);
         Assert.NotEqual("Package Description", metadata["description"].Single().Value);

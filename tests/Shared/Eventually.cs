@@ -5,7 +5,7 @@ namespace Scuttlegen.Tests;
 /// <summary>Waits for a condition that other threads bring about.</summary>
 internal static class Eventually
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     public static async Task Holds(Func<bool> condition, Func<string>? describe = null)
     {

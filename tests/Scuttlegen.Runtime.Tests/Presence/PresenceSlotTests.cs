@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using Microsoft.Extensions.Time.Testing;
 using Scuttlegen.Sync;
 using Scuttlegen.Wire;
@@ -133,9 +134,10 @@ public sealed class PresenceSlotTests
     /// <summary>Lets time pass only after each store has taken a turn, so that no record expires on a busy machine.</summary>
     private async Task UntilAsync(Func<bool> condition)
     {
-        for (var steps = 0; !condition(); steps++)
+        // Subscribers are called on the thread pool, so no number of turns is sure to be enough.
+        for (var waited = Stopwatch.StartNew(); !condition(); await Task.Yield())
         {
-            Assert.True(steps < 20_000, "The condition did not hold in time.");
+            Assert.True(waited.Elapsed < Eventually.Patience, "The condition did not hold in time.");
             _time.Advance(TimeSpan.FromMilliseconds(50));
             foreach (var store in _stores.Where(static store => store.Driver.IsUsable)) await store.Driver.TakeTurnAsync();
         }
