@@ -38,10 +38,18 @@ internal static partial class Sheet
 
     public static void SetHidden((Source Author, long Stroke) stroke, bool isHidden) => SetHidden($"{stroke}", isHidden);
 
+    public static void ShowHand(int index, Hand hand) =>
+        ShowHand(index, NameOf(hand), Css(hand.Colour), hand.Place is not null, hand.Place?.X ?? 0, hand.Place?.Y ?? 0);
+
+    public static string NameOf(Hand hand) => hand.Name.Length > 0 ? hand.Name : "Guest";
+
     public static string Css(int colour) => $"#{colour:x6}";
 
     [JSImport("choosePen", Module)]
     public static partial void ChoosePen(string colour, int width);
+
+    [JSImport("setHandCount", Module)]
+    public static partial void SetHandCount(int count);
 
     [JSImport("keepForOffline", Module)]
     public static partial Task KeepForOfflineAsync();
@@ -54,6 +62,9 @@ internal static partial class Sheet
 
     [JSImport("add", Module)]
     private static partial void Add(int index, string stroke, string colour, int width, [JSMarshalAs<JSType.MemoryView>] Span<byte> points);
+
+    [JSImport("showHand", Module)]
+    private static partial void ShowHand(int index, string name, string colour, bool isOnSheet, int x, int y);
 
     [JSImport("setHidden", Module)]
     private static partial void SetHidden(string stroke, bool isHidden);

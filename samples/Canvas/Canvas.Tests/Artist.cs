@@ -70,8 +70,10 @@ internal sealed class Artist(IPage page)
 
     /// <summary>Waits until the sheet shows somebody's pointer at a place.</summary>
     public Task SeesHandAsync(string name, float x, float y) => page.WaitForFunctionAsync("""
-        ([name, x, y]) => [...document.querySelectorAll('.hand')].some(hand => hand.textContent.trim() === name
-          && Math.hypot(hand.offsetLeft / hand.offsetParent.offsetWidth - x, hand.offsetTop / hand.offsetParent.offsetHeight - y) < .01)
+        ([name, x, y]) => [...document.querySelectorAll('.hand')].some(hand => {
+          const [{ left, top }, sheet] = [hand, document.getElementById('sheet')].map(element => element.getBoundingClientRect());
+          return hand.textContent === name && Math.hypot((left - sheet.left) / sheet.width - x, (top - sheet.top) / sheet.height - y) < .01;
+        })
         """, new object[] { name, (double)x, (double)y });
 
     /// <summary>Returns what the sheet shows, made smaller: red, green, blue and opacity of one pixel after the other.</summary>

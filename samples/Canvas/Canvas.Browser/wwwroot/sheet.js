@@ -5,10 +5,11 @@ const pieces = [];                                           // in the order in 
 const hidden = new Set();                                    // strokes that were undone
 const pointers = new Map();                                  // those that are drawing: mouse, pens, fingers
 const pen = {};
-let sheet, paper, wet;
+let sheet, paper, wet, hands;
 
 export function start(draw, point, leave) {
   sheet = document.getElementById('sheet');
+  hands = document.getElementById('hands');
   paper = document.getElementById('paper').getContext('2d');
   wet = document.getElementById('wet').getContext('2d');     // above the paper: what is not part of the drawing yet
 
@@ -84,6 +85,20 @@ export function setHidden(stroke, isHidden) {
   if (isHidden) hidden.add(stroke);
   else hidden.delete(stroke);
   for (const piece of pieces) if (piece.stroke === stroke) repaint(piece.box);
+}
+
+export function setHandCount(count) {
+  while (hands.children.length > count) hands.lastChild.remove();
+  while (hands.children.length < count) hands.insertAdjacentHTML('beforeend', '<span class="hand"><span></span></span>');
+}
+
+// Unlike left and top, translate needs no new layout.
+export function showHand(index, name, colour, isOnSheet, x, y) {
+  const hand = hands.children[index], percent = 100 / paper.canvas.width;
+  if (hand.textContent !== name) hand.firstChild.textContent = name;
+  hand.hidden = !isOnSheet;
+  hand.style.setProperty('--colour', colour);
+  hand.style.translate = `${x * percent}cqw ${y * percent}cqw`;
 }
 
 function locate(event) {
