@@ -40,7 +40,8 @@ public sealed class SyncIndicator<TState> : LiveComponent<TState>
         builder.CloseElement();
         if (status.PendingCount > 0) builder.AddContent(7, $", {status.PendingCount} pending");
         if (status.PendingFiles is > 0 and var files) builder.AddContent(8, $", {files} {(files == 1 ? "file" : "files")} to send");
-        if (status.Rejected.Length > 0) builder.AddContent(9, $", {status.Rejected.Length} rejected");
+        if (status.FileRefusal is not null) builder.AddContent(9, ", upload refused");
+        if (status.Rejected.Length > 0) builder.AddContent(10, $", {status.Rejected.Length} rejected");
         builder.CloseElement();
     }
 

@@ -25,6 +25,7 @@ export class Connection {
     #resizes;
     #timer;
     #composition;
+    #firstHalf = '';
     #reminders = 0;
     #isReadOnly;
 
@@ -50,6 +51,7 @@ export class Connection {
         onInput('compositionend', () => this.#setComposing(false));
         onInput('keydown', event => this.#pressKey(event));
         onInput('beforeinput', event => this.#run(event, { historyUndo: 'undo', historyRedo: 'redo' }[event.inputType]));
+        onInput('beforeinput', event => this.#joinHalves(event));
         for (const type of closingEvents) on(window, type, () => exchange.flush());
         on(layout.viewport, 'scroll', () => this.#overlay.redraw());
         this.setReadOnly(isReadOnly);
@@ -110,6 +112,17 @@ export class Connection {
         clearTimeout(this.#composition);
         if (isComposing) this.#exchange.setComposing(true);
         else this.#composition = setTimeout(() => this.#exchange.setComposing(false));
+    }
+
+    // Firefox types an emoji as two keys, one for each half of its surrogate pair. A text cannot hold one half.
+    #joinHalves(event) {
+        const first = this.#firstHalf, typed = event.inputType === 'insertText' ? event.data : '';
+        this.#firstHalf = /^[\ud800-\udbff]$/.test(typed) ? typed : '';
+        const isSecond = first !== '' && /^[\udc00-\udfff]$/.test(typed);
+        if (this.#firstHalf === '' && !isSecond) return;
+        event.preventDefault();
+        event.stopPropagation();
+        if (isSecond) document.execCommand('insertText', false, first + typed);
     }
 
     #pressKey(event) {

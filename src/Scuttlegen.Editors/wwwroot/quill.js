@@ -56,6 +56,7 @@ class RichEditor {
         adopt(element, quill.root);
         for (const button of this.#buttons) button.title = button.ariaLabel;
         completeLinks(quill.theme.tooltip);
+        leaveFocusAlone(quill.selection);
         quill.on('text-change', (change, before) => this.#note(change, before));
         quill.on('selection-change', () => this.#changed());
 
@@ -158,6 +159,12 @@ class RichEditor {
 
 function rangeOf({ anchor, head }) {
     return { index: Math.min(anchor, head), length: Math.abs(anchor - head) };
+}
+
+/** A browser may keep its selection in an editor that has lost the focus. Quill would take the focus back with each change of the text. */
+function leaveFocusAlone(selection) {
+    const getNativeRange = selection.getNativeRange.bind(selection);
+    selection.getNativeRange = () => selection.hasFocus() ? getNativeRange() : null;
 }
 
 /** People leave out "https://". */

@@ -10,7 +10,7 @@ export function attach(element, overlay, dotNet, { text, isReadOnly }) {
 }
 
 class TextBox {
-    // The box's value when it was last read or written. A lone surrogate stays there, because Firefox may still type its other half.
+    // The box's value when it was last read or written. Unlike the text, it may hold a lone surrogate.
     #value;
 
     // Where the box was scrolled to before the patches of this frame.

@@ -19,6 +19,45 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EDITOR_SEEDS") ?? "1", CultureInfo.InvariantCulture);
 
     [Fact]
+    public async Task The_focus_stays_on_a_button_while_another_types_and_the_caret_waits_in_the_text()
+    {
+        Store.Insert(0, "fox");
+        await using var browser = await chromium.NewUserAsync();
+        var ann = await OpenAsync(browser, Page);
+        await SelectAsync(ann, 3, 0);
+        await ann.Keyboard.PressAsync("Tab");
+        Store.Insert(0, "The ");
+        await ShowAsync("<p>The fox</p>", ann);
+        await Expect(ann.GetByRole(AriaRole.Button, new() { Name = "Comment" })).ToBeFocusedAsync();
+
+        await ann.Keyboard.PressAsync("Shift+Tab");
+        await ann.Keyboard.TypeAsync("es");
+        await ShowAsync("<p>The foxes</p>", ann);
+        AssertNothingWentWrong();
+    }
+
+    [Fact]
+    public async Task An_emoji_that_is_typed_as_two_halves_is_stored_whole()
+    {
+        await using var browser = await chromium.NewUserAsync();
+        var ann = await OpenAsync(browser, Page);
+
+        // These are the events of Firefox.
+        await EditorOf(ann).EvaluateAsync("""
+            editor => {
+                editor.focus();
+                for (const data of '😀'.split('')) {
+                    const event = new InputEvent('beforeinput', { inputType: 'insertText', data, bubbles: true, cancelable: true });
+                    if (editor.dispatchEvent(event)) document.execCommand('insertText', false, data);
+                }
+            }
+            """);
+        await ann.Keyboard.TypeAsync("!");
+        await Eventually.Holds(() => Store.State.Text.ToString().EndsWith('!'));
+        Assert.Equal("😀!", Store.State.Text.ToString());
+    }
+
+    [Fact]
     public async Task Two_users_type_format_compose_comment_and_undo_with_300_ms_of_latency()
     {
         Store.Insert(0, "The fox\njumps");
