@@ -72,6 +72,14 @@ public sealed class FilesTests : IDisposable
     }
 
     [Fact]
+    public async Task The_folder_above_the_attachments_is_refused()
+    {
+        await UploadAsync(7);
+        var result = await Workplace.RunAsync("files", "verify", Path.GetDirectoryName(Folder)!);
+        Assert.Equal(ExitCode.Usage, result.Code);
+    }
+
+    [Fact]
     public async Task Foreign_files_are_named_and_the_unfinished_pieces_of_a_running_host_stay()
     {
         var file = await UploadAsync(7);

@@ -95,9 +95,10 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
                 AttachmentUnavailableReason.NotArrived => (Status404NotFound, failure.Message),
                 AttachmentUnavailableReason.Deleted => (Status410Gone, failure.Message),
                 AttachmentUnavailableReason.MissingKey => (Status403Forbidden, "The file is encrypted, and the host lacks the room key."),
+                AttachmentUnavailableReason.Damaged => (Status422UnprocessableEntity, "The host's copy of the file is damaged."),
                 _ => (Status503ServiceUnavailable, "The host cannot handle the file now."),
             };
-            if (status == Status503ServiceUnavailable) host.Parts.Logger.FileRequestFailed(failure, room);
+            if (status is Status422UnprocessableEntity or Status503ServiceUnavailable) host.Parts.Logger.FileRequestFailed(failure, room);
             if (context.Response.HasStarted)
             {
                 context.Abort();

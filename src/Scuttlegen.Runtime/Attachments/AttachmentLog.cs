@@ -19,4 +19,7 @@ internal static partial class AttachmentLog
 
     [LoggerMessage(1174, LogLevel.Warning, "The copy of the file {File} on this device cannot be used, so the host's is read: {Reason}")]
     public static partial void FileNotCached(this ILogger logger, Attachment file, string reason);
+
+    [LoggerMessage(1175, LogLevel.Debug, "The host did not say whether it still has the files of this device: {Reason}")]
+    public static partial void UploadsNotChecked(this ILogger logger, string reason);
 }

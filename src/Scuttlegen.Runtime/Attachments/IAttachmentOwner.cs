@@ -11,8 +11,8 @@ internal interface IAttachmentOwner
     /// <summary>Finds the files that updates name.</summary>
     HashSet<Attachment> FindIn(IEnumerable<Update> updates);
 
-    /// <summary>Whether the state may name a file.</summary>
-    bool MayName(Attachment file);
+    /// <summary>Scans the state, and returns a function that says whether it may name a file.</summary>
+    Predicate<Attachment> FindNamed();
 
     /// <summary>Lets the sync status notify its subscribers.</summary>
     void NoteStatusChanged();
@@ -30,7 +30,8 @@ internal sealed class AttachmentOwner<TState>(StoreDriver<TState> driver, StoreS
         return found;
     }
 
-    public bool MayName(Attachment file) => !driver.Table.HasStateCodec || NamedFiles.InState(driver.Table, driver.State).Contains(file);
+    public Predicate<Attachment> FindNamed() =>
+        driver.Table.HasStateCodec ? NamedFiles.InState(driver.Table, driver.State).Contains : static _ => true;
 
     public void NoteStatusChanged() => sync.NoteChange();
 }

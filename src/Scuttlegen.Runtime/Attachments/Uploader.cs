@@ -17,6 +17,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
 
     private readonly Wakeup _wakeup = new();
     private readonly CancellationTokenSource _stop = new();
+    private readonly LostUploads _lost = new(cache, server, owner, logger);
 
     // It may be taken with the store's lock, so never call the store with it.
     private readonly Lock _gate = new();
@@ -71,7 +72,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             Task changed;
             Attempt? attempt;
             lock (_gate) (changed, attempt) = (_changed.Task, _attempts.GetValueOrDefault(file));
-            var isUnsent = cache.List().Exists(cached => cached.Record.File == file && IsUnsent(cached.Record.Upload));
+            var isUnsent = cache.List().Exists(cached => cached.Record.File == file && cached.Record.IsUnsent);
             var share = isUnsent ? attempt?.Share ?? 0 : 1;
             if (share > reported) progress?.Report(reported = share);
             if (!isUnsent) return;
@@ -96,6 +97,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
 
     public void ConnectionChanged(bool isConnected)
     {
+        _lost.ConnectionChanged();
         if (!isConnected) return;
         lock (_gate)
         {
@@ -115,8 +117,6 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         await _running.ConfigureAwait(false);
         Count();
     }
-
-    private static bool IsUnsent(UploadState state) => state != UploadState.None && !state.HasFlag(UploadState.Sent);
 
     private async Task RunAsync(TaskCompletionSource loaded, CancellationToken stop)
     {
@@ -160,7 +160,10 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
     /// <returns>When to look again at the latest.</returns>
     private async Task<TimeSpan> SendAllAsync(CancellationToken stop)
     {
+        var lost = await _lost.FindAsync(stop).ConfigureAwait(false);
+        lock (_gate) _named.UnionWith(lost);
         await MarkNamedAsync().ConfigureAwait(false);
+        Publish();
         var next = long.MaxValue;
         foreach (var cached in cache.List().Where(IsOwed).OrderBy(static cached => cached.Record.UsedAt))
         {
@@ -174,8 +177,8 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             // The status is read before the host is asked, so the host's answer comes after the verdict.
             var isOld = cache.Now - cached.Record.UsedAt > FileCache.DayInMilliseconds;
             var isSettled = status.PendingCount == 0 && !_rejected.Files.Contains(file) && (isOld || IsNamed(cached));
-            var isDue = server is not null && (isSettled || IsUnsent(cached.Record.Upload));
-            if (isSettled && isOld && !IsNamed(cached) && !owner.MayName(file)) await ForgetAsync(cached).ConfigureAwait(false);
+            var isDue = server is not null && (isSettled || cached.Record.IsUnsent);
+            if (isSettled && isOld && !IsNamed(cached) && !owner.FindNamed()(file)) await ForgetAsync(cached).ConfigureAwait(false);
             else if (isDue && cache.Now >= AttemptAt(file).RetryAt) await TrySendAsync(cached, isSettled, stop).ConfigureAwait(false);
             if (!IsOwed(cached)) continue;
             next = Math.Min(next, isDue && AttemptAt(file).RetryAt is > 0 and var at ? at : cache.Now + HourInMilliseconds);
@@ -223,10 +226,9 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             await SetAsync(cached, state => isSettled ? UploadState.None : state | UploadState.Sent).ConfigureAwait(false);
             lock (_gate) _attempts.Remove(file);
         }
-        catch (AttachmentUnavailableException lost)
-            when (lost.Reason is AttachmentUnavailableReason.Deleted or AttachmentUnavailableReason.NotArrived)
+        catch (AttachmentUnavailableException lost) when (lost.Reason == AttachmentUnavailableReason.NotArrived)
         {
-            // The host has erased the file for good, or this device has only a part of it.
+            // This device has only a part of the file.
             await GiveUpAsync(cached, lost).ConfigureAwait(false);
         }
         catch (IOException failure)
@@ -254,7 +256,9 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         {
             if (first <= before || missing.Any(piece => piece < 0 || piece >= pieces.Count))
                 throw new AttachmentUnavailableException(AttachmentUnavailableReason.Refused, "The host does not keep the pieces.");
-            await SetAsync(cached, static state => state & ~UploadState.Sent).ConfigureAwait(false);
+            var number = _lost.LastUpload + 1;
+            await cache.UpdateAsync(cached, record => record with { Upload = record.Upload & ~UploadState.Sent, UploadNumber = number })
+                .ConfigureAwait(false);
             var sent = first;
             await pieces.ForEachAsync(missing, SendPieceAsync, stop).ConfigureAwait(false);
 
@@ -300,7 +304,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         }
 
         bool IsPending(FileRecord record) => record.File is { } file
-            && (IsUnsent(record.Upload) || _named.Contains(file)
+            && (record.IsUnsent || _named.Contains(file)
                 || (record.Upload.HasFlag(UploadState.Named) && !_rejected.Files.Contains(file)));
     }
 

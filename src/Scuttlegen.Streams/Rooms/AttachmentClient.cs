@@ -82,6 +82,7 @@ internal sealed class AttachmentClient : IDisposable
     {
         404 when method == HttpMethod.Get => new(NotArrived, "The file has not arrived at the host yet."),
         410 => new(Deleted, "The host has deleted the file."),
+        422 => new(Damaged, "The host has found a piece of the file damaged."),
         401 or (>= 300 and < 400) => new(Refused, "The host wants a sign-in."),
         408 or 409 or 429 or >= 500 => new(Offline, $"The host cannot handle the file now (status {(int)status})."),
         _ => new(Refused, $"The host refuses the file (status {(int)status}). {text[..Math.Min(text.Length, 300)]}".TrimEnd()),

@@ -13,7 +13,7 @@ internal sealed class AttachmentFolder
     private readonly DirectoryInfo _root;
 
     /// <summary>Reads the names and sizes.</summary>
-    /// <exception cref="UsageException">There is no such folder.</exception>
+    /// <exception cref="UsageException">There is no such folder, or it holds only other files.</exception>
     public AttachmentFolder(string path, CancellationToken cancellationToken)
     {
         _root = Directory.Exists(path) ? new DirectoryInfo(path) : throw new UsageException($"There is no folder '{path}'.");
@@ -22,6 +22,9 @@ internal sealed class AttachmentFolder
             if (entry is DirectoryInfo room && RoomMessage.IsName(room.Name)) AddRoom(room, cancellationToken);
             else if (entry is not DirectoryInfo { Name: Unfinished }) AddForeign(entry);
         }
+
+        if (Files is [] && Foreign is [var other, ..])
+            throw new UsageException($"'{path}' holds no attachments, but '{other}'. Name the folder of UseAttachmentFolder.");
     }
 
     /// <summary>The attachments, by room and reference.</summary>

@@ -97,7 +97,8 @@ public sealed class HostTests : IAsyncDisposable
         await PutAsync(1, pieces[1]);
         Assert.Equal("missing", await ReserveAsync());
         await File.WriteAllBytesAsync(Path.Combine(FilesFolder, Room, $"{file}", "1"), pieces[2], Soon);
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await SendAsync(HttpMethod.Get, $"{Room}/files/{file}")).StatusCode);
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, (await SendAsync(HttpMethod.Get, $"{Room}/files/{file}")).StatusCode);
+        Assert.Equal(Damaged, await (await OpenAsync("carol-phone")).TryReadAsync(file));
         Assert.Contains(_company.Log.Entries, static entry => entry.Exception is AttachmentUnavailableException { Reason: Damaged });
 
         async Task<HttpStatusCode> PutAsync(int piece, byte[] bytes) =>
@@ -289,8 +290,42 @@ public sealed class HostTests : IAsyncDisposable
         await Waiting.UntilAsync(() => _company.Host.EraseAsync(Room, photo, Soon));
         Assert.Equal(0, CountFiles());
 
-        await AttachAsync(ann, Draw(2 * Piece));
+        var refusal = await Assert.ThrowsAsync<AttachmentUnavailableException>(() => UploadAsync(ann, Draw(2 * Piece)));
+        Assert.Equal(Deleted, refusal.Reason);
+        await Waiting.UntilAsync(() => ann.Sync.Status.FileRefusal == refusal.Message);
         Assert.Equal((0, Deleted), (CountFiles(), await (await OpenAsync("bob-phone")).TryReadAsync(photo)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task After_a_restore_a_device_returns_the_named_files_that_the_backup_lacks(bool deviceRestarts)
+    {
+        await StartAsync();
+        var ann = await OpenAsync("ann-phone");
+        await AttachAsync(ann, [0]);
+        await _company.StopAsync();
+        _company.Copy("sites", "sites-backup");
+        _company.Copy("files", "files-backup");
+        await StartAsync();
+        Attachment[] later = [await AttachAsync(ann, [1]), await AttachAsync(ann, [2])];
+        await DetachAsync(ann, await AttachAsync(ann, [3]));
+        await ann.HasPendingAsync(0);
+        await _company.StopAsync();
+        foreach (var folder in (string[])["sites", "files"])
+        {
+            Directory.Delete(Path.Combine(_company.Folder, folder), recursive: true);
+            _company.Copy($"{folder}-backup", folder);
+        }
+
+        // This one is sent as soon as the host is back, and must not hide that the others are missing.
+        ann.Dispatch(new Attached(await ann.AddAsync([4])));
+        if (deviceRestarts) await CloseDevicesAsync();
+        await StartAsync();
+        if (deviceRestarts) await OpenAsync("ann-phone");
+        var bob = await OpenAsync("bob-phone");
+        foreach (var photo in later) await Waiting.UntilAsync(async () => await bob.TryReadAsync(photo) is null);
+        await Waiting.UntilAsync(() => CountFiles() == 4);
     }
 
     [Fact]
