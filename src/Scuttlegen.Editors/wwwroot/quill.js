@@ -57,11 +57,12 @@ class RichEditor {
         for (const button of this.#buttons) button.title = button.ariaLabel;
         completeLinks(quill.theme.tooltip);
         leaveFocusAlone(quill.selection);
+        restoreCaretOnFocus(quill);
+
+        // Quill gives each cell of a pasted table a line, but runs the headers together.
+        quill.clipboard.addMatcher('th', (_, cell) => cell.insert('\n'));
         quill.on('text-change', (change, before) => this.#note(change, before));
         quill.on('selection-change', () => this.#changed());
-
-        // The browser puts the caret at the start for a user who comes back with the Tab key. A click sets its own caret after this.
-        quill.root.addEventListener('focus', () => quill.setSelection(quill.selection.savedRange, 'silent'));
     }
 
     get layout() { return this; }
@@ -165,6 +166,16 @@ function rangeOf({ anchor, head }) {
 function leaveFocusAlone(selection) {
     const getNativeRange = selection.getNativeRange.bind(selection);
     selection.getNativeRange = () => selection.hasFocus() ? getNativeRange() : null;
+}
+
+/** A browser puts the caret at the start for a user who comes back with the Tab key. A click chooses its own place. */
+function restoreCaretOnFocus(quill) {
+    let isClick = false;
+    quill.root.addEventListener('mousedown', () => {
+        isClick = true;
+        setTimeout(() => isClick = false);
+    });
+    quill.root.addEventListener('focus', () => isClick || quill.setSelection(quill.selection.savedRange, 'silent'));
 }
 
 /** People leave out "https://". */

@@ -19,7 +19,7 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EDITOR_SEEDS") ?? "1", CultureInfo.InvariantCulture);
 
     [Fact]
-    public async Task The_focus_stays_on_a_button_while_another_types_and_the_caret_waits_in_the_text()
+    public async Task The_focus_stays_away_while_another_types_and_comes_back_by_key_or_mouse()
     {
         Store.Insert(0, "fox");
         await using var browser = await chromium.NewUserAsync();
@@ -33,6 +33,16 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         await ann.Keyboard.PressAsync("Shift+Tab");
         await ann.Keyboard.TypeAsync("es");
         await ShowAsync("<p>The foxes</p>", ann);
+
+        // A drag that brings the focus back makes a new selection, also if it begins in the old one.
+        await SelectAsync(ann, 0, 3);
+        await ann.GetByLabel("Title").ClickAsync();
+        var line = (await EditorOf(ann).Locator("p").BoundingBoxAsync())!;
+        await ann.Mouse.MoveAsync(line.X + 1, line.Y + (line.Height / 2));
+        await ann.Mouse.DownAsync();
+        await ann.Mouse.MoveAsync(line.X + line.Width - 1, line.Y + (line.Height / 2), new() { Steps = 5 });
+        await ann.Mouse.UpAsync();
+        Assert.Equal("The foxes", await ann.EvaluateAsync<string>("getSelection().toString()"));
         AssertNothingWentWrong();
     }
 
@@ -153,6 +163,20 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         Assert.False(await page.EvaluateAsync<bool>("'ran' in window"));
         var stored = Store.State.Marks.FormatsSince(Store.State.Text, TextMarks.Empty, ReplicatedText.Empty);
         Assert.Subset(stored.ToHashSet(), hidden.ToHashSet());
+        AssertNothingWentWrong();
+    }
+
+    [Fact]
+    public async Task A_long_formatted_paste_arrives_whole_and_is_one_step_of_undo()
+    {
+        await using var browser = await chromium.NewUserAsync();
+        var (ann, bob) = (await OpenAsync(browser, Page), await OpenAsync(browser, Page));
+        var lines = string.Concat(Enumerable.Range(0, 800).Select(static line => $"<p>Line {line} has a <strong>bold</strong> word.</p>"));
+        await SelectAsync(ann, 0, 0);
+        await PasteAsync(ann, $"<table><tr><th>Name</th><th>Count</th></tr></table>{lines}");
+        await ShowAsync($"<p>Name</p><p>Count</p>{lines}", ann, bob);
+        await ann.Keyboard.PressAsync("Control+z");
+        await ShowAsync("<p><br></p>", ann, bob);
         AssertNothingWentWrong();
     }
 
