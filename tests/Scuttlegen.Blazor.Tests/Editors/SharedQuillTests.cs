@@ -38,11 +38,12 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         await SelectAsync(ann, 0, 3);
         await ann.GetByLabel("Title").ClickAsync();
         var line = (await EditorOf(ann).Locator("p").BoundingBoxAsync())!;
-        await ann.Mouse.MoveAsync(line.X + 1, line.Y + (line.Height / 2));
+        var start = await ann.EvaluateAsync<float>($"async () => ({FindQuill}).selection.getBounds(2).left");
+        await ann.Mouse.MoveAsync(start, line.Y + (line.Height / 2));
         await ann.Mouse.DownAsync();
         await ann.Mouse.MoveAsync(line.X + line.Width - 1, line.Y + (line.Height / 2), new() { Steps = 5 });
         await ann.Mouse.UpAsync();
-        Assert.Equal("The foxes", await ann.EvaluateAsync<string>("getSelection().toString()"));
+        Assert.Equal("e foxes", await ann.EvaluateAsync<string>("getSelection().toString()"));
         AssertNothingWentWrong();
     }
 
@@ -54,11 +55,12 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
 
         // These are the events of Firefox.
         await EditorOf(ann).EvaluateAsync("""
-            editor => {
+            async editor => {
                 editor.focus();
                 for (const data of '😀'.split('')) {
                     const event = new InputEvent('beforeinput', { inputType: 'insertText', data, bubbles: true, cancelable: true });
                     if (editor.dispatchEvent(event)) document.execCommand('insertText', false, data);
+                    await new Promise(requestAnimationFrame);
                 }
             }
             """);
