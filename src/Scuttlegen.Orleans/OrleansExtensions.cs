@@ -36,6 +36,9 @@ public static class OrleansExtensions
             .AddOrleans(silo =>
             {
                 silo.Configure<EndpointOptions>(static endpoints => endpoints.GatewayPort = 0).AddGrainService<InstanceService<TState>>();
+
+                // Orleans waits three times this long for an instance that hangs with open connections. Its default is 20 seconds.
+                silo.Configure<ClusterMembershipOptions>(static membership => membership.MaxProbeTimeout = TimeSpan.FromSeconds(6));
                 silo.Services.AddSingleton<IMembershipTable>(static services => new MembershipTable(
                     services.GetRequiredService<HostParts<TState>>().Database as PostgresDatabase
                         ?? throw new InvalidOperationException("Several instances need one database: call UsePostgres with UseOrleans.")));

@@ -93,7 +93,7 @@ internal static class HistoryFigures
         var bytes = (await store.ExportStateAsync()).Bytes;
         var watch = Stopwatch.StartNew();
         var snapshot = Snapshot.Read(bytes.ToArray());
-        var reader = new CborReader(snapshot.State.Span);
+        var reader = new CborReader(snapshot.State.Span) { IsCompact = true };
         GC.KeepAlive(log.Table.ReadState(ref reader));
         return watch.Elapsed;
     }

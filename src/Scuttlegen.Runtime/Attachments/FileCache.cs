@@ -174,8 +174,8 @@ internal sealed class FileCache(IKeyValueStorage storage, long maxBytes, TimePro
     public Task EvictAsync(CachedFile cached) => InTurnAsync(() => TryEvictAsync(cached), CancellationToken.None);
 
     public IOException NoRoom() => new(
-        $"The attachments on this device would take more than {maxBytes} bytes, and all are pinned, in use or not uploaded yet. "
-        + $"Go online, unpin files, or raise {nameof(StoreOptions)}.{nameof(StoreOptions.MaxAttachmentBytes)}.");
+        $"This file, with those that are pinned, in use or not uploaded yet, would take more than {maxBytes} bytes on this device. "
+        + $"Choose a shorter file, go online, unpin files, or raise {nameof(StoreOptions)}.{nameof(StoreOptions.MaxAttachmentBytes)}.");
 
     private static string KeyOf(CachedFile cached, (int Level, int Index) piece) =>
         FormattableString.Invariant($"{Pieces}{cached.Name}/{piece.Level}.{piece.Index}");

@@ -52,7 +52,7 @@ public sealed class ClusterTrials(PostgreSqlServer shared, ITestOutputHelper out
         await CheckAsync(build: 1);
     }
 
-    /// <summary>Prints how soon after each failure every room has confirmed an update, with the defaults of Orleans.</summary>
+    /// <summary>Prints how soon after each failure every room has confirmed an update, with the default settings.</summary>
     [Fact]
     [Trait("Run", "ByHand")]
     public async Task Orleans_gives_failed_instances_up_by_itself()
