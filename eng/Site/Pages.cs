@@ -56,7 +56,7 @@ internal sealed partial class Pages(Repository repository, ApiNames names)
 
     private static bool IsOnSite(string target) =>
         target.StartsWith('#') || target.Contains("://", StringComparison.Ordinal)
-        || Path.GetExtension(target.Split('#')[0]) is ".md" or ".png" or ".conf";
+        || Path.GetExtension(target.Split('#')[0]) is ".md" or ".png" or ".svg" or ".conf";
 
     /// <summary>A link, or code in a line.</summary>
     [GeneratedRegex(@"(?<text>\[(?:`[^`]*`|!?\[[^\]]*\]\([^)]*\)|[^\]`])*\])\((?<target>[^()\s]+)\)|`(?<code>[^`]+)`")]
