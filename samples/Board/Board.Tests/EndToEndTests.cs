@@ -52,7 +52,8 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         foreach (var page in (IPage[])[alice, bob])
         {
             var card = page.CardIn("Doing", "Print the posters");
-            await card.GetByText("50 pieces. A3, two colours. The school has a printer that we may use. Tape is in the shed.").WaitForAsync();
+            await card.GetByText("50 pieces. A3, two colours. The school has a printer that we may use. Tape is in the shed.")
+                .WaitForAsync();
             await card.GetByText("▲ 1").WaitForAsync();
             await card.GetByAltText(PictureName).EvaluateAsync("image => image.decode()");
             await page.CardIn("Done", "Borrow tables").WaitForAsync();

@@ -118,6 +118,8 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         Count();
     }
 
+    private static bool IsNamed(CachedFile cached) => cached.Record.Upload.HasFlag(UploadState.Named);
+
     private async Task RunAsync(TaskCompletionSource loaded, CancellationToken stop)
     {
         using var timer = time.CreateTimer(_ => _wakeup.Set(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
@@ -188,8 +190,6 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         return next == long.MaxValue ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(Math.Max(next - cache.Now, 1));
 
         static bool IsOwed(CachedFile cached) => cached.Record is { File: not null, Upload: not UploadState.None };
-
-        static bool IsNamed(CachedFile cached) => cached.Record.Upload.HasFlag(UploadState.Named);
     }
 
     /// <summary>An update may name a file again that the host has deleted, as after an offline undo. So each named file is owed.</summary>
@@ -226,9 +226,10 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             await SetAsync(cached, state => isSettled ? UploadState.None : state | UploadState.Sent).ConfigureAwait(false);
             lock (_gate) _attempts.Remove(file);
         }
-        catch (AttachmentUnavailableException lost) when (lost.Reason == AttachmentUnavailableReason.NotArrived)
+        catch (AttachmentUnavailableException lost) when (lost.Reason == AttachmentUnavailableReason.NotArrived
+            || (lost.Reason == AttachmentUnavailableReason.Deleted && IsNamed(cached) && !owner.FindNamed()(file)))
         {
-            // This device has only a part of the file.
+            // This device has only a part of the file. Or the host has erased it, and an update has only removed it from the state.
             await GiveUpAsync(cached, lost).ConfigureAwait(false);
         }
         catch (IOException failure)

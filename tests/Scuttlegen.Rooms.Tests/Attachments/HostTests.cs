@@ -293,6 +293,8 @@ public sealed class HostTests : IAsyncDisposable
         var refusal = await Assert.ThrowsAsync<AttachmentUnavailableException>(() => UploadAsync(ann, Draw(2 * Piece)));
         Assert.Equal(Deleted, refusal.Reason);
         await Waiting.UntilAsync(() => ann.Sync.Status.FileRefusal == refusal.Message);
+        await DetachAsync(ann, photo);
+        await Waiting.UntilAsync(() => ann.Sync.Status is { PendingFiles: 0, FileRefusal: null });
         Assert.Equal((0, Deleted), (CountFiles(), await (await OpenAsync("bob-phone")).TryReadAsync(photo)));
     }
 
