@@ -21,7 +21,8 @@ public class ArchiveTests
         await using var reader = await LedgerStore.OpenAsync(o =>
             o.AllowUnsigned().UseTransport(new ArchivingTransport(network.Connect(), archive)));
 
-        await Eventually.Holds(() => reader.State.Notes.Count == 1);
+        // The first look runs on the thread pool, so the note may be there before it.
+        await Eventually.Holds(() => reader.State.Notes.Count == 1 && archive.Looks > 0);
         Assert.Equal(1, archive.Looks);
     }
 
