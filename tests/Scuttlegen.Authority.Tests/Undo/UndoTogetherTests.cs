@@ -35,8 +35,13 @@ public sealed class UndoTogetherTests
         {
             await Eventually.Holds(() => ann.Sync.Status.Rejected.Length == 1 && server.State.Shown == "note");
             await ann.Sync.Status.Rejected[0].DismissAsync(Cancel);
-            await server.CutAsync(Room.Everything, Cancel);
-            await Eventually.Holds(() => ann.History.Count == 0);
+
+            // A cut covers only what the server has decided and stored by then.
+            for (var waited = System.Diagnostics.Stopwatch.StartNew(); ann.History.Count > 0; await Task.Yield())
+            {
+                Assert.True(waited.Elapsed < Eventually.Patience, $"The server has {server.History.Count} updates after its cuts.");
+                await server.CutAsync(Room.Everything, Cancel);
+            }
         }
 
         Assert.Null(undo.Undo());

@@ -24,9 +24,16 @@ public sealed class SharedTextBoxTests(Chromium chromium) : EditorPageTests
         var caret = ann.Locator($".shared-caret[data-index='{text.IndexOf("Jones", StringComparison.Ordinal) + 5}']");
         Assert.Equal("<b>Colleague</b>", await caret.TextContentAsync());
         Assert.Equal(1, await ann.Locator(".shared-caret").CountAsync());
-        var (mark, box) = ((await caret.BoundingBoxAsync())!, (await BoxOf(ann).BoundingBoxAsync())!);
-        Assert.InRange(mark.X - box.X, 50, 100);
-        Assert.InRange(mark.Y - box.Y, 10, 45);
+
+        // Each drawing replaces the caret's element, so it is found and measured in one step.
+        var place = await BoxOf(ann).EvaluateAsync<double[]>("""
+            box => {
+                const [mark, frame] = [document.querySelector('.shared-caret'), box].map(element => element.getBoundingClientRect());
+                return [mark.x - frame.x, mark.y - frame.y];
+            }
+            """);
+        Assert.InRange(place[0], 50, 100);
+        Assert.InRange(place[1], 10, 45);
         await ann.AssertAccessibleAsync();
 
         // Bob edits Ann's line while she composes.
