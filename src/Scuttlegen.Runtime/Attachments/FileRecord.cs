@@ -2,7 +2,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Attachments;
 
-/// <summary>What a device knows of a file that it keeps. It is stored as a CBOR array of these members.</summary>
+/// <summary>The metadata of a cached file, stored as a CBOR array of these members.</summary>
 /// <param name="File">The reference; <see langword="null"/> while the file is being added.</param>
 /// <param name="UsedAt">When the file was last added or read, in milliseconds since 1970.</param>
 /// <param name="IsPinned">Whether the application wants it offline.</param>
