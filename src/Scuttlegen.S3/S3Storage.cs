@@ -47,15 +47,27 @@ public sealed class S3Storage : IKeyValueStorage
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
     {
+        using var buffer = MemoryPool<byte>.Shared.Rent(IKeyValueStorage.MaxValueBytes);
+        return await CopyValueAsync(key, buffer.Memory, cancellationToken).ConfigureAwait(false) is { } length
+            ? buffer.Memory[..length].ToArray()
+            : null;
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask<int?> CopyValueAsync(string key, Memory<byte> destination, CancellationToken cancellationToken = default)
+    {
         var name = NameOf(key);
         try
         {
             using var response = await _client.GetObjectAsync(_bucket, name, cancellationToken).ConfigureAwait(false);
-            const int TooLong = IKeyValueStorage.MaxValueBytes + 1;
-            using var buffer = MemoryPool<byte>.Shared.Rent(TooLong);
-            var length = await response.ResponseStream
-                .ReadAtLeastAsync(buffer.Memory, TooLong, throwOnEndOfStream: false, cancellationToken).ConfigureAwait(false);
-            return length < TooLong ? buffer.Memory[..length].ToArray() : throw new InvalidDataException("It is longer than any value.");
+            if (response.ContentLength is < 0 or > IKeyValueStorage.MaxValueBytes)
+                throw new InvalidDataException("It has no length, or is longer than any value.");
+            var length = (int)response.ContentLength;
+            if (length > destination.Length) return length;
+
+            // The SDK compares the checksum when it is asked for more bytes than there are.
+            await response.ResponseStream.ReadExactlyAsync(destination[..length], cancellationToken).ConfigureAwait(false);
+            return length + await response.ResponseStream.ReadAsync(new byte[1], cancellationToken).ConfigureAwait(false);
         }
         catch (AmazonS3Exception missing) when (missing.ErrorCode == "NoSuchKey")
         {

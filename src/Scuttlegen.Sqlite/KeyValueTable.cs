@@ -14,13 +14,13 @@ internal sealed class KeyValueTable(LogFile file)
 
     private bool Exists => file.Query("SELECT count(*) FROM sqlite_schema WHERE name = 'key_value'", static row => row.GetInt64(0)) > 0;
 
-    /// <returns>The value; <see langword="null"/> if there is none.</returns>
+    /// <returns>What <paramref name="take"/> returns for the value; the default if there is none.</returns>
     /// <exception cref="FeedStorageException">The value is damaged, or cannot be read.</exception>
-    public byte[]? Read(string key)
+    public T? Read<T>(string key, Func<ReadOnlySpan<byte>, T> take)
     {
-        if (!Exists) return null;
+        if (!Exists) return default;
         using var select = Prepare("SELECT key, checksum, value FROM key_value WHERE key = ?1");
-        return select.BindText(1, key).Step() ? ReadRow(select).ToArray() : null;
+        return select.BindText(1, key).Step() ? take(ReadRow(select)) : default;
     }
 
     /// <exception cref="FeedStorageException">The keys cannot be read.</exception>
@@ -62,7 +62,8 @@ internal sealed class KeyValueTable(LogFile file)
             cancellationToken.ThrowIfCancellationRequested();
             _ = ReadRow(select);
             var key = select.GetText(0);
-            if (Read(key) is null) throw SqliteErrors.Damaged(file.Path, $"the value '{key}' is missing in the index of keys");
+            if (!Read(key, static _ => true))
+                throw SqliteErrors.Damaged(file.Path, $"the value '{key}' is missing in the index of keys");
         }
     }
 

@@ -10,7 +10,21 @@ public sealed partial class SqliteFeedStorage : IKeyValueStorage
     public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
     {
         IKeyValueStorage.CheckKey(key);
-        return new(Task.Run(() => Use(_ => new KeyValueTable(File).Read(key)), cancellationToken));
+        return new(Task.Run(() => Use(_ => new KeyValueTable(File).Read(key, static value => value.ToArray())), cancellationToken));
+    }
+
+    /// <inheritdoc/>
+    /// <exception cref="InvalidOperationException">The storage is not open, or no longer.</exception>
+    public ValueTask<int?> CopyValueAsync(string key, Memory<byte> destination, CancellationToken cancellationToken = default)
+    {
+        IKeyValueStorage.CheckKey(key);
+        return new(Task.Run(() => Use(_ => new KeyValueTable(File).Read(key, Copy)), cancellationToken));
+
+        int? Copy(ReadOnlySpan<byte> value)
+        {
+            _ = value.TryCopyTo(destination.Span);
+            return value.Length;
+        }
     }
 
     /// <inheritdoc/>

@@ -29,6 +29,7 @@ public sealed class BrokenStorageTests
         [TrustsLostCut] = (StorageRule.Cuts, " of ReadAfterCutAsync is "),
         [SignedRange] = (StorageRule.Lookups, "item 1 of Read from 5 to 18446744073709551615 is the end"),
         [EmptyIsMissing] = (StorageRule.Values, "the value of 'empty' is null, not 0 bytes."),
+        [CopiesWhatFits] = (StorageRule.Values, "CopyValueAsync does not return the length of 'longest'."),
         [ValuesInMemory] = (StorageRule.Values, "after reopening, the value of 'longest' is null"),
         [IgnoresCase] = (StorageRule.Keys, "the value of 'a' is null"),
         [Wildcards] = (StorageRule.Listing, " of the keys with the prefix '%' is "),

@@ -34,6 +34,7 @@ public enum StorageFlaw
     PlaceOfAnyState,
     KeepsPlaceAfterForgetting,
     EmptyIsMissing,
+    CopiesWhatFits,
     ValuesInMemory,
     IgnoresCase,
     Wildcards,
@@ -208,6 +209,14 @@ internal sealed class FlawedStorage(StorageFlaw flaw, FlawedDisk disk)
             if (flaw == StorageFlaw.ReturnsOwnMemory) _values[key] = copy;
             return new(copy);
         }
+    }
+
+    public async ValueTask<int?> CopyValueAsync(string key, Memory<byte> destination, CancellationToken cancellationToken = default)
+    {
+        if (await ReadValueAsync(key, cancellationToken) is not { } value) return null;
+        var fitting = Math.Min(value.Length, destination.Length);
+        value.AsMemory(0, fitting).CopyTo(destination);
+        return flaw == StorageFlaw.CopiesWhatFits ? fitting : value.Length;
     }
 
     public async ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)

@@ -142,7 +142,7 @@ public sealed class FilesTests : IDisposable
         public Task WritePieceAsync(Attachment file, int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken) =>
             File.WriteAllBytesAsync(test.PathOf(file, piece), bytes, cancellationToken);
 
-        public Task<byte[]> ReadPieceAsync(Attachment file, int piece, CancellationToken cancellationToken) =>
+        public Task<bool> TryReadPieceAsync(Attachment file, int piece, Memory<byte> destination, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
     }
 }

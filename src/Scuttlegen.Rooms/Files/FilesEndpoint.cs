@@ -13,7 +13,7 @@ namespace Scuttlegen.Rooms;
 /// <summary>Answers the requests for a host's attachments. Each is authorized for its room.</summary>
 internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
 {
-    private const int MostListedPieces = 1024;
+    private const int MostListedPieces = 1024, SentBytes = 128 * 1024;
 
     public void MapAt(IEndpointRouteBuilder routes, string path)
     {
@@ -67,7 +67,17 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
         // Devices have a cache of their own.
         request.Context.Response.Headers.CacheControl = "no-store";
         var pieces = request.Files.PiecesOf(request.Room, request.File);
-        return Results.Bytes(await pieces.ReadAsync(request.Piece, request.Aborted).ConfigureAwait(false), MediaTypes.Other);
+        await pieces.ReadAsync(request.Piece, SendAsync, request.Aborted).ConfigureAwait(false);
+        return Results.Empty;
+
+        // In parts, because the server copies all that it is given at once.
+        async Task SendAsync(ReadOnlyMemory<byte> bytes)
+        {
+            var response = request.Context.Response;
+            (response.ContentType, response.ContentLength) = (MediaTypes.Other, bytes.Length);
+            for (; !bytes.IsEmpty; bytes = bytes[Math.Min(bytes.Length, SentBytes)..])
+                await response.Body.WriteAsync(bytes[..Math.Min(bytes.Length, SentBytes)], request.Aborted).ConfigureAwait(false);
+        }
     }
 
     private async Task<IResult> ReadAsync(FileRequest request)

@@ -25,9 +25,20 @@ internal sealed class FolderStorage : IKeyValueStorage
 
     public async ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
     {
+        var buffer = new byte[IKeyValueStorage.MaxValueBytes];
+        return await CopyValueAsync(key, buffer, cancellationToken).ConfigureAwait(false) is not { } length ? null
+            : length <= buffer.Length ? buffer[..length]
+            : throw new IOException($"The file '{Path.Combine(_root, key)}' is longer than any value.");
+    }
+
+    public async ValueTask<int?> CopyValueAsync(string key, Memory<byte> destination, CancellationToken cancellationToken = default)
+    {
         try
         {
-            return await File.ReadAllBytesAsync(Path.Combine(_root, key), cancellationToken).ConfigureAwait(false);
+            using var file = new FileStream(Path.Combine(_root, key), FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0);
+            var length = (int)Math.Min(file.Length, int.MaxValue);
+            if (length <= destination.Length) await file.ReadExactlyAsync(destination[..length], cancellationToken).ConfigureAwait(false);
+            return length;
         }
         catch (IOException missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {

@@ -100,20 +100,19 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
 
     private sealed class StoredPieces(FileList list, IKeyValueStorage storage, string room, Attachment file) : AttachmentPieces(file)
     {
-        public override async Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken)
+        protected override async Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken)
         {
-            if (await storage.ReadValueAsync(KeyOf(room, File, piece), cancellationToken).ConfigureAwait(false) is not { } bytes)
+            var key = KeyOf(room, File, piece);
+            if (await storage.CopyValueAsync(key, destination, cancellationToken).ConfigureAwait(false) is not { } length)
             {
                 throw await list.FindAsync(room, File).ConfigureAwait(false) is null or FileState.Reserved
                     ? new AttachmentUnavailableException(AttachmentUnavailableReason.NotArrived, "The file has not arrived yet.")
                     : new AttachmentUnavailableException(AttachmentUnavailableReason.Deleted, "The file was deleted.");
             }
 
-            return await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)
-                ? bytes
-                : throw new AttachmentUnavailableException(
-                    AttachmentUnavailableReason.Damaged,
-                    $"The stored piece '{KeyOf(room, File, piece)}' is damaged. Restore it from a backup.");
+            if (length == destination.Length && await IsGenuineAsync(piece, destination, cancellationToken).ConfigureAwait(false)) return;
+            throw new AttachmentUnavailableException(
+                AttachmentUnavailableReason.Damaged, $"The stored piece '{key}' is damaged. Restore it from a backup.");
         }
     }
 }

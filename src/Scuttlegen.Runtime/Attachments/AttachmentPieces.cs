@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Concurrent;
 using System.ComponentModel;
 
@@ -33,9 +34,18 @@ public abstract class AttachmentPieces
         return Layout.SizeOf(piece);
     }
 
-    /// <summary>Returns a piece that <see cref="IsGenuineAsync"/> has accepted.</summary>
+    /// <summary>Reads a piece into borrowed memory, so that a transfer leaves no large garbage.</summary>
+    /// <param name="piece">The piece.</param>
+    /// <param name="use">Gets the verified bytes. They are valid until it completes.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AttachmentUnavailableException">The piece is not available.</exception>
-    public abstract Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken);
+    public async Task ReadAsync(int piece, Func<ReadOnlyMemory<byte>, Task>? use, CancellationToken cancellationToken)
+    {
+        using var rented = MemoryPool<byte>.Shared.Rent(SizeOf(piece));
+        var bytes = rented.Memory[..SizeOf(piece)];
+        await FillAsync(piece, bytes, cancellationToken).ConfigureAwait(false);
+        if (use is not null) await use(bytes).ConfigureAwait(false);
+    }
 
     /// <summary>Whether bytes are this piece of this file. Reads the pieces that hold its hashes.</summary>
     /// <exception cref="AttachmentUnavailableException">A piece with hashes is not available.</exception>
@@ -48,10 +58,19 @@ public abstract class AttachmentPieces
         if (level == Layout.TopLevel) return File.HasId(Layout.ComputeId(hashes));
         var (parent, offset) = Layout.FindHashes(piece);
         if (!_hashes.TryGetValue(level + 1, out var known) || known.Piece != parent)
-            _hashes[level + 1] = known = (parent, await ReadAsync(parent, cancellationToken).ConfigureAwait(false));
+        {
+            known = (parent, new byte[SizeOf(parent)]);
+            await FillAsync(parent, known.Bytes, cancellationToken).ConfigureAwait(false);
+            _hashes[level + 1] = known;
+        }
+
         return known.Bytes.AsSpan(offset, hashes.Length).SequenceEqual(hashes);
     }
 
     /// <summary>Opens a file that is not encrypted as a seekable stream. Reading an encrypted one throws.</summary>
     public Stream OpenRead() => new AttachmentStream(this, cipher: null);
+
+    /// <summary>Fills memory that has the size of a piece with bytes that <see cref="IsGenuineAsync"/> has accepted.</summary>
+    /// <exception cref="AttachmentUnavailableException">The piece is not available. The memory may then hold anything.</exception>
+    protected internal abstract Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken);
 }

@@ -64,7 +64,7 @@ public sealed class AttachmentStore
 
         async Task FetchAsync(int piece, CancellationToken token)
         {
-            await pieces.ReadAsync(piece, token).ConfigureAwait(false);
+            await pieces.ReadAsync(piece, use: null, token).ConfigureAwait(false);
             lock (gate) progress?.Report((double)++done / pieces.Count);
         }
     }

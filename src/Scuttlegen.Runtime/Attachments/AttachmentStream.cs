@@ -8,7 +8,9 @@ internal sealed class AttachmentStream(AttachmentPieces pieces, ChunkCipher? cip
 {
     private const int BlockBytes = FileLayout.BlockBytes;
 
-    private (int Number, byte[]? Bytes) _piece;
+    // Not from a pool: the stream may be disposed while a read still fills it.
+    private byte[] _buffer = [];
+    private (int Number, int Size) _piece = (-1, 0);
     private (long Number, byte[]? Bytes) _decrypted = (-1, null);
     private long _position;
     private bool _isDisposed;
@@ -44,9 +46,8 @@ internal sealed class AttachmentStream(AttachmentPieces pieces, ChunkCipher? cip
 
         var chunk = _position / BlockBytes;
         var number = pieces.Layout.FirstPieceOf(0) + (int)(chunk / FileLayout.BlocksPerPiece);
-        if (_piece.Bytes is null || _piece.Number != number)
-            _piece = (number, await pieces.ReadAsync(number, cancellationToken).ConfigureAwait(false));
-        var rest = _piece.Bytes.AsSpan((int)(chunk % FileLayout.BlocksPerPiece) * pieces.Layout.BlockBytesOf(0));
+        if (_piece.Number != number) await LoadAsync(number, cancellationToken).ConfigureAwait(false);
+        var rest = _buffer.AsSpan(((int)(chunk % FileLayout.BlocksPerPiece) * pieces.Layout.BlockBytesOf(0)).._piece.Size);
         var plain = (pieces.File.IsEncrypted ? Decrypt(chunk, rest) : rest)[(int)(_position % BlockBytes)..];
         var count = Math.Min(plain.Length, buffer.Length);
         plain[..count].CopyTo(buffer.Span);
@@ -76,6 +77,17 @@ internal sealed class AttachmentStream(AttachmentPieces pieces, ChunkCipher? cip
     {
         if (!Interlocked.Exchange(ref _isDisposed, true)) owned?.Dispose();
         base.Dispose(disposing);
+    }
+
+    private async Task LoadAsync(int number, CancellationToken cancellationToken)
+    {
+        var size = pieces.SizeOf(number);
+        if (_buffer.Length < size) _buffer = new byte[size];
+
+        // A read that fails leaves bytes in the buffer that are not verified.
+        _piece = (-1, 0);
+        await pieces.FillAsync(number, _buffer.AsMemory(0, size), cancellationToken).ConfigureAwait(false);
+        _piece = (number, size);
     }
 
     private Span<byte> Decrypt(long chunk, ReadOnlySpan<byte> rest)

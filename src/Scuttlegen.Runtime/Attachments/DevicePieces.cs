@@ -30,21 +30,6 @@ internal sealed class DevicePieces(Attachment file, FileCache cache, IAttachment
         }
     }
 
-    public override async Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken)
-    {
-        byte[]? bytes = null;
-        await TryCacheAsync(async () => bytes = await ReadCachedAsync(piece, cancellationToken).ConfigureAwait(false))
-            .ConfigureAwait(false);
-        if (bytes is not null && await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)) return bytes;
-        if (server is null) throw bytes is null ? NotHere() : Damaged("This device's copy");
-        bytes = await server.ReadPieceAsync(File, piece, cancellationToken).ConfigureAwait(false);
-        if (!await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)) throw Damaged("The host's copy");
-
-        // Room is made only now, so that a read which fails offline evicts nothing.
-        if (!_doesNotFit) await TryCacheAsync(() => KeepAsync(piece, bytes, cancellationToken)).ConfigureAwait(false);
-        return bytes;
-    }
-
     /// <summary>Whether a failure of the storage ends a read. If not, it is logged, and the server's bytes are used.</summary>
     public bool NeedsCache { get; init; } = server is null;
 
@@ -86,12 +71,27 @@ internal sealed class DevicePieces(Attachment file, FileCache cache, IAttachment
         }
     }
 
-    private async Task<byte[]?> ReadCachedAsync(int piece, CancellationToken cancellationToken)
+    protected internal override async Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken)
+    {
+        int? length = null;
+        await TryCacheAsync(async () => length = await ReadCachedAsync(piece, destination, cancellationToken).ConfigureAwait(false))
+            .ConfigureAwait(false);
+        if (length == destination.Length && await IsGenuineAsync(piece, destination, cancellationToken).ConfigureAwait(false)) return;
+        if (server is null) throw length is null ? NotHere() : Damaged("This device's copy");
+        if (!await server.TryReadPieceAsync(File, piece, destination, cancellationToken).ConfigureAwait(false)
+            || !await IsGenuineAsync(piece, destination, cancellationToken).ConfigureAwait(false))
+            throw Damaged("The host's copy");
+
+        // Room is made only now, so that a read which fails offline evicts nothing.
+        if (!_doesNotFit) await TryCacheAsync(() => KeepAsync(piece, destination, cancellationToken)).ConfigureAwait(false);
+    }
+
+    private async Task<int?> ReadCachedAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken)
     {
         if (await UseAsync(creates: false, cancellationToken).ConfigureAwait(false) is not { } cached) return null;
         if (cached.Record is { Upload: UploadState.None } record && cache.Now - record.UsedAt > MinuteInMilliseconds)
             await TryCacheAsync(() => cache.UpdateAsync(cached, stored => stored with { UsedAt = cache.Now })).ConfigureAwait(false);
-        return await cache.ReadPieceAsync(cached, Layout.Locate(piece), cancellationToken).ConfigureAwait(false);
+        return await cache.ReadPieceAsync(cached, Layout.Locate(piece), destination, cancellationToken).ConfigureAwait(false);
     }
 
     private async Task KeepAsync(int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)

@@ -149,8 +149,10 @@ internal sealed class FileCache(IKeyValueStorage storage, long maxBytes, TimePro
         },
         CancellationToken.None);
 
-    public ValueTask<byte[]?> ReadPieceAsync(CachedFile cached, (int Level, int Index) piece, CancellationToken cancellationToken) =>
-        storage.ReadValueAsync(KeyOf(cached, piece), cancellationToken);
+    /// <inheritdoc cref="IKeyValueStorage.CopyValueAsync" path="/returns"/>
+    public ValueTask<int?> ReadPieceAsync(
+        CachedFile cached, (int Level, int Index) piece, Memory<byte> destination, CancellationToken cancellationToken) =>
+        storage.CopyValueAsync(KeyOf(cached, piece), destination, cancellationToken);
 
     /// <summary>Stores a piece. If that fails, the disk may be full. So all spare files are evicted, which gives the log room.</summary>
     public async Task WritePieceAsync(

@@ -265,8 +265,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
 
             async Task SendPieceAsync(int piece, CancellationToken token)
             {
-                var bytes = await pieces.ReadAsync(piece, token).ConfigureAwait(false);
-                await host.WritePieceAsync(file, piece, bytes, token).ConfigureAwait(false);
+                await pieces.ReadAsync(piece, bytes => host.WritePieceAsync(file, piece, bytes, token), token).ConfigureAwait(false);
                 Note(file, _ => new Attempt(Share: (double)++sent / (pieces.Count + 1)));
             }
         }

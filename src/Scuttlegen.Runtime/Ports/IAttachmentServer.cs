@@ -16,8 +16,9 @@ public interface IAttachmentServer
     /// <summary>Uploads a piece of a reserved file. The piece with its hashes must be there already.</summary>
     Task WritePieceAsync(Attachment file, int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken);
 
-    /// <summary>Fetches a piece. The caller verifies it.</summary>
-    Task<byte[]> ReadPieceAsync(Attachment file, int piece, CancellationToken cancellationToken);
+    /// <summary>Fetches a piece into memory that has its size. The caller verifies it.</summary>
+    /// <returns>Whether the answer had that size.</returns>
+    Task<bool> TryReadPieceAsync(Attachment file, int piece, Memory<byte> destination, CancellationToken cancellationToken);
 }
 
 /// <summary>The bytes of an attachment cannot be read or uploaded now.</summary>

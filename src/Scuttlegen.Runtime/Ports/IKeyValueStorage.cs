@@ -33,6 +33,22 @@ public interface IKeyValueStorage
     /// <exception cref="IOException">The value is damaged, or cannot be read.</exception>
     ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default);
 
+    /// <summary>
+    /// Reads a value into the caller's memory. Attachments are read in this way. The default calls <see cref="ReadValueAsync"/>, so each
+    /// value becomes garbage. Implement it if the storage can avoid that.
+    /// </summary>
+    /// <param name="key">The key.</param>
+    /// <param name="destination">Gets the value if that fits. Do not use it after the call has completed.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <returns>The length of the value, even if it does not fit; <see langword="null"/> if the key has no value.</returns>
+    /// <inheritdoc cref="ReadValueAsync" path="/exception"/>
+    async ValueTask<int?> CopyValueAsync(string key, Memory<byte> destination, CancellationToken cancellationToken = default)
+    {
+        var value = await ReadValueAsync(key, cancellationToken).ConfigureAwait(false);
+        _ = value.AsSpan().TryCopyTo(destination.Span);
+        return value?.Length;
+    }
+
     /// <summary>Writes a value in place of the key's previous one. It is durable when the call completes.</summary>
     /// <param name="key">The key.</param>
     /// <param name="value">The value. The caller may use its memory again when the call completes.</param>

@@ -5,7 +5,6 @@ using System.Net.Http.Headers;
 using System.Net.WebSockets;
 using System.Text;
 using Scuttlegen.Attachments;
-using Scuttlegen.Storage;
 using static Scuttlegen.Attachments.AttachmentUnavailableReason;
 
 namespace Scuttlegen.Rooms;
@@ -13,6 +12,9 @@ namespace Scuttlegen.Rooms;
 /// <summary>Uploads and fetches the pieces of files at a host, over HTTP. <c>docs/protocol/attachments.md</c> has the requests.</summary>
 internal sealed class AttachmentClient : IDisposable
 {
+    // Twice the longest list of missing pieces.
+    private const int MaxTextBytes = 16 * 1024;
+
     // Three pieces at a time still pass a line of 100 kbit/s.
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromMinutes(5);
 
@@ -90,19 +92,28 @@ internal sealed class AttachmentClient : IDisposable
 
     private static AttachmentUnavailableException NoHost() => new(Offline, "The answer is not that of a host for attachments.");
 
-    /// <summary>Reads through a rented buffer. The client's own buffering would leave a second copy of each piece as garbage.</summary>
-    private static async Task<byte[]> ReadAsync(HttpContent content, CancellationToken cancellationToken)
+    /// <summary>Reads an answer. The client's own buffering would leave a copy of each piece as garbage.</summary>
+    /// <returns>Its length; one more than <paramref name="buffer"/> has if it does not fit.</returns>
+    private static async Task<int> ReadAsync(HttpContent content, Memory<byte> buffer, CancellationToken cancellationToken)
     {
-        using var rented = MemoryPool<byte>.Shared.Rent(IKeyValueStorage.MaxValueBytes);
-        var buffer = rented.Memory[..IKeyValueStorage.MaxValueBytes];
         var body = await content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
-
-        // No piece fills the buffer, so a longer answer fails its verification.
         var length = await body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, cancellationToken).ConfigureAwait(false);
-        return buffer[..length].ToArray();
+        return length + await body.ReadAsync(new byte[1], cancellationToken).ConfigureAwait(false);
     }
 
-    private async Task<byte[]> SendAsync(HttpMethod method, string path, HttpContent? content, CancellationToken cancellationToken)
+    private static async Task<string> ReadTextAsync(HttpContent content, CancellationToken cancellationToken)
+    {
+        using var rented = MemoryPool<byte>.Shared.Rent(MaxTextBytes);
+        var length = await ReadAsync(content, rented.Memory[..MaxTextBytes], cancellationToken).ConfigureAwait(false);
+        return Encoding.UTF8.GetString(rented.Memory.Span[..Math.Min(length, MaxTextBytes)]);
+    }
+
+    private async Task<T> SendAsync<T>(
+        HttpMethod method,
+        string path,
+        HttpContent? content,
+        Func<HttpContent, CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken)
     {
         var ticket = GetTicket?.Invoke();
         if (GetTicket is not null && ticket is null) throw new AttachmentUnavailableException(Offline, "The host is not connected.");
@@ -112,15 +123,19 @@ internal sealed class AttachmentClient : IDisposable
         if (ticket is not null) request.Headers.Add(RoomMessage.TicketHeader, ticket);
         using var timeout = new CancellationTokenSource(RequestTimeout, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
-        (HttpStatusCode Status, string? Type, byte[] Body) answer;
+        AttachmentUnavailableException refusal;
         try
         {
             if (_accessToken is not null && await _accessToken(either.Token).ConfigureAwait(false) is { Length: > 0 } token)
                 request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
             using var response = await _http.Value.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, either.Token)
                 .ConfigureAwait(false);
-            var body = await ReadAsync(response.Content, either.Token).ConfigureAwait(false);
-            answer = (response.StatusCode, response.Content.Headers.ContentType?.MediaType, body);
+
+            // HTML comes from a captive portal, a page for signing in, or the fallback of an application. The piece is not damaged.
+            if (!response.IsSuccessStatusCode)
+                refusal = Failure(method, response.StatusCode, await ReadTextAsync(response.Content, either.Token).ConfigureAwait(false));
+            else if (response.Content.Headers.ContentType?.MediaType == "text/html") refusal = NoHost();
+            else return await read(response.Content, either.Token).ConfigureAwait(false);
         }
         catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
         {
@@ -128,10 +143,7 @@ internal sealed class AttachmentClient : IDisposable
             throw new AttachmentUnavailableException(Offline, $"The host was not reached: {failure.Message}", failure);
         }
 
-        if ((int)answer.Status is not (>= 200 and < 300)) throw Failure(method, answer.Status, Encoding.UTF8.GetString(answer.Body));
-
-        // A captive portal, a page for signing in, or the fallback of an application. The piece is not damaged.
-        return answer.Type == "text/html" ? throw NoHost() : answer.Body;
+        throw refusal;
     }
 
     private sealed class Room(AttachmentClient client, string path) : IAttachmentServer
@@ -141,8 +153,9 @@ internal sealed class AttachmentClient : IDisposable
         // A captive portal may answer anything with 200. So an empty answer does not mean that the file is complete.
         public async Task<IReadOnlyList<int>> ReserveAsync(Attachment file, CancellationToken cancellationToken)
         {
-            var answer = await client.SendAsync(HttpMethod.Post, $"{path}/{file}", content: null, cancellationToken).ConfigureAwait(false);
-            var words = Encoding.ASCII.GetString(answer).Split(' ');
+            var answer = await client.SendAsync(HttpMethod.Post, $"{path}/{file}", content: null, ReadTextAsync, cancellationToken)
+                .ConfigureAwait(false);
+            var words = answer.Split(' ');
             var pieces = words[1..].Select(static word => int.TryParse(word, CultureInfo.InvariantCulture, out var piece) ? piece : -1)
                 .ToList();
             return words[0] == Missing && !pieces.Contains(-1) ? pieces : throw NoHost();
@@ -151,11 +164,17 @@ internal sealed class AttachmentClient : IDisposable
         public async Task WritePieceAsync(Attachment file, int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
         {
             using var content = new ReadOnlyMemoryContent(bytes);
-            await client.SendAsync(HttpMethod.Put, PathOf(file, piece), content, cancellationToken).ConfigureAwait(false);
+            await client.SendAsync(HttpMethod.Put, PathOf(file, piece), content, ReadTextAsync, cancellationToken).ConfigureAwait(false);
         }
 
-        public Task<byte[]> ReadPieceAsync(Attachment file, int piece, CancellationToken cancellationToken) =>
-            client.SendAsync(HttpMethod.Get, PathOf(file, piece), content: null, cancellationToken);
+        public async Task<bool> TryReadPieceAsync(
+            Attachment file, int piece, Memory<byte> destination, CancellationToken cancellationToken)
+        {
+            return await client.SendAsync(HttpMethod.Get, PathOf(file, piece), content: null, FillAsync, cancellationToken)
+                .ConfigureAwait(false) == destination.Length;
+
+            Task<int> FillAsync(HttpContent answer, CancellationToken token) => ReadAsync(answer, destination, token);
+        }
 
         private string PathOf(Attachment file, int piece) => FormattableString.Invariant($"{path}/{file}/{piece}");
     }

@@ -165,6 +165,15 @@ public static partial class StorageRules
         foreach (var (index, key) in TrickyKeys.Index()) await ValuesOf(trial).WriteValueAsync(key, Bytes(4, index)).ConfigureAwait(false);
     }
 
-    private static async Task ExpectValueAsync(StorageTrial trial, string key, byte[]? value) => trial.ExpectEqual(
-        $"the value of '{key}'", Describe(value), Describe(await ValuesOf(trial).ReadValueAsync(key).ConfigureAwait(false)));
+    private static async Task ExpectValueAsync(StorageTrial trial, string key, byte[]? value)
+    {
+        var values = ValuesOf(trial);
+        trial.ExpectEqual($"the value of '{key}'", Describe(value), Describe(await values.ReadValueAsync(key).ConfigureAwait(false)));
+        var copy = new byte[value?.Length ?? 0];
+        var length = await values.CopyValueAsync(key, copy).ConfigureAwait(false);
+        trial.ExpectEqual($"the copy of '{key}'", Describe(value), Describe(length is null ? null : copy));
+        trial.Expect(
+            length == value?.Length && length == await values.CopyValueAsync(key, copy.AsMemory(copy.Length / 2)).ConfigureAwait(false),
+            $"CopyValueAsync does not return the length of '{key}'.");
+    }
 }

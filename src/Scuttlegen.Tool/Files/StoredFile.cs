@@ -37,7 +37,7 @@ internal sealed class StoredFile(string room, Attachment reference, string folde
         {
             try
             {
-                await pieces.ReadAsync(piece, cancellationToken).ConfigureAwait(false);
+                await pieces.ReadAsync(piece, use: null, cancellationToken).ConfigureAwait(false);
             }
             catch (AttachmentUnavailableException) when (_damaged.Count > 0 || MissingPieces > 0)
             {
@@ -46,33 +46,32 @@ internal sealed class StoredFile(string room, Attachment reference, string folde
         }
     }
 
-    private async Task<byte[]?> TryReadAsync(int piece, CancellationToken cancellationToken)
+    private async Task<bool> TryReadAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken)
     {
-        if (!_present.Contains(piece) || _damaged.Contains(piece)) return null;
+        if (!_present.Contains(piece) || _damaged.Contains(piece)) return false;
         try
         {
             // The host must be able to replace and delete the piece meanwhile.
             var path = Path.Combine(folder, piece.ToString(CultureInfo.InvariantCulture));
             using var stream = File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-            var bytes = new byte[_layout.SizeOf(piece)];
-            await stream.ReadExactlyAsync(bytes, cancellationToken).ConfigureAwait(false);
-            return bytes;
+            await stream.ReadExactlyAsync(destination, cancellationToken).ConfigureAwait(false);
+            return true;
         }
         catch (IOException deleted) when (deleted is FileNotFoundException or DirectoryNotFoundException)
         {
             _present.Remove(piece);
-            return null;
+            return false;
         }
     }
 
     // It holds hashes, so it lives only while its file is verified.
     private sealed class Pieces(StoredFile file) : AttachmentPieces(file.Reference)
     {
-        public override async Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken)
+        protected internal override async Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken)
         {
-            if (await file.TryReadAsync(piece, cancellationToken).ConfigureAwait(false) is { } bytes)
+            if (await file.TryReadAsync(piece, destination, cancellationToken).ConfigureAwait(false))
             {
-                if (await IsGenuineAsync(piece, bytes, cancellationToken).ConfigureAwait(false)) return bytes;
+                if (await IsGenuineAsync(piece, destination, cancellationToken).ConfigureAwait(false)) return;
                 file._damaged.Add(piece);
             }
 

@@ -119,6 +119,21 @@ public sealed class DeviceTests
     }
 
     [Fact]
+    public async Task A_failed_read_does_not_change_what_the_stream_has_read_before()
+    {
+        var file = await UploadAsync(Draw(2 * Piece));
+        _server.Pieces[(file, 2)][0]++;
+        await using var bob = await OpenAsync();
+        await using var stream = bob.Attachments.OpenRead(file);
+        var first = new byte[Piece];
+        await stream.ReadExactlyAsync(first, Soon);
+        await Assert.ThrowsAsync<AttachmentUnavailableException>(async () => await stream.ReadExactlyAsync(first, Soon));
+        stream.Position = 0;
+        await stream.ReadExactlyAsync(first, Soon);
+        Assert.Equal(Draw(2 * Piece)[..Piece], first);
+    }
+
+    [Fact]
     public async Task An_encrypted_file_needs_its_key_and_its_room()
     {
         var file = await UploadAsync(Draw(100), key: 1);

@@ -129,11 +129,12 @@ internal sealed class TrustingServer : IAttachmentServer
     public Task WritePieceAsync(Attachment file, int piece, ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken) =>
         Answer(() => Pieces[(file, piece)] = bytes.ToArray());
 
-    public Task<byte[]> ReadPieceAsync(Attachment file, int piece, CancellationToken cancellationToken) => Answer(() =>
-    {
-        Reads.Enqueue(piece);
-        return Pieces[(file, piece)];
-    });
+    public Task<bool> TryReadPieceAsync(Attachment file, int piece, Memory<byte> destination, CancellationToken cancellationToken) =>
+        Answer(() =>
+        {
+            Reads.Enqueue(piece);
+            return Pieces[(file, piece)].Length == destination.Length && Pieces[(file, piece)].AsSpan().TryCopyTo(destination.Span);
+        });
 
     private Task<T> Answer<T>(Func<T> answer) => IsOffline
         ? throw new AttachmentUnavailableException(AttachmentUnavailableReason.Offline, "The test has cut the line.")
@@ -141,6 +142,7 @@ internal sealed class TrustingServer : IAttachmentServer
 
     private sealed class Counter(Attachment file) : AttachmentPieces(file)
     {
-        public override Task<byte[]> ReadAsync(int piece, CancellationToken cancellationToken) => throw new NotSupportedException();
+        protected override Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
     }
 }
