@@ -80,7 +80,7 @@ internal sealed class CutTable
         try
         {
             new StateFile(_file.Path).Delete();
-            _file.Execute("VACUUM; PRAGMA wal_checkpoint(TRUNCATE)");
+            LogRewrite.Run(_file);
             _file.Execute($"DELETE FROM cut WHERE kind = {(int)CutPiece.Remains}");
             HasRemains = false;
         }
@@ -120,7 +120,9 @@ internal sealed class CutTable
     {
         using var select = new Statement(
             _file.Database, _file.Path, "SELECT id, number, bytes, checksum FROM cut WHERE kind = ?1 ORDER BY id");
-        using var bytes = new MemoryStream(expectedLength);
+
+        // Pinned, because the garbage collector lets garbage in the large object heap grow with what survives there.
+        var (bytes, length) = (GC.AllocateUninitializedArray<byte>(expectedLength, pinned: true), 0);
         select.Bind(1, (long)kind);
         while (select.Step())
         {
@@ -128,10 +130,12 @@ internal sealed class CutTable
             if (select.GetInt64(1) != _number
                 || BatchChecksum.OfPiece(select.GetInt64(0), _number, (long)kind, piece) != select.GetInt64(3))
                 throw SqliteErrors.Damaged(_file.Path, "the checksum of its cut does not fit");
-            bytes.Write(piece);
+            if (bytes.Length - length < piece.Length) Array.Resize(ref bytes, checked(length + piece.Length));
+            piece.CopyTo(bytes.AsSpan(length));
+            length += piece.Length;
         }
 
-        return bytes.Length == expectedLength ? bytes.GetBuffer() : bytes.ToArray();
+        return length == bytes.Length ? bytes : bytes[..length];
     }
 }
 

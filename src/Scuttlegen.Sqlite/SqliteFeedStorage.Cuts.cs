@@ -21,8 +21,8 @@ public sealed partial class SqliteFeedStorage
     /// <inheritdoc/>
     /// <remarks>
     /// <para>With the first cut the file gets format 2, which version 0.1.0 refuses to open.</para>
-    /// <para>If anything is forgotten, the file is written anew and becomes smaller. That takes about as much memory as the smaller file
-    /// has. If the process ends before that is done, the next opening of the store does it. Backups, and the damaged files that
+    /// <para>If anything is forgotten, the file is written anew and becomes smaller. For a moment that takes twice its new size on the
+    /// disk. If the process ends before that is done, the next opening of the store does it. Backups, and the damaged files that
     /// <see cref="RecoverAsync"/> has put aside, stay as they are.</para>
     /// </remarks>
     /// <exception cref="FeedStorageException">

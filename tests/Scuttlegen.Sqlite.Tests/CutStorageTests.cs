@@ -156,6 +156,7 @@ public sealed class CutStorageTests : IDisposable
         await storage.DisposeAsync();
         foreach (var file in Directory.GetFiles(Path.GetDirectoryName(Log)!, "log.db*")) File.Delete(file);
         Assert.NotEmpty(FindSecret());
+        await File.WriteAllTextAsync(crashed + "-compacting", Secret, Cancel);
 
         await using var again = await OpenAsync(crashed);
         await again.BeginReplayAsync(Cancel);
@@ -164,6 +165,7 @@ public sealed class CutStorageTests : IDisposable
         Assert.Empty(FindSecret());
         await again.DisposeAsync();
         Assert.Empty(FindSecret());
+        Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(crashed)!, "*-compacting*"));
     }
 
     [Fact]

@@ -213,16 +213,32 @@ internal static class CollectionEmitter
     private static void EmitWriteMap(IndentedWriter writer, CodecEmitter code, MapType type)
     {
         NoteComparer(OpenWrite(writer, code, type), code, type.Factory, type.Comparer);
-
-        // Whether a key can be added again depends on it.
-        if (!code.IsSized) writer.Line("writer.NoteComparer(value.ValueComparer, null);");
-        writer.Line("writer.WriteMapHeader(value.Count);");
-        EmitSortedWrites(writer, type, () =>
+        if (code.IsSized)
         {
-            code.Write(writer, type.Key, "key");
-            code.Write(writer, type.Value, "item");
-        });
+            writer.Line("writer.WriteMapHeader(value.Count);");
+            EmitSortedWrites(writer, type, () =>
+            {
+                code.Write(writer, type.Key, "key");
+                code.Write(writer, type.Value, "item");
+            });
+        }
+        else
+        {
+            // Whether a key can be added again depends on the comparer of the values.
+            writer.Line("writer.NoteComparer(value.ValueComparer, null);")
+                .Line($"writer.WriteMap<{type.Key.Name}, {type.Value.Name}>(value, WriteKey, WriteItem);");
+            EmitPart("WriteKey", type.Key, "key");
+            EmitPart("WriteItem", type.Value, "item");
+        }
+
         writer.Close().Line();
+
+        void EmitPart(string method, WireType part, string name)
+        {
+            writer.Line().Open($"static void {method}({Writer}, {part.Name} {name})");
+            code.Write(writer, part, name);
+            writer.Close();
+        }
     }
 
     /// <summary>A state may be saved and read again, but its comparers are not in its bytes.</summary>

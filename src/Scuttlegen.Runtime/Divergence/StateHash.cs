@@ -9,9 +9,11 @@ internal static class StateHash
 {
     public static ChainHash Of<TState>(ReplayTable<TState> table, TState state)
     {
-        using var buffer = new GrowingBuffer();
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        using var buffer = new GrowingBuffer { Drain = hash };
         var writer = new CborWriter(buffer);
         table.WriteState(state, ref writer);
-        return new ChainHash(SHA256.HashData(writer.Written));
+        hash.AppendData(writer.Written);
+        return new ChainHash(hash.GetHashAndReset());
     }
 }

@@ -50,7 +50,7 @@ internal sealed class SnapshotFetch(CutChain chain)
         var missing = chain.Record.Length - _length;
         if (chunk.Length != Math.Min(SnapshotChunks.Size, missing) || next is null != (chunk.Length == missing)) return false;
         if (SnapshotChunks.HashOf(next, chunk) != _expected) return false;
-        if (_bytes.Length < _length + chunk.Length) Array.Resize(ref _bytes, CapacityFor(_length + chunk.Length));
+        if (_bytes.Length < _length + chunk.Length) Grow(CapacityFor(_length + chunk.Length));
         chunk.CopyTo(_bytes.AsSpan(_length));
         (_length, _expected, Count) = (_length + chunk.Length, next, Count + 1);
         return true;
@@ -62,6 +62,14 @@ internal sealed class SnapshotFetch(CutChain chain)
         if (_isTaken || !IsComplete) return null;
         _isTaken = true;
         return (chain, _whole ?? _bytes);
+    }
+
+    // Pinned, because the garbage collector lets garbage in the large object heap grow with what survives there. Frames are such garbage.
+    private void Grow(int capacity)
+    {
+        var grown = GC.AllocateUninitializedArray<byte>(capacity, pinned: true);
+        _bytes.AsSpan(0, _length).CopyTo(grown);
+        _bytes = grown;
     }
 
     /// <summary>

@@ -1,7 +1,39 @@
+using System.ComponentModel;
+
 namespace Scuttlegen.Wire;
 
 public ref partial struct CborWriter
 {
+    /// <summary>Writes a key or a value of a map. For generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public delegate void PartWriter<in T>(ref CborWriter writer, T part);
+
+    /// <summary>
+    /// Writes a map with its entries in the canonical order. Generated code calls this for maps in states, which may be large. To hash such
+    /// a map, only its keys have to be in memory together.
+    /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public void WriteMap<TKey, TValue>(
+        IReadOnlyCollection<KeyValuePair<TKey, TValue>> map, PartWriter<TKey> writeKey, PartWriter<TValue> writeValue)
+    {
+        ArgumentNullException.ThrowIfNull(map);
+        ArgumentNullException.ThrowIfNull(writeKey);
+        ArgumentNullException.ThrowIfNull(writeValue);
+        WriteMapHeader(map.Count);
+        if (map.Count == 0) return;
+        var sorted = _growing is { MayDrain: true } ? TrySortByKey(map, writeKey) : null;
+        var (starts, index) = (sorted is null ? new int[map.Count] : null, 0);
+        foreach (var (key, value) in sorted ?? map)
+        {
+            if (starts is not null) starts[index++] = Length;
+            else if (_growing!.TryDrain(Written)) _position = 0;
+            writeKey(ref this, key);
+            writeValue(ref this, value);
+        }
+
+        SortEntries(starts);
+    }
+
     /// <summary>
     /// Sorts the map entries or set elements that were just written into the canonical order: ascending bytewise (RFC 8949 §4.2.1). If they
     /// are sorted already, this costs one comparison for each. Otherwise it rents a buffer.
@@ -9,6 +41,7 @@ public ref partial struct CborWriter
     /// <param name="starts">For each entry or element, in the order of writing, the <see cref="Length"/> before it was written.</param>
     public readonly void SortEntries(ReadOnlySpan<int> starts)
     {
+        if (starts is [var first, ..]) _growing?.Release(first);
         if (IsSorted(starts)) return;
 
         var entries = _buffer[starts[0].._position];
@@ -16,6 +49,23 @@ public ref partial struct CborWriter
         for (var i = 0; i < order.Length; i++) order[i] = (starts[i] - starts[0], EndOf(starts, i) - starts[i]);
         EntrySorter.Sort(entries, order);
         if (_growing?.Objects is { } objects) MoveNotes(objects, starts[0], order);
+    }
+
+    /// <returns><see langword="null"/> if two keys have the same bytes. Their values decide the order then.</returns>
+    private static IReadOnlyCollection<KeyValuePair<TKey, TValue>>? TrySortByKey<TKey, TValue>(
+        IReadOnlyCollection<KeyValuePair<TKey, TValue>> map, PartWriter<TKey> writeKey)
+    {
+        using var buffer = new GrowingBuffer();
+        var keys = new CborWriter(buffer);
+        var (entries, places) = (map.ToArray(), new (int Start, int Length)[map.Count]);
+        for (var i = 0; i < entries.Length; i++)
+        {
+            var start = keys.Length;
+            writeKey(ref keys, entries[i].Key);
+            places[i] = (start, keys.Length - start);
+        }
+
+        return EntrySorter.TrySortByKeys(keys.Written, places, entries) ? entries : null;
     }
 
     /// <summary>

@@ -50,7 +50,14 @@ public ref partial struct CborWriter
     public readonly ReadOnlySpan<byte> Written => _buffer[.._position];
 
     /// <summary>How many bytes were written so far.</summary>
-    public readonly int Length => _position;
+    public readonly int Length
+    {
+        get
+        {
+            _growing?.Hold(_position);
+            return _position;
+        }
+    }
 
     /// <summary>
     /// Why the written value would behave differently after it is read back, for example because the comparer of a collection is not
@@ -119,7 +126,8 @@ public ref partial struct CborWriter
     public void WriteString(scoped ReadOnlySpan<char> value)
     {
         // Most strings are ASCII, with one byte for each character. So first write the string as ASCII. If that fails, go back and write it
-        // as UTF-8.
+        // as UTF-8. A buffer that grows may be drained, so let it grow before the start is noted.
+        if (_growing is not null) _ = Rest(sizeof(uint) + 1 + value.Length);
         var start = _position;
         WriteHead(CborMajorType.TextString, (uint)value.Length);
         if (Ascii.FromUtf16(value, Rest(value.Length), out var written) == OperationStatus.Done)
@@ -195,7 +203,8 @@ public ref partial struct CborWriter
     private void Grow(int count)
     {
         if (_growing is null) ThrowTooSmall();
-        _buffer = _growing.Grow(_position, count);
+        if (_growing.TryDrain(Written)) _position = 0;
+        if (_buffer.Length - _position < count) _buffer = _growing.Grow(_position, count);
     }
 
     /// <summary>

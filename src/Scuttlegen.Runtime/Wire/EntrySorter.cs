@@ -15,7 +15,9 @@ internal static class EntrySorter
     /// <param name="minScratchBytes">Entries of up to this many bytes in all are sorted in one pass.</param>
     public static void Sort(Span<byte> bytes, (int Start, int Length)[] entries, int minScratchBytes = GrowingBuffer.MaxPooledBytes)
     {
-        SortByContent(bytes, entries);
+        // Compare whole entries instead of their keys. The order is the same, because a map entry begins with its key, and no CBOR value is
+        // a prefix of another.
+        SortByContent<byte>(bytes, entries, items: null);
         var longest = 0;
         foreach (var entry in entries) longest = Math.Max(longest, entry.Length);
         var size = Math.Min(bytes.Length, Math.Max(Math.Max(minScratchBytes, longest), bytes.Length / Passes));
@@ -40,15 +42,30 @@ internal static class EntrySorter
         }
     }
 
-    private static unsafe void SortByContent(Span<byte> bytes, (int Start, int Length)[] entries)
+    /// <summary>Sorts items by their encoded keys.</summary>
+    /// <param name="bytes">The keys.</param>
+    /// <param name="keys">Where each item's key is in <paramref name="bytes"/>.</param>
+    /// <param name="items">The items.</param>
+    /// <returns>Whether all keys differ.</returns>
+    public static bool TrySortByKeys<T>(ReadOnlySpan<byte> bytes, (int Start, int Length)[] keys, T[] items)
     {
-        // Compare whole entries instead of their keys. The order is the same, because a map entry begins with its key, and no CBOR value is
-        // a prefix of another. A lambda cannot capture a span, so it gets the address.
+        SortByContent(bytes, keys, items);
+        for (var i = 1; i < keys.Length; i++)
+        {
+            if (bytes.Slice(keys[i - 1].Start, keys[i - 1].Length).SequenceEqual(bytes.Slice(keys[i].Start, keys[i].Length))) return false;
+        }
+
+        return true;
+    }
+
+    private static unsafe void SortByContent<T>(ReadOnlySpan<byte> bytes, (int Start, int Length)[] entries, T[]? items)
+    {
+        // A lambda cannot capture a span, so it gets the address.
         fixed (byte* pinned = bytes)
         {
             var first = pinned;
-            Array.Sort(entries, (x, y) =>
-                new ReadOnlySpan<byte>(first + x.Start, x.Length).SequenceCompareTo(new ReadOnlySpan<byte>(first + y.Start, y.Length)));
+            Array.Sort(entries, items, Comparer<(int Start, int Length)>.Create((x, y) =>
+                new ReadOnlySpan<byte>(first + x.Start, x.Length).SequenceCompareTo(new ReadOnlySpan<byte>(first + y.Start, y.Length))));
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using System.Security.Cryptography;
 
 namespace Scuttlegen.Wire;
 
@@ -14,11 +15,14 @@ internal sealed unsafe class GrowingBuffer : IDisposable
     /// <summary>The size of the largest buffer that is rented from the pool, in bytes.</summary>
     public const int MaxPooledBytes = 4 * 1024 * 1024;
 
-    private const int FirstBytes = 1024;
+    private const int FirstBytes = 1024, FewestDrainedBytes = 32 * 1024;
 
     // At most one of the two is in use.
     private byte[] _pooled = [];
     private void* _native;
+
+    // The first position that a codec has asked for, and may still use.
+    private int? _heldPosition;
 
     /// <summary>
     /// The enums, and the values with codecs of their own, that were written to this buffer. The inspector, a development tool, cannot
@@ -26,6 +30,31 @@ internal sealed unsafe class GrowingBuffer : IDisposable
     /// <see langword="null"/> if the buffer is not for the inspector.
     /// </summary>
     public List<KeyValuePair<int, object>>? Objects { get; init; }
+
+    /// <summary>
+    /// If set, the writer gives its bytes to this hash from time to time, and begins again at position 0. The caller adds the rest.
+    /// </summary>
+    public IncrementalHash? Drain { get; init; }
+
+    /// <summary>Whether there is a <see cref="Drain"/>, and no codec needs the bytes that were written so far.</summary>
+    public bool MayDrain => Drain is not null && _heldPosition is null;
+
+    /// <summary>Notes that a codec knows a position. Nothing is drained until the entries that begin there are sorted.</summary>
+    public void Hold(int position) => _heldPosition ??= position;
+
+    /// <summary>Notes that the entries which begin at a position are sorted.</summary>
+    public void Release(int position)
+    {
+        if (_heldPosition == position) _heldPosition = null;
+    }
+
+    /// <summary>Gives bytes to the <see cref="Drain"/>, if that is allowed and they are worth a call.</summary>
+    public bool TryDrain(ReadOnlySpan<byte> written)
+    {
+        if (!MayDrain || written.Length < FewestDrainedBytes) return false;
+        Drain!.AppendData(written);
+        return true;
+    }
 
     /// <summary>
     /// Replaces the buffer by a larger one that begins with the same bytes. Spans over the old buffer must not be used any more.
