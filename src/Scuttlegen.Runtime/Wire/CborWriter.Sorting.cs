@@ -52,7 +52,7 @@ public ref partial struct CborWriter
     }
 
     /// <returns><see langword="null"/> if two keys have the same bytes. Their values decide the order then.</returns>
-    private static IReadOnlyCollection<KeyValuePair<TKey, TValue>>? TrySortByKey<TKey, TValue>(
+    private static KeyValuePair<TKey, TValue>[]? TrySortByKey<TKey, TValue>(
         IReadOnlyCollection<KeyValuePair<TKey, TValue>> map, PartWriter<TKey> writeKey)
     {
         using var buffer = new GrowingBuffer();
