@@ -43,6 +43,21 @@ public sealed class CuttingTests
         }
     }
 
+    /// <summary>Otherwise a cut would keep the data that the last action has erased. A job decides more than 64 updates.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(200)]
+    public async Task A_cut_covers_what_the_authority_has_just_dispatched(int updates)
+    {
+        await using var server = await TheatreStore.OpenAsync(new Room().Join(Room.Server), Cancel);
+        for (var round = 0; round < 20; round++)
+        {
+            for (var i = 0; i < updates; i++) server.Dispatch(new Booked((round * updates) + i, "Ann"));
+            await server.CutAsync(Room.Everything, Cancel);
+            Assert.Empty(server.History);
+        }
+    }
+
     [Fact]
     public async Task A_transfer_of_ownership_hands_the_authority_over_with_a_cut()
     {

@@ -67,12 +67,13 @@ internal sealed partial class StoreDriver<TState>
     {
         ThrowIfReentrant();
         options.Validate();
-        var written = Use(static replica => replica.WrittenCount);
+        var (written, areShown) = Use(static replica => (replica.WrittenCount, replica.Authority?.WatchVerdicts()));
         CutAttempt attempt;
         do
         {
             attempt = await WaitForAsync(
-                () => _replica.CutMaker.TryBegin(options, WallClock, written, cancellationToken), cancellationToken).ConfigureAwait(false);
+                () => _replica.CutMaker.TryBegin(options, WallClock, written, areShown, cancellationToken), cancellationToken)
+                .ConfigureAwait(false);
             await WaitUntilAsync(() => attempt.HasEnded, cancellationToken).ConfigureAwait(false);
             attempt.ThrowIfFailed();
         }

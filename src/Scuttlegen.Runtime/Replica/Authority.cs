@@ -66,6 +66,17 @@ internal sealed class Authority<TState> : Module
     /// <inheritdoc cref="AuthorityPause{TState}.Resume" path="/exception"/>
     public bool HasResumed() => Pause.IsResuming ? !Pause.Resume() : !_own.IsStoringConfirmation;
 
+    /// <summary>
+    /// Returns a function that says whether the history shows all verdicts that were given until now, and those on this peer's updates
+    /// until now. Ask it once those updates are durable. It also says yes if this peer has nothing more to decide or show.
+    /// </summary>
+    public Func<bool> WatchVerdicts()
+    {
+        var (position, time) = (Confirmer.WrittenPosition, Math.Max(_own.Feed.LastTime, _own.Outbox.LastTime));
+        return () => (!Confirmer.IsConverging && _order.IsShown)
+            || (_order.Shown.End.Position >= position && _order.OwnVerdicts.Awaited.All(update => update.Stamp.Time > time));
+    }
+
     public override void TurnStored(TimeSpan now)
     {
         if (now >= _failure?.RetryAt || !Confirmer.MustHandOver) _failure = null;

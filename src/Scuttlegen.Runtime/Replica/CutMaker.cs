@@ -50,11 +50,13 @@ internal sealed class CutMaker<TState>(
     /// <param name="options">What to cover.</param>
     /// <param name="now">The wall-clock time, in milliseconds since the Unix epoch.</param>
     /// <param name="written">How many of this peer's own updates have to be durable first, so that the cut can cover them.</param>
+    /// <param name="areVerdictsShown">Says whether an authority shows the verdicts that the cut has to cover.</param>
     /// <param name="cancellationToken">Once it is cancelled, the attempt never ends, and no cut is made.</param>
     /// <inheritdoc cref="Draft"/>
-    public CutAttempt? TryBegin(CutOptions options, long now, ulong written, CancellationToken cancellationToken = default)
+    public CutAttempt? TryBegin(
+        CutOptions options, long now, ulong written, Func<bool>? areVerdictsShown = null, CancellationToken cancellationToken = default)
     {
-        if (Draft() is not { } draft || parts.Own.Outbox.DurableCount < written) return null;
+        if (Draft() is not { } draft || parts.Own.Outbox.DurableCount < written || areVerdictsShown?.Invoke() == false) return null;
         var attempt = new CutAttempt();
         context.Jobs.Add(Write(draft, options, now, Sign(attempt, draft.Before, now, cancellationToken), attempt.End));
         return attempt;

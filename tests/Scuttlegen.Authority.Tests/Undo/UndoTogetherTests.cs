@@ -35,13 +35,8 @@ public sealed class UndoTogetherTests
         {
             await Eventually.Holds(() => ann.Sync.Status.Rejected.Length == 1 && server.State.Shown == "note");
             await ann.Sync.Status.Rejected[0].DismissAsync(Cancel);
-
-            // On a busy machine, one cut has not always emptied her history. The cause is not known.
-            for (var waited = System.Diagnostics.Stopwatch.StartNew(); ann.History.Count > 0; await Task.Yield())
-            {
-                Assert.True(waited.Elapsed < Eventually.Patience, $"The server has {server.History.Count} updates after its cuts.");
-                await server.CutAsync(Room.Everything, Cancel);
-            }
+            await server.CutAsync(Room.Everything, Cancel);
+            await Eventually.Holds(() => ann.History.Count == 0);
         }
 
         Assert.Null(undo.Undo());
