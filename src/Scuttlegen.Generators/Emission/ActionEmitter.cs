@@ -17,26 +17,28 @@ internal static class ActionEmitter
         var code = new CodecEmitter(action.CodecClass + ".", action.IsRecursive, classOf: shared is null ? null : shared.ClassOf);
         var writer = Boilerplate.Begin(action.Declaration, contract);
 
-        writer.Line($"static string {contract}.Kind => {SymbolDisplay.FormatLiteral(action.Facts.Kind, quote: true)};")
-            .Line()
-            .Line(Boilerplate.Unrestricted)
-            .Open($"static int {contract}.GetMaxSize({self} action)");
+        writer.Line($"static string {contract}.Kind => {SymbolDisplay.FormatLiteral(action.Facts.Kind, quote: true)};");
+        OpenMethod($"static int {contract}.GetMaxSize({self} action)");
         code.SizeOfObject(writer, action.Root, "action");
-        writer.Close()
-            .Line()
-            .Line(Boilerplate.Unrestricted)
-            .Open($"static void {contract}.Write(ref global::Scuttlegen.Wire.CborWriter writer, {self} action)");
+        writer.Close();
+        OpenMethod($"static void {contract}.Write(ref global::Scuttlegen.Wire.CborWriter writer, {self} action)");
         code.WriteObject(writer, action.Root, "action");
-        writer.Close()
-            .Line()
-            .Line(Boilerplate.Unrestricted)
-            .Open($"static {self} {contract}.Read(ref global::Scuttlegen.Wire.CborReader reader)");
+        writer.Close();
+        OpenMethod($"static {self} {contract}.Read(ref global::Scuttlegen.Wire.CborReader reader)");
         code.ReadObject(writer, action.Root);
         writer.Close();
 
         var own = shared is null ? action : action with { Helpers = default, Objects = default };
         if (own.Helpers.Count + own.Objects.Count > 0 || AccessEmitter.IsNeededBy(own.Root)) EmitHelpers(writer, own);
         return new ActionCode(action.Declaration.HintName, Boilerplate.End(writer, action.Declaration), shared?.Classes() ?? default);
+
+        // An attribute costs the compiler about as much as the method.
+        void OpenMethod(string signature)
+        {
+            writer.Line();
+            if (action.UsesObsolete) writer.Line(Boilerplate.Unrestricted);
+            writer.Open(signature);
+        }
     }
 
     private static void EmitHelpers(IndentedWriter writer, ActionModel action)

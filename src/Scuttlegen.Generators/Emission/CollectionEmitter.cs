@@ -226,18 +226,21 @@ internal static class CollectionEmitter
         {
             // Whether a key can be added again depends on the comparer of the values.
             writer.Line("writer.NoteComparer(value.ValueComparer, null);")
-                .Line($"writer.WriteMap<{type.Key.Name}, {type.Value.Name}>(value, WriteKey, WriteItem);");
-            EmitPart("WriteKey", type.Key, "key");
-            EmitPart("WriteItem", type.Value, "item");
+                .Line($"writer.WriteMap<{type.Key.Name}, {type.Value.Name}>(")
+                .Indent()
+                .Line("value,");
+            EmitPart(type.Key, "key", end: ",");
+            EmitPart(type.Value, "item", end: ");");
+            writer.Unindent();
         }
 
         writer.Close().Line();
 
-        void EmitPart(string method, WireType part, string name)
+        void EmitPart(WireType part, string name, string end)
         {
-            writer.Line().Open($"static void {method}({Writer}, {part.Name} {name})");
+            writer.Open($"static ({Writer}, {part.Name} {name}) =>");
             code.Write(writer, part, name);
-            writer.Close();
+            writer.Close(end);
         }
     }
 

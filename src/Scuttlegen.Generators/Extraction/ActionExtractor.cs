@@ -28,7 +28,8 @@ internal static class ActionExtractor
             root.Model,
             layout.Helpers.ToEquatableArray(),
             layout.Objects.ToEquatableArray(),
-            SharesHelpers: !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)));
+            SharesHelpers: !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)),
+            UsesObsolete: CompilerMarks.OccurIn(action));
     }
 
     /// <summary>Reads a <c>[Presence]</c> type, unless it is an action too, and so has its codec already.</summary>

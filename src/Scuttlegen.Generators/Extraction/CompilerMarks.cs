@@ -14,13 +14,24 @@ internal static class CompilerMarks
     {
         for (var part = type; part is not null; part = part.ContainingType)
         {
-            var attribute = part.GetAttributes().FirstOrDefault(a =>
-                a.AttributeClass.Is("System", "ObsoleteAttribute") && a.ConstructorArguments.Any(argument => argument.Value is true));
-            if (attribute is null) continue;
+            if (Find(part) is not { } attribute) continue;
             var message = attribute.ConstructorArguments[0].Value is string text ? TableEmitter.Literal(text) : "null";
             return new[] { $"[global::System.Obsolete({message}, error: true)]" }.ToEquatableArray();
         }
 
         return EquatableArray<string>.Empty;
     }
+
+    /// <summary>
+    /// Whether a type, a base type or one of their members has the mark. The members' types need no look, because only a marked member can
+    /// have a marked type.
+    /// </summary>
+    public static bool OccurIn(INamedTypeSymbol type) =>
+        Of(type).Count > 0
+        || type.GetMembers().Any(static member => Find(member) is not null)
+        || (type.BaseType is { SpecialType: SpecialType.None } parent && OccurIn(parent));
+
+    private static AttributeData? Find(ISymbol symbol) => symbol.GetAttributes().FirstOrDefault(static attribute =>
+        attribute.AttributeClass.Is("System", "ObsoleteAttribute")
+        && attribute.ConstructorArguments.Any(static argument => argument.Value is true));
 }

@@ -25,6 +25,7 @@ internal sealed record AssemblyFact(string Name, bool IsPlatform);
 
 /// <summary>A <c>[GossipAction]</c> type and its codec.</summary>
 /// <param name="SharesHelpers">Whether its helpers may stand outside of it, where other actions can call them too.</param>
+/// <param name="UsesObsolete">Whether its codec names something that only obsolete code may use.</param>
 internal sealed record ActionModel(
     ActionFacts Facts,
     DeclarationModel Declaration,
@@ -33,7 +34,8 @@ internal sealed record ActionModel(
     ObjectModel Root,
     EquatableArray<HelperType> Helpers,
     EquatableArray<ObjectModel> Objects,
-    bool SharesHelpers);
+    bool SharesHelpers,
+    bool UsesObsolete);
 
 /// <summary>Where generated members of a type go.</summary>
 /// <param name="HintName">The file name without its feature, unique also where letter case is ignored.</param>

@@ -125,6 +125,9 @@ public sealed partial class ShapeTests
         [Obsolete("", DiagnosticId = "OLD2", UrlFormat = "x")] [GossipAction] public sealed partial record Old1(int By);
         [Obsolete("use \"A\"", true)] [GossipAction] public sealed partial record Old2([DisallowNull] string? By);
         [Obsolete("", true)] [LocalAction] public sealed record Old3;
+        public abstract record OldBase { public int Gone { get; [Obsolete("", true)] init; } }
+        [GossipAction] public sealed partial record Old4(int By) : OldBase;
+        [GossipAction] [method: Obsolete("", true)] public sealed partial record Old5(int By);
         [Scuttlegen.Crdt.CrdtState] public sealed partial record Votes([property: Obsolete("", true)] Scuttlegen.Crdt.GCounter Old, [property: Experimental("SHOP2")] Scuttlegen.Crdt.GCounter New);
         [Experimental("SHOP1")] public sealed record S(int V, Votes Votes, [property: LocalSlice] int Own, [property: Obsolete("", true)] int Gone)
         {

@@ -10,21 +10,18 @@ partial record Knocked : global::Scuttlegen.IGossipAction<global::Shop.Knocked>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Knocked>.Kind => "Knocked";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Knocked>.GetMaxSize(global::Shop.Knocked action)
     {
         return 1 // the array's head
             + global::Scuttlegen.Wire.CborSize.OfText(action.Name);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Knocked>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Knocked action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteString(action.Name);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Knocked global::Scuttlegen.IGossipAction<global::Shop.Knocked>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

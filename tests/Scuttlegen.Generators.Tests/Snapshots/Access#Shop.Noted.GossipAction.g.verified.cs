@@ -10,21 +10,18 @@ partial record Noted : global::Scuttlegen.IGossipAction<global::Shop.Noted>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Noted>.Kind => "Noted";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Noted>.GetMaxSize(global::Shop.Noted action)
     {
         return 1 // the array's head
             + global::Scuttlegen.Wire.CborSize.OfText(action.Text);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Noted>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Noted action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteString(action.Text);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Noted global::Scuttlegen.IGossipAction<global::Shop.Noted>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,19 +10,16 @@ partial record struct Wiped : global::Scuttlegen.IGossipAction<global::Shop.Wipe
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Wiped>.Kind => "Wiped";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Wiped>.GetMaxSize(global::Shop.Wiped action)
     {
         return 1; // the array's head
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Wiped>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Wiped action)
     {
         writer.WriteArrayHeader(0);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Wiped global::Scuttlegen.IGossipAction<global::Shop.Wiped>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

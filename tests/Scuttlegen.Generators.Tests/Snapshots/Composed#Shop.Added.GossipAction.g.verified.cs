@@ -10,7 +10,6 @@ partial record Added : global::Scuttlegen.IGossipAction<global::Shop.Added>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Added>.Kind => "cart.added";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Added>.GetMaxSize(global::Shop.Added action)
     {
         return 1 // the array's head
@@ -19,7 +18,6 @@ partial record Added : global::Scuttlegen.IGossipAction<global::Shop.Added>
             + 14; // Price
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Added>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Added action)
     {
         writer.WriteArrayHeader(3);
@@ -28,7 +26,6 @@ partial record Added : global::Scuttlegen.IGossipAction<global::Shop.Added>
         writer.WriteDecimal(action.Price);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Added global::Scuttlegen.IGossipAction<global::Shop.Added>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,19 +10,16 @@ partial record struct Cleared : global::Scuttlegen.IGossipAction<global::Shop.Cl
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Cleared>.Kind => "cart.cleared";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Cleared>.GetMaxSize(global::Shop.Cleared action)
     {
         return 1; // the array's head
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Cleared>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Cleared action)
     {
         writer.WriteArrayHeader(0);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Cleared global::Scuttlegen.IGossipAction<global::Shop.Cleared>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,21 +10,18 @@ partial record Drawn : global::Scuttlegen.IGossipAction<global::Shop.Drawn>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Drawn>.Kind => "drawn";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Drawn>.GetMaxSize(global::Shop.Drawn action)
     {
         return 1 // the array's head
             + 5; // From
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Drawn>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Drawn action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteInt32(action.From);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Drawn global::Scuttlegen.IGossipAction<global::Shop.Drawn>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,21 +10,18 @@ partial record Incremented : global::Scuttlegen.IGossipAction<global::Shop.Incre
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Incremented>.Kind => "Incremented";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Incremented>.GetMaxSize(global::Shop.Incremented action)
     {
         return 1 // the array's head
             + 5; // By
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Incremented>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Incremented action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteInt32(action.By);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Incremented global::Scuttlegen.IGossipAction<global::Shop.Incremented>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,7 +10,6 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Every>.Kind => "Every";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Every>.GetMaxSize(global::Shop.Every action)
     {
         global::System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
@@ -84,7 +83,6 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
             + 5; // BC
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Every>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Every action)
     {
         writer.WriteArrayHeader(67);
@@ -190,7 +188,6 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
         writer.WriteInt32(action.BC);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Every global::Scuttlegen.IGossipAction<global::Shop.Every>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,21 +10,18 @@ partial record Inner : global::Scuttlegen.IGossipAction<global::Shop.Inner>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Inner>.Kind => "Inner";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Inner>.GetMaxSize(global::Shop.Inner action)
     {
         return 1 // the array's head
             + 1; // Flag
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Inner>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Inner action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteBoolean(action.Flag);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Inner global::Scuttlegen.IGossipAction<global::Shop.Inner>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

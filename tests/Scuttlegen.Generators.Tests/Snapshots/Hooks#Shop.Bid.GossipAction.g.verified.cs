@@ -10,7 +10,6 @@ partial record Bid : global::Scuttlegen.IGossipAction<global::Shop.Bid>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Bid>.Kind => "Bid";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Bid>.GetMaxSize(global::Shop.Bid action)
     {
         return 1 // the array's head
@@ -18,7 +17,6 @@ partial record Bid : global::Scuttlegen.IGossipAction<global::Shop.Bid>
             + global::Scuttlegen.Wire.CborSize.OfText(action.By);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Bid>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Bid action)
     {
         writer.WriteArrayHeader(2);
@@ -26,7 +24,6 @@ partial record Bid : global::Scuttlegen.IGossipAction<global::Shop.Bid>
         writer.WriteString(action.By);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Bid global::Scuttlegen.IGossipAction<global::Shop.Bid>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,21 +10,18 @@ partial record struct Closed : global::Scuttlegen.IGossipAction<global::Shop.Clo
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Closed>.Kind => "Closed";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Closed>.GetMaxSize(global::Shop.Closed action)
     {
         return 1 // the array's head
             + global::Scuttlegen.Wire.CborSize.OfText(action.Seal);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Closed>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Closed action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteString(action.Seal);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Closed global::Scuttlegen.IGossipAction<global::Shop.Closed>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

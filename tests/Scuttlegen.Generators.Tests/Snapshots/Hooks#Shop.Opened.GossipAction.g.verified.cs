@@ -10,19 +10,16 @@ partial record Opened : global::Scuttlegen.IGossipAction<global::Shop.Opened>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Opened>.Kind => "Opened";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Opened>.GetMaxSize(global::Shop.Opened action)
     {
         return 1; // the array's head
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Opened>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Opened action)
     {
         writer.WriteArrayHeader(0);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Opened global::Scuttlegen.IGossipAction<global::Shop.Opened>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

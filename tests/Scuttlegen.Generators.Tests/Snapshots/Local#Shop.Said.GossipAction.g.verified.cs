@@ -10,21 +10,18 @@ partial record Said : global::Scuttlegen.IGossipAction<global::Shop.Said>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Said>.Kind => "Said";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Said>.GetMaxSize(global::Shop.Said action)
     {
         return 1 // the array's head
             + global::Scuttlegen.Wire.CborSize.OfText(action.Text);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Said>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Said action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteString(action.Text);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Said global::Scuttlegen.IGossipAction<global::Shop.Said>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();

@@ -10,21 +10,18 @@ partial record Added : global::Scuttlegen.IGossipAction<global::Shop.Added>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Added>.Kind => "Added";
 
-    [global::System.Obsolete("For generated code.")]
     static int global::Scuttlegen.IGossipAction<global::Shop.Added>.GetMaxSize(global::Shop.Added action)
     {
         return 1 // the array's head
             + global::Scuttlegen.Wire.CborSize.OfText(action.Text);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static void global::Scuttlegen.IGossipAction<global::Shop.Added>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Added action)
     {
         writer.WriteArrayHeader(1);
         writer.WriteString(action.Text);
     }
 
-    [global::System.Obsolete("For generated code.")]
     static global::Shop.Added global::Scuttlegen.IGossipAction<global::Shop.Added>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = reader.ReadArrayHeader();
