@@ -15,14 +15,15 @@ public sealed class NativeTests : IDisposable
             OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "Native programs are tested on Linux on x64.");
 
         // The sample is built somewhere else, from the libraries as they are built: the build under test is left as it is.
-        // That build has already analysed the source and audited the packages.
+        // That build has already analysed the source and audited the packages. Debug symbols only take time.
         var configuration = typeof(NativeTests).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
         var published = await Dotnet.RunAsync(
             SampleProcess.RepositoryRoot,
             new Dictionary<string, string>(),
             "publish", "samples/Counter", "--configuration", configuration, "--runtime", "linux-x64", "--nologo", "--verbosity", "minimal",
             $"-p:SampleArtifactsPath={_folder.FullName}", "--no-dependencies", "-p:BuildProjectReferences=false",
-            "--tl:off", "-p:NativeAot=true", "-p:RunAnalyzers=false", "-p:NuGetAudit=false", "-warnaserror");
+            "--tl:off", "-p:NativeAot=true", "-p:RunAnalyzers=false", "-p:NuGetAudit=false", "-p:NativeDebugSymbols=false",
+            "-warnaserror");
         Assert.True(published.ExitCode == 0, published.Output);
         Assert.DoesNotContain("warning ", published.Output, StringComparison.OrdinalIgnoreCase);
 

@@ -7,13 +7,17 @@ internal static class Eventually
 {
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
+    // Most conditions hold by then. Asking for longer without a pause would take a core from the threads that are waited for.
+    private static readonly TimeSpan WithoutPauses = TimeSpan.FromMilliseconds(1);
+
     public static async Task Holds(Func<bool> condition, Func<string>? describe = null)
     {
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(1));
         for (var waited = Stopwatch.StartNew(); !condition();)
         {
             Assert.True(waited.Elapsed < Patience, $"The condition did not hold within {Patience}. {describe?.Invoke()}");
-            await Task.Yield();
-            Thread.Yield();
+            if (waited.Elapsed < WithoutPauses) await Task.Yield();
+            else await timer.WaitForNextTickAsync();
         }
     }
 }
