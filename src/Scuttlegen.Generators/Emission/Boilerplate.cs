@@ -14,8 +14,11 @@ internal static class Boilerplate
     /// <summary>For members that only generated code and the runtime call.</summary>
     public const string Hidden = "[global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]";
 
-    /// <summary>For members whose code uses what the user has declared: obsolete code may use what is obsolete, also where that is an error.</summary>
-    public const string Unrestricted = "[global::System.Obsolete(\"For generated code.\")]";
+    /// <summary>
+    /// For members whose code uses what the user has declared: obsolete code may use what is obsolete, also where that is an error. The
+    /// package's targets turn the id off, because <c>dotnet watch</c> also shows warnings that a pragma has silenced.
+    /// </summary>
+    public const string Unrestricted = "[global::System.Obsolete(\"For generated code.\", DiagnosticId = \"ScuttlegenGenerated\")]";
 
     /// <summary>Silences warnings about what the user has declared: they belong there, and generated code cannot heed them.</summary>
     public const string Silence = "#pragma warning disable // attributes such as [Obsolete], [Experimental] and [DisallowNull] are for code that people write";

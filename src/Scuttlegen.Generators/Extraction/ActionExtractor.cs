@@ -29,7 +29,7 @@ internal static class ActionExtractor
             layout.Helpers.ToEquatableArray(),
             layout.Objects.ToEquatableArray(),
             SharesHelpers: !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)),
-            UsesObsolete: CompilerMarks.OccurIn(action));
+            UsesObsolete: CompilerMarks.HasObsoletePart(action));
     }
 
     /// <summary>Reads a <c>[Presence]</c> type, unless it is an action too, and so has its codec already.</summary>

@@ -14,7 +14,9 @@ internal static class CompilerMarks
     {
         for (var part = type; part is not null; part = part.ContainingType)
         {
-            if (Find(part) is not { } attribute) continue;
+            var attribute = part.GetAttributes().FirstOrDefault(a =>
+                a.AttributeClass.Is("System", "ObsoleteAttribute") && a.ConstructorArguments.Any(argument => argument.Value is true));
+            if (attribute is null) continue;
             var message = attribute.ConstructorArguments[0].Value is string text ? TableEmitter.Literal(text) : "null";
             return new[] { $"[global::System.Obsolete({message}, error: true)]" }.ToEquatableArray();
         }
@@ -23,15 +25,15 @@ internal static class CompilerMarks
     }
 
     /// <summary>
-    /// Whether a type, a base type or one of their members has the mark. The members' types need no look, because only a marked member can
-    /// have a marked type.
+    /// Whether a type, a base type, a type around one of them, or one of their members is obsolete, even if only with a warning. The
+    /// members' types need no look, because only an obsolete declaration can name a type whose use is an error.
     /// </summary>
-    public static bool OccurIn(INamedTypeSymbol type) =>
-        Of(type).Count > 0
-        || type.GetMembers().Any(static member => Find(member) is not null)
-        || (type.BaseType is { SpecialType: SpecialType.None } parent && OccurIn(parent));
+    public static bool HasObsoletePart(INamedTypeSymbol type) =>
+        IsObsolete(type)
+        || type.GetMembers().Any(IsObsolete)
+        || (type.BaseType is { SpecialType: SpecialType.None } parent && HasObsoletePart(parent));
 
-    private static AttributeData? Find(ISymbol symbol) => symbol.GetAttributes().FirstOrDefault(static attribute =>
-        attribute.AttributeClass.Is("System", "ObsoleteAttribute")
-        && attribute.ConstructorArguments.Any(static argument => argument.Value is true));
+    private static bool IsObsolete(ISymbol symbol) =>
+        symbol.GetAttributes().Any(static attribute => attribute.AttributeClass.Is("System", "ObsoleteAttribute"))
+        || (symbol is INamedTypeSymbol { ContainingType: { } outer } && IsObsolete(outer));
 }

@@ -25,7 +25,7 @@ internal sealed record AssemblyFact(string Name, bool IsPlatform);
 
 /// <summary>A <c>[GossipAction]</c> type and its codec.</summary>
 /// <param name="SharesHelpers">Whether its helpers may stand outside of it, where other actions can call them too.</param>
-/// <param name="UsesObsolete">Whether its codec names something that only obsolete code may use.</param>
+/// <param name="UsesObsolete">Whether its codec may name something that only obsolete code may use.</param>
 internal sealed record ActionModel(
     ActionFacts Facts,
     DeclarationModel Declaration,

@@ -128,6 +128,11 @@ public sealed partial class ShapeTests
         public abstract record OldBase { public int Gone { get; [Obsolete("", true)] init; } }
         [GossipAction] public sealed partial record Old4(int By) : OldBase;
         [GossipAction] [method: Obsolete("", true)] public sealed partial record Old5(int By);
+        [GossipAction] public sealed partial record Old6(int By) { [Obsolete] public OldEnum Enum { get; init; } }
+        [Obsolete] public abstract record SoftBase(OldEnum Enum);
+        #pragma warning disable CS0612
+        [GossipAction] public sealed partial record Old7() : SoftBase(0);
+        #pragma warning restore CS0612
         [Scuttlegen.Crdt.CrdtState] public sealed partial record Votes([property: Obsolete("", true)] Scuttlegen.Crdt.GCounter Old, [property: Experimental("SHOP2")] Scuttlegen.Crdt.GCounter New);
         [Experimental("SHOP1")] public sealed record S(int V, Votes Votes, [property: LocalSlice] int Own, [property: Obsolete("", true)] int Gone)
         {

@@ -77,7 +77,7 @@ partial interface IOuter
         }
 
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-        [global::System.Obsolete("For generated code.")]
+        [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
         static int global::Scuttlegen.Wire.ICborCodec<global::Shop.IOuter.Board<TValue, TDelta>>.GetMaxSize(global::Shop.IOuter.Board<TValue, TDelta> value)
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
@@ -91,7 +91,7 @@ partial interface IOuter
         }
 
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-        [global::System.Obsolete("For generated code.")]
+        [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
         static void global::Scuttlegen.Wire.ICborCodec<global::Shop.IOuter.Board<TValue, TDelta>>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.IOuter.Board<TValue, TDelta> value)
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
@@ -106,7 +106,7 @@ partial interface IOuter
         }
 
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-        [global::System.Obsolete("For generated code.")]
+        [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
         static global::Shop.IOuter.Board<TValue, TDelta> global::Scuttlegen.Wire.ICborCodec<global::Shop.IOuter.Board<TValue, TDelta>>.Read(ref global::Scuttlegen.Wire.CborReader reader)
         {
             var count = global::Scuttlegen.Crdt.CrdtStateCodec.ReadHead(ref reader, 6);
@@ -249,7 +249,7 @@ partial interface IOuter
         }
 
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-        [global::System.Obsolete("For generated code.")]
+        [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
         private static class CrdtCode
         {
             public static readonly global::Shop.IOuter.Board<TValue, TDelta> Empty = new global::Shop.IOuter.Board<TValue, TDelta>(global::Scuttlegen.Crdt.CrdtMember.Empty<global::Shop.Note>(),

@@ -63,7 +63,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     static int global::Scuttlegen.Wire.ICborCodec<global::Shop.Note>.GetMaxSize(global::Shop.Note value)
     {
         global::System.ArgumentNullException.ThrowIfNull(value);
@@ -73,7 +73,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     static void global::Scuttlegen.Wire.ICborCodec<global::Shop.Note>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Note value)
     {
         global::System.ArgumentNullException.ThrowIfNull(value);
@@ -84,7 +84,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     static global::Shop.Note global::Scuttlegen.Wire.ICborCodec<global::Shop.Note>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = global::Scuttlegen.Crdt.CrdtStateCodec.ReadHead(ref reader, 2);
@@ -175,7 +175,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     private static class CrdtCode
     {
         public static readonly global::Shop.Note Empty = new global::Shop.Note(global::Scuttlegen.Crdt.CrdtMember.Empty<global::Scuttlegen.Crdt.LWWRegister<string>>(),

@@ -63,7 +63,7 @@ partial record Pair<T> : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Pair<T>
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     static int global::Scuttlegen.Wire.ICborCodec<global::Shop.Pair<T>>.GetMaxSize(global::Shop.Pair<T> value)
     {
         global::System.ArgumentNullException.ThrowIfNull(value);
@@ -73,7 +73,7 @@ partial record Pair<T> : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Pair<T>
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     static void global::Scuttlegen.Wire.ICborCodec<global::Shop.Pair<T>>.Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Pair<T> value)
     {
         global::System.ArgumentNullException.ThrowIfNull(value);
@@ -84,7 +84,7 @@ partial record Pair<T> : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Pair<T>
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     static global::Shop.Pair<T> global::Scuttlegen.Wire.ICborCodec<global::Shop.Pair<T>>.Read(ref global::Scuttlegen.Wire.CborReader reader)
     {
         var count = global::Scuttlegen.Crdt.CrdtStateCodec.ReadHead(ref reader, 2);
@@ -175,7 +175,7 @@ partial record Pair<T> : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Pair<T>
     }
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     private static class CrdtCode
     {
         public static readonly global::Shop.Pair<T> Empty = new global::Shop.Pair<T>(global::Scuttlegen.Crdt.CrdtMember.Empty<T>(),

@@ -9,7 +9,7 @@ namespace Scuttlegen;
 /// <summary>Codecs of the types that the members of actions are made of.</summary>
 [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
 [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
-[global::System.Obsolete("For generated code.")]
+[global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
 internal static class GeneratedCodecs
 {
     public static class ArrayOfArrayOfInt32_f6a941ba385cd6a9

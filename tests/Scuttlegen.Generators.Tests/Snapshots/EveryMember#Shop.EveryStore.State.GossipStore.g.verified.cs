@@ -11,7 +11,7 @@ partial class EveryStore
     /// <summary>The canonical form of the state: equal states have equal bytes, so that peers can compare what they came to.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     private static class GossipState
     {
         /// <summary>Has the values of local slices, and of members that older bytes lack.</summary>

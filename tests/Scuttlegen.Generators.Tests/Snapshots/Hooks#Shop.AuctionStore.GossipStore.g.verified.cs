@@ -138,7 +138,7 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
     /// <summary>What the runtime knows of this store.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Auction>
     {
         public override string StoreName => "AuctionStore";

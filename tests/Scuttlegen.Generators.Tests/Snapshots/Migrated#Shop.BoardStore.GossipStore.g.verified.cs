@@ -70,7 +70,7 @@ partial class BoardStore : global::Scuttlegen.Store<global::Shop.Board>, global:
     /// <summary>What the runtime knows of this store.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Board>
     {
         public override string StoreName => "BoardStore";

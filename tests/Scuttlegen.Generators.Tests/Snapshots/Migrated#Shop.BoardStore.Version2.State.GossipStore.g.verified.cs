@@ -11,7 +11,7 @@ partial class BoardStore
     /// <summary>Reads what version 2 of the state has written.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
-    [global::System.Obsolete("For generated code.")]
+    [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
     private static class GossipState2
     {
         public static global::Shop.BoardV2 ReadBoardV2(ref global::Scuttlegen.Wire.CborReader reader)
