@@ -26,7 +26,7 @@ public ref partial struct CborWriter
         foreach (var (key, value) in sorted ?? map)
         {
             if (starts is not null) starts[index++] = Length;
-            else if (_growing!.TryDrain(Written)) _position = 0;
+            else if (_growing!.TryDrain(_buffer[.._position])) _position = 0;
             writeKey(ref this, key);
             writeValue(ref this, value);
         }

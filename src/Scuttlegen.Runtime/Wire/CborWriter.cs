@@ -47,7 +47,7 @@ public ref partial struct CborWriter
     public bool IsCompact { readonly get; init; }
 
     /// <summary>The bytes written so far.</summary>
-    public readonly ReadOnlySpan<byte> Written => _buffer[.._position];
+    public readonly ReadOnlySpan<byte> Written => _buffer[..Length];
 
     /// <summary>How many bytes were written so far.</summary>
     public readonly int Length
@@ -58,6 +58,9 @@ public ref partial struct CborWriter
             return _position;
         }
     }
+
+    /// <summary>The present size of the buffer, in bytes.</summary>
+    internal readonly int Capacity => _buffer.Length;
 
     /// <summary>
     /// Why the written value would behave differently after it is read back, for example because the comparer of a collection is not
@@ -203,7 +206,7 @@ public ref partial struct CborWriter
     private void Grow(int count)
     {
         if (_growing is null) ThrowTooSmall();
-        if (_growing.TryDrain(Written)) _position = 0;
+        if (_growing.TryDrain(_buffer[.._position])) _position = 0;
         if (_buffer.Length - _position < count) _buffer = _growing.Grow(_position, count);
     }
 

@@ -31,15 +31,14 @@ public sealed class DrainingWriterTests
         Assert.InRange(capacity, 1, 128 * 1024);
     }
 
-    private static byte[] Hash(object value, out int mostBytes)
+    private static byte[] Hash(object value, out int capacity)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         using var buffer = new GrowingBuffer { Drain = hash };
         var writer = new CborWriter(buffer);
-        var most = 0;
-        Write(ref writer, value, written => most = Math.Max(most, written));
+        Write(ref writer, value);
         hash.AppendData(writer.Written);
-        mostBytes = most;
+        capacity = writer.Capacity;
         return hash.GetHashAndReset();
     }
 
@@ -61,34 +60,33 @@ public sealed class DrainingWriterTests
     private static string DrawText(Random random) => new string('a', random.Next(3000)) + (random.Next(2) == 0 ? "ä" : "b");
 
     /// <summary>Writes texts, sets (arrays), lists and maps as generated code does.</summary>
-    private static void Write(ref CborWriter writer, object value, Action<int>? wroteText = null)
+    private static void Write(ref CborWriter writer, object value)
     {
         switch (value)
         {
             case string text:
                 writer.WriteString(text);
-                wroteText?.Invoke(writer.Written.Length);
                 break;
             case string[] set:
                 writer.WriteArrayHeader(set.Length);
                 var starts = new int[set.Length];
                 for (var i = 0; i < set.Length; i++)
                 {
-                    starts[i] = writer.Length;
-                    Write(ref writer, set[i], wroteText);
+                    starts[i] = set.Length == 3 ? writer.Written.Length : writer.Length;
+                    Write(ref writer, set[i]);
                 }
 
                 writer.SortEntries(starts);
                 break;
             case List<object> list:
                 writer.WriteArrayHeader(list.Count);
-                foreach (var item in list) Write(ref writer, item, wroteText);
+                foreach (var item in list) Write(ref writer, item);
                 break;
             default:
                 writer.WriteMap(
                     (List<KeyValuePair<int, object>>)value,
                     static (ref CborWriter keys, int key) => keys.WriteInt32(key),
-                    (ref CborWriter items, object item) => Write(ref items, item, wroteText));
+                    static (ref CborWriter items, object item) => Write(ref items, item));
                 break;
         }
     }
