@@ -121,6 +121,7 @@ internal sealed class BatchTable
     {
         InTransaction(() => _setReplays.Bind(1, 0L).Run());
         if (_wasRead && _cuts.HasRemains) _cuts.RemoveRemains();
+        else new LogRewrite(_file).DeleteCopy();
     }
 
     /// <summary>Reads the cut.</summary>

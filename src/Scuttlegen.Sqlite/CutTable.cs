@@ -80,7 +80,7 @@ internal sealed class CutTable
         try
         {
             new StateFile(_file.Path).Delete();
-            LogRewrite.Run(_file);
+            new LogRewrite(_file).Run();
             _file.Execute($"DELETE FROM cut WHERE kind = {(int)CutPiece.Remains}");
             HasRemains = false;
         }

@@ -4,44 +4,63 @@ using SQLitePCL;
 namespace Scuttlegen.Sqlite;
 
 /// <summary>
-/// Writes a log again without its free pages and the unused parts of other pages. A plain <c>VACUUM</c> would keep the whole new log in
-/// memory, or in the system's folder for temporary files. So the new log is written beside the old one, and then copied into it.
+/// Writes a log again without its free pages and the unused parts of other pages. A plain <c>VACUUM</c> keeps the whole new log in memory,
+/// or in the system's folder for temporary files. So the new log is written beside the old one, and then copied into it.
 /// </summary>
-internal static class LogRewrite
+internal sealed class LogRewrite(LogFile log)
 {
+    private readonly string _path = log.Path + "-vacuum";
+
     /// <summary>Rewrites the log in one transaction, and empties its write-ahead log.</summary>
     /// <exception cref="FeedStorageException">There is no room for that, or the disk fails. The log keeps its content.</exception>
-    public static void Run(LogFile log)
+    public void Run()
     {
-        var path = log.Path + "-compacting";
         try
         {
-            try
-            {
-                Delete(path);
-                using (var vacuum = new Statement(log.Database, log.Path, "VACUUM INTO ?1")) vacuum.BindText(1, path).Run();
-                CopyBack(path, log);
-            }
-            finally
-            {
-                Delete(path);
-            }
+            RunOnDisk();
         }
-        catch (SqliteException refused)
+        catch (FeedStorageException full) when (full.Error == FeedStorageError.Full)
         {
-            throw SqliteErrors.ToException(refused, path);
-        }
-        catch (Exception refused) when (refused is UnauthorizedAccessException or (IOException and not FeedStorageException))
-        {
-            throw SqliteErrors.Refused(path, refused);
+            // This needs half as much room.
+            log.Execute("VACUUM");
         }
 
         log.Execute("PRAGMA wal_checkpoint(TRUNCATE)");
     }
 
-    private static void CopyBack(string path, LogFile log)
+    /// <summary>Deletes the new log. A crash may have left one.</summary>
+    /// <exception cref="FeedStorageException">The operating system refuses.</exception>
+    public void DeleteCopy() => UseFiles(() =>
     {
-        var options = new SqliteConnectionStringBuilder { DataSource = path, Pooling = false, Mode = SqliteOpenMode.ReadOnly };
+        foreach (var file in ((string[])[_path, _path + "-journal"]).Where(File.Exists)) File.Delete(file);
+    });
+
+    private void RunOnDisk()
+    {
+        DeleteCopy();
+        try
+        {
+            UseFiles(CreateEmpty);
+            using (var vacuum = new Statement(log.Database, log.Path, "VACUUM INTO ?1")) vacuum.BindText(1, _path).Run();
+            UseFiles(CopyBack);
+        }
+        finally
+        {
+            DeleteCopy();
+        }
+    }
+
+    // SQLite would let all users read the file.
+    private void CreateEmpty()
+    {
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        new FileStream(_path, options).Dispose();
+    }
+
+    private void CopyBack()
+    {
+        var options = new SqliteConnectionStringBuilder { DataSource = _path, Pooling = false, Mode = SqliteOpenMode.ReadOnly };
         using var source = new SqliteConnection(options.ConnectionString);
         source.Open();
         using var copy = raw.sqlite3_backup_init(log.Database, "main", source.Handle!, "main");
@@ -49,9 +68,19 @@ internal static class LogRewrite
         if (result != raw.SQLITE_DONE) throw SqliteErrors.ToException(result, log.Database, log.Path);
     }
 
-    private static void Delete(string path)
+    private void UseFiles(Action use)
     {
-        File.Delete(path);
-        File.Delete(path + "-journal");
+        try
+        {
+            use();
+        }
+        catch (SqliteException refused)
+        {
+            throw SqliteErrors.ToException(refused, _path);
+        }
+        catch (Exception refused) when (refused is UnauthorizedAccessException or (IOException and not FeedStorageException))
+        {
+            throw SqliteErrors.Refused(_path, refused);
+        }
     }
 }

@@ -156,7 +156,7 @@ public sealed class CutStorageTests : IDisposable
         await storage.DisposeAsync();
         foreach (var file in Directory.GetFiles(Path.GetDirectoryName(Log)!, "log.db*")) File.Delete(file);
         Assert.NotEmpty(FindSecret());
-        await File.WriteAllTextAsync(crashed + "-compacting", Secret, Cancel);
+        await File.WriteAllTextAsync(crashed + "-vacuum", Secret, Cancel);
 
         await using var again = await OpenAsync(crashed);
         await again.BeginReplayAsync(Cancel);
@@ -165,7 +165,18 @@ public sealed class CutStorageTests : IDisposable
         Assert.Empty(FindSecret());
         await again.DisposeAsync();
         Assert.Empty(FindSecret());
-        Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(crashed)!, "*-compacting*"));
+        Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(crashed)!, "*-vacuum*"));
+    }
+
+    /// <summary>Version 0.2.0 may have finished forgetting after the crash. It does not know the file.</summary>
+    [Fact]
+    public async Task Each_opening_deletes_the_copy_that_a_crash_has_left()
+    {
+        await File.WriteAllTextAsync(Log + "-vacuum", Secret, Cancel);
+        await using var storage = await OpenAsync(Log);
+        await storage.BeginReplayAsync(Cancel);
+        await storage.EndReplayAsync(Cancel);
+        Assert.Empty(FindSecret());
     }
 
     [Fact]
