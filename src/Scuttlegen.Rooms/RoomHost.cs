@@ -99,6 +99,10 @@ public sealed partial class RoomHost<TState>
     }
 
     /// <summary>Replaces the old updates of one room by a snapshot now. See <see cref="Store{TState}.CutAsync"/>.</summary>
+    /// <remarks>
+    /// A cut ends before the first action that an effect has not handled. If <see cref="CutOptions.OlderThan"/> and
+    /// <see cref="CutOptions.Remember"/> are zero, it waits up to ten seconds for the effects, and is refused if they are still behind.
+    /// </remarks>
     /// <returns>The cut; <see langword="null"/> if there was nothing new to cover.</returns>
     /// <exception cref="CutRefusedException">The log cannot be cut. The message says why.</exception>
     /// <exception cref="KeyNotFoundException">There is no such room.</exception>

@@ -9,6 +9,8 @@ public sealed class EffectTests : IAsyncDisposable
     private readonly ConcurrentQueue<(string Text, string Key, string State)> _mails = new();
     private volatile bool _isMailDown;
 
+    private static CutOptions ForgetAll => new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero };
+
     private IEnumerable<string> Texts => _mails.Select(static mail => mail.Text);
 
     public ValueTask DisposeAsync() => _company.DisposeAsync();
@@ -69,6 +71,36 @@ public sealed class EffectTests : IAsyncDisposable
         Assert.Equal(Count, Texts.Distinct().Count());
         store = _company.Host.Rooms.List()[0].Store;
         await Waiting.UntilAsync(async () => await store.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero }, Soon) is not null);
+    }
+
+    [Fact]
+    public async Task A_cut_that_erases_waits_for_the_effects_and_leaves_nothing_in_any_file()
+    {
+        await StartWithMailAsync();
+        await _company.Host.DispatchAsync("harbour", new Found("a secret"), Soon);
+
+        // When it closes, the authority stores a copy of its state beside the log.
+        await _company.StopAsync();
+        await _company.StartAsync();
+        await _company.Host.DispatchAsync("harbour", new Dropped("a secret"), Soon);
+        Assert.NotEmpty(FindSecret());
+        Assert.NotNull(await _company.Host.CutAsync("harbour", ForgetAll, Soon));
+        Assert.Empty(FindSecret());
+
+        IEnumerable<string> FindSecret() => Directory.GetFiles(_company.Folder, "*.db*", SearchOption.AllDirectories)
+            .Where(static file => !file.EndsWith("-lock", StringComparison.Ordinal))
+            .Where(static file => File.ReadAllBytes(file).AsSpan().IndexOf("a secret"u8) >= 0);
+    }
+
+    [Fact]
+    public async Task A_cut_that_erases_is_refused_while_an_effect_fails()
+    {
+        _isMailDown = true;
+        await StartWithMailAsync();
+        await _company.Host.DispatchAsync("harbour", new Found("a"), Soon);
+        await _company.HealthSaysAsync("'mail' fails");
+        var refused = await Assert.ThrowsAsync<CutRefusedException>(() => _company.Host.CutAsync("harbour", ForgetAll, Soon));
+        Assert.Contains("'mail' fails", refused.Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -92,6 +92,9 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
     public Task<(RoomAccess? Access, Task Decided)> UpdateMemberAsync(PeerId key, Decision? known, CancellationToken cancellationToken) =>
         _members.UpdateAsync(Store, key, known, cancellationToken);
 
+    public Task<LogCut?> CutAsync(CutOptions? options, CancellationToken cancellationToken) =>
+        CutAfterEffectsAsync(options ?? new CutOptions(), cancellationToken);
+
     public async Task<UnappliedCause?> DispatchAsync(IGossipAction action, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(action);

@@ -43,7 +43,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     public async Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken)
     {
         using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return await use.Room.Store.CutAsync(options, cancellationToken).ConfigureAwait(false);
+        return await use.Room.CutAsync(options, cancellationToken).ConfigureAwait(false);
     }
 
     public async Task<(IReadOnlySet<Attachment>? Files, bool IsQuiet)> FindFilesAsync(string room, CancellationToken cancellationToken)

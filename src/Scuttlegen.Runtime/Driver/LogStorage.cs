@@ -16,6 +16,7 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
             if (output.Self is { } self) await storage.RecordAsync(self, output.Proofs, cancellationToken).ConfigureAwait(false);
             foreach (var (key, value) in output.ValuesBeforeCut)
                 await ((IKeyValueStorage)storage).WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
+            foreach (var prefix in output.ForgottenValues) await DeleteValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
             if (output.Cut is { } cut && storage is ICutStorage cuts)
                 await cuts.WriteCutAsync(cut, output.Forgotten, cancellationToken).ConfigureAwait(false);
             if (output.Batches.Count > 0) await storage.AppendAsync(output.Batches, cancellationToken).ConfigureAwait(false);
@@ -41,6 +42,14 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
     public ValueTask WhenIdleAsync(CancellationToken cancellationToken) => UseAsync(static () => default, cancellationToken);
 
     public ValueTask DisposeAsync() => storage.DisposeAsync();
+
+    // A key comes before the longer ones, so a split value loses its head before its parts.
+    private async ValueTask DeleteValuesAsync(string prefix, CancellationToken cancellationToken)
+    {
+        var values = (IKeyValueStorage)storage;
+        foreach (var key in await values.ListKeysAsync(prefix, cancellationToken).ConfigureAwait(false))
+            await values.DeleteValueAsync(key, cancellationToken).ConfigureAwait(false);
+    }
 
     private async ValueTask UseAsync(Func<ValueTask> use, CancellationToken cancellationToken)
     {

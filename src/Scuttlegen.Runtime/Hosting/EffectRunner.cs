@@ -124,6 +124,9 @@ internal sealed class EffectRunner<TState>(StoreHost<TState> host, IKeyValueStor
         {
             await Task.Delay(SaveInterval, driver.Options.TimeProvider, stop).ConfigureAwait(false);
             await SaveAsync(driver).ConfigureAwait(false);
+
+            // A cut that waits for the cursors looks at them after each turn.
+            _ = driver.TakeTurnAsync();
         }
     }
 

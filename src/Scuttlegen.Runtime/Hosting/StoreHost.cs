@@ -14,6 +14,8 @@ namespace Scuttlegen.Runtime;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class StoreHost<TState>
 {
+    private static readonly TimeSpan EffectsTimeout = TimeSpan.FromSeconds(10);
+
     private volatile StoreDriver<TState>? _driver;
     private EffectRunner<TState>? _effects;
 
@@ -88,6 +90,38 @@ public abstract class StoreHost<TState>
         Tuple<TState, long>? Read(Replica<TState> replica) => Count(replica) is var count && count == known
             ? null
             : new(replica.Order is null ? replica.State : replica.ConfirmedState, count);
+    }
+
+    /// <summary>Cuts the log. A cut that erases first waits until the effects have handled all that was decided.</summary>
+    /// <exception cref="CutRefusedException">The log cannot be cut, or the effects have not caught up in time.</exception>
+    protected async Task<LogCut?> CutAfterEffectsAsync(CutOptions options, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        if (_effects is not null && (options.OlderThan, options.Remember) == (TimeSpan.Zero, TimeSpan.Zero))
+        {
+            var decided = (ulong)(await ReadDurableAsync(known: -1, cancellationToken).ConfigureAwait(false)).Updates;
+            using var timeout = new CancellationTokenSource(EffectsTimeout, Driver.Options.TimeProvider);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+            try
+            {
+                await Driver.WatchAsync(replica => MayCut(replica, decided) ? replica : null, either.Token).ConfigureAwait(false);
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                throw Behind("An effect is still running. An effect must not wait for such a cut itself.");
+            }
+        }
+
+        return await Driver.CutAsync(options, cancellationToken).ConfigureAwait(false);
+
+        // Effects wait while the authority is paused. The cut then says why it is refused.
+        bool MayCut(Replica<TState> replica, ulong decided) =>
+            replica.Order!.KeepFrom >= decided
+            || replica.Authority!.Pause.FindReason() is not null
+            || (EffectFailure is { } failure ? throw Behind(failure) : false);
+
+        static CutRefusedException Behind(string reason) =>
+            new($"The log was not cut, because effects still need some of the updates, which would not be erased. {reason}");
     }
 
     /// <summary>

@@ -33,6 +33,12 @@ internal sealed class TurnOutput
     public IReadOnlyList<(string Key, byte[] Value)> ValuesBeforeCut { get; set; } = [];
 
     /// <summary>
+    /// Prefixes of keys in the side store whose values may hold the same data as <see cref="Forgotten"/>. They are deleted before the cut
+    /// is stored, because only then does a storage remove what is left of deleted data.
+    /// </summary>
+    public IReadOnlyList<string> ForgottenValues { get; set; } = [];
+
+    /// <summary>
     /// The batches to delete when the <see cref="Cut"/> is stored, because nobody needs them any more. The value is the last sequence to
     /// delete in the source's feed.
     /// </summary>
@@ -68,7 +74,7 @@ internal sealed class TurnOutput
     {
         var taken = (TurnOutput)MemberwiseClone();
         (Self, _proofs, Cut, _forgotten, _batches, _frames, _reconciledPeers, _events) = (null, null, null, null, null, null, null, null);
-        (ValuesBeforeCut, _earlyFrames) = ([], null);
+        (ValuesBeforeCut, ForgottenValues, _earlyFrames) = ([], [], null);
         return taken;
     }
 }

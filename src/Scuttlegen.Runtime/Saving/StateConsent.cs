@@ -66,13 +66,20 @@ internal sealed class StateConsent<TState> : Module
         }
     }
 
+    /// <summary>The stored state may still hold the data that the cut erases.</summary>
+    public override void CutBegun()
+    {
+        var output = _replica.Context.Output;
+        if (output.Forgotten.Count > 0) output.ForgottenValues = [.. output.ForgottenValues, Key];
+    }
+
     public override void TurnStored(TimeSpan now)
     {
         // While the authority is paused, the stored state is the reason why the next opening pauses again.
         var (position, timeline) = (_replica.Order!.Shown.End.Position, _replica.Parts.Timeline);
         if (position == 0 || _replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return;
 
-        // A cut may have been made to erase data, so it replaces the stored state at once.
+        // A cut may have deleted the stored state, so write it again at once.
         var isClosing = _replica.Context.IsClosing;
         var isDue = _written is not { } last
             || last.Cut != CutHash

@@ -109,8 +109,8 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
         await _company.StartAsync();
         await _company.Host.DispatchAsync("harbour", new Dropped("a secret"), Soon);
         Assert.Equal(["batch", "local_value"], await FindSecretAsync());
-        await Waiting.UntilAsync(async () => await _company.Host.CutAsync("harbour", ForgetAll, Soon) is not null);
-        await Waiting.UntilAsync(async () => await FindSecretAsync() is []);
+        Assert.NotNull(await _company.Host.CutAsync("harbour", ForgetAll, Soon));
+        Assert.Empty(await FindSecretAsync());
 
         async Task<List<object>> FindSecretAsync() => await RunSqlAsync(_database, $"""
             SET xmlbinary = hex;
