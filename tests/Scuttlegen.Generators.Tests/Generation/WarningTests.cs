@@ -21,7 +21,7 @@ public sealed class WarningTests
         Assert.Contains(files, file => file.Value.Contains(Boilerplate.Silence, StringComparison.Ordinal));
         foreach (var tree in output.SyntaxTrees)
         {
-            var text = tree.ToString().Replace(Boilerplate.Silence, "#pragma warning disable CS0612, CS0618", StringComparison.Ordinal);
+            var text = tree.ToString().Replace(Boilerplate.Silence, "#pragma warning disable ScuttlegenGenerated", StringComparison.Ordinal);
             output = output.ReplaceSyntaxTree(tree, CSharpSyntaxTree.ParseText(text, (CSharpParseOptions)tree.Options, tree.FilePath, System.Text.Encoding.UTF8));
         }
 

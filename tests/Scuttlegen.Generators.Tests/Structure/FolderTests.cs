@@ -42,7 +42,7 @@ public sealed class FolderTests
             "Actions", "Cuts", "Divergence", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules",
             "Options", "Order", "Output", "Ports", "Signing", "SnapshotTransfer", "Upgrades", "Wire",
         ],
-        ["Saving"] = ["Divergence", "Feeds", "Generated", "History", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire"],
+        ["Saving"] = ["Divergence", "Feeds", "Generated", "History", "Jobs", "Modules", "Order", "Output", "Ports", "Replica", "Wire"],
         ["Telemetry"] = ["Events"],
         ["Driver"] =
         [

@@ -74,6 +74,9 @@ public class StorePortTests
             o => o.AllowUnsigned().UseTransport(network.Connect()) with { Gossip = gossip });
         await using var store = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(connection) with { Gossip = gossip });
         connection.Disconnect();
+
+        // A frame that is sent before the store has noticed the loss is lost, and only a pull brings its update.
+        await Eventually.Holds(() => store.Health.Disconnection is not null);
         await store.DispatchAsync(new Added(1), Cancel);
         await Assert.ThrowsAsync<TransportUnavailableException>(async () => await store.FlushAsync(Cancel));
         connection.Reconnect();
