@@ -65,7 +65,7 @@ public sealed class S3Storage : IKeyValueStorage
             var length = (int)response.ContentLength;
             if (length > destination.Length) return length;
 
-            // The SDK compares the checksum when it is asked for more bytes than there are.
+            // Read to the end of the stream, where the SDK may compare a checksum.
             await response.ResponseStream.ReadExactlyAsync(destination[..length], cancellationToken).ConfigureAwait(false);
             return length + await response.ResponseStream.ReadAsync(new byte[1], cancellationToken).ConfigureAwait(false);
         }

@@ -14,7 +14,8 @@ internal sealed class KeyValueTable(LogFile file)
 
     private bool Exists => file.Query("SELECT count(*) FROM sqlite_schema WHERE name = 'key_value'", static row => row.GetInt64(0)) > 0;
 
-    /// <returns>What <paramref name="take"/> returns for the value; the default if there is none.</returns>
+    /// <summary>Passes a key's value to a function. The bytes are valid only during that call.</summary>
+    /// <returns>The function's result; the default if the key has no value.</returns>
     /// <exception cref="FeedStorageException">The value is damaged, or cannot be read.</exception>
     public T? Read<T>(string key, Func<ReadOnlySpan<byte>, T> take)
     {

@@ -25,8 +25,8 @@ internal static class CompilerMarks
     }
 
     /// <summary>
-    /// Whether a type, a base type, a type around one of them, or one of their members is obsolete, even if only with a warning. The
-    /// members' types need no look, because only an obsolete declaration can name a type whose use is an error.
+    /// Whether a type or a base type is obsolete, is nested in an obsolete type, or has an obsolete member. A mere warning counts too.
+    /// The members' types are not checked, because only an obsolete declaration can name a type whose use is an error.
     /// </summary>
     public static bool HasObsoletePart(INamedTypeSymbol type) =>
         IsObsolete(type)

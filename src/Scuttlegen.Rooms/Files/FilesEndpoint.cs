@@ -70,7 +70,7 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
         await pieces.ReadAsync(request.Piece, SendAsync, request.Aborted).ConfigureAwait(false);
         return Results.Empty;
 
-        // In parts, because the server copies all that it is given at once.
+        // Write in parts, because the server copies the bytes of each write into its own buffers.
         async Task SendAsync(ReadOnlyMemory<byte> bytes)
         {
             var response = request.Context.Response;
