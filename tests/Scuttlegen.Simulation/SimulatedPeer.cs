@@ -251,6 +251,7 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         replica.Loaded();
         if (_states is { HasState: true })
             _world.See(replica.Parts.Timeline.SavedCount > 0 ? "an opening from a saved state" : "a saved state that does not fit");
+        if (replica.Parts.Timeline.Confirmed?.Folded is { SavedCount: 0 }) _world.See("a confirmed state folded again after an upgrade");
         return replica;
     }
 

@@ -25,6 +25,7 @@ internal static class HistoryFigures
                 "| updates | log | MiB of file | ms to open | MiB at most | MiB kept | ms of first sync | ms to copy and decode the state |");
             Console.WriteLine("| ---: | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
             foreach (var length in new[] { 10_000, 1_000_000, 10_000_000 }) await MeasureAsync(LongLog.Counter, "counter", folder, length);
+            await MeasureAsync(LongLog.ConfirmedCounter, "confirmed", folder, 10_000_000);
             await MeasureAsync(LongLog.Tasks, "tasks", folder, 150_000);
         }
         finally
@@ -35,14 +36,16 @@ internal static class HistoryFigures
 
     /// <summary>Opens a log, and says how long that took and what the process needed at most.</summary>
     public static Task OpenAsync(string which, string path, string name) =>
-        which == "tasks" ? OpenAsync(LongLog.Tasks, path, name) : OpenAsync(LongLog.Counter, path, name);
+        which == "tasks" ? OpenAsync(LongLog.Tasks, path, name) : OpenAsync(CounterOf(which), path, name);
 
     /// <summary>
     /// Prints how long a new peer takes to reach the state of a log, and how long it takes to copy and decode only that state. Both peers
     /// are in this process, so no network slows them down.
     /// </summary>
     public static Task SyncAsync(string which, string path) =>
-        which == "tasks" ? SyncAsync(LongLog.Tasks, path) : SyncAsync(LongLog.Counter, path);
+        which == "tasks" ? SyncAsync(LongLog.Tasks, path) : SyncAsync(CounterOf(which), path);
+
+    private static LongLog<Counter> CounterOf(string which) => which == "confirmed" ? LongLog.ConfirmedCounter : LongLog.Counter;
 
     private static async Task OpenAsync<TState>(LongLog<TState> log, string path, string name)
     {
@@ -108,6 +111,8 @@ internal static class HistoryFigures
                 log.Dispatch(store, i);
                 if (i % 1_000_000 == 0) await store.FlushAsync();
             }
+
+            if (log.Table.HasAuthority) await store.Sync.WhenConfirmedAsync(store.History.LastStamp!.Value);
         }
 
         for (var round = 0; round < Rounds; round++)

@@ -9,6 +9,13 @@ namespace Scuttlegen.Benchmarks.Throughput;
 internal sealed record LongLog<TState>(
     ReplayTable<TState> Table, Func<Func<StoreOptions, StoreOptions>, Task<Store<TState>>> OpenAsync, Action<Store<TState>, int> Dispatch);
 
+/// <summary>The counter with an authority.</summary>
+[GossipStore(typeof(Counter), StateVersion = 1, HasAuthority = true)]
+public sealed partial class ConfirmedCounterStore
+{
+    internal static ReplayTable<Counter> Table { get; } = new GossipTable();
+}
+
 internal static class LongLog
 {
     private const int Cards = 1500;
@@ -20,6 +27,16 @@ internal static class LongLog
         CounterStore.Table,
         static async configure => await CounterStore.OpenAsync(configure),
         static (store, i) => ((CounterStore)store).Dispatch(new Incremented(i)));
+
+    /// <summary>The peer with a file is the authority.</summary>
+    public static LongLog<Counter> ConfirmedCounter { get; } = new(
+        ConfirmedCounterStore.Table,
+        static async configure => await ConfirmedCounterStore.OpenAsync(o =>
+        {
+            var options = configure(o);
+            return options with { IsAuthority = options.StorageFactory != o.StorageFactory };
+        }),
+        static (store, i) => ((ConfirmedCounterStore)store).Dispatch(new Incremented(i)));
 
     /// <summary>The first updates add cards. Of the others, most write words into descriptions, and some move cards or vote for them.</summary>
     public static LongLog<TaskBoard> Tasks { get; } = new(

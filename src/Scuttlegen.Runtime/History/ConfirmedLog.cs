@@ -23,7 +23,7 @@ internal sealed class ConfirmedLog<TState>
     public ConfirmedLog(ConfirmedStart<TState> start, StampOrder order, Dependencies dependencies)
     {
         (State, _readableState, Places, Folded, _dependencies) = (start.State, start.State, start.Places, start.Folded, dependencies);
-        SavedCount = start.Folded?.Count ?? 0;
+        SavedCount = start.Folded?.SavedCount ?? 0;
         _log = new UpdateLog(order, dependencies);
         _checkpoints = new Checkpoints<TState>(start.State, Checkpoints<TState>.DefaultInterval);
     }

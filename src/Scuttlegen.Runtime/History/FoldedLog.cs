@@ -9,8 +9,9 @@ namespace Scuttlegen;
 /// <param name="initialState">The state before the first update.</param>
 /// <param name="count">How many updates there are.</param>
 /// <param name="last">The stamp of the last of these updates.</param>
+/// <param name="isSaved">Whether the storage has this state. After an upgrade it has an outdated one.</param>
 /// <param name="decode">Decodes these updates. It may be called on any thread, and more than once.</param>
-internal sealed class FoldedLog<TState>(TState initialState, int count, Stamp last, Func<UpdateLog> decode)
+internal sealed class FoldedLog<TState>(TState initialState, int count, Stamp last, bool isSaved, Func<UpdateLog> decode)
 {
     // The updates stay in memory only as long as a history or a replay uses them.
     private readonly WeakReference<UpdateLog?> _log = new(null);
@@ -18,6 +19,9 @@ internal sealed class FoldedLog<TState>(TState initialState, int count, Stamp la
     public TState InitialState => initialState;
 
     public int Count => count;
+
+    /// <summary>How many updates the state in the storage contains, if this build can use it; else 0.</summary>
+    public int SavedCount => isSaved ? count : 0;
 
     public Stamp Last => last;
 

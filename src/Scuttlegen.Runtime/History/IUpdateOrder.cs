@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Scuttlegen.Runtime;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
@@ -27,12 +28,22 @@ internal interface IUpdateOrder<TState>
     /// <summary>Lets the history begin with a saved state. Call this method before the first change is taken.</summary>
     void Resume(SavedState<TState> saved);
 
+    /// <summary>Decodes the updates that a saved state contains, in their confirmed order. Ends at the first unreadable one.</summary>
+    /// <param name="saved">The saved state.</param>
+    /// <param name="read">Reads the batches of a feed, up to a sequence.</param>
+    IEnumerable<SavedUpdate> ReadDecided(SavedState<TState> saved, Func<Feed, ulong, IEnumerable<Batch>> read);
+
     /// <summary>Encodes what a saved state keeps of the order; <see langword="null"/> if the state cannot be saved now.</summary>
     byte[]? Save();
 
     /// <summary>Takes all that has changed since the last call. All of this peer's own updates must be in its feed.</summary>
     LogChange<TState> TakeChange();
 }
+
+/// <summary>An update that a saved state contains.</summary>
+/// <param name="Entry">The update.</param>
+/// <param name="Places">In a store with an authority: the places that rejected updates have left, up to this one.</param>
+internal readonly record struct SavedUpdate(LogEntry Entry, RejectedPlaces? Places);
 
 /// <summary>Updates that an authority has decided, for the confirmed part of the history.</summary>
 /// <param name="Start">What the confirmed part begins with from now on; <see langword="null"/> if it only grows.</param>

@@ -229,23 +229,31 @@ internal sealed partial class ReplayLog<TState>
     /// Begins the history with a saved state. The state must be the result of folding exactly the updates in <paramref name="folded"/>.
     /// Call this method before <see cref="FinishLoading"/>.
     /// </summary>
-    public void Resume(FoldedLog<TState> folded, TState state, bool isSaved = true)
+    public void Resume(FoldedLog<TState> folded, TState state)
     {
-        (_folded, _state, SavedCount) = (folded, state, isSaved ? folded.Count : 0);
+        (_folded, _state, SavedCount) = (folded, state, folded.SavedCount);
         _checkpoints.Restart(state);
     }
 
     /// <summary>Folds updates into a state for <see cref="Resume"/>, and does not keep them. Halts if memory or stack runs out.</summary>
-    public void FoldAside(ReadOnlySpan<LogEntry> entries, ref TState state)
+    /// <param name="position">The index of the first update in the history.</param>
+    /// <param name="entries">The updates.</param>
+    /// <param name="places">The places of rejected updates, if the updates are confirmed; else <see langword="null"/>.</param>
+    /// <param name="state">The state before the updates. Becomes the state after them.</param>
+    public void FoldAside(int position, ReadOnlySpan<LogEntry> entries, RejectedPlaces? places, ref TState state)
     {
+        var before = (_context.Places, _context.ConfirmedCount);
+        (_context.Places, _context.ConfirmedCount) = (places, places is null ? 0 : position + entries.Length);
         try
         {
-            Fold(_table, entries, ref state, _context, _reportAndGoOn);
+            ConfirmedLog<TState>.FoldAt(position, _table, entries, ref state, _context, _reportAndGoOn);
         }
         catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
         {
             HaltBecause(exception);
         }
+
+        (_context.Places, _context.ConfirmedCount) = before;
     }
 
     /// <summary>Folds all loaded updates, in steps. Enumerate the result to its end.</summary>

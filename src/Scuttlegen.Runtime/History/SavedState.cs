@@ -42,11 +42,11 @@ internal sealed record SavedState<TState>(
     /// <summary>In a store with an authority: what the state keeps of its confirmations. Otherwise empty.</summary>
     public byte[] Order { get; init; } = [];
 
-    /// <summary>
-    /// Whether other code has computed the state, as before an upgrade. Then only the description of the feeds was read, and the state has
-    /// to be computed again.
-    /// </summary>
+    /// <summary>Whether other code has computed the stored state, as before an upgrade. Then that state was not read.</summary>
     public bool IsOutdated { get; private init; }
+
+    /// <summary>Whether <see cref="State"/> is set. An outdated state has to be computed again first.</summary>
+    public bool HasState { get; init; } = true;
 
     /// <summary>The stamp of the last update in some feeds, in stamp order.</summary>
     public static Stamp LastOf(ImmutableArray<FeedOutline> feeds) =>
@@ -95,7 +95,7 @@ internal sealed record SavedState<TState>(
     }
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
-    /// <returns>Whether the bytes are undamaged.</returns>
+    /// <returns>Whether the bytes are undamaged, and of use to this store.</returns>
     public static bool TryRead(
         ReadOnlySpan<byte> bytes,
         ReplayTable<TState> table,
@@ -116,15 +116,23 @@ internal sealed record SavedState<TState>(
         var unknown = ImmutableArray.CreateBuilder<(Source, string)>(reader.ReadArrayHeader());
         while (unknown.Count < unknown.Capacity) unknown.Add((reader.ReadSource(), reader.ReadString()));
         var (cut, count) = (reader.ReadHash64(), (int)reader.ReadUInt32());
+
+        // The other code may have had no authority. Then the state follows here.
+        if (table.HasAuthority && (count == 0 || content[reader.Position] >> 5 != CborMajorType.ByteString)) return false;
+        var order = table.HasAuthority ? reader.ReadBytes().ToArray() : [];
         if (isOutdated)
         {
-            // The stamp in the record is another one if that code had an authority.
+            // If only the other code had an authority, the stamp in the record is not the last one in stamp order.
             var outlines = feeds.MoveToImmutable();
-            saved = new SavedState<TState>(default!, LastOf(outlines), outlines, Reported: [], cut, count) { IsOutdated = true };
+            saved = new SavedState<TState>(default!, table.HasAuthority ? last : LastOf(outlines), outlines, Reported: [], cut, count)
+            {
+                Order = order,
+                IsOutdated = true,
+                HasState = false,
+            };
             return true;
         }
 
-        var order = table.HasAuthority ? reader.ReadBytes().ToArray() : [];
         saved = new SavedState<TState>(table.ReadState(ref reader), last, feeds.MoveToImmutable(), reported.MoveToImmutable(), cut, count)
         {
             UnknownKinds = unknown.MoveToImmutable(),

@@ -16,22 +16,36 @@ internal sealed partial class Timeline<TState>
     /// <returns>After each step, the share of these updates that is folded, from 0 to 1.</returns>
     private IEnumerable<double> Refold(SavedState<TState> outdated)
     {
+        var (state, count, step) = (_log.State, 0, new List<LogEntry>());
+        using var updates = (Order?.ReadDecided(outdated, ReadSaved) ?? MergeSaved(outdated)).GetEnumerator();
+        for (var hasMore = true; hasMore && Halt is null; step.Clear())
+        {
+            RejectedPlaces? places = null;
+            while (step.Count < UpdatesPerRefoldStep && (hasMore = updates.MoveNext()))
+            {
+                step.Add(updates.Current.Entry);
+                places = updates.Current.Places;
+            }
+
+            _log.FoldAside(count, CollectionsMarshal.AsSpan(step), places, ref state);
+            count += step.Count;
+            if (step.Count > 0) yield return Math.Min(1, (double)count / outdated.Count);
+        }
+
+        // An authority's order ends early at an update that this build cannot read. All updates are loaded then.
+        if (Order is null || count == outdated.Count) _saved = outdated with { State = state, Count = count, HasState = true };
+    }
+
+    private IEnumerable<SavedUpdate> MergeSaved(SavedState<TState> outdated)
+    {
         // Each feed is in stamp order. The queue holds the next update of each.
         var next = new PriorityQueue<IEnumerator<LogEntry>, LogEntry>(new StampOrder(_sources));
         foreach (var outline in outdated.Feeds) Advance(DecodeSaved(outline).GetEnumerator());
-        var (state, count, step) = (_log.State, 0, new List<LogEntry>());
-        while (Halt is null && next.TryDequeue(out var feed, out var entry))
+        while (next.TryDequeue(out var feed, out var entry))
         {
-            step.Add(entry);
+            yield return new SavedUpdate(entry, Places: null);
             Advance(feed);
-            if (step.Count < UpdatesPerRefoldStep && next.Count > 0) continue;
-            _log.FoldAside(CollectionsMarshal.AsSpan(step), ref state);
-            count += step.Count;
-            step.Clear();
-            yield return Math.Min(1, (double)count / outdated.Count);
         }
-
-        _saved = outdated with { State = state, Count = count };
 
         void Advance(IEnumerator<LogEntry> feed)
         {

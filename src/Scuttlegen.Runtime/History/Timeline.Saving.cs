@@ -29,8 +29,8 @@ internal sealed partial class Timeline<TState>
     /// </summary>
     public void Resume(SavedState<TState> saved)
     {
-        // An authority's order, and verifiers that read earlier updates, need all updates in memory to compute the state again.
-        if (saved.IsOutdated && (Order is not null || _decoder.HasFeedReadingVerifiers)) return;
+        // Verifiers that read earlier updates need all of them in memory to compute the state again.
+        if (saved.IsOutdated && _decoder.HasFeedReadingVerifiers) return;
         _saved = saved;
         _savedEnds = saved.Feeds.ToDictionary(static feed => feed.Source, static feed => feed.LastSequence);
     }
@@ -95,7 +95,7 @@ internal sealed partial class Timeline<TState>
     private FoldedLog<TState>? TakeFolded()
     {
         if (_saved is not { } saved) return null;
-        var fits = Fits(saved);
+        var fits = saved.HasState && Fits(saved);
         _saved = null;
         if (fits) Order?.Resume(saved);
         if (fits) return Order is null ? CreateFolded(saved) : null;
@@ -163,7 +163,7 @@ internal sealed partial class Timeline<TState>
         TState initialState, SavedState<TState> saved, Action<UpdateDecoder<TState>, RoomEncryption, UpdateLog> decode)
     {
         var cut = CutHash;
-        return new FoldedLog<TState>(initialState, saved.Count, saved.Last, () =>
+        return new FoldedLog<TState>(initialState, saved.Count, saved.Last, isSaved: !saved.IsOutdated, () =>
         {
             try
             {

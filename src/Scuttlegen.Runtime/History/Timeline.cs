@@ -176,7 +176,7 @@ internal sealed partial class Timeline<TState>
         var (saved, folded) = (_saved, TakeFolded());
         var change = TakeChange();
         if (Order is null) _log.ChangeLoaded(change.Removed, change.Incoming);
-        if (folded is not null) _log.Resume(folded, saved!.State, isSaved: !saved.IsOutdated);
+        if (folded is not null) _log.Resume(folded, saved!.State);
         foreach (var share in Order is null ? _log.FinishLoading() : _log.LoadConfirmed(change)) yield return share;
         change.Shown?.Invoke();
         NoteChange();

@@ -142,6 +142,26 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
 
     public void Resume(SavedState<TState> saved) => _saved = new SavedOrder<TState>(saved, _start, _feeds, _timeline, IsAuthority);
 
+    public IEnumerable<SavedUpdate> ReadDecided(SavedState<TState> saved, Func<Feed, ulong, IEnumerable<Batch>> read)
+    {
+        // Confirmations copy the updates of the other feeds. These feeds are read only to check them, and to count their unknown kinds.
+        var feeds = saved.Feeds.Select(outline => (Outline: outline, Batches: read(_feeds.GetOrAdd(outline.Source), outline.LastSequence)))
+            .ToLookup(feed => IsAuthority(feed.Outline.Source.Peer));
+        foreach (var _ in feeds[false].SelectMany(static feed => feed.Batches))
+        {
+        }
+
+        var (places, position) = (_start.Covered.GetPlaces(first: _start.Covered.End.Position), 0);
+        foreach (var decision in SavedOrder<TState>.ReadDecisions(_start.Covered.End, feeds[true], _context.Encryption))
+        {
+            var entry = ToEntry(decision);
+            if (IsUnreadable(decision, entry)) yield break;
+            if (!decision.Places.IsEmpty) places = places.Add(decision.Stamp.Source, decision.Sequence, position, decision.Places);
+            yield return new SavedUpdate(entry, places);
+            position++;
+        }
+    }
+
     public void Follow(List<FeedChange> changes)
     {
         foreach (var change in changes)
@@ -330,10 +350,9 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
 
     private void Add(Decision decision, ConfirmedChange<TState> change)
     {
-        var entry = decision.ToEntry(_timeline.Decoder, _feeds.GetOrAdd(decision.Stamp.Source).Index);
+        var entry = ToEntry(decision);
         if (!decision.Places.IsEmpty) change.Places[change.Entries.Count] = (decision.Stamp.Source, decision.Places);
-        var isUnreadable = decision.Cause is null && (entry.Cause is not null || decision.Version > _timeline.Decoder.LatestVersion);
-        if (isUnreadable && _view.Unreadable is null)
+        if (IsUnreadable(decision, entry) && _view.Unreadable is null)
         {
             var why = WhyUnreadable(entry, decision.Version);
             _view = _view with { Unreadable = new UpgradeNeeded($"The confirmed state ends before the update {decision.Stamp:S}. {why}") };
@@ -342,6 +361,11 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
 
         change.Entries.Add(entry);
     }
+
+    private LogEntry ToEntry(Decision decision) => decision.ToEntry(_timeline.Decoder, _feeds.GetOrAdd(decision.Stamp.Source).Index);
+
+    private bool IsUnreadable(Decision decision, in LogEntry entry) =>
+        decision.Cause is null && (entry.Cause is not null || decision.Version > _timeline.Decoder.LatestVersion);
 
     private static string WhyUnreadable(in LogEntry entry, int version) =>
         entry.Cause?.Message ?? $"Version {version} of the application wrote it.";

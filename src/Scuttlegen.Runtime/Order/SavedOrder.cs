@@ -10,6 +10,8 @@ namespace Scuttlegen.Sync;
 /// </summary>
 internal sealed class SavedOrder<TState>
 {
+    private const int BatchesAtOnce = 64;
+
     /// <param name="saved">The state. The feeds must begin with its batches.</param>
     /// <param name="start">What the log begins with.</param>
     /// <param name="feeds">The feeds.</param>
@@ -22,18 +24,11 @@ internal sealed class SavedOrder<TState>
         (State, Feeds, Covered) = (saved.State, saved.Feeds, CoveredOrder.Read(ref reader));
         var indices = Feeds.ToDictionary(static outline => outline.Source, outline => feeds.GetOrAdd(outline.Source).Index);
         var confirming = Feeds.Where(outline => isAuthority(outline.Source.Peer))
-            .Select(outline => (outline.Source, Batches: BatchesOf(feeds.GetOrAdd(outline.Source), outline)))
+            .Select(outline => (outline, BatchesOf(feeds.GetOrAdd(outline.Source), outline)))
             .ToList();
         Folded = timeline.CreateFolded(start.State, saved, (decoder, encryption, log) =>
         {
-            var chain = new ConfirmationChain(start.Covered.End);
-            var confirmations = new ConfirmationReader(chain, encryption);
-            foreach (var (source, batches) in confirming)
-            {
-                foreach (var batch in batches) confirmations.Read(source, batch);
-            }
-
-            foreach (var decision in chain.Extend(out _).SelectMany(static confirmation => confirmation.ReadDecisions()))
+            foreach (var decision in ReadDecisions(start.Covered.End, confirming, encryption))
                 log.Append(decision.ToEntry(decoder, indices[decision.Stamp.Source]));
         });
     }
@@ -71,5 +66,30 @@ internal sealed class SavedOrder<TState>
         return buffer.MoveToArray(writer.Length);
     }
 
-    private static BatchSnapshot BatchesOf(Feed feed, FeedOutline outline) => feed.Snapshot(feed.FirstBatchAfter(outline.LastSequence));
+    /// <summary>
+    /// Reads the decisions in the authority's feeds, and keeps only a few in memory. That works because the chain of a saved state has no
+    /// rivals.
+    /// </summary>
+    public static IEnumerable<Decision> ReadDecisions(
+        ChainEnd start, IEnumerable<(FeedOutline Outline, IEnumerable<Batch> Batches)> feeds, RoomEncryption encryption)
+    {
+        var chain = new ConfirmationChain(start);
+
+        // Any order gives the same result. In this one, few confirmations have to wait for earlier ones.
+        foreach (var (outline, batches) in feeds.OrderBy(static feed => feed.Outline.Segments[^1].LastTime))
+        {
+            foreach (var some in batches.Chunk(BatchesAtOnce))
+            {
+                var reader = new ConfirmationReader(chain, encryption);
+                foreach (var batch in some) reader.Read(outline.Source, batch);
+                foreach (var decision in chain.Extend(out _).SelectMany(static joined => joined.ReadDecisions())) yield return decision;
+
+                // A chain remembers the hash of each confirmation.
+                if (!chain.Loose.Any()) chain = new ConfirmationChain(chain.End);
+            }
+        }
+    }
+
+    private static IEnumerable<Batch> BatchesOf(Feed feed, FeedOutline outline) =>
+        feed.Snapshot(feed.FirstBatchAfter(outline.LastSequence));
 }

@@ -79,11 +79,13 @@ internal sealed class StateConsent<TState> : Module
         var (position, timeline) = (_replica.Order!.Shown.End.Position, _replica.Parts.Timeline);
         if (position == 0 || _replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return;
 
-        // A cut may have deleted the stored state, so write it again at once.
+        // A cut may have deleted the stored state, so write it again at once. Keep up with the saved state, too: to compute an earlier one,
+        // the next build would have to hold all updates in memory.
         var isClosing = _replica.Context.IsClosing;
+        var saved = _replica.Order.Start.Covered.End.Position + (uint)timeline.SavedCount;
         var isDue = _written is not { } last
             || last.Cut != CutHash
-            || (last.Position != position && (isClosing || now - last.At >= Interval));
+            || (last.Position != position && (isClosing || last.Position < saved || now - last.At >= Interval));
         if (!isDue || !(isClosing ? !_lane.IsRunning : _lane.MayStart())) return;
         var (state, cut) = (timeline.Confirmed!.State, CutHash);
         _written = (position, cut, now);

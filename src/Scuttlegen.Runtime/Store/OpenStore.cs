@@ -318,9 +318,11 @@ public sealed class OpenStore<TState>
         }
 
         var reported = 0.0;
+        using var turns = FoldingTurns.For(options);
         foreach (var share in replica.FinishLoading())
         {
             if (share - reported >= 0.01 || share >= 1) options.OpeningProgress?.Report(reported = share);
+            if (turns is not null) await turns.WaitIfDueAsync(cancellationToken).ConfigureAwait(false);
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
         }
     }

@@ -30,7 +30,7 @@ public sealed class FoldedLogTests
             before.Merge([.. parts["folded"]]);
             log.Resume(
                 new FoldedLog<ImmutableArray<int>>(
-                    table.InitialState, folded.Count, new Stamp(folded.Last.Time, _sources[0]), () => folded),
+                    table.InitialState, folded.Count, new Stamp(folded.Last.Time, _sources[0]), isSaved: true, () => folded),
                 before.State);
             _ = log.FinishLoading().Count();
             log.Merge([.. parts["later"]]);
@@ -49,7 +49,11 @@ public sealed class FoldedLogTests
     {
         var calls = 0;
         var log = new FoldedLog<ImmutableArray<int>>(
-            [], 1, default, () => ++calls == 1 ? throw new InsufficientExecutionStackException() : Decode(new MosaicTable([]), []));
+            [],
+            1,
+            default,
+            isSaved: true,
+            () => ++calls == 1 ? throw new InsufficientExecutionStackException() : Decode(new MosaicTable([]), []));
         Assert.Throws<InsufficientExecutionStackException>(() => log.Log);
         Assert.Same(log.Log, log.Log);
         Assert.Equal(2, calls);

@@ -29,6 +29,7 @@ public class AuthorityTests
         string[] expected =
         [
             "a cloned disk",
+            "a confirmed state folded again after an upgrade",
             "a covered batch forgotten",
             "a crash after storing, before it was told",
             "a crash around a write",
