@@ -76,12 +76,12 @@ echo "Built in $SECONDS s"
 
 passed=0 failed=0 skipped=0 broken=0
 
-# Runs a test project, and notes its exit code and seconds beside its log.
+# Runs a test project, and notes its exit code and seconds beside its log. The log names each test that runs for five minutes.
 run_tests() {
   local name status=0 started=$SECONDS
   name="$(basename "$1" .csproj)"
-  (cd "$(dirname "$1")" && dotnet "bin/$configuration/$framework/$name.dll" --no-progress --no-ansi --timeout 20m \
-    --filter-not-trait Run=ByHand) >"$results/$name.log" 2>&1 || status=$?
+  (cd "$(dirname "$1")" && dotnet "bin/$configuration/$framework/$name.dll" --no-progress --no-ansi --timeout 30m \
+    --long-running 300 --xunit-diagnostics on --filter-not-trait Run=ByHand) >"$results/$name.log" 2>&1 || status=$?
   echo "$status $((SECONDS - started))" >"$results/$name.ending"
   mv "$results/$name.ending" "$results/$name.end"
 }

@@ -15,8 +15,7 @@ internal sealed class BoardTab(IPage page)
     {
         var tab = new BoardTab(await user.NewPageAsync());
         tab.Page.Console += (_, message) => tab._console.Enqueue(message.Text);
-        await tab.Page.GotoAsync($"{server.Address}{settings}");
-        await tab.WaitUntilShownAsync();
+        await tab.GoToAsync(server, settings);
         return tab;
     }
 
@@ -50,6 +49,13 @@ internal sealed class BoardTab(IPage page)
         // Typing makes the page render anew.
         await page.FillAsync("#text", Guid.NewGuid().ToString());
         return await page.Locator("#disconnection").TextContentAsync() ?? "";
+    }
+
+    /// <summary>Goes to the page with other settings, and waits as <see cref="OpenAsync"/> does.</summary>
+    public async Task GoToAsync(PageServer server, string settings)
+    {
+        await page.GotoAsync($"{server.Address}{settings}");
+        await WaitUntilShownAsync();
     }
 
     public async Task ReloadAsync()

@@ -124,7 +124,8 @@ public sealed class ReleasedDatabaseTests(Chromium chromium)
         Assert.Equal("", await alone.Page.Locator("#problem").TextContentAsync());
         Assert.Equal(cards, await alone.CardsAsync());
         await alone.AddAsync("salt");
-        await alone.Page.GotoAsync($"{server.Address}{SettingsOf(genesis)}&dial={server.Gossip}");
+        await alone.GoToAsync(server, $"{SettingsOf(genesis)}&dial={server.Gossip}");
+        Assert.Equal([.. cards, "salt"], await alone.CardsAsync());
         await Eventually.Holds(
             () => server.Store.State.Cards.SequenceEqual([.. cards, "salt"]), () => string.Join(", ", server.Store.State.Cards));
         Assert.Equal((string)dump["peer"]!, server.Store.History[^1].Source.Peer.ToString());

@@ -5,7 +5,8 @@ namespace Scuttlegen.Tests;
 /// <summary>Waits for a condition that other threads bring about.</summary>
 internal static class Eventually
 {
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    // On a busy machine, a page of WebAssembly may take half a minute only to start.
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     // Most conditions hold by then. Asking for longer without a pause would take a core from the threads that are waited for.
     private static readonly TimeSpan WithoutPauses = TimeSpan.FromMilliseconds(1);

@@ -24,7 +24,7 @@ internal sealed class SavedOrder<TState>
         (State, Feeds, Covered) = (saved.State, saved.Feeds, CoveredOrder.Read(ref reader));
         var indices = Feeds.ToDictionary(static outline => outline.Source, outline => feeds.GetOrAdd(outline.Source).Index);
         var confirming = Feeds.Where(outline => isAuthority(outline.Source.Peer))
-            .Select(outline => (outline, BatchesOf(feeds.GetOrAdd(outline.Source), outline)))
+            .Select(outline => (outline, BatchesOf(feeds.GetOrAdd(outline.Source), outline).AsEnumerable()))
             .ToList();
         Folded = timeline.CreateFolded(start.State, saved, (decoder, encryption, log) =>
         {
@@ -90,6 +90,5 @@ internal sealed class SavedOrder<TState>
         }
     }
 
-    private static IEnumerable<Batch> BatchesOf(Feed feed, FeedOutline outline) =>
-        feed.Snapshot(feed.FirstBatchAfter(outline.LastSequence));
+    private static BatchSnapshot BatchesOf(Feed feed, FeedOutline outline) => feed.Snapshot(feed.FirstBatchAfter(outline.LastSequence));
 }

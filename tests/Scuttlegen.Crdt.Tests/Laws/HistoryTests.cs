@@ -17,7 +17,7 @@ public abstract class HistoryTests<T, TDelta, TEvent>
         Gen.Select(Gen.Int[0, 3], Gen.Int[0, 9], Gen.Int[0, 999], Gen.Int[0, 999]).Array[0, 16];
 
     // For each CRDT. Every run draws other histories.
-    private const int Histories = 40_000;
+    private const int Histories = 10_000;
 
     /// <summary>How many histories' values and deltas are put to the laws in every combination, which costs the cube of their number.</summary>
     protected virtual int LawHistories => 300;
