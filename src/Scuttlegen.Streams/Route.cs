@@ -29,6 +29,9 @@ internal sealed class Route
     /// <summary>The longest frame that every neighbour takes.</summary>
     public int MaxFrameBytes { get; }
 
+    /// <summary>Whether one of the store's connections only catches up, and then closes.</summary>
+    public bool HasCatchUps { get; private init; }
+
     public IEnumerable<Source> Neighbours => _ways.Keys.Concat(Siblings.Select(sibling => sibling.Self));
 
     public bool IsEmpty => _ways.Count == 0 && Siblings.Length == 0;
@@ -43,11 +46,12 @@ internal sealed class Route
         var ways = new Dictionary<Source, Way>();
         var broadcast = new HashSet<StreamConnection>();
         var reached = new HashSet<(Source Peer, Guid Transport)>();
-        var maxFrameBytes = int.MaxValue;
+        var (maxFrameBytes, hasCatchUps) = (int.MaxValue, false);
         foreach (var connection in connections)
         {
             if (!connection.Members.TryGetValue(store, out var peers)) continue;
             maxFrameBytes = Math.Min(maxFrameBytes, connection.MaxFrameBytes);
+            hasCatchUps |= !connection.Tails;
             foreach (var peer in peers)
             {
                 ways.TryGetValue(peer, out var way);
@@ -66,7 +70,7 @@ internal sealed class Route
             }
         }
 
-        return new Route(ways, [.. broadcast], siblings, maxFrameBytes);
+        return new Route(ways, [.. broadcast], siblings, maxFrameBytes) { HasCatchUps = hasCatchUps };
     }
 
     /// <summary>

@@ -106,7 +106,11 @@ internal sealed class StreamLink(
         return default;
     }
 
-    public void OnReconciled(Source peer) => transport.OnReconciled(store, peer);
+    // Most heartbeats end here, so do not take the transport's lock and search all connections for each.
+    public void OnReconciled(Source peer)
+    {
+        if (_route.HasCatchUps) transport.OnReconciled(store, peer);
+    }
 
     public async ValueTask FlushAsync(CancellationToken cancellationToken = default)
     {

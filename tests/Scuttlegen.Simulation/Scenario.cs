@@ -39,6 +39,7 @@ internal sealed class Scenario : IScenario
     private readonly Cuts _cuts;
     private readonly bool _isSigned;
     private readonly bool _hasQuotas;
+    private readonly bool _hasHost;
     private readonly bool _comparesAlways;
 
     // The keys of the room; null if the room is not encrypted.
@@ -69,6 +70,8 @@ internal sealed class Scenario : IScenario
             MaxDelayMilliseconds = _world.UpTo(500),
             Topology = _world.Chance(0.6) ? Topology.All : (Topology)_world.Random.Next(1, 4),
         };
+        _hasHost = _network.Topology == Topology.Star && seed % 7 < 4;
+        if (_hasHost) _world.See("a host that asks for fewer heartbeats");
         _hasLargeNotes = _world.Chance(0.12);
 
         // Not in signed scenarios: the signed run that covers a batch may be larger than the batch.
@@ -165,6 +168,7 @@ internal sealed class Scenario : IScenario
             Gossip = new GossipOptions { MaxReplyBytes = replyBytes },
             MaxInboxBytes = isSlow ? replyBytes + (hasLargeFrames ? 40_000 : 4000) : 32 * 1024 * 1024,
         };
+        if (_hasHost && _peers.Count == 0) options = options with { Host = this };
         var peer = new SimulatedPeer(_world, _network, disk, options, table, _dispatches, $"P{_peers.Count}")
         {
             ReachesEveryPeer = _network.Topology == Topology.All,

@@ -53,6 +53,7 @@ internal sealed partial class SimulatedPeer
         }
 
         _isStoring = true;
+        Transmit(_turns.TakeEarlyFrames());
         Storing?.Invoke(output);
         if (output.Self is not { } self)
         {
@@ -110,6 +111,12 @@ internal sealed partial class SimulatedPeer
         });
     }
 
+    private void Transmit(IEnumerable<(Source? Peer, byte[] Frame)> frames)
+    {
+        if (!_isPlugged) return;
+        foreach (var (peer, frame) in frames) _network.Send(this, peer, frame);
+    }
+
     private void FailToStore()
     {
         IsDiskFull = false;
@@ -133,10 +140,7 @@ internal sealed partial class SimulatedPeer
         Acknowledge(stored.DurableCount, output.Batches);
         if (stored.Frames.Sum(item => (long)item.Frame.Length) > MaxBytesPerTurn)
             throw new InvalidOperationException($"{this} has more than {MaxBytesPerTurn} bytes to send at once.");
-        if (_isPlugged)
-        {
-            foreach (var (peer, frame) in stored.Frames) _network.Send(this, peer, frame);
-        }
+        Transmit(stored.Frames);
 
         // Frames gather in the inbox during a pause.
         var due = _hasInput || _results.Count > 0 || replica.PendingBytes > 0

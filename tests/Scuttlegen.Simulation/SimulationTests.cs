@@ -67,6 +67,7 @@ public class SimulationTests
             "a frame too large for its link",
             "a full disk",
             "a full inbox",
+            "a host that asks for fewer heartbeats",
             "a key rotated",
             "a key that comes late",
             "a lost frame",

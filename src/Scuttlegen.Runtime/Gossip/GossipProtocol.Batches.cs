@@ -14,10 +14,22 @@ internal sealed partial class GossipProtocol
             foreach (var _ in ReceiveSection(section, arrival)) yield return default;
 
             // If the transport reaches only neighbours, relay the batches that have just entered the feed. Each peer relays a batch only
-            // once, so the relaying ends even if the peers form a circle. Do not wait until the batches are stored: if this peer loses them
-            // in a crash, it pulls them again. Only their author must store them before it sends them, or it could use their sequences
-            // again.
-            if (!ReachesEveryPeer && _feeds.TryGet(section.Source, out feed)) BroadcastBatches(feed, first);
+            // once, so the relaying ends even if the peers form a circle.
+            if (!ReachesEveryPeer && _feeds.TryGet(section.Source, out feed)) Relay(feed, first);
+        }
+    }
+
+    /// <summary>
+    /// Sends batches on while they are being stored. If this peer loses them in a crash, it pulls them again. Only their author must store
+    /// them first, or it could use their sequences again.
+    /// </summary>
+    private void Relay(Feed feed, int firstBatch)
+    {
+        foreach (var frame in ToLiveFrames(feed, firstBatch))
+        {
+            // An authority's confirmation has to wait for the disk. If the batches wait with it, each neighbour gets one write, not two.
+            if (_context.Options.IsAuthority) Send(null, frame);
+            else _context.SendBeforeStoring(null, frame);
         }
     }
 

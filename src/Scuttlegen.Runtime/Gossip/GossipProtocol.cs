@@ -115,7 +115,7 @@ internal sealed partial class GossipProtocol : Module
         {
             // Plan the routine pull. The next one follows after a random time: ReconcileInterval on average, and longer in a large room.
             Plan(new PlannedPull(null, now + Jitter(_options.PullJitter)) { IsRoutine = true });
-            _reconcileDue = now + (IntervalsPerHeartbeat * ((_options.ReconcileInterval / 2) + Jitter(_options.ReconcileInterval)));
+            _reconcileDue = now + (Slowness * ((_options.ReconcileInterval / 2) + Jitter(_options.ReconcileInterval)));
         }
 
         DropPlannedIfCaughtUp(now);
@@ -133,11 +133,13 @@ internal sealed partial class GossipProtocol : Module
         if (isDrained) PlanPull(null, now);
     }
 
-    /// <summary>
-    /// Broadcasts a feed's batches from the index <paramref name="firstBatch"/> on. If the feed is this peer's own, its batches must be
-    /// durable first. If the feed is another peer's, this peer relays its batches.
-    /// </summary>
+    /// <summary>Broadcasts a feed's batches from the index <paramref name="firstBatch"/> on, once the turn is stored.</summary>
     public void BroadcastBatches(Feed feed, int firstBatch)
+    {
+        foreach (var frame in ToLiveFrames(feed, firstBatch)) Send(null, frame);
+    }
+
+    private IEnumerable<byte[]> ToLiveFrames(Feed feed, int firstBatch)
     {
         var room = MaxFrameBytes - FrameOverhead;
         for (var batch = firstBatch; batch < feed.BatchCount;)
@@ -154,8 +156,8 @@ internal sealed partial class GossipProtocol : Module
             }
 
             // Stop if no signature covers the remaining batches, because peers would reject them.
-            if (section.Count == 0) return;
-            Send(null, LiveMessage.ToFrame(_store, Self, section));
+            if (section.Count == 0) yield break;
+            yield return LiveMessage.ToFrame(_store, Self, section);
         }
     }
 
@@ -198,6 +200,7 @@ internal sealed partial class GossipProtocol : Module
         member.EvidenceHash = heartbeat.EvidenceHash;
         member.KeepsHistory = heartbeat.KeepsHistory;
         member.Intervals = heartbeat.Intervals;
+        NoteAsked(member, heartbeat);
         if (isNew)
         {
             _context.Raise(new PeerJoined(from, heartbeat.Name));

@@ -44,6 +44,11 @@ internal sealed class Member(Source source)
     public uint? Intervals { get; set; }
 
     /// <summary>
+    /// If the member is a host of rooms: in how many intervals it needs one heartbeat of this peer, and in which session it has said so.
+    /// </summary>
+    public (int Intervals, ulong? Session)? Asks { get; set; }
+
+    /// <summary>
     /// The hashes of the member's digest and of this peer's digest, noted when the member last sent a pull that showed something that this
     /// peer lacks. Such a pull makes this peer pull in return, but not again while both hashes stay the same. Otherwise two peers could
     /// pull from each other without end.

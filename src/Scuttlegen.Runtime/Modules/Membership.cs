@@ -15,6 +15,9 @@ internal sealed class Membership(GossipOptions options, Random random)
     // number of intervals, so its Member.Intervals is null.
     private const int MostIntervalsBesideOlderPeers = 2;
 
+    // Heartbeats and routine pulls of idle devices would be most of the work of a host.
+    private const int MostAskedIntervals = 10;
+
     private readonly Dictionary<Source, Member> _members = [];
 
     public int Count => _members.Count;
@@ -39,6 +42,16 @@ internal sealed class Membership(GossipOptions options, Random random)
                 : intervals;
         }
     }
+
+    /// <summary>What a host asks of its devices, and the most that a device grants: one heartbeat in so many intervals.</summary>
+    public int IntervalsToAsk => Math.Min(MostAskedIntervals, MostIntervals);
+
+    /// <summary>What the only member asks for; <see langword="null"/> if it asks for nothing, or if there are other members.</summary>
+    public (int Intervals, ulong? Session)? Asked => _members.Count == 1 ? _members.Values.First().Asks : null;
+
+    // A member can name any number of intervals. Limit it to the number for a full room, so that a silent member is not remembered for
+    // longer than in such a room.
+    private int MostIntervals => Math.Max(1, options.MaxPeers / HeartbeatsPerInterval);
 
     /// <summary>Notes that a peer was heard.</summary>
     /// <returns>The member, whether it is new, and the member whose place it took, if any.</returns>
@@ -72,16 +85,13 @@ internal sealed class Membership(GossipOptions options, Random random)
     /// <param name="intervals">The number of intervals from one heartbeat of this peer to the next.</param>
     public List<Member> Expire(TimeSpan now, int intervals)
     {
-        // A member can name any number of intervals. Limit it to the number for a full room, so that a silent member is not remembered for
-        // longer than in such a room.
-        var most = Math.Max(1, options.MaxPeers / HeartbeatsPerInterval);
         foreach (var member in _members.Values) member.MostOwnIntervals = Math.Max(member.MostOwnIntervals, intervals);
         var expired = _members.Values.Where(member => now - member.LastHeard > TimeoutOf(member)).ToList();
         foreach (var member in expired) _members.Remove(member.Source);
         return expired;
 
         TimeSpan TimeoutOf(Member member) =>
-            options.PeerTimeout * Math.Max(member.MostOwnIntervals, Math.Min(member.Intervals ?? 1, most));
+            options.PeerTimeout * Math.Max(member.MostOwnIntervals, Math.Min(member.Intervals ?? 1, MostIntervals));
     }
 
     /// <summary>

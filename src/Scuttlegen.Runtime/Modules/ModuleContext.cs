@@ -69,7 +69,7 @@ internal sealed class ModuleContext
     /// <summary>Sends a frame once the turn is stored: to a peer, or to all if <paramref name="peer"/> is <see langword="null"/>.</summary>
     public void Send(Source? peer, byte[] frame) => Output.Frames.Add((peer, frame));
 
-    /// <summary>Sends a frame that says nothing about the log, so it need not wait until the turn is stored.</summary>
+    /// <summary>Sends a frame that promises nothing about this peer's log, so it need not wait until the turn is stored.</summary>
     public void SendBeforeStoring(Source? peer, byte[] frame) => Output.EarlyFrames.Add((peer, frame));
 
     public void Raise(StoreEvent happened) => Output.Raise(happened);

@@ -5,7 +5,7 @@ namespace Scuttlegen.Wire;
 /// <para>
 /// On the wire, the message is the CBOR array <c>[digest hash, fingerprint, state hash or null, name or null, session, evidence hash,
 /// signature or null, key or null, missing keys hash, rules or null, build or null, version of the build or null, keeps history,
-/// intervals]</c>.
+/// intervals, asked intervals]</c>.
 /// </para>
 /// <para>
 /// Only the first four fields are required. Older peers leave out the fields that they do not know. A field can be left out only together
@@ -45,6 +45,9 @@ namespace Scuttlegen.Wire;
 /// How many heartbeat intervals pass between two heartbeats of the sender, on average. It is 1 in small rooms; <see langword="null"/> from
 /// older peers, which send a heartbeat in every interval.
 /// </param>
+/// <param name="AskedIntervals">
+/// From a host of rooms: a peer that has no other neighbour, and the same digest, need send only one heartbeat in so many intervals.
+/// </param>
 internal readonly record struct HeartbeatMessage(
     ulong DigestHash,
     ChainHash Fingerprint,
@@ -58,7 +61,8 @@ internal readonly record struct HeartbeatMessage(
     ulong? Rules = null,
     ApplicationBuild? Build = null,
     bool KeepsHistory = false,
-    uint? Intervals = null)
+    uint? Intervals = null,
+    uint? AskedIntervals = null)
 {
     /// <summary>The largest length of the name of a peer or build, and of the version of a build, in characters.</summary>
     public const int MaxNameLength = 64;
@@ -82,12 +86,14 @@ internal readonly record struct HeartbeatMessage(
         var version = optionalFields > 7 ? ReadName(ref reader) : null;
         var keepsHistory = optionalFields > 8 && reader.ReadBoolean();
         uint? intervals = optionalFields > 9 ? reader.ReadUInt32() : null;
-        reader.SkipValues(Math.Max(0, optionalFields - 10));
+        uint? askedIntervals = optionalFields > 10 ? reader.ReadUInt32() : null;
+        reader.SkipValues(Math.Max(0, optionalFields - 11));
         return new HeartbeatMessage(digestHash, fingerprint, stateHash, name, session, evidenceHash, signature, key, missingKeysHash, rules)
         {
             Build = build is null ? null : new ApplicationBuild(build, version),
             KeepsHistory = keepsHistory,
             Intervals = intervals,
+            AskedIntervals = askedIntervals,
         };
     }
 
@@ -101,10 +107,11 @@ internal readonly record struct HeartbeatMessage(
 
         // Each flag says whether to write a group of fields. If a later group is written, all earlier ones must be written, too. Without a
         // session, only the required fields are written.
-        var hasHistory = KeepsHistory || Intervals is not null;
+        var hasIntervals = Intervals is not null || AskedIntervals is not null;
+        var hasHistory = KeepsHistory || hasIntervals;
         var hasRules = hasHistory || Rules is not null || Build is not null;
         var hasKeys = hasRules || Key is not null || MissingKeysHash != 0;
-        var optionalFields = Intervals is not null ? 10 : hasHistory ? 9 : hasRules ? 8 : hasKeys ? 5 : 3;
+        var optionalFields = AskedIntervals is not null ? 11 : hasIntervals ? 10 : hasHistory ? 9 : hasRules ? 8 : hasKeys ? 5 : 3;
         writer.WriteArrayHeader(Session is null ? RequiredFields : RequiredFields + optionalFields);
         writer.WriteHash64(DigestHash);
         writer.WriteHash(Fingerprint);
@@ -120,7 +127,8 @@ internal readonly record struct HeartbeatMessage(
             if (hasKeys) WriteKeys(ref writer);
             if (hasRules) WriteRules(ref writer);
             if (hasHistory) writer.WriteBoolean(KeepsHistory);
-            if (Intervals is { } intervals) writer.WriteUInt32(intervals);
+            if (hasIntervals) writer.WriteUInt32(Intervals ?? 1);
+            if (AskedIntervals is { } asked) writer.WriteUInt32(asked);
         }
 
         return writer.Written.ToArray();

@@ -42,7 +42,9 @@ public class RelayTests
 
     private static List<byte[]> Take(Replica<Ledger> replica, uint type)
     {
-        var frames = replica.Output.Frames.Select(item => item.Frame).Where(frame => SentFrame.TypeOf(frame) == type).ToList();
+        var sent = replica.Output.EarlyFrames.Concat(replica.Output.Frames);
+        var frames = sent.Select(item => item.Frame).Where(frame => SentFrame.TypeOf(frame) == type).ToList();
+        replica.Output.EarlyFrames.Clear();
         replica.Output.Frames.Clear();
         return frames;
     }
@@ -82,13 +84,24 @@ public class RelayTests
     }
 
     [Fact]
+    public void Relayed_batches_do_not_wait_for_the_disk_but_own_ones_do()
+    {
+        var (author, relay) = (New(1), New(2));
+        relay.Receive(Dispatch(author), Now);
+        relay.Dispatch(LedgerTable.AddedKind, new Added(2), 0);
+        relay.EndTurn(Now);
+        Assert.Equal(author.Self, Section(Assert.Single(relay.Output.EarlyFrames).Frame).Source);
+        Assert.Equal(relay.Self, Section(Assert.Single(relay.Output.Frames).Frame).Source);
+    }
+
+    [Fact]
     public void Nothing_is_relayed_if_a_broadcast_reaches_every_peer()
     {
         var relay = New(2, reachesEveryPeer: true);
         relay.Receive(Dispatch(New(1)), Now);
         Turn(relay, Now);
         Assert.Equal(1, relay.UpdateCount);
-        Assert.Empty(relay.Output.Frames);
+        Assert.Empty(relay.Output.EarlyFrames.Concat(relay.Output.Frames));
     }
 
     [Fact]
