@@ -8,7 +8,7 @@ namespace Scuttlegen.Benchmarks.Fanout;
 /// </summary>
 internal static class FanoutFigures
 {
-    private const int Seconds = 3;
+    private const int Seconds = 4, MostSecondsToSettle = 12;
 
     private static readonly string[] Kinds = ["hocuspocus", "relay", "memory", "sqlite", "host"];
 
@@ -69,7 +69,14 @@ internal static class FanoutFigures
     private static async Task<KeyCost> MeasureAsync(Contender contender, Load load, int seconds)
     {
         await contender.JoinAsync(load);
-        await contender.TypeAsync(load, seconds: 1);
+
+        // A new load runs other code. While .NET optimizes that, in the server and in the clients, everything else is slower.
+        for (var second = 0; second < MostSecondsToSettle; second++)
+        {
+            var settling = await contender.TypeAsync(load, seconds: 1);
+            if (second > 0 && settling.Compiling < settling.Microseconds / 20) break;
+        }
+
         var cost = await contender.TypeAsync(load, seconds);
         await contender.LeaveAsync();
         return cost;
