@@ -1,6 +1,7 @@
 using Scuttlegen.Authority.Tests.Mended;
 using Scuttlegen.Authority.Tests.Next;
 using Scuttlegen.Crdt;
+using Scuttlegen.Sqlite;
 using Scuttlegen.Tests;
 
 namespace Scuttlegen.Authority.Tests;
@@ -50,6 +51,23 @@ public sealed class RefoldingTests : IDisposable
         await using var paused = await MendedStore.OpenAsync(Server(room), Cancel);
         Assert.Equal((Count, 100), (paused.History.Confirmed!.Folded?.Count, paused.ConfirmedState.Hall.Seats[1].Number));
         Assert.Contains("than the last one, in Hall.Seats.", paused.Health.AuthorityPause?.Reason, StringComparison.Ordinal);
+    }
+
+    /// <summary>After a crash, the next build could compare an earlier state only by decoding all updates at once.</summary>
+    [Fact]
+    public async Task The_state_for_the_consent_keeps_up_with_the_saved_one()
+    {
+        var (options, storage) = (new Room().Join(Room.Server), new SqliteFeedStorage(Path.Combine(_folder.FullName, "log.db")));
+        await using var server = await TheatreStore.OpenAsync(o => options(o) with { StorageFactory = _ => storage }, Cancel);
+        server.Dispatch(new Booked(1, "Ann"));
+        await Eventually.Holds(() => IsKept("Ann"u8));
+
+        server.Driver.Use(static replica => replica.Context.Modules.OfType<StateSaver<Theatre>>().Single().FewestUpdates = 2);
+        server.Dispatch(new Booked(2, "Bob"));
+        await Eventually.Holds(() => IsKept("Bob"u8));
+
+        bool IsKept(ReadOnlySpan<byte> name) =>
+            SplitValue.ReadAsync(storage, "order/state", Cancel).AsTask().GetAwaiter().GetResult().AsSpan().IndexOf(name) >= 0;
     }
 
     [Fact]

@@ -109,10 +109,10 @@ internal static class HistoryFigures
             for (var i = 1; i <= length; i++)
             {
                 log.Dispatch(store, i);
-                if (i % 1_000_000 == 0) await store.FlushAsync();
+                if (i % 1_000_000 != 0) continue;
+                await store.FlushAsync();
+                if (log.Table.HasAuthority) await store.Sync.WhenConfirmedAsync(store.History.LastStamp!.Value);
             }
-
-            if (log.Table.HasAuthority) await store.Sync.WhenConfirmedAsync(store.History.LastStamp!.Value);
         }
 
         for (var round = 0; round < Rounds; round++)
