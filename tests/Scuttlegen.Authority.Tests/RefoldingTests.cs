@@ -60,14 +60,14 @@ public sealed class RefoldingTests : IDisposable
         var (options, storage) = (new Room().Join(Room.Server), new SqliteFeedStorage(Path.Combine(_folder.FullName, "log.db")));
         await using var server = await TheatreStore.OpenAsync(o => options(o) with { StorageFactory = _ => storage }, Cancel);
         server.Dispatch(new Booked(1, "Ann"));
-        await Eventually.Holds(() => IsKept("Ann"u8));
+        await Eventually.Holds(() => IsWritten(generation: 0));
 
         server.Driver.Use(static replica => replica.Context.Modules.OfType<StateSaver<Theatre>>().Single().FewestUpdates = 2);
         server.Dispatch(new Booked(2, "Bob"));
-        await Eventually.Holds(() => IsKept("Bob"u8));
+        await Eventually.Holds(() => IsWritten(generation: 1));
 
-        bool IsKept(ReadOnlySpan<byte> name) =>
-            SplitValue.ReadAsync(storage, "order/state", Cancel).AsTask().GetAwaiter().GetResult().AsSpan().IndexOf(name) >= 0;
+        bool IsWritten(int generation) =>
+            storage.ListKeysAsync($"order/state/{generation}/", Cancel).AsTask().GetAwaiter().GetResult().Count > 0;
     }
 
     [Fact]
