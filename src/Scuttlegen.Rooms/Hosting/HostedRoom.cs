@@ -61,13 +61,15 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
     /// <param name="host">The host.</param>
     /// <param name="name">A room that exists.</param>
     /// <param name="changed">Gets the name after each write.</param>
-    public static async Task<HostedRoom<TState>> OpenAsync(HostParts<TState> host, string name, Action<string> changed)
+    /// <param name="stop">Gives up reading and folding the log.</param>
+    public static async Task<HostedRoom<TState>> OpenAsync(
+        HostParts<TState> host, string name, Action<string> changed, CancellationToken stop)
     {
         var listed = await host.Rooms.BeginOpeningAsync(name).ConfigureAwait(false);
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
         var room = new HostedRoom<TState>(host, listed, changed);
-        room.Store = await host.Settings.Open(Configure, CancellationToken.None).ConfigureAwait(false);
+        room.Store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
         try
         {
             await room.StartAsync().ConfigureAwait(false);

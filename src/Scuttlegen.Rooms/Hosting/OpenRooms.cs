@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace Scuttlegen.Rooms;
 
 /// <summary>The open rooms of this instance, whatever their state.</summary>
@@ -13,6 +15,7 @@ internal interface IOpenRooms
 /// <summary>Opens rooms when they are used, and closes them when they are idle. All members may be called from any thread.</summary>
 /// <param name="host">The host.</param>
 /// <param name="sessions">Hears of each write.</param>
+[SuppressMessage("Design", "CA1001", Justification = "A source of cancellation without a timer holds nothing to release.")]
 internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState> sessions) : IOpenRooms
 {
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1), LastRetry = TimeSpan.FromMinutes(5);
@@ -25,7 +28,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
 
     // The rooms that have failed to open or while they were open, until they have closed well.
     private readonly Dictionary<string, (Exception Cause, long At, TimeSpan Pause)> _failures = [];
-    private bool _isStopped;
+    private readonly CancellationTokenSource _stop = new();
 
     public int Count
     {
@@ -120,12 +123,13 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         lock (_gate) return _slots.TryGetValue(name, out var slot) ? Close(slot) : Task.CompletedTask;
     }
 
-    /// <summary>Closes all rooms, and opens no more.</summary>
+    /// <summary>Closes all rooms, and opens no more. Does not wait until rooms have folded their logs.</summary>
     public Task StopAsync()
     {
         lock (_gate)
         {
-            _isStopped = true;
+            // Callbacks must not run under the lock.
+            _ = _stop.CancelAsync();
             return Task.WhenAll(_slots.Values.Select(slot => Close(slot)).ToList());
         }
     }
@@ -140,7 +144,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     {
         lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(_isStopped, typeof(RoomHost<TState>));
+            ObjectDisposedException.ThrowIf(_stop.IsCancellationRequested, typeof(RoomHost<TState>));
             if (!_slots.TryGetValue(name, out var slot))
             {
                 if (_failures.TryGetValue(name, out var failure) && host.Time.GetElapsedTime(failure.At) < failure.Pause)
@@ -171,10 +175,14 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     {
         try
         {
-            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged).ConfigureAwait(false);
+            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged, _stop.Token).ConfigureAwait(false);
             lock (_gate) (slot.Room, slot.UsedAt) = (room, host.Time.GetTimestamp());
             _ = CloseAfterFailureAsync(slot, room);
             return room;
+        }
+        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
+        {
+            throw new ObjectDisposedException(typeof(RoomHost<TState>).FullName);
         }
         catch (Exception failure)
         {

@@ -42,5 +42,6 @@ public sealed record PeerRulesDiffer(Source Peer, string? Name, ApplicationBuild
     /// <inheritdoc/>
     public override string Message =>
         $"Peer {Peer:S}{(Name is null ? "" : $" ({Name})")}{(Build is null ? "" : $" runs {Build}, which")} "
-        + "has other reducers, guards or verifiers than this peer, so the two peers may show different states.";
+        + "has other reducers, guards or verifiers than this peer, or another version of Scuttlegen, "
+        + "so the two peers may show different states.";
 }

@@ -10,7 +10,7 @@ namespace Scuttlegen;
 /// </content>
 internal sealed partial class Timeline<TState>
 {
-    private const int UpdatesPerRefoldStep = 512;
+    private const int UpdatesPerRefoldStep = 64;
 
     /// <summary>Folds the updates that an outdated state has contained, and puts the result in its place.</summary>
     /// <returns>After each step, the share of these updates that is folded, from 0 to 1.</returns>

@@ -318,12 +318,22 @@ public sealed class OpenStore<TState>
         }
 
         var reported = 0.0;
-        using var turns = FoldingTurns.For(options);
-        foreach (var share in replica.FinishLoading())
+        using var shares = replica.FinishLoading().GetEnumerator();
+        if (options.Host is not null)
         {
+            await new FoldingTurns(options.TimeProvider).RunAsync(Step, cancellationToken).ConfigureAwait(false);
+            return;
+        }
+
+        while (Step()) await pauses.PauseIfDueAsync().ConfigureAwait(false);
+
+        bool Step()
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (!shares.MoveNext()) return false;
+            var share = shares.Current;
             if (share - reported >= 0.01 || share >= 1) options.OpeningProgress?.Report(reported = share);
-            if (turns is not null) await turns.WaitIfDueAsync(cancellationToken).ConfigureAwait(false);
-            await pauses.PauseIfDueAsync().ConfigureAwait(false);
+            return true;
         }
     }
 
