@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Tests;
@@ -221,24 +222,19 @@ public class StorePortTests
     [Fact]
     public async Task An_unconnected_store_rests_when_it_has_nothing_to_do()
     {
-        var transport = new Unconnected();
-        await using var store = await LedgerStore.OpenAsync(
-            o => o.AllowUnsigned().UseTransport(transport) with { TimeProvider = new Stopped() });
+        var (transport, time) = (new Unconnected(), new FakeTimeProvider());
+        await using var store = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(transport) with { TimeProvider = time });
         await store.DispatchAsync(new Added(1), Cancel);
-        await Eventually.Holds(() => transport.Turns > 0);
+
+        // Let every deadline pass. Then the clock stands still, so only a deadline that stays in the past can cause turn after turn.
+        time.Advance(TimeSpan.FromMinutes(1));
+        await store.DispatchAsync(new Added(1), Cancel);
         var turns = transport.Turns;
 
         // Work that takes far longer than a turn.
         await using var busy = await LedgerStore.OpenAsync();
         for (var i = 0; i < 2000; i++) await busy.DispatchAsync(new Added(1), Cancel);
         Assert.InRange(transport.Turns, turns, turns + 5);
-    }
-
-    /// <summary>Its timers never fire.</summary>
-    private sealed class Stopped : TimeProvider
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Never connects, and counts the turns: the store looks at the frame limit in each.</summary>
