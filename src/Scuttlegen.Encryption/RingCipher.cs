@@ -26,6 +26,9 @@ internal sealed class RingCipher : IRoomCipher
         RoomKeyId key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> associatedData, ReadOnlySpan<byte> plaintext, Span<byte> ciphertext) =>
         RoomKey.Algorithm.Encrypt(Get(key).Key, nonce, associatedData, plaintext, ciphertext);
 
+    public void EncryptInPlace(RoomKeyId key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> associatedData, Span<byte> text) =>
+        Encrypt(key, nonce, associatedData, text[..^IRoomCipher.TagSize], text);
+
     public bool TryDecrypt(
         RoomKeyId key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> associatedData, ReadOnlySpan<byte> ciphertext, Span<byte> plaintext) =>
         RoomKey.Algorithm.Decrypt(Get(key).Key, nonce, associatedData, ciphertext, plaintext);

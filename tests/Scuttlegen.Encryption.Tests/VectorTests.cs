@@ -30,6 +30,14 @@ public sealed class VectorTests
         var back = new byte[plaintext.Length];
         Assert.True(cipher.TryDecrypt(ring.CurrentKey, nonce, associatedData, ciphertext, back));
         Assert.Equal(plaintext, back);
+
+        // FixedNonce does not implement EncryptInPlace, like a cipher that was written for an earlier release.
+        foreach (var inPlace in new IRoomCipher[] { cipher, new FixedNonce(cipher, nonce) })
+        {
+            byte[] text = [.. plaintext, .. new byte[IRoomCipher.TagSize]];
+            inPlace.EncryptInPlace(ring.CurrentKey, nonce, associatedData, text);
+            Assert.Equal(ciphertext, text);
+        }
     }
 
     [Fact]

@@ -40,6 +40,11 @@ internal sealed class SharedCipher(IRoomCipher cipher) : IRoomCipher
         lock (_gate) cipher.Encrypt(key, nonce, associatedData, plaintext, ciphertext);
     }
 
+    public void EncryptInPlace(RoomKeyId key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> associatedData, Span<byte> text)
+    {
+        lock (_gate) cipher.EncryptInPlace(key, nonce, associatedData, text);
+    }
+
     public bool TryDecrypt(
         RoomKeyId key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> associatedData, ReadOnlySpan<byte> ciphertext, Span<byte> plaintext)
     {

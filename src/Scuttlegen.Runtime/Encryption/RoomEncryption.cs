@@ -135,7 +135,7 @@ internal sealed class RoomEncryption(StoreId store, IRoomCipher? cipher, HashSet
         return Holds(key) && cipher.TryDecrypt(key, nonce, AssociatedData("saved state"), ciphertext, state) ? state : default;
     }
 
-    /// <summary>Encrypts a snapshot or a message. The result is a nonce, then the ciphertext.</summary>
+    /// <summary>Encrypts a message. The result is a nonce, then the ciphertext.</summary>
     /// <param name="purpose">Names what is encrypted. The result can be decrypted only for this purpose, and in this store.</param>
     /// <param name="plaintext">The bytes.</param>
     /// <param name="author">If it is given, the result can be decrypted only for this source.</param>
@@ -143,11 +143,29 @@ internal sealed class RoomEncryption(StoreId store, IRoomCipher? cipher, HashSet
     public (RoomKeyId? Key, byte[] Encrypted) Encrypt(string purpose, byte[] plaintext, Source? author = null)
     {
         if (cipher is null) return (null, plaintext);
+        var copy = AllocatePlaintext(plaintext.Length);
+        plaintext.CopyTo(copy.AsSpan());
+        return EncryptInPlace(purpose, copy, author);
+    }
+
+    /// <summary>Allocates the memory for a plaintext, in an array that has the length of the encrypted result.</summary>
+    public ArraySegment<byte> AllocatePlaintext(int length)
+    {
+        var (before, after) = cipher is null ? (0, 0) : (IRoomCipher.NonceSize, IRoomCipher.TagSize);
+        return new ArraySegment<byte>(GC.AllocateUninitializedArray<byte>(checked(before + length + after)), before, length);
+    }
+
+    /// <summary>
+    /// Does the same as <see cref="Encrypt(string, byte[], Source?)"/>, but overwrites a plaintext from <see cref="AllocatePlaintext"/>.
+    /// </summary>
+    public (RoomKeyId? Key, byte[] Encrypted) EncryptInPlace(string purpose, ArraySegment<byte> plaintext, Source? author = null)
+    {
+        var encrypted = plaintext.Array!;
+        if (cipher is null) return (null, encrypted);
         var key = cipher.CurrentKey;
-        var encrypted = new byte[IRoomCipher.NonceSize + plaintext.Length + IRoomCipher.TagSize];
         var nonce = encrypted.AsSpan(0, IRoomCipher.NonceSize);
         cipher.DrawNonce(nonce);
-        cipher.Encrypt(key, nonce, AssociatedData(purpose, author), plaintext, encrypted.AsSpan(IRoomCipher.NonceSize));
+        cipher.EncryptInPlace(key, nonce, AssociatedData(purpose, author), encrypted.AsSpan(IRoomCipher.NonceSize));
         return (key, encrypted);
     }
 

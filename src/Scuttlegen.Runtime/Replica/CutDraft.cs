@@ -64,8 +64,8 @@ internal sealed record CutDraft<TState>(
         var forgotten = Snapshot.CountForgotten(covered);
         if (updates <= Snapshot.CountOf(before) && forgotten <= Snapshot.CountForgotten(before)) return null;
         var state = History.StateAfter(count);
-        return new WrittenSnapshot(
-            WriteState(Table, covered, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
+        var bytes = WriteState(Table, covered, state, encryption: Encryption);
+        return new WrittenSnapshot(bytes, updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
     }
 
     /// <summary>Writes the state after all updates, or after the confirmed ones, so that another store can begin with it.</summary>
@@ -83,11 +83,12 @@ internal sealed record CutDraft<TState>(
         return new StateSnapshot(WriteState(Table, covered: [], History.Confirmed is { } confirmed ? confirmed.State : History.State));
     }
 
-    /// <summary>Writes a snapshot of a state.</summary>
+    /// <summary>Writes a snapshot of a state, so that the given encryption can encrypt it in place.</summary>
     /// <exception cref="CutRefusedException">
     /// The state has no version, or it would be different after it was read again.
     /// </exception>
-    public static byte[] WriteState(ReplayTable<TState> table, List<CoveredFeed> covered, TState state, CoveredOrder? order = null)
+    public static ArraySegment<byte> WriteState(
+        ReplayTable<TState> table, List<CoveredFeed> covered, TState state, CoveredOrder? order = null, RoomEncryption? encryption = null)
     {
         if (table.StateVersion == 0) throw new CutRefusedException($"No snapshot was made: {NoVersion}");
         using var buffer = new GrowingBuffer();
@@ -101,10 +102,11 @@ internal sealed record CutDraft<TState>(
         }
 
         table.WriteState(state, ref writer);
-        return writer.Loss is null
-            ? buffer.MoveToArray(writer.Length)
-            : throw new CutRefusedException(
-                $"No snapshot was made, because the state would be different after it was read again: {writer.Loss}.");
+        if (writer.Loss is { } loss)
+            throw new CutRefusedException($"No snapshot was made, because the state would be different after it was read again: {loss}.");
+        var bytes = encryption?.AllocatePlaintext(writer.Length) ?? GC.AllocateUninitializedArray<byte>(writer.Length);
+        buffer.MoveTo(bytes);
+        return bytes;
     }
 
     /// <summary>Writes the snapshot of a store with an authority.</summary>
@@ -120,8 +122,8 @@ internal sealed record CutDraft<TState>(
         var count = decided;
         foreach (var local in History.FindLocalActions()) count += local < count ? 1 : 0;
         var state = History.StateAfter(count);
-        return new WrittenSnapshot(
-            WriteState(Table, covered, state, order), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
+        var bytes = WriteState(Table, covered, state, order, Encryption);
+        return new WrittenSnapshot(bytes, updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
     }
 
     private void ThrowIfDataIsLost(CutOptions options, ulong time)
@@ -242,14 +244,14 @@ internal sealed record CutDraft<TState>(
 }
 
 /// <summary>A snapshot, before it is encrypted.</summary>
-/// <param name="Bytes">Its bytes.</param>
+/// <param name="Bytes">Its bytes. Encrypting overwrites them.</param>
 /// <param name="Updates">How many updates it covers.</param>
 /// <param name="Forgotten">How many of them are forgotten.</param>
 /// <param name="CoveredBytes">The size of the covered updates, in bytes.</param>
 /// <param name="Time">The highest logical time that it covers.</param>
 /// <param name="Owner">The owner of the store according to the state in it, if the state has one.</param>
 internal sealed record WrittenSnapshot(
-    byte[] Bytes, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner);
+    ArraySegment<byte> Bytes, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner);
 
 /// <summary>A feed at one moment.</summary>
 /// <param name="Source">The source.</param>

@@ -8,8 +8,8 @@ using Scuttlegen.Wire;
 namespace Scuttlegen;
 
 /// <summary>
-/// Cuts the log: a snapshot of the state takes the place of the oldest updates. One job writes the snapshot. This peer then signs the cut.
-/// Another job reads the snapshot again, as other peers do, so that this peer goes on from the same state as they do.
+/// Cuts the log: a snapshot of the state takes the place of the oldest updates. One job writes the snapshot. Another job reads it again,
+/// as other peers do, so that this peer goes on from the same state as they do. This peer then signs the cut.
 /// </summary>
 /// <param name="context">The peer.</param>
 /// <param name="table">The store's reducers and codecs.</param>
@@ -58,7 +58,7 @@ internal sealed class CutMaker<TState>(
     {
         if (Draft() is not { } draft || parts.Own.Outbox.DurableCount < written || areVerdictsShown?.Invoke() == false) return null;
         var attempt = new CutAttempt();
-        context.Jobs.Add(Write(draft, options, now, Sign(attempt, draft.Before, now, cancellationToken), attempt.End));
+        context.Jobs.Add(Write(draft, options, now, Finish(attempt, draft.Before, now, cancellationToken), attempt.End));
         return attempt;
     }
 
@@ -163,40 +163,40 @@ internal sealed class CutMaker<TState>(
     }
 
     // The draft holds all covered updates. Only this job's function refers to it, so that they can be collected before the next job runs.
-    private Job<EncryptedSnapshot?> Write(
-        CutDraft<TState> draft, CutOptions options, long now, Action<EncryptedSnapshot?> then, Action<Exception> failed) => new(
-        _ =>
-        {
-            if (draft.Write(options, now) is not { } written) return default;
-            var (key, bytes) = context.Encryption.Encrypt(Snapshot.Purpose, written.Bytes);
-            return new(new EncryptedSnapshot(written, key, bytes, SnapshotChunks.HashesOf(bytes)));
-        },
-        then,
-        failed);
+    private static Job<WrittenSnapshot?> Write(
+        CutDraft<TState> draft, CutOptions options, long now, Action<WrittenSnapshot?> then, Action<Exception> failed) =>
+        new(_ => new(draft.Write(options, now)), then, failed);
 
-    /// <summary>Returns the step that signs the cut once its snapshot is written, and has the snapshot read again.</summary>
-    private Action<EncryptedSnapshot?> Sign(CutAttempt attempt, CutChain? before, long now, CancellationToken cancelled) => snapshot =>
+    /// <summary>Returns the step that has the written snapshot read again and encrypted, and then signs the cut.</summary>
+    private Action<WrittenSnapshot?> Finish(CutAttempt attempt, CutChain? before, long now, CancellationToken cancelled) => written =>
     {
-        if (context.IsCodeReloaded) attempt.End(Refused(Reloaded));
-        if (attempt.HasEnded || cancelled.IsCancellationRequested) return;
-        if (snapshot is not var (written, key, bytes, hashes) || TrySign(before, written, key, bytes, hashes[0], now) is not { } chain)
-        {
-            attempt.IsOvertaken = snapshot is not null;
-            attempt.End();
-            return;
-        }
+        if (cancelled.IsCancellationRequested) return;
+        if (written is null) attempt.End();
+        else context.Jobs.Add(new Job<FinishedSnapshot>(_ => new(ReadAndEncrypt(written)), Sign, attempt.End));
 
-        (attempt.Chain, attempt.CoveredUpTo) = (chain, written.Time);
-        context.Jobs.Add(new Job<CutWithState<TState>>(
-            _ => new(CutWithState<TState>.Read(table, _genesis, chain, bytes, hashes, written.Bytes)),
-            read =>
+        void Sign(FinishedSnapshot snapshot)
+        {
+            if (context.IsCodeReloaded) attempt.End(Refused(Reloaded));
+            if (attempt.HasEnded || cancelled.IsCancellationRequested) return;
+            var (decoded, key, bytes, hashes) = snapshot;
+            if (TrySign(before, written, key, bytes, hashes[0], now) is { } chain)
             {
-                if (cancelled.IsCancellationRequested) return;
-                cuts.Adopt(read);
-                attempt.End();
-            },
-            attempt.End));
+                (attempt.Chain, attempt.CoveredUpTo) = (chain, written.Time);
+                cuts.Adopt(CutWithState<TState>.Of(chain, bytes, hashes, decoded));
+            }
+
+            attempt.IsOvertaken = attempt.Chain is null;
+            attempt.End();
+        }
     };
+
+    // Read first: the ciphertext takes the place of the plaintext, so that a large snapshot is in memory only once.
+    private FinishedSnapshot ReadAndEncrypt(WrittenSnapshot written)
+    {
+        var decoded = DecodedSnapshot<TState>.Read(table, _genesis, Snapshot.Read(written.Bytes));
+        var (key, bytes) = context.Encryption.EncryptInPlace(Snapshot.Purpose, written.Bytes);
+        return new FinishedSnapshot(decoded, key, bytes, SnapshotChunks.HashesOf(bytes));
+    }
 
     private ConfirmedCut CopyConfirmations(ConfirmedOrder<TState> confirmed)
     {
@@ -244,7 +244,7 @@ internal sealed class CutMaker<TState>(
         ? $"this peer cannot read the snapshot of cut {cut.Event.Number}, and the updates in it would be lost. {cut.Event.Reason}"
         : null;
 
-    private sealed record EncryptedSnapshot(WrittenSnapshot Written, RoomKeyId? Key, byte[] Bytes, ChainHash[] Hashes);
+    private sealed record FinishedSnapshot(DecodedSnapshot<TState> Decoded, RoomKeyId? Key, byte[] Bytes, ChainHash[] Hashes);
 }
 
 /// <summary>An attempt to cut the log (<see cref="CutMaker{TState}.TryBegin"/>). Guarded by the store's lock.</summary>

@@ -49,6 +49,28 @@ internal sealed record CutWithState<TState>(
                 WireFormatError.NotAllowed, 0, "The snapshot covers another number of updates than its record says");
         if (snapshot.Feeds.Any(feed => feed.Time > chain.Record.Time))
             throw new WireFormatException(WireFormatError.NotAllowed, 0, "The snapshot covers later updates than its record says");
+        var decoded = DecodedSnapshot<TState>.Read(table, genesis, snapshot);
+        return Of(chain, bytes, hashes, decoded) with
+        {
+            Suspicion = review?.Check(chain, decoded.Snapshot, decoded.State, decoded.IsPartial, decoded.Order?.End.Position),
+        };
+    }
+
+    /// <summary>Joins a cut and its snapshot, which was read already.</summary>
+    public static CutWithState<TState> Of(CutChain chain, ReadOnlyMemory<byte> bytes, ChainHash[] hashes, DecodedSnapshot<TState> read) =>
+        new(chain, bytes, hashes, read.Snapshot with { State = default }, read.State, read.IsPartial) { Order = read.Order };
+}
+
+/// <summary>A snapshot whose state was read.</summary>
+/// <param name="Snapshot">The snapshot. Its version and bytes are those of the state alone, without the confirmations.</param>
+/// <param name="State">The state in it.</param>
+/// <param name="IsPartial">As in <see cref="CutWithState{TState}"/>.</param>
+/// <param name="Order">As in <see cref="CutWithState{TState}"/>.</param>
+internal sealed record DecodedSnapshot<TState>(Snapshot Snapshot, TState State, bool IsPartial, CoveredOrder? Order)
+{
+    /// <exception cref="WireFormatException">The state is malformed, or this version of the application cannot read it.</exception>
+    public static DecodedSnapshot<TState> Read(ReplayTable<TState> table, Genesis? genesis, Snapshot snapshot)
+    {
         var reader = new CborReader(snapshot.State.Span) { IsCompact = true };
         CoveredOrder? order = null;
         if (table.HasAuthority && snapshot.StateVersion == CoveredOrder.Marker)
@@ -63,11 +85,7 @@ internal sealed record CutWithState<TState>(
 
         // A snapshot that covers no updates holds the state of another store (StoreOptions.Beginning). The reducers that take this store's
         // genesis have not run on that state yet, so run them now.
-        if (chain.Record.Updates == 0 && order is null && table.TakesGenesis) state = table.ReduceGenesis(state, genesis!);
-        return new CutWithState<TState>(chain, bytes, hashes, snapshot with { State = default }, state, reader.HasSkippedMembers)
-        {
-            Suspicion = review?.Check(chain, snapshot, state, isPartial: reader.HasSkippedMembers, order?.End.Position),
-            Order = order,
-        };
+        if (Snapshot.CountOf(snapshot.Feeds) == 0 && order is null && table.TakesGenesis) state = table.ReduceGenesis(state, genesis!);
+        return new DecodedSnapshot<TState>(snapshot, state, reader.HasSkippedMembers, order);
     }
 }

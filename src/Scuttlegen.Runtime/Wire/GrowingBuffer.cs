@@ -93,16 +93,22 @@ internal sealed unsafe class GrowingBuffer : IDisposable
     public byte[] MoveToArray(int written)
     {
         var array = GC.AllocateUninitializedArray<byte>(written);
-        MovePooledTo(array, written);
+        MoveTo(array);
+        return array;
+    }
+
+    /// <summary>Does the same as <see cref="MoveToArray"/>, with a target that is as long as the written bytes.</summary>
+    public void MoveTo(Span<byte> target)
+    {
+        var written = target.Length;
+        MovePooledTo(target, written);
         for (var end = written; _native is not null && end > 0;)
         {
             var start = Math.Max(0, end - MaxPooledBytes);
-            new Span<byte>(_native, end)[start..].CopyTo(array.AsSpan(start));
+            new Span<byte>(_native, end)[start..].CopyTo(target[start..]);
             _native = NativeMemory.Realloc(_native, (nuint)start);
             end = start;
         }
-
-        return array;
     }
 
     public void Dispose()
