@@ -1,3 +1,5 @@
+using Scuttlegen.Encryption;
+
 namespace Scuttlegen;
 
 /// <summary>
@@ -6,7 +8,7 @@ namespace Scuttlegen;
 /// updates that the saved state contains.
 /// </summary>
 /// <param name="cipher">The cipher. It is disposed together with this object.</param>
-internal sealed class SharedCipher(IRoomCipher cipher) : IRoomCipher
+internal sealed class SharedCipher(IRoomCipher cipher) : IRoomCipher, IInPlaceCipher
 {
     private readonly Lock _gate = new();
 

@@ -1,3 +1,4 @@
+using Scuttlegen.Encryption;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
