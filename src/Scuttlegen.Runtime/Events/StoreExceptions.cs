@@ -115,6 +115,11 @@ public sealed class CutRefusedException : InvalidOperationException
         : base(message)
     {
     }
+
+    internal CutRefusedException(string message, Exception cause)
+        : base(message, cause)
+    {
+    }
 }
 
 /// <summary>

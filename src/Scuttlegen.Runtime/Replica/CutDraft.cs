@@ -65,7 +65,7 @@ internal sealed record CutDraft<TState>(
         if (updates <= Snapshot.CountOf(before) && forgotten <= Snapshot.CountForgotten(before)) return null;
         var state = History.StateAfter(count);
         var bytes = WriteState(Table, covered, state, encryption: Encryption);
-        return new WrittenSnapshot(bytes, updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
+        return new WrittenSnapshot(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
     }
 
     /// <summary>Writes the state after all updates, or after the confirmed ones, so that another store can begin with it.</summary>
@@ -80,7 +80,10 @@ internal sealed record CutDraft<TState>(
                 + $"none, pass {nameof(giveUpUnreadable)}: true.");
         }
 
-        return new StateSnapshot(WriteState(Table, covered: [], History.Confirmed is { } confirmed ? confirmed.State : History.State));
+        var state = History.Confirmed is { } confirmed ? confirmed.State : History.State;
+        var bytes = WriteState(Table, covered: [], state);
+        DecodedSnapshot<TState>.ReadBack(Table, bytes, StateHash.Of(Table, state));
+        return new StateSnapshot(bytes);
     }
 
     /// <summary>Writes a snapshot of a state, so that the given encryption can encrypt it in place.</summary>
@@ -123,7 +126,7 @@ internal sealed record CutDraft<TState>(
         foreach (var local in History.FindLocalActions()) count += local < count ? 1 : 0;
         var state = History.StateAfter(count);
         var bytes = WriteState(Table, covered, state, order, Encryption);
-        return new WrittenSnapshot(bytes, updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
+        return new WrittenSnapshot(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
     }
 
     private void ThrowIfDataIsLost(CutOptions options, ulong time)
@@ -245,13 +248,14 @@ internal sealed record CutDraft<TState>(
 
 /// <summary>A snapshot, before it is encrypted.</summary>
 /// <param name="Bytes">Its bytes. Encrypting overwrites them.</param>
+/// <param name="StateHash">The hash of the state in it.</param>
 /// <param name="Updates">How many updates it covers.</param>
 /// <param name="Forgotten">How many of them are forgotten.</param>
 /// <param name="CoveredBytes">The size of the covered updates, in bytes.</param>
 /// <param name="Time">The highest logical time that it covers.</param>
 /// <param name="Owner">The owner of the store according to the state in it, if the state has one.</param>
 internal sealed record WrittenSnapshot(
-    ArraySegment<byte> Bytes, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner);
+    ArraySegment<byte> Bytes, ChainHash StateHash, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner);
 
 /// <summary>A feed at one moment.</summary>
 /// <param name="Source">The source.</param>

@@ -193,7 +193,7 @@ internal sealed class CutMaker<TState>(
     // Read first: the ciphertext takes the place of the plaintext, so that a large snapshot is in memory only once.
     private FinishedSnapshot ReadAndEncrypt(WrittenSnapshot written)
     {
-        var decoded = DecodedSnapshot<TState>.Read(table, _genesis, Snapshot.Read(written.Bytes));
+        var decoded = DecodedSnapshot<TState>.ReadBack(table, written.Bytes, written.StateHash);
         var (key, bytes) = context.Encryption.EncryptInPlace(Snapshot.Purpose, written.Bytes);
         return new FinishedSnapshot(decoded, key, bytes, SnapshotChunks.HashesOf(bytes));
     }

@@ -49,7 +49,12 @@ internal sealed record CutWithState<TState>(
                 WireFormatError.NotAllowed, 0, "The snapshot covers another number of updates than its record says");
         if (snapshot.Feeds.Any(feed => feed.Time > chain.Record.Time))
             throw new WireFormatException(WireFormatError.NotAllowed, 0, "The snapshot covers later updates than its record says");
-        var decoded = DecodedSnapshot<TState>.Read(table, genesis, snapshot);
+        var decoded = DecodedSnapshot<TState>.Read(table, snapshot);
+
+        // A snapshot that covers no updates holds the state of another store (StoreOptions.Beginning). The reducers that take this store's
+        // genesis have not run on that state yet, so run them now.
+        if (Snapshot.CountOf(snapshot.Feeds) == 0 && decoded.Order is null && table.TakesGenesis)
+            decoded = decoded with { State = table.ReduceGenesis(decoded.State, genesis!) };
         return Of(chain, bytes, hashes, decoded) with
         {
             Suspicion = review?.Check(chain, decoded.Snapshot, decoded.State, decoded.IsPartial, decoded.Order?.End.Position),
@@ -69,7 +74,7 @@ internal sealed record CutWithState<TState>(
 internal sealed record DecodedSnapshot<TState>(Snapshot Snapshot, TState State, bool IsPartial, CoveredOrder? Order)
 {
     /// <exception cref="WireFormatException">The state is malformed, or this version of the application cannot read it.</exception>
-    public static DecodedSnapshot<TState> Read(ReplayTable<TState> table, Genesis? genesis, Snapshot snapshot)
+    public static DecodedSnapshot<TState> Read(ReplayTable<TState> table, Snapshot snapshot)
     {
         var reader = new CborReader(snapshot.State.Span) { IsCompact = true };
         CoveredOrder? order = null;
@@ -82,10 +87,28 @@ internal sealed record DecodedSnapshot<TState>(Snapshot Snapshot, TState State, 
 
         var state = table.ReadSnapshot(snapshot.StateVersion, ref reader);
         reader.EnsureEnd();
-
-        // A snapshot that covers no updates holds the state of another store (StoreOptions.Beginning). The reducers that take this store's
-        // genesis have not run on that state yet, so run them now.
-        if (Snapshot.CountOf(snapshot.Feeds) == 0 && order is null && table.TakesGenesis) state = table.ReduceGenesis(state, genesis!);
         return new DecodedSnapshot<TState>(snapshot, state, reader.HasSkippedMembers, order);
+    }
+
+    /// <summary>Reads a snapshot that this peer has just written, and checks that it gives the same state.</summary>
+    /// <param name="table">Reads the state.</param>
+    /// <param name="bytes">The snapshot, not encrypted.</param>
+    /// <param name="stateHash">The hash of the state that was written.</param>
+    /// <exception cref="CutRefusedException">A codec fails to read what it has written, or reads another value.</exception>
+    public static DecodedSnapshot<TState> ReadBack(ReplayTable<TState> table, ReadOnlyMemory<byte> bytes, ChainHash stateHash)
+    {
+        const string advice = "Check that each codec of your own reads exactly what it writes.";
+        try
+        {
+            var decoded = Read(table, Snapshot.Read(bytes));
+            if (StateHash.Of(table, decoded.State) == stateHash) return decoded;
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            throw new CutRefusedException(
+                $"No snapshot was made, because the state could not be read again. {advice} The error was: {exception.Message}", exception);
+        }
+
+        throw new CutRefusedException($"No snapshot was made, because the state would be different after it was read again. {advice}");
     }
 }
