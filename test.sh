@@ -11,7 +11,7 @@ results="artifacts/test-results"
 
 command -v dotnet >/dev/null || { echo "The .NET 10 SDK is missing: see https://dotnet.microsoft.com/download." >&2; exit 1; }
 
-# All test projects, the slowest first.
+# All test projects, in the order of eng/test-projects.txt.
 all_projects() {
   local project line
   for project in tests/*/*.csproj samples/*/*.Tests/*.csproj; do
@@ -20,14 +20,16 @@ all_projects() {
   done | sort -n | cut -d ' ' -f 2
 }
 
-projects=() tools=""
+projects=() computing=() waiting=() tools=""
 for project in $(all_projects); do
   name="$(basename "$project" .csproj)"
   wanted=$(($# == 0))
   for word in "$@"; do case "$name" in *"$word"*) wanted=1 ;; esac; done
   if [ "$wanted" -eq 0 ]; then continue; fi
   projects+=("$project")
-  tools+=" $(awk -v name="$name" '$1 == name { $1 = ""; print }' eng/test-projects.txt) "
+  read -r _ kind needs <<<"$(awk -v name="$name" '$1 == name' eng/test-projects.txt)"
+  if [ "$kind" = computes ]; then computing+=("$project"); else waiting+=("$project"); fi
+  tools+=" $needs "
 done
 if [ "${#projects[@]}" -eq 0 ]; then
   echo "No test project has one of these words in its name: $*" >&2
@@ -114,14 +116,21 @@ report_ended() {
   done
 }
 
-# Three projects at a time: many tests wait for a browser, a server or a build, and leave a core idle.
+# Three projects at a time. One of them computes, and so takes the time in which the others wait.
 mkdir -p "$results"
-for project in "${projects[@]}"; do
+computer=none
+for _ in "${projects[@]}"; do
   if [ "$(jobs -rp | wc -l)" -ge 3 ]; then
     wait -n
     report_ended
   fi
-  run_tests "$project" &
+  if [ "${#computing[@]}" -gt 0 ] && { [ "${#waiting[@]}" -eq 0 ] || ! grep -qx "$computer" <<<"$(jobs -rp)"; }; then
+    run_tests "${computing[0]}" &
+    computer=$! computing=("${computing[@]:1}")
+  else
+    run_tests "${waiting[0]}" &
+    waiting=("${waiting[@]:1}")
+  fi
 done
 wait
 report_ended
