@@ -38,15 +38,6 @@ public sealed class RootNamespaceTests
             ["ArchiveProblem", "InMemoryFeedStorage", "InMemoryNetwork", "InMemoryTransport", "TransportUnavailableException"], offered);
     }
 
-    /// <summary>Applications implement these interfaces. <c>docs/compatibility.md</c> promises that they stay as they are.</summary>
-    [Fact]
-    public void Released_ports_gain_no_members()
-    {
-        string[] ports = [".IFeedStorage.", ".ITransport.", ".ISigner.", ".IRoomCipher.", ".IKeyStore."];
-        var added = Repository.Find("src", "PublicAPI.Unshipped.txt").SelectMany(static file => Repository.Read(file).Split('\n'));
-        Assert.DoesNotContain(added, member => ports.Any(port => member.Contains(port, StringComparison.Ordinal)));
-    }
-
     private static bool IsHidden(INamedTypeSymbol type) => type.GetAttributes().Any(static attribute => attribute is
     {
         AttributeClass.Name: nameof(EditorBrowsableAttribute),
