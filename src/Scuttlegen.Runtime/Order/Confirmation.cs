@@ -31,7 +31,7 @@ internal sealed class Confirmation
         var reader = new CborReader(_payload);
         var term = ReadHead(ref reader, out var position, out var previous);
         (Position, Previous) = (position, previous);
-        End = new ChainEnd(HashOf(_payload), term, position + (uint)ReadDecisions().Count, writer);
+        End = new ChainEnd(HashOf(_payload), term, position + ReadRuns(decisions: null), writer);
     }
 
     /// <summary>How many updates were decided before this confirmation.</summary>
@@ -63,12 +63,8 @@ internal sealed class Confirmation
     /// <summary>Reads the decided updates, in their order.</summary>
     public List<Decision> ReadDecisions()
     {
-        var reader = new CborReader(_payload);
-        ReadHead(ref reader, out _, out _);
-        var kinds = BatchHeader.ReadKinds(ref reader, updates: _payload.Length);
-        var decisions = new List<Decision>();
-        for (var runs = reader.ReadArrayHeader(); runs > 0; runs--) ReadRun(ref reader, kinds, decisions);
-        reader.EnsureEnd();
+        var decisions = new List<Decision>((int)(End.Position - Position));
+        ReadRuns(decisions);
         return decisions;
     }
 
@@ -80,7 +76,19 @@ internal sealed class Confirmation
         return term;
     }
 
-    private void ReadRun(ref CborReader reader, string[] kinds, List<Decision> decisions)
+    /// <summary>Checks the decided updates, and returns their number. Creates objects for them only if there is a list to fill.</summary>
+    private uint ReadRuns(List<Decision>? decisions)
+    {
+        var reader = new CborReader(_payload);
+        ReadHead(ref reader, out _, out _);
+        var kinds = BatchHeader.ReadKinds(ref reader, updates: _payload.Length);
+        var count = 0U;
+        for (var runs = reader.ReadArrayHeader(); runs > 0; runs--) count += ReadRun(ref reader, kinds, decisions);
+        reader.EnsureEnd();
+        return count;
+    }
+
+    private uint ReadRun(ref CborReader reader, string[] kinds, List<Decision>? decisions)
     {
         reader.ReadArrayHeader(RunFields);
         var (source, sequence) = (reader.ReadSource(), ReadSequence(ref reader));
@@ -99,14 +107,20 @@ internal sealed class Confirmation
             var delta = reader.ReadInt64();
             if (delta < -wallClock || delta > BatchHeader.MaxWallClock - wallClock) throw Invalid(offset, "A date is out of range");
             wallClock += delta;
-            var stamp = new Stamp(time, source);
-            var decision = new Decision(key with { Sequence = key.Sequence + i }, stamp, sequence + i, wallClock, version);
             var isRejected = reader.TryReadNull();
             if (fields != (isRejected ? RejectedFields : AcceptedFields)) throw Invalid(offset, $"An entry cannot have {fields} fields");
-            decisions.Add(isRejected
-                ? decision with { Cause = ReadCause(ref reader, kinds), Places = ReadPlaces(ref reader) }
-                : decision with { Kind = ReadKind(ref reader, kinds), Payload = ReadMemory(ref reader) });
+            var (cause, places) = isRejected ? (ReadCause(ref reader, kinds), ReadPlaces(ref reader)) : (null, []);
+            var (kind, payload) = isRejected ? default : (ReadKind(ref reader, kinds), ReadMemory(ref reader));
+            decisions?.Add(new(key with { Sequence = key.Sequence + i }, new Stamp(time, source), sequence + i, wallClock, version)
+            {
+                Kind = kind,
+                Payload = payload,
+                Cause = cause,
+                Places = places,
+            });
         }
+
+        return count;
     }
 
     /// <summary>Reads <c>[batch]</c>, or <c>[batch, source, sequence]</c> if the update was first written in another place.</summary>
