@@ -85,7 +85,8 @@ public sealed class ReplayCrashedException : InvalidOperationException
     /// <summary>Creates the exception.</summary>
     /// <param name="times">How many openings in a row ended in this way.</param>
     public ReplayCrashedException(int times)
-        : base($"The process died during the last {times} openings, while the log was replayed: a reducer may have crashed it.") =>
+        : base($"The process died while the log was replayed (openings in a row: {times}). "
+            + "Unless it was killed from outside, a reducer has crashed it.") =>
         Times = times;
 
     /// <summary>How many openings in a row ended in this way.</summary>

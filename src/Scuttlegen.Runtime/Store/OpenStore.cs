@@ -321,19 +321,19 @@ public sealed class OpenStore<TState>
         using var shares = replica.FinishLoading().GetEnumerator();
         if (options.Host is not null)
         {
-            await new FoldingTurns(options.TimeProvider).RunAsync(Step, cancellationToken).ConfigureAwait(false);
+            await FoldingTurns.OfProcess.RunAsync(Step, options.TimeProvider, cancellationToken).ConfigureAwait(false);
             return;
         }
 
-        while (Step()) await pauses.PauseIfDueAsync().ConfigureAwait(false);
+        while (Step() is not null) await pauses.PauseIfDueAsync().ConfigureAwait(false);
 
-        bool Step()
+        double? Step()
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (!shares.MoveNext()) return false;
+            if (!shares.MoveNext()) return null;
             var share = shares.Current;
             if (share - reported >= 0.01 || share >= 1) options.OpeningProgress?.Report(reported = share);
-            return true;
+            return share;
         }
     }
 
