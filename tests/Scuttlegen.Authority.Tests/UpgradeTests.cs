@@ -46,6 +46,21 @@ public sealed class UpgradeTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_authority_that_closes_tries_only_once_more_to_store_its_state()
+    {
+        await using var disk = new SideStorage(Room.Peer(Room.Server));
+        var server = await MendedStore.OpenAsync(new Room().Join(Room.Server, disk), Cancel);
+        disk.FailsAfter = 0;
+        server.Dispatch(new Booked(1, "Ann"));
+        await Room.ConfirmedAsync(1, server);
+        var before = disk.Writes;
+        await server.DisposeAsync();
+
+        // The state and the sync status may each have had a write under way.
+        Assert.InRange(disk.Writes - before, 1, 4);
+    }
+
+    [Fact]
     public async Task A_new_guard_needs_no_consent_and_leaves_old_verdicts_alone()
     {
         var room = new Room();

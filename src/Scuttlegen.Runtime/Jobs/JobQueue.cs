@@ -6,6 +6,9 @@ internal sealed class JobQueue
     private readonly Queue<Job> _waiting = new();
     private readonly List<JobLane> _lanes = [];
 
+    /// <summary>Whether the last turn has begun.</summary>
+    public bool IsClosing { get; set; }
+
     /// <summary>When a pause ends for which a job waits.</summary>
     public TimeSpan Deadline
     {
@@ -49,7 +52,7 @@ internal sealed class JobLane(JobQueue queue, int pauseFactor, bool backsOff)
 
     private TimeSpan _backoff = FirstBackoff;
     private TimeSpan? _pausesUntil;
-    private bool _isAwaited;
+    private bool _isAwaited, _hasFailedWhileClosing;
 
     public bool IsRunning { get; private set; }
 
@@ -61,6 +64,12 @@ internal sealed class JobLane(JobQueue queue, int pauseFactor, bool backsOff)
 
     /// <summary>Whether a job may start now. If not, a turn follows as soon as it may. So ask only if there is work.</summary>
     public bool MayStart() => !(_isAwaited = IsRunning || _pausesUntil is not null);
+
+    /// <summary>
+    /// Like <see cref="MayStart"/>, for a write that should not be left undone. A store that closes does not wait for the end of a pause.
+    /// It does not try again after a failure either, because that would go on until closing times out.
+    /// </summary>
+    public bool MayWrite() => queue.IsClosing ? !IsRunning && !_hasFailedWhileClosing : MayStart();
 
     public void Start(Job job)
     {
@@ -76,6 +85,7 @@ internal sealed class JobLane(JobQueue queue, int pauseFactor, bool backsOff)
     /// <summary>Notes that the job has ended, and begins the pause.</summary>
     public void Release(in JobResult result, TimeSpan now)
     {
+        _hasFailedWhileClosing |= queue.IsClosing && result.Failure is not null;
         var hasFailed = backsOff && result.Failure is not null;
         (IsRunning, LastDuration, _pausesUntil) = (false, result.Duration, now + (hasFailed ? _backoff : pauseFactor * result.Duration));
         _backoff = !hasFailed ? FirstBackoff : 2 * _backoff < LongestBackoff ? 2 * _backoff : LongestBackoff;

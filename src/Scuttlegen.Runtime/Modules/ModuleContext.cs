@@ -36,7 +36,7 @@ internal sealed class ModuleContext
     public bool IsConnected { get; set; }
 
     /// <summary>Whether the last turn has begun.</summary>
-    public bool IsClosing { get; set; }
+    public bool IsClosing => Jobs.IsClosing;
 
     /// <summary>Whether Hot Reload has edited the application. No hash names the code that runs then.</summary>
     public bool IsCodeReloaded { get; set; }

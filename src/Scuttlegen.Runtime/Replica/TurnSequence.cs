@@ -64,7 +64,7 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
     public TurnOutput End(bool isNetworkBusy = false, bool isLast = false)
     {
         var now = clock();
-        (replica.IsNetworkBusy, replica.Context.IsClosing) = (isNetworkBusy, isLast);
+        (replica.IsNetworkBusy, replica.Context.Jobs.IsClosing) = (isNetworkBusy, isLast);
         replica.Tick(now);
         replica.EndTurn(now);
         if (isLast) replica.Leave();

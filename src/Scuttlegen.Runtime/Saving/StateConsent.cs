@@ -86,7 +86,7 @@ internal sealed class StateConsent<TState> : Module
         var isDue = _written is not { } last
             || last.Cut != CutHash
             || (last.Position != position && (isClosing || last.Position < saved || now - last.At >= Interval));
-        if (!isDue || !(isClosing ? !_lane.IsRunning : _lane.MayStart())) return;
+        if (!isDue || !_lane.MayWrite()) return;
         var (state, cut) = (timeline.Confirmed!.State, CutHash);
         _written = (position, cut, now);
         _lane.Start(new Job<bool>(WriteAsync, static _ => { }, Failed) { WritesToStorage = true });

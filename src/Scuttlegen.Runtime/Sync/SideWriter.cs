@@ -17,7 +17,6 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
     private readonly Dictionary<string, Write> _unwritten = new(StringComparer.Ordinal);
     private long _given;
     private Exception? _failure;
-    private bool _hasFailedWhileClosing;
 
     /// <summary>Writes a value soon. It replaces an earlier one for the key that is not written yet.</summary>
     /// <param name="key">The key.</param>
@@ -39,10 +38,9 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
     public override void CutBegun() => context.Output.ValuesBeforeCut =
         [.. _unwritten.Values.Where(static write => write.IsCopy).Select(static write => (write.Key, write.Value!))];
 
-    /// <summary>Starts the next job. A store that closes does not wait for the end of a pause, and does not try twice.</summary>
     public override void TurnStored(TimeSpan now)
     {
-        if (_unwritten.Count == 0 || !(context.IsClosing ? !_lane.IsRunning && !_hasFailedWhileClosing : _lane.MayStart())) return;
+        if (_unwritten.Count == 0 || !_lane.MayWrite()) return;
         Write[] writes = [.. _unwritten.Values.OrderBy(static write => write.Number)];
         _lane.Start(new Job<Write[]>(job => WriteAsync(writes, job.CancellationToken), Written, Failed) { WritesToStorage = true });
     }
@@ -69,7 +67,7 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
 
     private void Failed(Exception failure)
     {
-        (_failure, _hasFailedWhileClosing) = (failure, context.IsClosing);
+        _failure = failure;
         logger.StatusNotStored(failure.Message);
     }
 

@@ -18,7 +18,7 @@ public sealed class StateSaverTests
         Write(2000);
         var running = Assert.Single(_replica.TakeJobs());
         Write(1000);
-        _replica.Context.IsClosing = true;
+        _replica.Context.Jobs.IsClosing = true;
         Assert.Empty(_replica.TakeJobs());
 
         var last = Assert.Single(_replica.Finish(running));
@@ -37,7 +37,7 @@ public sealed class StateSaverTests
         Write(2000);
         _storage.Failures = failures;
         var jobs = _replica.TakeJobs();
-        _replica.Context.IsClosing = true;
+        _replica.Context.Jobs.IsClosing = true;
         var count = 0;
         for (; jobs is [var job]; count++) jobs = _replica.Finish(job);
         Assert.Equal((attempts, written), (count, _storage.Written));
