@@ -106,7 +106,7 @@ internal sealed class EffectRunner<TState>(StoreHost<TState> host, IKeyValueStor
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {
-                logger.EffectFailed(failure, effect.Name, driver.Options.Room, delay.TotalSeconds);
+                logger.EffectFailed(failure, effect.Name, delay.TotalSeconds);
                 effect.Failure = $"The effect '{effect.Name}' fails with {failure.GetType().Name}, and is tried again.";
             }
             finally

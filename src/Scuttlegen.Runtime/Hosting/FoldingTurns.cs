@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+
 namespace Scuttlegen;
 
 /// <summary>
@@ -22,11 +24,15 @@ internal sealed class FoldingTurns(int cores)
     /// <summary>Runs a fold to its end.</summary>
     /// <param name="step">Does a part of the fold. Returns the share that is done, or <see langword="null"/> if nothing is left.</param>
     /// <param name="time">Measures the turns.</param>
+    /// <param name="logger">Hears of a fold that takes long, and of its end.</param>
     /// <param name="cancellationToken">Ends the fold after a turn.</param>
-    public async Task RunAsync(Func<double?> step, TimeProvider time, CancellationToken cancellationToken)
+    public async Task RunAsync(Func<double?> step, TimeProvider time, ILogger logger, CancellationToken cancellationToken)
     {
-        var spent = TimeSpan.Zero;
-        for (var next = RequestCore(TakeTurn()); next is { } request;)
+        var (spent, begun) = (TimeSpan.Zero, time.GetTimestamp());
+        var secondsLeft = TakeTurn();
+        if (secondsLeft is null) return;
+        logger.RoomFolds();
+        for (var next = RequestCore(secondsLeft); next is { } request;)
         {
             var cancelling = cancellationToken.Register(() => request.TrySetCanceled(cancellationToken));
             await using (cancelling.ConfigureAwait(false)) await request.Task.ConfigureAwait(false);
@@ -44,6 +50,9 @@ internal sealed class FoldingTurns(int cores)
                 FreeCore();
             }
         }
+
+        var seconds = time.GetElapsedTime(begun).TotalSeconds;
+        logger.RoomFolded(seconds);
 
         // Returns an estimate of the seconds that are left; null at the end.
         double? TakeTurn()

@@ -2,9 +2,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Scuttlegen;
 
-/// <summary>The log messages about effects. Never change the id of a message.</summary>
+/// <summary>The log messages of the stores on a host. Never change the id of a message.</summary>
 internal static partial class HostingLog
 {
-    [LoggerMessage(1160, LogLevel.Error, "The effect '{Effect}' has failed in the room '{Room}'. It is tried again in {Seconds} s.")]
-    public static partial void EffectFailed(this ILogger logger, Exception exception, string effect, string room, double seconds);
+    [LoggerMessage(1160, LogLevel.Error, "The effect '{Effect}' has failed. It is tried again in {Seconds} s.")]
+    public static partial void EffectFailed(this ILogger logger, Exception exception, string effect, double seconds);
+
+    [LoggerMessage(1161, LogLevel.Information, "Its stored updates are being applied. It opens when that is done.")]
+    public static partial void RoomFolds(this ILogger logger);
+
+    [LoggerMessage(1162, LogLevel.Information, "Its stored updates were applied in {Seconds:0.0} s.")]
+    public static partial void RoomFolded(this ILogger logger, double seconds);
 }

@@ -56,7 +56,8 @@ public sealed class OpenStore<TState>
     {
         var options = Configure(table, configure);
         var storage = options.CreateStorage();
-        var logger = new CarefulLogger(options.LoggerFactory.CreateLogger($"Scuttlegen.{table.StoreName}"));
+        var ofStore = options.LoggerFactory.CreateLogger($"Scuttlegen.{table.StoreName}");
+        var logger = new CarefulLogger(options.Host is null ? ofStore : new RoomLogger(ofStore, options.Room));
         ITransport? transport = null;
         ISigner? signer = null;
         SharedCipher? cipher = null;
@@ -249,7 +250,7 @@ public sealed class OpenStore<TState>
 
             await LoadCutAsync(replica, storage as ICutStorage, options, cancellationToken).ConfigureAwait(false);
             foreach (var proof in await storage.ReadProofsAsync(cancellationToken).ConfigureAwait(false)) replica.LoadProof(proof);
-            await LoadBatchesAsync(replica, storage, saver, options, cancellationToken).ConfigureAwait(false);
+            await LoadBatchesAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
@@ -302,6 +303,7 @@ public sealed class OpenStore<TState>
         IFeedStorage storage,
         StateSaver<TState>? saver,
         StoreOptions options,
+        ILogger logger,
         CancellationToken cancellationToken)
     {
         // Skip the batches that the saved state contains, if possible, or else those that the cut covers. If the room key of the snapshot
@@ -321,7 +323,7 @@ public sealed class OpenStore<TState>
         using var shares = replica.FinishLoading().GetEnumerator();
         if (options.Host is not null)
         {
-            await FoldingTurns.OfProcess.RunAsync(Step, options.TimeProvider, cancellationToken).ConfigureAwait(false);
+            await FoldingTurns.OfProcess.RunAsync(Step, options.TimeProvider, logger, cancellationToken).ConfigureAwait(false);
             return;
         }
 

@@ -56,6 +56,7 @@ public sealed partial class ReferencePages
             "Log messages",
             """
             The ids never change. Messages of a store have the category `Scuttlegen.` and its name; the others have that of their package.
+            On a host of rooms, a store's messages begin with the name of its room, which is also the value `Room` of their scope.
             """);
         page.Table(["id", "name", "level", "package", "message"], Messages().OrderBy(static message => message.Id).Select(static message => new[]
         {

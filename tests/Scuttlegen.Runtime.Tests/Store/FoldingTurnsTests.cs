@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Scuttlegen.Tests;
@@ -6,6 +7,7 @@ namespace Scuttlegen.Tests;
 public sealed class FoldingTurnsTests : IDisposable
 {
     private readonly FoldingTurns _turns = new(cores: 1);
+    private readonly LogRecorder _log = new();
     private readonly ConcurrentQueue<(char Fold, bool IsOnPool)> _steps = [];
 
     // The fold 'a' stops in its second turn, while it has the core, until the test lets it go on.
@@ -16,7 +18,11 @@ public sealed class FoldingTurnsTests : IDisposable
 
     private string Order => string.Concat(_steps.Select(static step => step.Fold));
 
-    public void Dispose() => _mayGoOn.Dispose();
+    public void Dispose()
+    {
+        _mayGoOn.Dispose();
+        _log.Dispose();
+    }
 
     [Fact]
     public async Task The_fold_with_the_least_time_left_goes_first_outside_of_the_pool_and_a_short_one_does_not_wait()
@@ -29,6 +35,7 @@ public sealed class FoldingTurnsTests : IDisposable
         await Task.WhenAll([first, .. others]);
         Assert.Equal("aabcd" + "cc" + "aaaaa" + "bbbbbbb", Order);
         Assert.DoesNotContain(_steps.Skip(5), static step => step.IsOnPool);
+        Assert.Equal((3, 3), (_log.Count(LogLevel.Information, "are being applied"), _log.Count(LogLevel.Information, "were applied")));
     }
 
     [Fact]
@@ -75,7 +82,7 @@ public sealed class FoldingTurnsTests : IDisposable
     private Task FoldAsync(char name, int turns, CancellationToken cancellationToken)
     {
         var (done, cancel) = (0, Cancel);
-        return _turns.RunAsync(Step, new FakeTimeProvider { AutoAdvanceAmount = FoldingTurns.Length }, cancellationToken);
+        return _turns.RunAsync(Step, new FakeTimeProvider { AutoAdvanceAmount = FoldingTurns.Length }, _log, cancellationToken);
 
         double? Step()
         {
