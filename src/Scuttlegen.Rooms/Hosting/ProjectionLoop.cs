@@ -13,6 +13,9 @@ internal sealed class ProjectionLoop<TState>(HostParts<TState> host, string room
     private volatile string? _failure;
     private int _resumes, _resumesWritten;
 
+    // Completes at the next call of Resume.
+    private TaskCompletionSource _resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <summary>Whether the projection has the newest state.</summary>
     public bool IsDone => _written == _newest;
 
@@ -25,10 +28,11 @@ internal sealed class ProjectionLoop<TState>(HostParts<TState> host, string room
         _news.Writer.TryWrite(true);
     }
 
-    /// <summary>Lets the projection take the newest state even if the room has lost updates.</summary>
+    /// <summary>Lets the projection take the newest state at once, even if the room has lost updates.</summary>
     public void Resume()
     {
         Interlocked.Increment(ref _resumes);
+        Interlocked.Exchange(ref _resumed, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
         if (_newest is not null) _news.Writer.TryWrite(true);
     }
 
@@ -36,8 +40,13 @@ internal sealed class ProjectionLoop<TState>(HostParts<TState> host, string room
     {
         while (await _news.Reader.ReadAsync(stop).ConfigureAwait(false))
         {
-            for (var delay = FirstRetry; !await TryWriteAsync(stop).ConfigureAwait(false); delay *= 2)
-                await Task.Delay(delay = delay < LastRetry ? delay : LastRetry, host.Time, stop).ConfigureAwait(false);
+            for (var pause = FirstRetry; ; pause = 2 * pause < LastRetry ? 2 * pause : LastRetry)
+            {
+                var resumed = Volatile.Read(ref _resumed).Task;
+                if (await TryWriteAsync(stop).ConfigureAwait(false)) break;
+                await resumed.WaitAsync(pause, host.Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                stop.ThrowIfCancellationRequested();
+            }
         }
     }
 
