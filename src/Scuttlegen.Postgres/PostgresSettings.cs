@@ -15,6 +15,12 @@ internal sealed class PostgresSettings
         ArgumentNullException.ThrowIfNull(schema);
         if (schema.Length is 0 or > 63 || !schema.All(static sign => char.IsAsciiLetterLower(sign) || sign is '_' or (>= '0' and <= '9')))
             throw new ArgumentException("The name of the schema has 1 to 63 of the characters a to z, 0 to 9 and '_'.", nameof(schema));
+        if (connectionString.Split("://") is ["postgres" or "postgresql", _, ..])
+        {
+            throw new ArgumentException(
+                "Write the database as 'Host=…;Database=…;Username=…', not as an address with 'postgres://'.", nameof(connectionString));
+        }
+
         var connection = new NpgsqlConnectionStringBuilder(connectionString)
         {
             SearchPath = $"\"{schema}\"",

@@ -82,9 +82,9 @@ internal sealed class SqliteFolder : Database
         catch (Exception failure) when (failure is SqliteException or IOException)
         {
             opened.Dispose();
-            throw new IOException(
-                $"The list of rooms '{Path.Combine(folder, ListFile)}' cannot be opened. Only one process can use it. {failure.Message}",
-                failure);
+            var hint = failure is SqliteException ? "Only one process can use it. " : "";
+            var path = Path.Combine(folder, ListFile);
+            throw new IOException($"The list of rooms '{path}' cannot be opened. {hint}{failure.Message}", failure);
         }
     }
 

@@ -23,6 +23,14 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
     public ValueTask DisposeAsync() => _company.DisposeAsync();
 
     [Fact]
+    public void An_address_in_place_of_a_connection_string_is_refused_without_its_password()
+    {
+        var refusal = Assert.Throws<ArgumentException>(() => new PostgresSettings("postgresql://ann:secret@127.0.0.1/sites", "sites"));
+        Assert.Contains("Host=", refusal.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Devices_and_files_are_kept_limited_and_removed()
     {
         var (calendar, files) = (new Calendar(), new CrashingValues());
