@@ -43,7 +43,8 @@ public static class OrleansExtensions
                     services.GetRequiredService<HostParts<TState>>().Database as PostgresDatabase
                         ?? throw new InvalidOperationException("Several instances need one database: call UsePostgres with UseOrleans.")));
                 configure?.Invoke(silo);
-            });
+            })
+            .AddHostedService<RoomCloser>();
         return rooms;
     }
 }

@@ -19,7 +19,7 @@ internal interface IRoomGrain : IGrainWithStringKey
 /// </summary>
 [GrainType("scuttlegen-room")]
 [PreferLocalPlacement]
-internal sealed class RoomGrain(IOpenRooms rooms, ILocalSiloDetails silo) : Grain, IRoomGrain
+internal sealed class RoomGrain(IOpenRooms rooms, Cluster cluster) : Grain, IRoomGrain
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
 
@@ -29,7 +29,7 @@ internal sealed class RoomGrain(IOpenRooms rooms, ILocalSiloDetails silo) : Grai
     public Task<SiloAddress> LocateAsync()
     {
         _wasAsked = true;
-        return Task.FromResult(silo.SiloAddress);
+        return Task.FromResult(cluster.Self);
     }
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
@@ -43,7 +43,9 @@ internal sealed class RoomGrain(IOpenRooms rooms, ILocalSiloDetails silo) : Grai
 
     private Task CheckAsync()
     {
-        if (!_wasAsked && !rooms.Contains(this.GetPrimaryKeyString())) DeactivateOnIdle();
+        // During an upgrade, another instance may run a later version. The room goes to the next one that needs it.
+        var name = this.GetPrimaryKeyString();
+        if ((!_wasAsked && !rooms.Contains(name)) || (rooms.CannotServe(name) && cluster.Others.Any())) DeactivateOnIdle();
         _wasAsked = false;
         return Task.CompletedTask;
     }

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Scuttlegen.Sync;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
@@ -87,6 +88,8 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         await StartAsync(Office.RowsOf);
         using var use = await _company.Host.Rooms.UseAsync("harbour", isVisit: true, Soon);
         await _company.HealthSaysAsync("needs an upgrade");
+        Assert.True(_company.Host.Rooms.CannotServe("harbour"));
+        await Waiting.UntilAsync(() => _company.Log.Count(LogLevel.Warning, "Room 'harbour': ") > 0);
         await Waiting.UntilAsync(() => !use.Room.IsBusy);
         await ShowsAsync("harbour rust 7");
     }

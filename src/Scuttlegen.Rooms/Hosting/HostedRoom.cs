@@ -50,6 +50,9 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
     /// <summary>Whether no update or effect waits, and the authority is not paused.</summary>
     public bool IsQuiet => IsSettled && Store.Health.AuthorityPause is null;
 
+    /// <summary>Whether a later version of the application has accepted an update that this one cannot read.</summary>
+    public bool NeedsLaterVersion => IsTooOld;
+
     /// <summary>Says why an effect or a projection fails, if one does.</summary>
     public string? Failure =>
         EffectFailure ?? _projections.Select(static loop => loop.Failure).FirstOrDefault(static why => why is not null);

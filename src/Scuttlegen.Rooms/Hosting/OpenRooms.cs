@@ -8,8 +8,14 @@ internal interface IOpenRooms
     /// <summary>Whether a room is open, or about to open or close.</summary>
     bool Contains(string name);
 
+    /// <summary>Whether a room has failed to open, or needs a later version of the application.</summary>
+    bool CannotServe(string name);
+
     /// <summary>Closes a room if it is open, even if it is in use.</summary>
     Task CloseAsync(string name);
+
+    /// <summary>Closes all rooms, and opens no more. Does not wait until rooms have folded their logs.</summary>
+    Task StopAsync();
 }
 
 /// <summary>Opens rooms when they are used, and closes them when they are idle. All members may be called from any thread.</summary>
@@ -58,6 +64,12 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     public bool Contains(string name)
     {
         lock (_gate) return _slots.ContainsKey(name);
+    }
+
+    public bool CannotServe(string name)
+    {
+        if (Find(name) is { } room) return room.NeedsLaterVersion;
+        lock (_gate) return !_slots.ContainsKey(name) && _failures.ContainsKey(name);
     }
 
     /// <summary>The rooms that are open, or about to open or close.</summary>
@@ -123,7 +135,6 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         lock (_gate) return _slots.TryGetValue(name, out var slot) ? Close(slot) : Task.CompletedTask;
     }
 
-    /// <summary>Closes all rooms, and opens no more. Does not wait until rooms have folded their logs.</summary>
     public Task StopAsync()
     {
         lock (_gate)

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans;
+using Orleans.Runtime;
 using Scuttlegen.Attachments;
 using Scuttlegen.Encryption;
 using Scuttlegen.Rooms.Tests.Attachments;
@@ -23,6 +25,8 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     private IKeyValueStorage _files = new CrashingValues();
     private Company _other = null!;
     private volatile bool _isMailDown;
+    private Action? _siloStops;
+    private int? _roomsWhenSiloStopped;
 
     public async ValueTask DisposeAsync()
     {
@@ -60,6 +64,27 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
 
         await ofBob.DisposeAsync();
         await Waiting.UntilAsync(() => _holder.Services.GetRequiredService<Relay>().Count == 0);
+    }
+
+    [Fact]
+    public async Task An_instance_that_cannot_open_a_room_leaves_it_to_another()
+    {
+        await StartAsync();
+        _holder.ConfigureRooms = static _ => throw new InvalidDataException("A later version has written the snapshot.");
+        await _holder.Host.Rooms.CloseAsync(Room);
+        await Waiting.UntilAsync(async () => await Record.ExceptionAsync(() => _other.Host.ReadAsync(Room, Soon)) is null);
+        Assert.Equal(1, _other.Host.Rooms.Count);
+    }
+
+    [Fact]
+    public async Task An_instance_closes_its_rooms_before_its_silo_stops()
+    {
+        await StartAsync();
+        var rooms = _holder.Host.Rooms;
+        Assert.Equal(1, rooms.Count);
+        _siloStops = () => _roomsWhenSiloStopped ??= rooms.Count;
+        await _holder.StopAsync();
+        Assert.Equal(0, _roomsWhenSiloStopped);
     }
 
     [Fact]
@@ -208,8 +233,11 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     private async Task StartAsync()
     {
         _holder.Database = await server.CreateDatabaseAsync();
-        _holder.Configure = (rooms, _) =>
+        _holder.Configure = (rooms, services) =>
+        {
             rooms.JoinCluster(OwnServer.FindFreePort()).UseAttachments(_files).OnConfirmed<Found>("mail", Mail);
+            services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(new StopObserver(() => _siloStops?.Invoke()));
+        };
         _other = new Company(_holder.Folder)
         {
             Database = _holder.Database,
@@ -230,5 +258,12 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         if (_isMailDown) throw new IOException("The mail server is down.");
         _mails.Enqueue(found.Action.Text);
         return Task.CompletedTask;
+    }
+
+    /// <summary>Is the first to hear that a silo stops.</summary>
+    private sealed class StopObserver(Action stops) : ILifecycleParticipant<ISiloLifecycle>
+    {
+        public void Participate(ISiloLifecycle lifecycle) =>
+            lifecycle.Subscribe(nameof(StopObserver), ServiceLifecycleStage.Last, static _ => Task.CompletedTask, _ => Task.Run(stops));
     }
 }
