@@ -1,5 +1,6 @@
 using Orleans;
 using Orleans.Runtime;
+using Orleans.Runtime.Placement;
 using Scuttlegen.Attachments;
 using Scuttlegen.Wire;
 
@@ -123,13 +124,20 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         await _cluster.WhenJoinedAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            var holder = await _grains.GetGrain<IRoomGrain>(room).LocateAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+            var holder = await LocateAsync(room).WaitAsync(cancellationToken).ConfigureAwait(false);
             return await (holder.Equals(_cluster.Self) ? here() : there(holder)).ConfigureAwait(false);
         }
         catch (Exception failure) when (Cluster.IsUnanswered(failure) || failure is WireFormatException)
         {
             throw new IOException($"The instance of the room '{room}' has given no usable answer: {failure.Message}", failure);
         }
+    }
+
+    /// <summary>Finds the instance of a room. If it has none, it becomes this one. The hint ends with this method.</summary>
+    private async Task<SiloAddress> LocateAsync(string room)
+    {
+        RequestContext.Set(IPlacementDirector.PlacementHintKey, _cluster.Self);
+        return await _grains.GetGrain<IRoomGrain>(room).LocateAsync().ConfigureAwait(false);
     }
 
     private async Task TellOthersAsync(Func<IInstance, Task> call, CancellationToken cancellationToken = default)

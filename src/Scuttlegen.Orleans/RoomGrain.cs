@@ -1,6 +1,7 @@
 using Orleans;
 using Orleans.Placement;
 using Orleans.Runtime;
+using Orleans.Runtime.Placement;
 
 namespace Scuttlegen.Rooms;
 
@@ -17,8 +18,9 @@ internal interface IRoomGrain : IGrainWithStringKey
 /// Holds the place of a room while it is open. Orleans may activate it twice, so it only keeps instances from taking a room from each
 /// other. Safety comes from the database, which lets only the last opening write.
 /// </summary>
+/// <remarks>Callers name themselves in a placement hint. <c>PreferLocalPlacement</c> would ignore the hint of a migration.</remarks>
 [GrainType("scuttlegen-room")]
-[PreferLocalPlacement]
+[RandomPlacement]
 internal sealed class RoomGrain(IOpenRooms rooms, Cluster cluster) : Grain, IRoomGrain
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
@@ -43,9 +45,19 @@ internal sealed class RoomGrain(IOpenRooms rooms, Cluster cluster) : Grain, IRoo
 
     private Task CheckAsync()
     {
-        // During an upgrade, another instance may run a later version. The room goes to the next one that needs it.
         var name = this.GetPrimaryKeyString();
-        if ((!_wasAsked && !rooms.Contains(name)) || (rooms.CannotServe(name) && cluster.Others.Any())) DeactivateOnIdle();
+        if (!_wasAsked && !rooms.Contains(name))
+        {
+            DeactivateOnIdle();
+        }
+        else if (rooms.CannotServe(name) && cluster.Others.Shuffle().FirstOrDefault() is { } other)
+        {
+            // During an upgrade, that one may run a later version. Deactivating would not help: callers that remember this instance
+            // would activate the grain here again.
+            RequestContext.Set(IPlacementDirector.PlacementHintKey, other);
+            MigrateOnIdle();
+        }
+
         _wasAsked = false;
         return Task.CompletedTask;
     }

@@ -67,12 +67,12 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_instance_that_cannot_open_a_room_leaves_it_to_another()
+    public async Task An_instance_that_cannot_open_a_room_passes_it_on_although_only_it_asks_for_it()
     {
         await StartAsync();
         _holder.ConfigureRooms = static _ => throw new InvalidDataException("A later version has written the snapshot.");
         await _holder.Host.Rooms.CloseAsync(Room);
-        await Waiting.UntilAsync(async () => await Record.ExceptionAsync(() => _other.Host.ReadAsync(Room, Soon)) is null);
+        await Waiting.UntilAsync(async () => await Record.ExceptionAsync(() => _holder.Host.ReadAsync(Room, Soon)) is null);
         Assert.Equal(1, _other.Host.Rooms.Count);
     }
 
