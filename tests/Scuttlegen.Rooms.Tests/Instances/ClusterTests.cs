@@ -263,7 +263,7 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     /// <summary>Is the first to hear that a silo stops.</summary>
     private sealed class StopObserver(Action stops) : ILifecycleParticipant<ISiloLifecycle>
     {
-        public void Participate(ISiloLifecycle lifecycle) =>
-            lifecycle.Subscribe(nameof(StopObserver), ServiceLifecycleStage.Last, static _ => Task.CompletedTask, _ => Task.Run(stops));
+        public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(
+            nameof(StopObserver), ServiceLifecycleStage.Last, static _ => Task.CompletedTask, cancel => Task.Run(stops, cancel));
     }
 }
