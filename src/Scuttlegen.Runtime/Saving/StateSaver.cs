@@ -93,13 +93,13 @@ internal sealed class StateSaver<TState> : Module
             ? _lookup.ReadAfterAsync(end, cancellationToken)
             : null;
 
-    /// <summary>Begins to save the state if enough updates are new.</summary>
+    /// <summary>Begins to save the state if enough updates are new. A store that closes does not wait for the end of a pause.</summary>
     public override void TurnStored(TimeSpan now)
     {
         var isClosing = _replica.Context.IsClosing;
         var unsaved = Timeline.Count - (_hasFailed ? 0 : Timeline.SavedCount);
         if (_isOff || unsaved < (isClosing ? FewestUpdatesWhenClosing : FewestUpdates)) return;
-        if (!_lane.MayWrite() || !_replica.MaySave || Timeline.Save() is not { } state) return;
+        if (!(isClosing ? !_lane.IsRunning : _lane.MayStart()) || !_replica.MaySave || Timeline.Save() is not { } state) return;
 
         // If the feeds hold every stored batch, note where the stored log ends, so that the next opening can skip the batches up to there.
         // No batch is being appended now, so the state then contains exactly these batches.
