@@ -163,7 +163,7 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
         private async Task LoadAsync(CancellationToken stop)
         {
             var time = view.Services.GetService(typeof(TimeProvider)) as TimeProvider ?? TimeProvider.System;
-            for (var pause = ShortestPause; Address is null; pause = pause * 2 < LongestPause ? pause * 2 : LongestPause)
+            for (var pause = ShortestPause; Address is null; pause = new Backoff(ShortestPause, LongestPause).After(pause))
             {
                 try
                 {

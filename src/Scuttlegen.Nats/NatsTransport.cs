@@ -169,7 +169,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
             // because the network is real.
             await Task.Delay(
                 delay * (0.5 + (Random.Shared.NextDouble() / 2)), _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            delay = delay * 2 < _options.ReconnectDelayMax ? delay * 2 : _options.ReconnectDelayMax;
+            delay = new Backoff(_options.ReconnectDelayMin, _options.ReconnectDelayMax).After(delay);
         }
     }
 

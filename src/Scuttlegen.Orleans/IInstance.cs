@@ -45,6 +45,12 @@ internal interface IInstance : IGrainService
     [Alias("Wake")]
     Task WakeAsync(string room, CancellationToken cancellationToken);
 
+    [Alias("Retry")]
+    Task RetryAsync(string room, CancellationToken cancellationToken);
+
+    [Alias("Skip")]
+    Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken);
+
     [Alias("RemoveDevice")]
     Task RemoveDeviceAsync(byte[] person, byte[] key);
 

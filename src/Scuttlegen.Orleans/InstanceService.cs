@@ -83,6 +83,12 @@ internal sealed class InstanceService<TState>(
     public Task WakeAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(() => local.WakeAsync(room, cancellationToken), cancellationToken);
 
+    public Task RetryAsync(string room, CancellationToken cancellationToken) =>
+        RunAsync(() => local.RetryAsync(room, cancellationToken), cancellationToken);
+
+    public Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken) =>
+        RunAsync(() => local.SkipAsync(room, key, cancellationToken), cancellationToken);
+
     public Task RemoveDeviceAsync(byte[] person, byte[] key) => RunAsync(() => local.RemoveDeviceAsync(new(person), new(key)));
 
     public Task RecheckAsync(byte[] person) => RunAsync(() => local.RecheckAsync(new(person)));

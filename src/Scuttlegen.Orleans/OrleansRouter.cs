@@ -80,20 +80,23 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
             },
             cancellationToken);
 
-    public Task WakeAsync(string room, CancellationToken cancellationToken)
-    {
-        return AskAsync(
-            room,
-            () => DoneAsync(_local.WakeAsync(room, cancellationToken)),
-            holder => DoneAsync(_cluster[holder].WakeAsync(room, cancellationToken)),
-            cancellationToken);
+    public Task WakeAsync(string room, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => DoneAsync(_local.WakeAsync(room, cancellationToken)),
+        holder => DoneAsync(_cluster[holder].WakeAsync(room, cancellationToken)),
+        cancellationToken);
 
-        static async Task<bool> DoneAsync(Task waking)
-        {
-            await waking.ConfigureAwait(false);
-            return true;
-        }
-    }
+    public Task RetryAsync(string room, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => DoneAsync(_local.RetryAsync(room, cancellationToken)),
+        holder => DoneAsync(_cluster[holder].RetryAsync(room, cancellationToken)),
+        cancellationToken);
+
+    public Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => _local.SkipAsync(room, key, cancellationToken),
+        holder => _cluster[holder].SkipAsync(room, key, cancellationToken),
+        cancellationToken);
 
     public Task RemoveDeviceAsync(PeerId person, PeerId key) => Task.WhenAll(
         _local.RemoveDeviceAsync(person, key), TellOthersAsync(other => other.RemoveDeviceAsync(person.ToBytes(), key.ToBytes())));
@@ -113,6 +116,12 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
             if (await other.HasTicketAsync(person.ToBytes(), ticket).ConfigureAwait(false)) isKnown = true;
         }).ConfigureAwait(false);
         return isKnown;
+    }
+
+    private static async Task<bool> DoneAsync(Task call)
+    {
+        await call.ConfigureAwait(false);
+        return true;
     }
 
     /// <exception cref="IOException">The room's instance does not answer.</exception>

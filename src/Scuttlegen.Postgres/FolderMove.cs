@@ -19,6 +19,8 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
         ("member", "person, room", null),
         ("file", "room, reference, person, bytes, state, unnamed_since", null),
         ("file_scan", "room, version, next_at", null),
+        ("file_refusal", "room, reference, reason, refused_at", null),
+        ("backlog", "room, consumer, since, problem, has_failed, key, cause", null),
     ];
 
     /// <exception cref="IOException">A host uses the folder, a log is damaged, the schema has rooms, or the server fails.</exception>

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Npgsql;
 
 namespace Scuttlegen.Rooms;
 
@@ -121,10 +122,25 @@ internal static class PostgresSchema
 
         // Even with IF NOT EXISTS, creating a schema needs a right that the role may lack.
         if (!hasSchema) await connection.ExecuteAsync($"CREATE SCHEMA \"{schema}\"").ConfigureAwait(false);
-        if (!hasTables) return await connection.ExecuteAsync(Tables).ConfigureAwait(false);
+        if (!hasTables) return await connection.ExecuteAsync(Tables + Database.ReportTables).ConfigureAwait(false);
         if (!hasFormat) throw new IOException($"The schema '{schema}' has tables of another application. Give the host its own schema.");
         return await connection.QueryAsync("SELECT format FROM host", static row => row.GetInt32(0)).ConfigureAwait(false) is [Format]
-            ? 0
+            ? await AddReportTablesAsync(connection, schema).ConfigureAwait(false)
             : throw new IOException($"A later version of Scuttlegen has written the schema '{schema}'.");
+    }
+
+    private static async Task<int> AddReportTablesAsync(DbConnection connection, string schema)
+    {
+        const string Exists = "SELECT EXISTS (SELECT FROM pg_tables WHERE schemaname = @0 AND tablename = 'file_refusal')";
+        if (await connection.QueryAsync(Exists, static row => row.GetBoolean(0), schema).ConfigureAwait(false) is [true]) return 0;
+        try
+        {
+            return await connection.ExecuteAsync(Database.ReportTables).ConfigureAwait(false);
+        }
+        catch (PostgresException refusal) when (refusal.SqlState == PostgresErrorCodes.InsufficientPrivilege)
+        {
+            throw new IOException(
+                $"This version adds two tables. Grant the host's role CREATE on the schema '{schema}' for one start.", refusal);
+        }
     }
 }

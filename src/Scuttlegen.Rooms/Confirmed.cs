@@ -1,3 +1,5 @@
+using Scuttlegen.Hosting;
+
 namespace Scuttlegen.Rooms;
 
 /// <summary>An action that the host has accepted for good, as an effect gets it. It is valid until the handler returns.</summary>
@@ -7,19 +9,27 @@ public sealed class Confirmed<TAction, TState>
 {
     private readonly EffectCall<TState> _call;
 
-    internal Confirmed(EffectCall<TState> call) => _call = call;
+    internal Confirmed(string room, EffectCall<TState> call, IServiceProvider services)
+    {
+        _call = call;
+        Room = room;
+        Services = services;
+    }
 
-    /// <summary>The action.</summary>
+    /// <summary>The action. An old one has passed its <see cref="UpcastAttribute"/> methods, as it has for the reducers.</summary>
     public TAction Action => (TAction)_call.Update.Action!;
 
     /// <summary>Who has written the action, and when.</summary>
     public Update Update => _call.Update;
 
-    /// <summary>The state right after the action's update.</summary>
+    /// <summary>The state right after the action's update. If that is a group, all its actions have taken effect.</summary>
     public TState State => _call.State;
 
+    /// <summary>The state right after this action. In a group, the later actions have not taken effect yet.</summary>
+    public TState StateAfterAction => _call.StateAfterAction;
+
     /// <summary>The name of the room.</summary>
-    public string Room => _call.Room.Name;
+    public string Room { get; }
 
     /// <summary>
     /// Identifies this action for this effect, as 32 hexadecimal digits. A handler can run twice, and then gets the same key. Pass it to
@@ -28,19 +38,15 @@ public sealed class Confirmed<TAction, TState>
     public string Key => _call.Key;
 
     /// <summary>A scope of the application's services, for this call alone.</summary>
-    public IServiceProvider Services => _call.Services;
+    public IServiceProvider Services { get; }
 
-    /// <summary>Cancelled when the room has to close. The handler then runs again after the next opening.</summary>
+    /// <summary>Cancelled when the room has to close, or an operator retries or skips the call.</summary>
     public CancellationToken CancellationToken => _call.CancellationToken;
 
     /// <summary>
-    /// Dispatches an action in this room as the host, and waits for its verdict. The handler can run twice, so let a guard refuse a
-    /// repetition.
+    /// Dispatches an action in this room as the host, and waits for its verdict. If an earlier call with this <see cref="Key"/> has had an
+    /// equal action accepted, it is not dispatched again, even after a crash. So take its ids from the key, and its times from the update.
     /// </summary>
-    /// <returns>Why the action was rejected; <see langword="null"/> if it was accepted.</returns>
-    public Task<UnappliedCause?> DispatchAsync(IGossipAction action) => _call.Room.DispatchAsync(action, CancellationToken);
+    /// <returns>Why the action was rejected; <see langword="null"/> if it was accepted, now or before.</returns>
+    public Task<UnappliedCause?> DispatchAsync(IGossipAction action) => _call.DispatchAsync(action);
 }
-
-/// <summary>One call of an effect's handler.</summary>
-internal sealed record EffectCall<TState>(
-    HostedRoom<TState> Room, Update Update, TState State, string Key, IServiceProvider Services, CancellationToken CancellationToken);

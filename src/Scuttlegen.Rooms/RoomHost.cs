@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Security.Claims;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Scuttlegen.Rooms;
 
@@ -15,8 +16,14 @@ public sealed partial class RoomHost<TState>
     // All connections share the database, so a list must not hold it for long.
     private const int NamesPerQuery = 256;
 
-    internal RoomHost(HostParts<TState> parts, OpenRooms<TState> rooms, Sessions<TState> sessions, IRoomRouter<TState> router) =>
-        (Parts, Rooms, Sessions, Router) = (parts, rooms, sessions, router);
+    internal RoomHost(IServiceProvider services)
+    {
+        Parts = services.GetRequiredService<HostParts<TState>>();
+        Rooms = services.GetRequiredService<OpenRooms<TState>>();
+        Sessions = services.GetRequiredService<Sessions<TState>>();
+        Router = services.GetRequiredService<IRoomRouter<TState>>();
+        Progress = services.GetRequiredService<HostProgress<TState>>();
+    }
 
     internal HostParts<TState> Parts { get; }
 
@@ -25,6 +32,8 @@ public sealed partial class RoomHost<TState>
     internal Sessions<TState> Sessions { get; }
 
     internal IRoomRouter<TState> Router { get; }
+
+    internal HostProgress<TState> Progress { get; }
 
     /// <summary>
     /// Whether a room can have this name: 1 to 64 of the characters <c>a</c> to <c>z</c>, <c>0</c> to <c>9</c>, <c>-</c> and <c>_</c>,

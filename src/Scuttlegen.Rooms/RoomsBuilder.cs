@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Security.Claims;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Storage;
 
@@ -47,10 +48,12 @@ public sealed class RoomsBuilder<TState>
     /// Adds a side effect. It runs for each accepted action of a type: in order, one at a time in each room, at least once, and never in a
     /// replay. If it throws, it is tried again for ever, with growing pauses. The store needs an authority.
     /// </summary>
-    /// <typeparam name="TAction">The action, or an interface of several.</typeparam>
+    /// <typeparam name="TAction">
+    /// The action, or an interface of several. Old actions arrive through their upcasts, unless another effect names the old type.
+    /// </typeparam>
     /// <param name="name">
     /// Names the effect's cursor, with 1 to 64 characters. A new name begins at each room's present position, so renaming an effect drops
-    /// what it has not done yet.
+    /// what it has not done yet. A name that comes back goes on where it was.
     /// </param>
     /// <param name="handle">The handler.</param>
     /// <exception cref="ArgumentException">The name is invalid, or another effect has it.</exception>
@@ -62,22 +65,39 @@ public sealed class RoomsBuilder<TState>
             throw new ArgumentException("The name of an effect has 1 to 64 printable ASCII characters.", nameof(name));
         if (Settings.Effects.Exists(effect => effect.Name == name))
             throw new ArgumentException($"There is an effect with the name '{name}' already.", nameof(name));
-        Settings.Effects.Add((name, typeof(TAction), call => handle(new Confirmed<TAction, TState>(call))));
+        Settings.Effects.Add((name, typeof(TAction), (room, call, services) => handle(new(room, call, services))));
         return this;
     }
 
-    /// <summary>Limits the open rooms. Each takes memory for its state and history, and in SQLite four file handles.</summary>
-    /// <param name="maxOpen">
-    /// How many rooms may be open. Beyond that, the longest idle one closes, or devices are told to try again. Default 1,000.
-    /// </param>
-    /// <param name="idleTimeout">How long a room stays open after its last device has left. Default one minute.</param>
+    /// <summary>Changes the host's options, as in <c>o => o with { MaxOpenRooms = 5000 }</c>.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">A value is not allowed. The message names the option.</exception>
+    public RoomsBuilder<TState> Configure(Func<RoomHostOptions, RoomHostOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(configure);
+        var options = configure(Settings.Options) ?? throw new ArgumentException("The function returned null.", nameof(configure));
+        options.Validate();
+        Settings.Options = options;
+        return this;
+    }
+
+    /// <summary>Reads <see cref="RoomHostOptions"/> from configuration, now. Options that it does not name keep their values.</summary>
+    /// <param name="section">A section with only these options, such as <c>builder.Configuration.GetSection("Rooms")</c>.</param>
+    /// <exception cref="ArgumentException">A key is no option, or a value is not allowed. The message names it.</exception>
+    public RoomsBuilder<TState> Configure(IConfiguration section)
+    {
+        ArgumentNullException.ThrowIfNull(section);
+        return Configure(options => options.With(section));
+    }
+
+    /// <summary>Sets the options that limit the open rooms.</summary>
+    /// <param name="maxOpen">See <see cref="RoomHostOptions.MaxOpenRooms"/>.</param>
+    /// <param name="idleTimeout">See <see cref="RoomHostOptions.IdleTimeout"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number is below 1, or the time is negative.</exception>
     public RoomsBuilder<TState> Limit(int? maxOpen = null, TimeSpan? idleTimeout = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(maxOpen ?? 1, 1, nameof(maxOpen));
         ArgumentOutOfRangeException.ThrowIfLessThan(idleTimeout ?? TimeSpan.Zero, TimeSpan.Zero, nameof(idleTimeout));
-        (Settings.MaxOpen, Settings.IdleTimeout) = (maxOpen ?? Settings.MaxOpen, idleTimeout ?? Settings.IdleTimeout);
-        return this;
+        return Configure(o => o with { MaxOpenRooms = maxOpen ?? o.MaxOpenRooms, IdleTimeout = idleTimeout ?? o.IdleTimeout });
     }
 
     /// <summary>Adds a projection. For tables, use <c>Project</c> of the package <c>Scuttlegen.EntityFrameworkCore</c>.</summary>
@@ -111,14 +131,11 @@ public sealed class RoomsBuilder<TState>
         return this;
     }
 
-    /// <summary>Changes the limits of attachments. Each file counts as at least 32 KiB.</summary>
-    /// <param name="maxFileBytes">The length of one file. Default 100 MiB.</param>
-    /// <param name="maxPersonBytes">The length of all files that one user has uploaded, in all rooms. Default 10 GiB.</param>
-    /// <param name="maxRoomBytes">The length of all files of one room. Default 10 GiB.</param>
-    /// <param name="keepRemovedFiles">
-    /// How long a file stays after the room has last named it, or after its last upload. Default 7 days. Raise it to the age of the oldest
-    /// backup that you would restore.
-    /// </param>
+    /// <summary>Sets the options that limit attachments.</summary>
+    /// <param name="maxFileBytes">See <see cref="RoomHostOptions.MaxFileBytes"/>.</param>
+    /// <param name="maxPersonBytes">See <see cref="RoomHostOptions.MaxFileBytesPerPerson"/>.</param>
+    /// <param name="maxRoomBytes">See <see cref="RoomHostOptions.MaxFileBytesPerRoom"/>.</param>
+    /// <param name="keepRemovedFiles">See <see cref="RoomHostOptions.KeepRemovedFiles"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">A value is negative.</exception>
     public RoomsBuilder<TState> LimitAttachments(
         long? maxFileBytes = null, long? maxPersonBytes = null, long? maxRoomBytes = null, TimeSpan? keepRemovedFiles = null)
@@ -127,8 +144,12 @@ public sealed class RoomsBuilder<TState>
         ArgumentOutOfRangeException.ThrowIfNegative(maxPersonBytes ?? 0, nameof(maxPersonBytes));
         ArgumentOutOfRangeException.ThrowIfNegative(maxRoomBytes ?? 0, nameof(maxRoomBytes));
         ArgumentOutOfRangeException.ThrowIfLessThan(keepRemovedFiles ?? TimeSpan.Zero, TimeSpan.Zero, nameof(keepRemovedFiles));
-        var (file, person, room, keep) = Settings.FileLimits;
-        Settings.FileLimits = new(maxFileBytes ?? file, maxPersonBytes ?? person, maxRoomBytes ?? room, keepRemovedFiles ?? keep);
-        return this;
+        return Configure(o => o with
+        {
+            MaxFileBytes = maxFileBytes ?? o.MaxFileBytes,
+            MaxFileBytesPerPerson = maxPersonBytes ?? o.MaxFileBytesPerPerson,
+            MaxFileBytesPerRoom = maxRoomBytes ?? o.MaxFileBytesPerRoom,
+            KeepRemovedFiles = keepRemovedFiles ?? o.KeepRemovedFiles,
+        });
     }
 }

@@ -40,11 +40,8 @@ public static class RoomsExtensions
         services.AddSingleton(provider => new HostParts<TState>(settings, provider));
         services.AddSingleton<Sessions<TState>>().AddSingleton<OpenRooms<TState>>().AddSingleton<LocalRouter<TState>>();
         services.AddSingleton<IRoomRouter<TState>>(static provider => provider.GetRequiredService<LocalRouter<TState>>());
-        services.AddSingleton(static provider => new RoomHost<TState>(
-            provider.GetRequiredService<HostParts<TState>>(),
-            provider.GetRequiredService<OpenRooms<TState>>(),
-            provider.GetRequiredService<Sessions<TState>>(),
-            provider.GetRequiredService<IRoomRouter<TState>>()));
+        services.AddSingleton<Sweeper<TState>>().AddSingleton<HostProgress<TState>>();
+        services.AddSingleton(static provider => new RoomHost<TState>(provider));
         services.AddHostedService<HostService<TState>>();
 
         // The inspector shows the stores of such functions.
@@ -95,8 +92,8 @@ public static class RoomsExtensions
     }
 
     /// <summary>
-    /// Checks a host. It is degraded if a room cannot be opened, or if an open room is paused, needs an upgrade, or has an effect or a
-    /// projection that fails. The description names the first rooms.
+    /// Checks the progress of a host. It is degraded while <see cref="RoomHost{TState}.ListStuckAsync"/> lists anything, while the host's
+    /// database does not answer, and if an effect can never run. The description names the oldest problems.
     /// </summary>
     /// <typeparam name="TState">The state of a room.</typeparam>
     /// <param name="builder">The application's health checks.</param>

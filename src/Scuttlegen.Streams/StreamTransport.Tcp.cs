@@ -148,6 +148,7 @@ public sealed partial class StreamTransport
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _stop.Token);
         try
         {
+            if (_options.Connect is { } connect) return await connect(either.Token).ConfigureAwait(false);
             return address is WebSocketEndPoint webSocket
                 ? await WebSocketDialler.ConnectAsync(webSocket, _options, either.Token).ConfigureAwait(false)
                 : await ConnectAsync(address, either.Token).ConfigureAwait(false);
@@ -205,6 +206,6 @@ public sealed partial class StreamTransport
             delay * (0.5 + (Random.Shared.NextDouble() / 2)),
             _options.TimeProvider,
             _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return delay * 2 < _options.ReconnectDelayMax ? delay * 2 : _options.ReconnectDelayMax;
+        return new Backoff(_options.ReconnectDelayMin, _options.ReconnectDelayMax).After(delay);
     }
 }

@@ -116,6 +116,9 @@ public sealed record StreamTransportOptions
     /// <summary>Where the transport logs. Default: where the store logs; nowhere if several stores share the transport.</summary>
     public ILoggerFactory LoggerFactory { get; init; } = NullLoggerFactory.Instance;
 
+    /// <summary>Set only by a simulation, whose network then takes the place of sockets.</summary>
+    internal Func<CancellationToken, Task<Stream>>? Connect { get; init; }
+
     /// <summary>Checks every option.</summary>
     /// <exception cref="ArgumentException">
     /// An option has an invalid value; <see cref="ArgumentException.ParamName"/> is its name.

@@ -168,7 +168,7 @@ internal sealed class Scenario : IScenario
             Gossip = new GossipOptions { MaxReplyBytes = replyBytes },
             MaxInboxBytes = isSlow ? replyBytes + (hasLargeFrames ? 40_000 : 4000) : 32 * 1024 * 1024,
         };
-        if (_hasHost && _peers.Count == 0) options = options with { Host = this };
+        if (_hasHost && _peers.Count == 0) options = options with { Hosting = new() };
         var peer = new SimulatedPeer(_world, _network, disk, options, table, _dispatches, $"P{_peers.Count}")
         {
             ReachesEveryPeer = _network.Topology == Topology.All,

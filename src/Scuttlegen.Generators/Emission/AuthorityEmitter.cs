@@ -8,6 +8,8 @@ internal static class AuthorityEmitter
 {
     private const string PeerId = "global::Scuttlegen.PeerId";
     private const string RejectedEdits = "global::Scuttlegen.Runtime.RejectedEdits";
+    private const string ActionUpcast = "global::Scuttlegen.Runtime.ActionUpcast";
+    private const string ImmutableArray = "global::System.Collections.Immutable.ImmutableArray";
 
     public static void EmitTableMembers(IndentedWriter writer, StoreBinding binding)
     {
@@ -15,6 +17,7 @@ internal static class AuthorityEmitter
         if (!store.HasAuthority) return;
         writer.Line().Line("public override bool HasAuthority => true;");
         EmitPlaces(writer, binding.Kinds);
+        EmitUpcasts(writer, binding.Kinds);
         if (store.Access is not { } access) return;
         var (state, slice) = (store.State.Name, "state." + access.Access);
 
@@ -31,6 +34,16 @@ internal static class AuthorityEmitter
     /// <summary>The beginning of a guard's condition. It skips the guard for an update that the authority has accepted.</summary>
     public static string UnlessConfirmed(StoreModel store, KindBinding kind) =>
         store.HasAuthority && !kind.Action.IsLocal ? "!IsConfirmed(context) && " : "";
+
+    private static void EmitUpcasts(IndentedWriter writer, EquatableArray<KindBinding> kinds)
+    {
+        var upcasts = kinds.SelectMany(static kind => kind.Upcasts).Distinct().ToList();
+        if (upcasts.Count == 0) return;
+        writer.Line().Open($"public override {ImmutableArray}<{ActionUpcast}> Upcasts => {ImmutableArray}.Create(new {ActionUpcast}[]");
+        foreach (var upcast in upcasts)
+            writer.Line($"new(typeof({upcast.From}), typeof({upcast.To}), static old => {upcast.CallTarget}(({upcast.From})old)),");
+        writer.Close(");");
+    }
 
     private static void EmitPlaces(IndentedWriter writer, EquatableArray<KindBinding> kinds)
     {

@@ -8,6 +8,27 @@ namespace Scuttlegen.Rooms;
 /// </summary>
 internal abstract class Database : IDisposable
 {
+    /// <summary>
+    /// The tables that a database of 0.3.0 lacks. They hold only reports, which the host can find out again. So they do not raise the
+    /// format, and 0.3.0 still opens the database.
+    /// </summary>
+    public const string ReportTables = """
+        CREATE TABLE IF NOT EXISTS backlog (
+          room text NOT NULL,
+          consumer text NOT NULL,
+          since bigint NOT NULL,
+          problem text NOT NULL,
+          has_failed integer NOT NULL,
+          key text NOT NULL,
+          cause text NOT NULL,
+          PRIMARY KEY (room, consumer)
+        );
+        CREATE INDEX IF NOT EXISTS worst_backlog ON backlog (has_failed DESC, since);
+        CREATE TABLE IF NOT EXISTS file_refusal (
+          room text NOT NULL, reference text NOT NULL, reason text NOT NULL, refused_at bigint NOT NULL, PRIMARY KEY (room, reference)
+        );
+        """;
+
     /// <summary>Whether each write to a log stores the room's version with it. If not, an open room knows its version alone.</summary>
     public virtual bool StoresVersions => false;
 

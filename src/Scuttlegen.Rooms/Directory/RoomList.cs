@@ -15,7 +15,7 @@ internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, 
 
 /// <summary>The rooms of a host. A room is <em>due</em> if it may have unfinished work; the host then opens it by itself.</summary>
 /// <param name="database">The database.</param>
-/// <param name="build">Identifies the projections of this instance.</param>
+/// <param name="build">Identifies the effects and projections of this instance.</param>
 internal sealed class RoomList(Database database, string build)
 {
     /// <summary>Names this instance as the <em>holder</em> of its open rooms; empty if it is the only one.</summary>
@@ -25,9 +25,9 @@ internal sealed class RoomList(Database database, string build)
 
     public static byte[] NewVersion() => RandomNumberGenerator.GetBytes(16);
 
-    /// <summary>Lets each room pause when it is next open, as one does that has lost updates.</summary>
+    /// <summary>Lets each room pause, as one does that has lost updates. The host opens them, so that its health says so.</summary>
     public static Task<int> NoteRestoredAsync(DbConnection connection) =>
-        connection.ExecuteAsync("UPDATE room SET resumes = FALSE, updates = @0, epoch = epoch + 1", long.MaxValue);
+        connection.ExecuteAsync("UPDATE room SET resumes = FALSE, updates = @0, epoch = epoch + 1, due = due + 1", long.MaxValue);
 
     /// <returns>Whether the name was free.</returns>
     public async Task<bool> AddAsync(string name, Genesis genesis, bool isDue) => await database.ExecuteAsync(
@@ -60,7 +60,7 @@ internal sealed class RoomList(Database database, string build)
 
     /// <summary>
     /// Stores what a room had at its closing. It stays due if it is not done, if it was marked again meanwhile, or if an instance with
-    /// other projections has started since this one.
+    /// other consumers has started since this one.
     /// </summary>
     public Task NoteClosedAsync(ListedRoom room, byte[] version, long updates, bool isDone) => database.ExecuteAsync(
         """
@@ -97,8 +97,8 @@ internal sealed class RoomList(Database database, string build)
         static row => (row.GetString(0), row.GetBoolean(1)),
         [after, count, Instance, .. running]);
 
-    /// <summary>Marks all rooms as due if other projections, or other code, have run before.</summary>
-    public Task NoteProjectionsAsync() => database.InTransactionAsync([], async connection =>
+    /// <summary>Marks all rooms as due if other consumers, or other code, have run before.</summary>
+    public Task NoteBuildAsync() => database.InTransactionAsync([], async connection =>
         await connection.ExecuteAsync("UPDATE host SET build = @0 WHERE build <> @0", build).ConfigureAwait(false) > 0 && build.Length > 0
             ? await connection.ExecuteAsync("UPDATE room SET due = due + 1").ConfigureAwait(false)
             : 0);

@@ -20,7 +20,7 @@ internal sealed class SqliteFolder : Database
 
     // due counts the reasons why a room may have unfinished work. updates is the most that the room had at a closing. epoch counts its
     // openings, and holder names the instance that has it open. The package Scuttlegen.Postgres has the same tables.
-    private const string Schema = """
+    internal const string Schema = """
         CREATE TABLE host (id INTEGER PRIMARY KEY CHECK (id = 1), build TEXT NOT NULL) STRICT;
         INSERT INTO host VALUES (1, '');
         CREATE TABLE room (
@@ -168,6 +168,7 @@ internal sealed class SqliteFolder : Database
                 _ => throw new IOException("It is the database of another application."),
             };
         }).ConfigureAwait(false);
+        await InTransactionAsync([], static connection => connection.ExecuteAsync(ReportTables)).ConfigureAwait(false);
 
         // Nothing else shows that a snapshot was restored, or that the files were overwritten.
         var restored = Path.Combine(_folder, "restored");

@@ -4,15 +4,6 @@ using Scuttlegen.Attachments;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>The limits of a host's attachments. See <see cref="RoomsBuilder{TState}.LimitAttachments"/>.</summary>
-internal sealed record FileLimits(long FileBytes, long PersonBytes, long RoomBytes, TimeSpan KeepRemoved)
-{
-    public FileLimits()
-        : this(100L << 20, 10L << 30, 10L << 30, TimeSpan.FromDays(7))
-    {
-    }
-}
-
 /// <summary>What has become of a file on the host. The numbers are stored.</summary>
 internal enum FileState
 {
@@ -44,7 +35,19 @@ internal sealed class FileList(Database database)
     // So long, a reader learns that a file was deleted, and not that it has yet to arrive.
     private const long RememberDeletedSeconds = 365L * 24 * 60 * 60;
 
+    // For each room. A device asks again for a file that it still wants to upload.
+    private const int MostRefusals = 1024;
+
     public Task<FileState?> FindAsync(string room, Attachment file) => database.UseAsync(connection => FindAsync(connection, room, file));
+
+    /// <summary>The limit for which the last upload of a file was refused, if it was.</summary>
+    public async Task<string?> FindRefusalAsync(string room, Attachment file) => (await database.QueryAsync(
+        "SELECT reason FROM file_refusal WHERE room = @0 AND reference = @1", static row => row.GetString(0), room, file.ToString())
+        .ConfigureAwait(false)).SingleOrDefault();
+
+    /// <summary>The limit that a file exceeds by itself, if it does.</summary>
+    public static string? FindExcess(long length, RoomHostOptions limits) =>
+        length > limits.MaxFileBytes ? Describe("A file", limits.MaxFileBytes) : null;
 
     /// <summary>Reserves the whole length of a file, unless it is reserved already, or was erased.</summary>
     /// <param name="room">The room.</param>
@@ -54,21 +57,25 @@ internal sealed class FileList(Database database)
     /// <param name="now">The time.</param>
     /// <returns>The state of the file, or the limit that it exceeds.</returns>
     public Task<(FileState? State, string? Excess)> ReserveAsync(
-        string room, Attachment file, PeerId? person, FileLimits limits, long now) =>
+        string room, Attachment file, PeerId? person, RoomHostOptions limits, long now) =>
         database.InTransactionAsync<(FileState?, string?)>([room, person], async connection =>
         {
             var (state, bytes) = (await FindAsync(connection, room, file).ConfigureAwait(false), Math.Max(file.Length, LeastBytes));
             if (state is not (null or FileState.Reserved or FileState.Deleted)) return (state, null);
             if (state != FileState.Reserved
                 && await FindExcessAsync(connection, room, file.Length, bytes, person, limits).ConfigureAwait(false) is { } excess)
+            {
+                await NoteRefusedAsync(connection, room, file, excess, now).ConfigureAwait(false);
                 return (state, excess);
+            }
 
             // No room has an empty version, so the next scan is not left out.
             await connection.ExecuteAsync(
                 """
                 INSERT INTO file VALUES (@0, @1, @2, @3, 0, NULL) ON CONFLICT (room, reference)
                 DO UPDATE SET person = CASE WHEN file.state = 0 THEN file.person ELSE @2 END, state = 0, unnamed_since = NULL;
-                INSERT INTO file_scan VALUES (@0, @4, @5) ON CONFLICT (room) DO UPDATE SET version = @4
+                INSERT INTO file_scan VALUES (@0, @4, @5) ON CONFLICT (room) DO UPDATE SET version = @4;
+                DELETE FROM file_refusal WHERE room = @0 AND reference = @1
                 """,
                 room,
                 file.ToString(),
@@ -80,14 +87,14 @@ internal sealed class FileList(Database database)
         });
 
     /// <summary>The rooms whose scan is due.</summary>
-    public Task<List<FileScan>> FindDueScansAsync(long now, FileLimits limits, int count) => database.QueryAsync(
+    public Task<List<FileScan>> FindDueScansAsync(long now, RoomHostOptions limits, int count) => database.QueryAsync(
         """
         SELECT room, version, EXISTS (SELECT 1 FROM file WHERE file.room = file_scan.room AND state = 0 AND unnamed_since <= @1)
         FROM file_scan WHERE next_at <= @0 ORDER BY next_at LIMIT @2
         """,
         static row => new FileScan(row.GetString(0), (byte[])row[1], row.GetBoolean(2)),
         now,
-        now - (long)limits.KeepRemoved.TotalSeconds,
+        now - (long)limits.KeepRemovedFiles.TotalSeconds,
         count);
 
     public Task PlanScanAsync(string room, long at) => database.ExecuteAsync("UPDATE file_scan SET next_at = @1 WHERE room = @0", room, at);
@@ -98,10 +105,10 @@ internal sealed class FileList(Database database)
     /// <param name="named">The files that the scan has found.</param>
     /// <param name="limits">The limits.</param>
     /// <param name="began">When the scan began.</param>
-    public Task NoteScanAsync(string room, byte[] version, IReadOnlySet<Attachment> named, FileLimits limits, long began) =>
+    public Task NoteScanAsync(string room, byte[] version, IReadOnlySet<Attachment> named, RoomHostOptions limits, long began) =>
         database.InTransactionAsync([room], async connection =>
         {
-            var expired = began - (long)limits.KeepRemoved.TotalSeconds;
+            var expired = began - (long)limits.KeepRemovedFiles.TotalSeconds;
             var files = await connection.QueryAsync(
                 "SELECT reference, unnamed_since FROM file WHERE room = @0 AND state = 0",
                 static row => (Reference: row.GetString(0), Since: row.IsDBNull(1) ? (long?)null : row.GetInt64(1)),
@@ -152,14 +159,27 @@ internal sealed class FileList(Database database)
             "SELECT state FROM file WHERE room = @0 AND reference = @1", static row => (FileState)row.GetInt32(0), room, file.ToString())
             .ConfigureAwait(false)).SingleOrDefault();
 
+    private static Task<int> NoteRefusedAsync(DbConnection connection, string room, Attachment file, string reason, long now) =>
+        connection.ExecuteAsync(
+            """
+            INSERT INTO file_refusal VALUES (@0, @1, @2, @3) ON CONFLICT (room, reference) DO UPDATE SET reason = @2, refused_at = @3;
+            DELETE FROM file_refusal WHERE room = @0
+              AND reference NOT IN (SELECT reference FROM file_refusal WHERE room = @0 ORDER BY refused_at DESC LIMIT @4)
+            """,
+            room,
+            file.ToString(),
+            reason,
+            now,
+            MostRefusals);
+
     private static async Task<string?> FindExcessAsync(
-        DbConnection connection, string room, long length, long bytes, PeerId? person, FileLimits limits)
+        DbConnection connection, string room, long length, long bytes, PeerId? person, RoomHostOptions limits)
     {
-        if (length > limits.FileBytes) return Describe("A file", limits.FileBytes);
-        if (await SumAsync(connection, "room", room).ConfigureAwait(false) + bytes > limits.RoomBytes)
-            return Describe("The files of a room", limits.RoomBytes);
-        return person is { } id && await SumAsync(connection, "person", id).ConfigureAwait(false) + bytes > limits.PersonBytes
-            ? Describe("The files of a user", limits.PersonBytes)
+        if (FindExcess(length, limits) is { } excess) return excess;
+        if (await SumAsync(connection, "room", room).ConfigureAwait(false) + bytes > limits.MaxFileBytesPerRoom)
+            return Describe("The files of a room", limits.MaxFileBytesPerRoom);
+        return person is { } id && await SumAsync(connection, "person", id).ConfigureAwait(false) + bytes > limits.MaxFileBytesPerPerson
+            ? Describe("The files of a user", limits.MaxFileBytesPerPerson)
             : null;
     }
 

@@ -102,7 +102,8 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
             // Authorize and the storage may throw anything. The client is not told what.
             var (status, text) = (failure as AttachmentUnavailableException)?.Reason switch
             {
-                AttachmentUnavailableReason.NotArrived => (Status404NotFound, failure.Message),
+                // A refused file still comes if its limit is raised, so readers go on asking.
+                AttachmentUnavailableReason.NotArrived or AttachmentUnavailableReason.Refused => (Status404NotFound, failure.Message),
                 AttachmentUnavailableReason.Deleted => (Status410Gone, failure.Message),
                 AttachmentUnavailableReason.MissingKey => (Status403Forbidden, "The file is encrypted, and the host lacks the room key."),
                 AttachmentUnavailableReason.Damaged => (Status422UnprocessableEntity, "The host's copy of the file is damaged."),

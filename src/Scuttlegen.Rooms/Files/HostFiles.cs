@@ -8,7 +8,7 @@ namespace Scuttlegen.Rooms;
 /// The attachments of a host. The storage holds only verified pieces, under the keys <c>room/reference/piece</c>. The reservations are
 /// in the host's database. Several threads may call this class at a time.
 /// </summary>
-internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLimits limits, TimeProvider time)
+internal sealed class HostFiles(FileList list, IKeyValueStorage storage, RoomHostOptions limits, TimeProvider time)
 {
     // Each holds up to a piece of hashes for each level.
     private const int MaxRecent = 16;
@@ -23,7 +23,7 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
 
     public FileList List => list;
 
-    public FileLimits Limits => limits;
+    public RoomHostOptions Limits => limits;
 
     public long Now => time.GetUtcNow().ToUnixTimeSeconds();
 
@@ -33,7 +33,7 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
         {
             if (_recent.TryGetValue((room, file), out var pieces)) return pieces;
             if (_recent.Count == MaxRecent) _recent.Clear();
-            return _recent[(room, file)] = new StoredPieces(list, storage, room, file);
+            return _recent[(room, file)] = new StoredPieces(this, storage, room, file);
         }
     }
 
@@ -98,18 +98,25 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, FileLim
         }
     }
 
-    private sealed class StoredPieces(FileList list, IKeyValueStorage storage, string room, Attachment file) : AttachmentPieces(file)
+    private async Task<AttachmentUnavailableException> ExplainAbsenceAsync(string room, Attachment file)
     {
-        protected override async Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken)
+        var state = await list.FindAsync(room, file).ConfigureAwait(false);
+        if (state is not (null or FileState.Reserved)) return new(AttachmentUnavailableReason.Deleted, "The file was deleted.");
+        var refusal = state is null
+            ? FileList.FindExcess(file.Length, limits) ?? await list.FindRefusalAsync(room, file).ConfigureAwait(false)
+            : null;
+        return refusal is null
+            ? new(AttachmentUnavailableReason.NotArrived, "The file has not arrived yet.")
+            : new(AttachmentUnavailableReason.Refused, $"The host refuses the file's upload. {refusal}");
+    }
+
+    private sealed class StoredPieces(HostFiles files, IKeyValueStorage storage, string room, Attachment file) : AttachmentPieces(file)
+    {
+        protected internal override async Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken)
         {
             var key = KeyOf(room, File, piece);
             if (await storage.CopyValueAsync(key, destination, cancellationToken).ConfigureAwait(false) is not { } length)
-            {
-                throw await list.FindAsync(room, File).ConfigureAwait(false) is null or FileState.Reserved
-                    ? new AttachmentUnavailableException(AttachmentUnavailableReason.NotArrived, "The file has not arrived yet.")
-                    : new AttachmentUnavailableException(AttachmentUnavailableReason.Deleted, "The file was deleted.");
-            }
-
+                throw await files.ExplainAbsenceAsync(room, File).ConfigureAwait(false);
             if (length == destination.Length && await IsGenuineAsync(piece, destination, cancellationToken).ConfigureAwait(false)) return;
             throw new AttachmentUnavailableException(
                 AttachmentUnavailableReason.Damaged, $"The stored piece '{key}' is damaged. Restore it from a backup.");

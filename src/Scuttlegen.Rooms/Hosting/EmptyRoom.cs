@@ -1,40 +1,31 @@
-using System.Collections.Immutable;
-using System.Diagnostics;
 using Scuttlegen.Attachments;
-using Scuttlegen.Runtime;
+using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
 /// <summary>A room's store without its log, in memory. It has the room's id and keys, wherever the room itself is open.</summary>
-internal sealed class EmptyRoom<TState> : StoreHost<TState>
+internal sealed class EmptyRoom<TState>(Store<TState> store, FinalLog<TState> log)
 {
-    public Store<TState> Store { get; private set; } = null!;
-
-    protected override ImmutableArray<(string Name, Type Action)> Effects => [];
-
-    protected override long KnownUpdates => 0;
+    public Store<TState> Store => store;
 
     public static async Task<EmptyRoom<TState>> OpenAsync(
         HostParts<TState> host, string name, Genesis? genesis, CancellationToken cancellationToken)
     {
-        var (room, real) = (new EmptyRoom<TState>(), host.Configure(new StoreOptions { Room = name }));
-        room.Store = await host.Settings.Open(Configure, cancellationToken).ConfigureAwait(false);
-        return room;
+        var real = host.Configure(new StoreOptions { Room = name });
+        FinalLog<TState> log = null!;
+        var store = await host.Settings.Open(Configure, cancellationToken).ConfigureAwait(false);
+        return new EmptyRoom<TState>(store, log);
 
-        StoreOptions Configure(StoreOptions options) => room.Attach(options with
+        StoreOptions Configure(StoreOptions options) => options with
         {
             Room = name,
             Genesis = genesis,
             SignerFactory = real.SignerFactory,
             RoomCipherFactory = real.RoomCipherFactory,
-        });
+            Hosting = new StoreHosting<TState>(opened => log = opened),
+        };
     }
 
     /// <summary>Opens an encrypted file. Disposing the result closes the store.</summary>
-    public Stream OpenFile(AttachmentPieces pieces) => Decrypt(pieces, owned: Store);
-
-    protected override bool MayConfirm(PeerId author) => false;
-
-    protected override Task RunEffectAsync(int effect, Update action, TState state, string key, CancellationToken cancellationToken) =>
-        throw new UnreachableException("It has no effects.");
+    public Stream OpenFile(AttachmentPieces pieces) => log.OpenFile(pieces, owned: store);
 }

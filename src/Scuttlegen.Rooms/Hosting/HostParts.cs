@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
@@ -20,20 +21,23 @@ internal sealed class HostParts<TState> : IDisposable
         (Settings, _services, Time) = (settings, services, services.GetService<TimeProvider>() ?? TimeProvider.System);
         Loggers = services.GetRequiredService<ILoggerFactory>();
         Logger = Loggers.CreateLogger("Scuttlegen.Rooms");
+        Consumers = new HostConsumers<TState>(settings, services, Logger);
         var options = Configure(new StoreOptions());
         _signer = options.SignerFactory?.Invoke(options)
             ?? throw new InvalidOperationException("The host needs a key: pass o => o.UseEd25519(\"server.key\") to AddRooms.");
 
         // The application is starting, and must not go on without its database.
         Database = settings.OpenDatabase(services).GetAwaiter().GetResult();
-        (Rooms, Devices) = (new RoomList(Database, settings.ProjectionBuild), new DeviceList(Database));
+        (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database));
+        Backlogs = new BacklogList(Database);
         Files = settings.CreateFileStorage is { } create
-            ? new HostFiles(new FileList(Database), create(), settings.FileLimits, Time)
+            ? new HostFiles(new FileList(Database), create(), Options, Time)
             : null;
         try
         {
             CheckKeyAsync().GetAwaiter().GetResult();
-            Rooms.NoteProjectionsAsync().GetAwaiter().GetResult();
+            Rooms.NoteBuildAsync().GetAwaiter().GetResult();
+            Backlogs.MarkDueAsync().GetAwaiter().GetResult();
         }
         catch
         {
@@ -47,11 +51,17 @@ internal sealed class HostParts<TState> : IDisposable
 
     public RoomSettings<TState> Settings { get; }
 
+    public RoomHostOptions Options => Settings.Options;
+
+    public HostConsumers<TState> Consumers { get; }
+
     public Database Database { get; }
 
     public RoomList Rooms { get; }
 
     public DeviceList Devices { get; }
+
+    public BacklogList Backlogs { get; }
 
     /// <summary>The attachments; <see langword="null"/> if the host keeps none.</summary>
     public HostFiles? Files { get; }
@@ -69,6 +79,8 @@ internal sealed class HostParts<TState> : IDisposable
     public int Rechecks => Volatile.Read(ref _rechecks);
 
     public void NoteRecheck() => Interlocked.Increment(ref _rechecks);
+
+    public bool IsStuck(Backlog backlog) => backlog.HasFailed || Time.GetUtcNow() - backlog.Since >= Options.StuckAfter;
 
     public StoreOptions Configure(StoreOptions options) =>
         Settings.Configure(options with { TimeProvider = Time, LoggerFactory = Loggers });

@@ -7,19 +7,26 @@ namespace Scuttlegen.Rooms;
 internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
 {
     private readonly RoomHost<TState> _host;
+    private readonly Sweeper<TState> _sweeper;
     private readonly Meter _meter = new(StoreTelemetry.MeterName);
 
-    public HostService(RoomHost<TState> host)
+    public HostService(RoomHost<TState> host, Sweeper<TState> sweeper)
     {
         _host = host;
+        _sweeper = sweeper;
         KeyValuePair<string, object?>[] tags = [new("scuttlegen.rooms.state", typeof(TState).Name)];
         Observe("scuttlegen.rooms.open", "{room}", "The open rooms of a host.", () => host.Rooms.Count);
         Observe("scuttlegen.rooms.connections", "{connection}", "The connections of devices to a host.", () => host.Sessions.Count);
         Observe(
             "scuttlegen.rooms.failing",
             "{room}",
-            "The rooms that cannot open, are paused, or have an effect or a projection that fails.",
-            () => RoomsHealthCheck<TState>.FindProblems(host).Count);
+            "The rooms that cannot open, are paused, or have an effect or a projection that is stuck.",
+            () => host.Progress.CountStuckRooms(host.Progress.FindKnown()));
+        _meter.CreateObservableGauge(
+            "scuttlegen.rooms.backlog.age",
+            () => new Measurement<double>(host.Progress.SecondsOfOldest(host.Progress.FindKnown()), tags),
+            "s",
+            "How long the oldest unfinished work of a host has waited, in open and closed rooms.");
 
         void Observe(string name, string unit, string description, Func<int> count) =>
             _meter.CreateObservableUpDownCounter(name, () => new Measurement<int>(count(), tags), unit, description);
@@ -45,18 +52,22 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.WhenAll(
         _host.Router.RunAsync(stoppingToken),
-        PollAsync(stoppingToken),
-        new Sweeper<TState>(_host.Parts, _host.Rooms, _host.Router).RunAsync(stoppingToken),
+        PollAsync(TimeSpan.FromSeconds(1), ReadChangesAsync, stoppingToken),
+        PollAsync(HostProgress<TState>.Interval, _host.Progress.ReadStoredAsync, stoppingToken),
+        _sweeper.RunAsync(stoppingToken),
         _host.Parts.Files is { } files ? new FileCollector<TState>(_host, files).RunAsync(stoppingToken) : Task.CompletedTask);
 
-    private async Task PollAsync(CancellationToken stop)
+    private async Task ReadChangesAsync(CancellationToken stop) =>
+        (await _host.Parts.Database.PollAsync().WaitAsync(stop).ConfigureAwait(false)).ForEach(_host.Sessions.NoteChanged);
+
+    private async Task PollAsync(TimeSpan interval, Func<CancellationToken, Task> read, CancellationToken stop)
     {
-        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), _host.Parts.Time);
+        using var timer = new PeriodicTimer(interval, _host.Parts.Time);
         while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
         {
             try
             {
-                (await _host.Parts.Database.PollAsync().WaitAsync(stop).ConfigureAwait(false)).ForEach(_host.Sessions.NoteChanged);
+                await read(stop).ConfigureAwait(false);
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {

@@ -1,31 +1,34 @@
-using System.Collections.Immutable;
 using Scuttlegen.Attachments;
-using Scuttlegen.Runtime;
+using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>One open room: its store, and the loops that check members, run effects and write projections.</summary>
-internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
+/// <summary>One open room: its store, its members, and the consumers of what it has decided.</summary>
+internal sealed class HostedRoom<TState> : IAsyncDisposable
 {
     private readonly HostParts<TState> _host;
     private readonly ListedRoom _listed;
+    private readonly FinalLog<TState> _log;
     private readonly RoomMembers<TState> _members;
-    private readonly List<ProjectionLoop<TState>> _projections;
-    private readonly Action<string> _changed;
+    private readonly List<ProjectionConsumer<TState>> _projections;
+    private readonly ConsumerRunner<TState> _consumers;
     private readonly CancellationTokenSource _stop = new();
-    private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task[] _loops = [];
     private volatile byte[] _version;
 
-    // The number of updates in the state that the projections were given last.
-    private long _updates = -1;
+    // The number of updates that the version stands for.
+    private long _updates;
 
-    private HostedRoom(HostParts<TState> host, ListedRoom listed, Action<string> changed)
+    private HostedRoom(HostParts<TState> host, ListedRoom listed, FinalLog<TState> log, RoomMembers<TState> members, List<Backlog> earlier)
     {
-        (_host, _listed, _changed, _version) = (host, listed, changed, listed.Version);
-        _members = new RoomMembers<TState>(host, Name, Wake);
-        _projections = host.Settings.Projections.ConvertAll(added => new ProjectionLoop<TState>(host, Name, added.Create(Name)));
-        Effects = [.. host.Settings.Effects.Select(static effect => (effect.Name, effect.Action))];
+        _host = host;
+        _listed = listed;
+        _log = log;
+        _members = members;
+        _version = listed.Version;
+        _projections = host.Consumers.CreateProjections(Name, log);
+        _consumers = new ConsumerRunner<TState>(log, [.. host.Consumers.CreateEffects(Name, log), .. _projections], earlier);
+        Progress = new RoomProgress<TState>(host, listed, _consumers, FindProblem, earlier);
     }
 
     public string Name => _listed.Name;
@@ -34,32 +37,26 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
 
     public byte[] Version => _version;
 
-    public Store<TState> Store { get; private set; } = null!;
+    public required Store<TState> Store { get; init; }
 
-    public RoomTransport Transport { get; } = new();
+    public required RoomTransport Transport { get; init; }
+
+    public RoomProgress<TState> Progress { get; }
 
     /// <summary>Completes with the cause if the room has failed and must be closed.</summary>
-    public Task<Task> Failed { get; private set; } = null!;
+    public Task<Task> Failed => Task.WhenAny(_loops);
 
-    /// <summary>Whether closing would interrupt work that has not failed.</summary>
-    public bool IsBusy => IsEffectRunning || _projections.Exists(static loop => loop is { IsDone: false, Failure: null });
+    /// <inheritdoc cref="ConsumerRunner{TState}.IsBusy"/>
+    public bool IsBusy => _consumers.IsBusy;
 
-    /// <summary>Whether no update, effect or projection waits.</summary>
-    public bool IsDone => IsSettled && Volatile.Read(ref _updates) == DurableUpdates && _projections.TrueForAll(static loop => loop.IsDone);
+    /// <inheritdoc cref="ConsumerRunner{TState}.IsDone"/>
+    public bool IsDone => _consumers.IsDone;
 
     /// <summary>Whether no update or effect waits, and the authority is not paused.</summary>
-    public bool IsQuiet => IsSettled && Store.Health.AuthorityPause is null;
+    public bool IsQuiet => _consumers.AreEffectsDone && Store.Health.AuthorityPause is null;
 
     /// <summary>Whether a later version of the application has accepted an update that this one cannot read.</summary>
-    public bool NeedsLaterVersion => IsTooOld;
-
-    /// <summary>Says why an effect or a projection fails, if one does.</summary>
-    public string? Failure =>
-        EffectFailure ?? _projections.Select(static loop => loop.Failure).FirstOrDefault(static why => why is not null);
-
-    protected override ImmutableArray<(string Name, Type Action)> Effects { get; }
-
-    protected override long KnownUpdates => _listed.Updates;
+    public bool NeedsLaterVersion => _log.IsTooOld;
 
     /// <param name="host">The host.</param>
     /// <param name="name">A room that exists.</param>
@@ -71,11 +68,16 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
         var listed = await host.Rooms.BeginOpeningAsync(name).ConfigureAwait(false);
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
-        var room = new HostedRoom<TState>(host, listed, changed);
-        room.Store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
+        var earlier = await host.Backlogs.FindAsync(name).ConfigureAwait(false);
+        FinalLog<TState> log = null!;
+        var members = new RoomMembers<TState>(host, name, () => log.Wake());
+        var transport = new RoomTransport();
+        var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
+        var room = new HostedRoom<TState>(host, listed, log, members, earlier) { Store = store, Transport = transport };
         try
         {
-            await room.StartAsync().ConfigureAwait(false);
+            await room.StartAsync(lost.Task, changed).ConfigureAwait(false);
             return room;
         }
         catch
@@ -84,13 +86,18 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
             throw;
         }
 
-        StoreOptions Configure(StoreOptions options) =>
-            room.Attach(host.Configure(options with { Room = name }).UseTransport(_ => room.Transport) with
+        StoreOptions Configure(StoreOptions options) => host.Configure(options with { Room = name }).UseTransport(_ => transport) with
+        {
+            Room = name,
+            Genesis = host.Settings.HasOwner ? listed.Genesis : null,
+            StorageFactory = _ => host.Database.CreateLog(listed, cause => lost.TrySetException(cause)),
+            Hosting = new StoreHosting<TState>(opened => log = opened)
             {
-                Room = name,
-                Genesis = host.Settings.HasOwner ? listed.Genesis : null,
-                StorageFactory = _ => host.Database.CreateLog(listed, cause => room._lost.TrySetException(cause)),
-            });
+                MayConfirm = members.MayConfirm,
+                KnownUpdates = listed.Updates,
+                Effects = [.. host.Settings.Effects.Select(static effect => effect.Name)],
+            },
+        };
     }
 
     /// <inheritdoc cref="RoomMembers{TState}.UpdateAsync"/>
@@ -98,34 +105,45 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
         _members.UpdateAsync(Store, key, known, cancellationToken);
 
     public Task<LogCut?> CutAsync(CutOptions? options, CancellationToken cancellationToken) =>
-        CutAfterEffectsAsync(options ?? new CutOptions(), cancellationToken);
+        _consumers.CutAsync(options ?? new CutOptions(), cancellationToken);
 
     public async Task<UnappliedCause?> DispatchAsync(IGossipAction action, CancellationToken cancellationToken)
     {
-        ArgumentNullException.ThrowIfNull(action);
-        if (!HasAuthority && !Store.CanDispatch([action], out var refusal)) return refusal;
+        if (!_log.HasAuthority && !Store.CanDispatch([action], out var refusal)) return refusal;
         var stamp = await Store.DispatchAsync([action], cancellationToken).ConfigureAwait(false);
-        return HasAuthority ? await Store.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false) : null;
+        return _log.HasAuthority ? await Store.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false) : null;
     }
 
     public async Task<TState> ReadAsync(CancellationToken cancellationToken) =>
-        (await ReadDurableAsync(known: -1, cancellationToken).ConfigureAwait(false)).State;
+        (await _log.PeekStateAsync(known: -1, cancellationToken).ConfigureAwait(false)).State;
 
     /// <summary>Finds the files that the room needs.</summary>
     /// <returns>The files; <see langword="null"/> if the host cannot read everything, or an update or an effect may need others.</returns>
     public async Task<IReadOnlySet<Attachment>?> FindFilesAsync(CancellationToken cancellationToken)
     {
         if (!IsQuiet) return null;
-        var files = await FindNamedFilesAsync(cancellationToken).ConfigureAwait(false);
+        var files = await _log.FindFilesAsync(cancellationToken).ConfigureAwait(false);
         return IsQuiet ? files : null;
     }
 
     /// <summary>Lets the authority and the projections go on, although the room may have lost updates.</summary>
     public async Task ResumeAsync(CancellationToken cancellationToken)
     {
-        if (HasAuthority) await Store.Sync.ResumeAsync(cancellationToken).ConfigureAwait(false);
-        _projections.ForEach(static loop => loop.Resume());
+        if (_log.HasAuthority) await Store.Sync.ResumeAsync(cancellationToken).ConfigureAwait(false);
+        _projections.ForEach(static projection => projection.Resume());
+        _consumers.Retry(patience: TimeSpan.MaxValue);
         await _host.Rooms.NoteResumedAsync(_listed).ConfigureAwait(false);
+    }
+
+    public void Retry() => _consumers.Retry(patience: _host.Options.StuckAfter);
+
+    public async Task<bool> SkipAsync(string key)
+    {
+        var isSkipped = await _consumers.SkipAsync(key).ConfigureAwait(false);
+
+        // The operator may be looking through another instance.
+        await Progress.StoreAsync(backlog => backlog.Key != key && _host.IsStuck(backlog)).ConfigureAwait(false);
+        return isSkipped;
     }
 
     public async ValueTask DisposeAsync()
@@ -137,49 +155,50 @@ internal sealed class HostedRoom<TState> : StoreHost<TState>, IAsyncDisposable
 
         // After a failure, the room keeps the version and the mark that it got when it began to open.
         if (_loops.Length == 0 || Array.Exists(_loops, static loop => loop.IsFaulted) || Store.Health.Fault is not null) return;
-        var updates = DurableUpdates;
+        await Progress.StoreAsync(static _ => true).ConfigureAwait(false);
+        var updates = _log.End.Updates;
         var version = updates == _updates ? _version : RoomList.NewVersion();
-        await _host.Rooms.NoteClosedAsync(_listed, version, HasAuthority ? updates : 0, IsDone).ConfigureAwait(false);
+        await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, IsDone).ConfigureAwait(false);
     }
 
-    protected override bool MayConfirm(PeerId author) => _members.MayConfirm(author);
-
-    protected override Task RunEffectAsync(int effect, Update action, TState state, string key, CancellationToken cancellationToken) =>
-        _host.InScopeAsync(services =>
-            _host.Settings.Effects[effect].Handle(new EffectCall<TState>(this, action, state, key, services, cancellationToken)));
-
-    private async Task StartAsync()
+    private async Task StartAsync(Task lost, Action<string> changed)
     {
         var stop = _stop.Token;
-        _members.IsAuthority = HasAuthority;
-        Offer(await ReadDurableAsync(known: -1, stop).ConfigureAwait(false));
+        _members.IsAuthority = _log.HasAuthority;
+        _updates = (await _log.PeekStateAsync(known: -1, stop).ConfigureAwait(false)).Position.Updates;
 
         // If something keeps the authority from resuming, the room still opens, and its health says why.
         if (_listed.Resumes) await ResumeAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var removed = await _host.Devices.RemovedInAsync(Name).ConfigureAwait(false);
         foreach (var key in removed.Where(key => !_host.Settings.AccessIn(Store.State).IsRemoved(key)))
             await UpdateMemberAsync(key, known: null, stop).ConfigureAwait(false);
-        _loops = [_lost.Task.WaitAsync(stop), FollowAsync(stop), _members.RunAsync(Store, stop)];
-        _loops = [.. _loops, .. _projections.Select(loop => loop.RunAsync(stop))];
-        if (!Effects.IsEmpty) _loops = [.. _loops, RunEffectsAsync(stop)];
-        Failed = Task.WhenAny(_loops);
+        _loops =
+        [
+            lost.WaitAsync(stop), RenewVersionAsync(changed, stop), _members.RunAsync(Store, stop), _consumers.RunAsync(stop),
+            Progress.RunAsync(stop),
+        ];
     }
 
-    private async Task FollowAsync(CancellationToken stop)
+    private async Task RenewVersionAsync(Action<string> changed, CancellationToken stop)
     {
         while (true)
         {
-            var durable = await ReadDurableAsync(_updates, stop).ConfigureAwait(false);
+            _updates = (await _log.PeekStateAsync(_updates, stop).ConfigureAwait(false)).Position.Updates;
             _version = RoomList.NewVersion();
-            _changed(Name);
-            Offer(durable);
+            changed(Name);
         }
     }
 
-    private void Offer((TState State, long Updates) durable)
+    private string? FindProblem()
     {
-        // After a downgrade, the tables stay as the later version has written them.
-        if (!IsTooOld) _projections.ForEach(loop => loop.Offer(durable.State, durable.Updates));
-        Volatile.Write(ref _updates, durable.Updates);
+        var health = Store.Health;
+        return health.Fault?.Message
+            ?? health.Halt?.Message
+            ?? health.MissingCut?.Message
+            ?? health.AuthorityPause?.Message
+            ?? health.UpgradeNeeded?.Message
+            ?? (health.StoringFor >= _host.Options.StuckAfter ? "A write to its log does not end." : null)
+            ?? (_projections.Count > 0 ? _log.Obstacle : null)
+            ?? _members.Problem;
     }
 }

@@ -40,6 +40,10 @@ internal interface IRoomRouter<TState>
     /// <summary>Opens a room until its work is done.</summary>
     Task WakeAsync(string room, CancellationToken cancellationToken);
 
+    Task RetryAsync(string room, CancellationToken cancellationToken);
+
+    Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken);
+
     /// <summary>Ends the connections of a key that is marked as removed, and tells the open rooms.</summary>
     Task RemoveDeviceAsync(PeerId person, PeerId key);
 

@@ -55,6 +55,19 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     public async Task WakeAsync(string room, CancellationToken cancellationToken) =>
         (await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false)).Dispose();
 
+    public async Task RetryAsync(string room, CancellationToken cancellationToken)
+    {
+        rooms.EndPause(room);
+        using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);
+        use.Room.Retry();
+    }
+
+    public async Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken)
+    {
+        using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);
+        return await use.Room.SkipAsync(key).ConfigureAwait(false);
+    }
+
     public Task RemoveDeviceAsync(PeerId person, PeerId key)
     {
         var leaving = sessions.Of(person).Where(session => session.Key == key).Select(static session => session.EndAsync());

@@ -24,7 +24,7 @@ internal interface IOpenRooms
 [SuppressMessage("Design", "CA1001", Justification = "A source of cancellation without a timer holds nothing to release.")]
 internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState> sessions) : IOpenRooms
 {
-    private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1), LastRetry = TimeSpan.FromMinutes(5);
+    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5));
 
     // How much longer an idle room stays open if it has unfinished work.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
@@ -33,7 +33,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     private readonly Dictionary<string, Slot> _slots = [];
 
     // The rooms that have failed to open or while they were open, until they have closed well.
-    private readonly Dictionary<string, (Exception Cause, long At, TimeSpan Pause)> _failures = [];
+    private readonly Dictionary<string, (Exception Cause, long At, TimeSpan Pause, DateTimeOffset Since)> _failures = [];
     private readonly CancellationTokenSource _stop = new();
 
     public int Count
@@ -45,19 +45,31 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     }
 
     /// <summary>The rooms that are open now. They may close at any time.</summary>
-    public List<HostedRoom<TState>> List()
-    {
-        lock (_gate)
-            return [.. _slots.Values.Where(static slot => slot is { Closing: null, Room: not null }).Select(static slot => slot.Room!)];
-    }
-
-    /// <summary>The rooms that have failed and are not open.</summary>
-    public List<(string Room, Exception Cause)> ListFailures()
+    public List<HostedRoom<TState>> List(bool includesClosing = false)
     {
         lock (_gate)
         {
-            var closed = _failures.Where(failure => _slots.GetValueOrDefault(failure.Key)?.Room is null);
-            return [.. closed.Select(static failure => (failure.Key, failure.Value.Cause))];
+            var slots = _slots.Values.Where(slot => slot.Room is not null && (includesClosing || slot.Closing is null));
+            return [.. slots.Select(static slot => slot.Room!)];
+        }
+    }
+
+    /// <summary>The rooms that have failed and are not open.</summary>
+    public List<(string Room, Exception Cause, DateTimeOffset Since)> ListFailures()
+    {
+        lock (_gate)
+        {
+            var closed = _failures.Where(failure => _slots.GetValueOrDefault(failure.Key) is not { Room: not null, HasFailed: false });
+            return [.. closed.Select(static failure => (failure.Key, failure.Value.Cause, failure.Value.Since))];
+        }
+    }
+
+    /// <summary>Lets a room that has failed be opened again at once.</summary>
+    public void EndPause(string name)
+    {
+        lock (_gate)
+        {
+            if (_failures.TryGetValue(name, out var failure)) _failures[name] = failure with { Pause = TimeSpan.Zero };
         }
     }
 
@@ -124,7 +136,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         {
             foreach (var slot in _slots.Values.Where(static slot => slot.IsIdle))
             {
-                var overdue = host.Time.GetElapsedTime(slot.UsedAt) - (slot.WasVisited ? host.Settings.IdleTimeout : TimeSpan.Zero);
+                var overdue = host.Time.GetElapsedTime(slot.UsedAt) - (slot.WasVisited ? host.Options.IdleTimeout : TimeSpan.Zero);
                 if (overdue >= Patience || (overdue >= TimeSpan.Zero && slot.Room!.IsDone)) Close(slot);
             }
         }
@@ -160,7 +172,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             {
                 if (_failures.TryGetValue(name, out var failure) && host.Time.GetElapsedTime(failure.At) < failure.Pause)
                     throw new IOException($"The room '{name}' has failed a moment ago: {failure.Cause.Message}", failure.Cause);
-                if (_slots.Count >= host.Settings.MaxOpen) return (null, MakeRoom());
+                if (_slots.Count >= host.Options.MaxOpenRooms) return (null, MakeRoom());
                 _slots.Add(name, slot = new Slot(name));
                 slot.Opening = Task.Run(() => OpenAsync(slot));
             }
@@ -215,8 +227,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             // A room that has worked for a while since its last failure begins with the shortest pause again.
             var isRepeated = _failures.TryGetValue(slot.Name, out var before)
                 && (slot.Room is null || host.Time.GetElapsedTime(before.At) < before.Pause + Patience);
-            var pause = isRepeated ? before.Pause * 2 : FirstRetry;
-            _failures[slot.Name] = (cause, host.Time.GetTimestamp(), pause < LastRetry ? pause : LastRetry);
+            var pause = Retries.After(isRepeated ? before.Pause : TimeSpan.Zero);
+            _failures[slot.Name] = (cause, host.Time.GetTimestamp(), pause, isRepeated ? before.Since : host.Time.GetUtcNow());
             slot.HasFailed = true;
             Close(slot);
         }

@@ -23,6 +23,14 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     // One change at a time, so that an older answer never overwrites a newer one.
     private readonly SemaphoreSlim _turn = new(1);
 
+    // The keys whose updates wait for a check, each with the time since when.
+    private readonly ConcurrentDictionary<PeerId, long> _waiting = [];
+
+    /// <summary>Says that updates have waited too long for a check, if they have.</summary>
+    public string? Problem => _waiting.Any(key => host.Time.GetElapsedTime(key.Value) >= host.Options.StuckAfter)
+        ? "Updates wait for their verdicts, because Authorize fails or does not return."
+        : null;
+
     /// <summary>Whether the room has an authority. Set it before the first check.</summary>
     public bool IsAuthority { get; set; }
 
@@ -46,7 +54,9 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         {
             try
             {
+                _waiting.TryAdd(key, host.Time.GetTimestamp());
                 await UpdateAsync(store, key, known: null, stop).ConfigureAwait(false);
+                _waiting.TryRemove(key, out _);
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {

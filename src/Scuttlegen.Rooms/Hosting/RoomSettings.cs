@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Security.Claims;
+using Scuttlegen.Hosting;
 using Scuttlegen.Runtime;
 using Scuttlegen.Storage;
 
@@ -22,26 +23,25 @@ internal sealed record RoomSettings<TState>(
 
     public Func<ClaimsPrincipal, string, IServiceProvider, Task<RoomAccess?>>? Authorize { get; set; }
 
-    public List<(string Name, Type Action, Func<EffectCall<TState>, Task> Handle)> Effects { get; } = [];
+    public List<(string Name, Type Action, Func<string, EffectCall<TState>, IServiceProvider, Task> Handle)> Effects { get; } = [];
 
     public List<(string Build, Func<string, IRoomProjection<TState>> Create)> Projections { get; } = [];
 
     /// <summary>Creates the storage of attachments, if the host keeps any.</summary>
     public Func<IKeyValueStorage>? CreateFileStorage { get; set; }
 
-    public FileLimits FileLimits { get; set; } = new();
-
-    public int MaxOpen { get; set; } = 1000;
-
-    public TimeSpan IdleTimeout { get; set; } = TimeSpan.FromMinutes(1);
+    public RoomHostOptions Options { get; set; } = new();
 
     /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
     public bool HasOwner => _access is not null;
 
-    /// <summary>Changes with the projections, and with the code that computes the state; empty if there are no projections.</summary>
-    public string ProjectionBuild => Projections.Count == 0
-        ? ""
-        : $"{typeof(TState).Module.ModuleVersionId} {string.Join(' ', Projections.Select(static projection => projection.Build))}";
+    /// <summary>Changes if closed rooms may have new work: with the names of the effects, and with the code behind projections.</summary>
+    public string ConsumerBuild => string.Join(' ', (IEnumerable<string>)
+    [
+        .. Projections.Take(1).Select(static _ => $"{typeof(TState).Module.ModuleVersionId}"),
+        .. Projections.Select(static projection => projection.Build),
+        .. Effects.Select(static effect => Uri.EscapeDataString(effect.Name)).Order(StringComparer.Ordinal),
+    ]);
 
     /// <summary>Returns the slice of a state that says who may write. Needs <see cref="HasOwner"/>.</summary>
     public AccessControl AccessIn(TState state) => (AccessControl)_access!.GetValue(state)!;

@@ -42,9 +42,25 @@ internal static partial class RoomsLog
     [LoggerMessage(4112, LogLevel.Warning, "Frames for the instance {Instance} were lost. Their devices connect again.")]
     public static partial void FramesNotRelayed(this ILogger logger, Exception exception, string instance);
 
+    [LoggerMessage(4113, LogLevel.Error, "{Mistake}")]
+    public static partial void Mistake(this ILogger logger, string mistake);
+
+    [LoggerMessage(
+        4114,
+        LogLevel.Warning,
+        "The effect '{Effect}' does not get the old action '{Action}' through its upcast, because the effect '{Other}' handles it. "
+        + "Remove that one if it only stands in for the upcast.")]
+    public static partial void OldActionLeftOut(this ILogger logger, string effect, string action, string other);
+
+    [LoggerMessage(4115, LogLevel.Warning, "The stuck work of the room '{Room}' was not stored. It is tried again.")]
+    public static partial void BacklogNotStored(this ILogger logger, Exception exception, string room);
+
     [LoggerMessage(4120, LogLevel.Error, "Unused files were not deleted. It is tried again. The room, if any, is '{Room}'.")]
     public static partial void FilesNotCollected(this ILogger logger, Exception exception, string? room);
 
     [LoggerMessage(4121, LogLevel.Error, "A request for a file of the room '{Room}' has failed.")]
     public static partial void FileRequestFailed(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(4151, LogLevel.Error, "The projection '{Name}' has failed. It is tried again.")]
+    public static partial void TableNotWritten(this ILogger logger, Exception exception, string name);
 }

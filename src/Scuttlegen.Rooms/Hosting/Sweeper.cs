@@ -1,6 +1,6 @@
 namespace Scuttlegen.Rooms;
 
-/// <summary>Closes idle rooms, and opens those with unfinished work: after a crash, a removed device, or a changed projection.</summary>
+/// <summary>Closes idle rooms, and opens those with unfinished work: after a crash, a removed device, or a changed consumer.</summary>
 internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> rooms, IRoomRouter<TState> router)
 {
     private const int MostRoomsAtOnce = 32;
@@ -10,6 +10,10 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
 
     private readonly Dictionary<string, long> _sweptAt = [];
     private string _last = "";
+    private volatile WaitingRoom? _waiting;
+
+    /// <summary>The next room that waits to be opened, if any, and since when rooms have had to wait.</summary>
+    public WaitingRoom? Waiting => _waiting;
 
     /// <summary>Runs until it is stopped.</summary>
     public async Task RunAsync(CancellationToken stop)
@@ -38,13 +42,17 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
         }
 
         // All open rooms are due, so read far enough to get past them.
-        var limit = rooms.Count + _sweptAt.Count + MostRoomsAtOnce;
+        var limit = rooms.Count + _sweptAt.Count + MostRoomsAtOnce + 1;
         var others = await router.FindOtherInstancesAsync(stop).ConfigureAwait(false);
         var due = (await host.Rooms.FindDueAsync(_last, limit, others).ConfigureAwait(false))
             .Where(room => !rooms.Contains(room.Name) && (room.IsAbandoned || !_sweptAt.ContainsKey(room.Name)))
-            .Select(static room => room.Name);
-        var chosen = due.Take(Math.Min(MostRoomsAtOnce, host.Settings.MaxOpen - rooms.Count)).ToList();
-        _last = chosen.LastOrDefault("");
+            .Select(static room => room.Name)
+            .ToList();
+        var chosen = due.Take(Math.Min(MostRoomsAtOnce, host.Options.MaxOpenRooms - rooms.Count)).ToList();
+        _waiting = due.Count == 0 ? null : new WaitingRoom(due[0], _waiting?.Since ?? host.Time.GetUtcNow());
+
+        // A full host keeps its place in the list, or the last rooms might never get their turn.
+        _last = due.Count == 0 ? "" : chosen.LastOrDefault(_last);
         foreach (var name in chosen)
         {
             // A room that fails to open is logged and listed where it opens.
@@ -52,5 +60,9 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
             await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (opening.IsCompletedSuccessfully) _sweptAt[name] = host.Time.GetTimestamp();
         }
+
+        if (chosen.Count == due.Count) _waiting = null;
     }
+
+    internal sealed record WaitingRoom(string Room, DateTimeOffset Since);
 }

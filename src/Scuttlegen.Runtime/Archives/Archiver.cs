@@ -240,7 +240,7 @@ internal sealed partial class Archiver : IStoreService
     private void Failed(ArchiveException failure)
     {
         _lookDue = Now + _retryDelay;
-        _retryDelay = _retryDelay * 2 < LongestRetry ? _retryDelay * 2 : LongestRetry;
+        _retryDelay = new Backoff(FirstRetry, LongestRetry).After(_retryDelay);
         if (_problemsTold.Add(failure.Problem)) _store.Tell(new ArchiveFailed(failure.Problem, failure.Message));
         _failure = new Failure(failure, _rounds);
         Signal();

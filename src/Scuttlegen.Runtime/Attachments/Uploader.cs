@@ -237,7 +237,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             var refusal = failure as AttachmentUnavailableException ?? new(AttachmentUnavailableReason.Damaged, failure.Message);
             var isRefused = refusal.Reason != AttachmentUnavailableReason.Offline;
             if (isRefused && AttemptAt(file).Refusal is null) logger.UploadRefused(file, refusal.Message);
-            var pause = TimeSpan.FromTicks(Math.Clamp(2 * AttemptAt(file).Pause.Ticks, ShortestPause.Ticks, LongestPause.Ticks));
+            var pause = new Backoff(ShortestPause, LongestPause).After(AttemptAt(file).Pause);
             Note(file, attempt => attempt with
             {
                 Pause = pause,

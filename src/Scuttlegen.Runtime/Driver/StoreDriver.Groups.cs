@@ -10,13 +10,13 @@ internal sealed partial class StoreDriver<TState>
     public Stamp Dispatch(Func<TState, IEnumerable<IGossipAction>> prepare) =>
         Dispatch(ActionGroup.KindIndex, state => JoinSynchronous(prepare(state)));
 
-    public ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, CancellationToken cancellationToken)
-    {
-        var group = _kinds.Join(actions);
-        return _kinds.FindKindSignedAsynchronously(group) is null
+    public ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, CancellationToken cancellationToken) =>
+        DispatchJoinedAsync(_kinds.Join(actions), cancellationToken);
+
+    public ValueTask<Stamp> DispatchJoinedAsync(ActionGroup group, CancellationToken cancellationToken) =>
+        _kinds.FindKindSignedAsynchronously(group) is null
             ? DispatchAsync(ActionGroup.KindIndex, _ => group, cancellationToken)
             : DispatchSignedAsync(ActionGroup.KindIndex, group, cancellationToken);
-    }
 
     public ValueTask<Stamp> DispatchAsync(Func<TState, IEnumerable<IGossipAction>> prepare, CancellationToken cancellationToken) =>
         DispatchAsync(ActionGroup.KindIndex, state => JoinSynchronous(prepare(state)), cancellationToken);
@@ -46,6 +46,6 @@ internal sealed partial class StoreDriver<TState>
             parts[i] = parts[i] with { Action = (IGossipAction)signed };
         }
 
-        return new ActionGroup(parts.MoveToImmutable());
+        return new ActionGroup(parts.MoveToImmutable()) { Answer = group.Answer };
     }
 }

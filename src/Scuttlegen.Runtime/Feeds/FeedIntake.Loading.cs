@@ -50,10 +50,7 @@ internal sealed partial class FeedIntake
     }
 
     /// <summary>Counts the unknown kinds of a batch that <see cref="TryResume"/> has left in the storage.</summary>
-    public void NoteKinds(Source source, Batch batch)
-    {
-        if (source.Peer != Self.Peer) _quotas.NoteAdmitted(source, batch, now: null);
-    }
+    public void NoteKinds(Source source, Batch batch) => _quotas.NoteAdmitted(source, batch, now: null);
 
     /// <summary>
     /// Loads a stored fork proof. Load all proofs before the first batch (<see cref="Load"/>), so that it is known where the frozen feeds

@@ -286,7 +286,9 @@ internal sealed partial class FeedIntake
         {
             var feed = _feeds.GetOrAdd(source);
             Changes.Add(new FeedChange(feed, batch.Batch.Header.LastSequence, batch.Batch, batch.After.Prefix, Removed: []));
-            if (source.Peer != Self.Peer) _quotas.NoteAdmitted(source, batch.Batch, isStored ? null : _now);
+
+            // This peer's own key has no quotas. But a later build may have used it for kinds that this one does not know.
+            _quotas.NoteAdmitted(source, batch.Batch, isStored || source.Peer == Self.Peer ? null : _now);
         }
 
         if (outcome == BatchOutcome.Evidence) NoteCutOff(source);

@@ -31,6 +31,9 @@ public abstract class ReplayTable<TState>
     /// </summary>
     public virtual ImmutableArray<Type> ActionTypes => [];
 
+    /// <summary>The upcasts that the store calls. Only a store with an authority lists them, for its effects.</summary>
+    public virtual ImmutableArray<ActionUpcast> Upcasts => [];
+
     /// <summary>
     /// Lists the kinds whose reducers or guards depend on the version of the application that wrote the update. Each item is a kind with a
     /// range of versions; the items are in the order of the kinds. Each item has a kind index of its own, and these indices follow those of

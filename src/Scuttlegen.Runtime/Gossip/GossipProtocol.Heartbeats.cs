@@ -65,7 +65,7 @@ internal sealed partial class GossipProtocol
         {
             KeepsHistory = _context.Options.KeepsHistory,
             Intervals = (uint)intervals,
-            AskedIntervals = _context.Options.Host is null ? null : (uint)Members.IntervalsToAsk,
+            AskedIntervals = _context.Options.Hosting is null ? null : (uint)Members.IntervalsToAsk,
         };
         foreach (var module in _context.Modules) heartbeat = module.AddTo(heartbeat);
         Send(null, heartbeat.ToFrame(_store, Self));

@@ -30,6 +30,9 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
 
     internal KindFacts Facts { get; }
 
+    /// <summary>The extension <c>answer</c> for the batch of this update, if an effect dispatches it.</summary>
+    internal byte[]? Answer { get; init; }
+
     /// <summary>The action with this index, in the order in which they were given to <c>Dispatch</c>.</summary>
     /// <exception cref="IndexOutOfRangeException">There is no such action.</exception>
     public IGossipAction this[int index] => Parts[index].Action;

@@ -7,7 +7,7 @@ internal static class GroupReplay
 {
     /// <summary>
     /// Folds the actions of one update into the state, one after the other. If a guard refuses one of them or a reducer throws, the state
-    /// stays as it was. <paramref name="threw"/> is told of the exception.
+    /// stays as it was. <paramref name="threw"/> is told of the exception. <paramref name="afterEach"/> gets the state after each action.
     /// </summary>
     /// <returns>Whether to go on: <see langword="false"/> if <paramref name="threw"/> returned <see langword="false"/>.</returns>
     public static bool Fold<TState>(
@@ -16,7 +16,8 @@ internal static class GroupReplay
         ref TState state,
         ReplayContext context,
         ReducerThrewHandler? threw,
-        ulong slices)
+        ulong slices,
+        TState[]? afterEach = null)
     {
         var group = (ActionGroup)entry.Action!;
 
@@ -41,6 +42,7 @@ internal static class GroupReplay
                 // actions read or write.
                 var position = 0;
                 table.Replay(new ReadOnlySpan<LogEntry>(in part), ref position, ref current, context);
+                afterEach?[i] = current;
             }
 
             state = current;

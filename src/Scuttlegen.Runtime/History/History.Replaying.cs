@@ -34,6 +34,18 @@ public sealed partial class History<TState>
         return state;
     }
 
+    /// <summary>The state after each action of a group. If the group changes nothing, all of them are the state before it.</summary>
+    internal TState[] StatesInGroup(TState before, int position)
+    {
+        ref readonly var entry = ref EntryAt(position);
+        var states = Enumerable.Repeat(before, ((ActionGroup)entry.Action!).Count).ToArray();
+        var context = NewContext();
+        context.Position = position;
+        var isApplied = GroupReplay.Fold(_table, in entry, ref before, context, static (in _, _) => false, ulong.MaxValue, states);
+        if (!isApplied) Array.Fill(states, before);
+        return states;
+    }
+
     /// <summary>The positions of the local actions, which other peers do not have, in ascending order.</summary>
     internal List<int> FindLocalActions()
     {

@@ -1,6 +1,6 @@
 using Scuttlegen.Wire;
 
-namespace Scuttlegen;
+namespace Scuttlegen.Hosting;
 
 /// <summary>How far an effect has come in the confirmed order. It is stored as the CBOR array <c>[first, position, hash]</c>.</summary>
 /// <param name="First">The position at which the effect was registered. It never handles earlier updates.</param>
@@ -8,6 +8,9 @@ namespace Scuttlegen;
 /// <param name="Hash">The confirmation that holds the last of them. After a restore, a position may belong to another chain.</param>
 internal readonly record struct EffectCursor(ulong First, ulong Position, UInt128 Hash)
 {
+    /// <summary>The position of the first update that the effect still needs.</summary>
+    public ulong Next => Math.Max(First, Position);
+
     /// <exception cref="WireFormatException">The bytes are malformed.</exception>
     public static EffectCursor Read(ReadOnlySpan<byte> bytes)
     {

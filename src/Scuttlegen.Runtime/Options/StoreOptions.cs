@@ -57,8 +57,11 @@ public sealed record StoreOptions
     /// </summary>
     public bool IsAuthority { get; init; }
 
-    /// <summary>The <c>StoreHost</c> of the store's state, if a server has opened the store as one of its rooms.</summary>
-    internal object? Host { get; init; }
+    /// <summary>Set if a server opens the store as one of its rooms, or for its projections.</summary>
+    internal Hosting.StoreHosting? Hosting { get; init; }
+
+    /// <summary>Set only by a simulation, so that pauses and new incarnations follow from its seed.</summary>
+    internal Random? Random { get; init; }
 
     /// <summary>
     /// A display name, which other peers see. It proves nothing, because any peer can take any name. At most 64 characters; default

@@ -20,6 +20,8 @@ internal sealed class ConfirmationChain(ChainEnd start)
     // The confirmations that were added since the last call of Extend.
     private readonly HashSet<Confirmation> _added = [];
 
+    public ChainEnd Start => _start;
+
     public ChainEnd End { get; private set; } = start;
 
     /// <summary>The latest confirmations of the chain, in order; <see langword="null"/> if the chain keeps none.</summary>

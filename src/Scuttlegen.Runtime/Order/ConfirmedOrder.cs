@@ -63,19 +63,23 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     /// <summary>Whether a host lets the authority decide the updates of an author now; <see langword="null"/> without a host.</summary>
     public Func<PeerId, bool>? MayConfirm { get; set; }
 
-    /// <summary>
-    /// The first position that effects still need; <see langword="null"/> if there are no effects. Cuts and saved states end there at the
-    /// latest, and the chain keeps the later confirmations.
-    /// </summary>
-    public ulong? KeepFrom
+    /// <summary>The positions that effects have reached, each with the hash of its confirmation. They may be on another chain.</summary>
+    public ImmutableArray<(UInt128 Hash, ulong Position)> Leased
     {
         get;
         set
         {
             field = value;
-            Chain.Kept?.RemoveAll(confirmation => confirmation.End.Position <= value);
+            var first = KeepFrom;
+            Chain.Kept?.RemoveAll(confirmation => confirmation.End.Position <= first);
         }
-    }
+    } = [];
+
+    /// <summary>
+    /// The first position that effects still need; <see langword="null"/> if there are no effects. Cuts and saved states end there at the
+    /// latest, and the chain keeps the later confirmations.
+    /// </summary>
+    public ulong? KeepFrom => Leased.IsEmpty ? null : Leased.Min(lease => Chain.FindShared(lease.Hash, lease.Position));
 
     /// <summary>Whether effects still need some of the decided updates.</summary>
     public bool AreEffectsBehind => KeepFrom < Chain.End.Position;
@@ -138,6 +142,15 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     public void KeysAdded()
     {
         if (_reader.Locked.Count > 0 || _timeline.Decoder.Locked.Count > 0) Rebuild();
+    }
+
+    /// <summary>Whether a saved state hides no update from an effect. A build without that effect may have saved it.</summary>
+    public bool MayResume(SavedState<TState> saved)
+    {
+        if (Leased.IsEmpty) return true;
+        var reader = new CborReader(saved.Order);
+        var end = CoveredOrder.Read(ref reader).End;
+        return Leased.All(lease => lease.Position >= end.Position);
     }
 
     public void Resume(SavedState<TState> saved) => _saved = new SavedOrder<TState>(saved, _start, _feeds, _timeline, IsAuthority);
@@ -263,7 +276,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
 
     private (ConfirmationChain, DecidedUpdates, PendingUpdates<TState>, ConfirmationReader) CreateReaders(ChainEnd start)
     {
-        var chain = new ConfirmationChain(start) { Kept = KeepFrom is null ? null : [] };
+        var chain = new ConfirmationChain(start) { Kept = Leased.IsEmpty ? null : [] };
         var decided = new DecidedUpdates(source => _feeds.TryGet(source, out var feed) ? feed.Covered : null);
         var reader = new ConfirmationReader(chain, _context.Encryption) { Malformed = ReportMalformed };
         var pending = new PendingUpdates<TState>(_feeds, _context.Encryption, _timeline.Decoder, decided, _names, Waits)

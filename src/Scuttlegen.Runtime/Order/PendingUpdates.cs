@@ -53,6 +53,12 @@ internal sealed class PendingUpdates<TState>(
     public bool KeepTheirIds =>
         _reissues == 0 && _ready.All(feed => feed.Value.Peek().Entry.Sequence > decided.LastSequenceOf(feed.Key.Source));
 
+    /// <summary>Whether an author has an undecided update with this logical time, or with an earlier one.</summary>
+    public bool Has(PeerId author, ulong time) => _ready.Keys.Concat(_unfinished).Any(feed =>
+        feed.Source.Peer == author
+        && (_ready.GetValueOrDefault(feed) ?? CursorOf(feed).Waiting).TryPeek(out var first)
+        && first.Entry.Time <= time);
+
     /// <summary>Notes that a feed has grown.</summary>
     public void Note(Feed feed) => _unfinished.Add(feed);
 

@@ -120,6 +120,14 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
         (LastTime, AddedCount) = (time, AddedCount + 1);
     }
 
+    /// <summary>Adds an update that an effect has dispatched, in a batch of its own with the extension <c>answer</c>.</summary>
+    public void AddAnswer(string kind, ulong time, long wallClock, ReadOnlySpan<byte> payload, byte[] answer)
+    {
+        Seal();
+        Add(kind, time, wallClock, payload);
+        Seal(answer);
+    }
+
     /// <summary>Adds an update that the runtime writes, in a batch of its own.</summary>
     public void AddAlone(string kind, ulong time, long wallClock, ReadOnlySpan<byte> payload)
     {
@@ -239,10 +247,10 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
     }
 
     /// <summary>Finishes the current batch, if it holds any updates.</summary>
-    private void Seal()
+    private void Seal(byte[]? answer = null)
     {
         if (_builder.IsEmpty) return;
-        var batch = _builder.Seal(_lastSealed + 1, _builder.MayNameSeen ? TakeSeen!() : null);
+        var batch = _builder.Seal(_lastSealed + 1, _builder.MayNameSeen ? TakeSeen!() : null, answer);
         _sealed.Add(batch);
         _batchBytes += batch.Length;
         _lastSealed = batch.Header.LastSequence;

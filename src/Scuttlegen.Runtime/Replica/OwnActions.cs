@@ -24,6 +24,7 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
     public Stamp Dispatch(int kind, object action, long wallClock)
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
+        var answer = (action as ActionGroup)?.Answer;
         Unwrap(ref kind, ref action);
         var entry = ToEntry(kind, action, wallClock, out var payload);
 
@@ -49,7 +50,8 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
         }
         else
         {
-            own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
+            if (answer is null) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
+            else own.Outbox.AddAnswer(table.NameOf(kind), time, entry.WallClock, payload, answer);
 
             // If verifiers read the earlier updates of a feed, keep this update for them: they need it to judge the later ones.
             if (timeline.Decoder.HasFeedReadingVerifiers) timeline.Decoder.NoteOwn(in entry, own.Source);

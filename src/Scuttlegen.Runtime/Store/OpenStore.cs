@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Attachments;
+using Scuttlegen.Hosting;
 using Scuttlegen.Storage;
 using Scuttlegen.Sync;
 
@@ -57,7 +58,7 @@ public sealed class OpenStore<TState>
         var options = Configure(table, configure);
         var storage = options.CreateStorage();
         var ofStore = options.LoggerFactory.CreateLogger($"Scuttlegen.{table.StoreName}");
-        var logger = new CarefulLogger(options.Host is null ? ofStore : new RoomLogger(ofStore, options.Room));
+        var logger = new CarefulLogger(options.Hosting is null ? ofStore : new RoomLogger(ofStore, options.Room));
         ITransport? transport = null;
         ISigner? signer = null;
         SharedCipher? cipher = null;
@@ -74,8 +75,8 @@ public sealed class OpenStore<TState>
             if (signer is not null) self = await IdentifyAsync(storage, self, signer.Peer, cancellationToken).ConfigureAwait(false);
             cipher = options.RoomCipherFactory?.Invoke(options) is { } room ? new SharedCipher(room) : null;
             var replica = CreateReplica(table, store, self, options, signer, cipher);
-            var host = (StoreHost<TState>?)options.Host;
-            host?.Prepare(replica);
+            var hosting = StoreHosting<TState>.Of(options);
+            var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
             var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryAddTo(replica, storage, logger);
             if (saver is not null) await saver.ResumeAsync(cancellationToken).ConfigureAwait(false);
             await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
@@ -100,13 +101,13 @@ public sealed class OpenStore<TState>
                 StoreType = typeof(Store<TState>),
             };
 
-            if (host is not null) await host.LoadAsync(driver, storage, logger, cancellationToken).ConfigureAwait(false);
+            var sync = new StoreSync<TState>(driver, tracker);
+            if (hosting is not null) await hosting.BeginAsync(driver, sync, leases!, logger).ConfigureAwait(false);
             replica.Authority?.Pause.Report();
 
             // In a browser, pause before and after starting the driver, to keep the page responsive. Code that runs for the first time is
             // slow there, and the caller is about to draw the state.
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
-            var sync = new StoreSync<TState>(driver, tracker);
             var presence = new StorePresence<TState>(driver, PresenceModule.AddTo(replica));
             var attachments = new StoreAttachments<TState>(driver, sync, storage, logger);
             await driver.StartAsync(StartServices(driver, sync, transport, logger).Prepend(attachments), cancellationToken)
@@ -173,7 +174,7 @@ public sealed class OpenStore<TState>
                 ?? throw new ArgumentException("The function that configures the store returned null.", nameof(configure));
         }
 
-        if (options.Host is not null) options = options with { IsAuthority = table.HasAuthority };
+        if (options.Hosting is not null) options = options with { IsAuthority = table.HasAuthority };
         options.Validate();
         return table.TakesGenesis && options.Genesis is null ? throw new GenesisMissingException(table.StoreName) : options;
     }
@@ -185,7 +186,8 @@ public sealed class OpenStore<TState>
             store,
             self,
             options,
-            new Random(RandomNumberGenerator.GetInt32(int.MaxValue)),
+            options.Random ?? new Random(RandomNumberGenerator.GetInt32(int.MaxValue)),
+            newIncarnation: options.Random is { } seeded ? () => (ulong)seeded.NextInt64() : null,
             signer: signer,
             secret: RandomNumberGenerator.GetBytes(32),
             cipher: cipher,
@@ -321,7 +323,7 @@ public sealed class OpenStore<TState>
 
         var reported = 0.0;
         using var shares = replica.FinishLoading().GetEnumerator();
-        if (options.Host is not null)
+        if (options.Hosting is not null)
         {
             await FoldingTurns.OfProcess.RunAsync(Step, options.TimeProvider, logger, cancellationToken).ConfigureAwait(false);
             return;

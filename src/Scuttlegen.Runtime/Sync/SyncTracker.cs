@@ -201,7 +201,7 @@ internal sealed class SyncTracker<TState> : Module
         var hasCaughtUp = Contact.Update();
         Verdicts?.Update(Contact.IsReached || IsAuthority);
         if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))
-            _hasSynced = (FindNeedOfUpgrade() ?? FindObstacle()) is null;
+            _hasSynced = (FindNeedOfUpgrade(_replica) ?? FindObstacle()) is null;
     }
 
     private (SyncPhase Phase, string Detail) ChoosePhase(StoreHealth health, bool isOpen)
@@ -210,7 +210,7 @@ internal sealed class SyncTracker<TState> : Module
         if (disconnection?.Refusal == ConnectionRefusal.Forbidden) return (SyncPhase.LockedOut, disconnection.Reason);
         if (_replica.Table.IsRevokedIn(State, _replica.Self.Peer)) return (SyncPhase.LockedOut, "This key's role was taken away.");
         if (disconnection?.Refusal == ConnectionRefusal.Unauthenticated) return (SyncPhase.SignedOut, disconnection.Reason);
-        if (FindNeedOfUpgrade() is { } need) return (SyncPhase.UpgradeRequired, need);
+        if (FindNeedOfUpgrade(_replica) is { } need) return (SyncPhase.UpgradeRequired, need);
         if (!isOpen) return (SyncPhase.Offline, health.Fault?.Message ?? "The store is closed.");
         if (!CanSync) return (SyncPhase.Offline, "The store has no transport that reaches other devices.");
         if (!Contact.IsReached && !IsAuthority) return (SyncPhase.Offline, disconnection?.Reason ?? "No peer with another key answers.");
@@ -224,12 +224,13 @@ internal sealed class SyncTracker<TState> : Module
     }
 
     /// <summary>Says why this build is too old. Only owners and writers can cause that, or anybody could show it on all screens.</summary>
-    private string? FindNeedOfUpgrade()
+    public static string? FindNeedOfUpgrade(Replica<TState> replica)
     {
-        if (_replica.AddTo(new StoreHealth()).UpgradeNeeded is { MinimumVersion: not null } required) return required.Reason;
-        if (_replica.Cuts.Unreadable?.Upgrade is { } snapshot) return snapshot.Message;
-        if (_replica.Order is { } order) return order.Shown.Unreadable?.Reason;
-        return _replica.Parts.Intake.UnknownKinds.FirstOrDefault(unknown => MayWrite(unknown.Source)).Kind is { } kind
+        if (replica.AddTo(new StoreHealth()).UpgradeNeeded is { MinimumVersion: not null } required) return required.Reason;
+        if (replica.Cuts.Unreadable?.Upgrade is { } snapshot) return snapshot.Message;
+        if (replica.Order is { } order) return order.Shown.Unreadable?.Reason;
+        var unknown = replica.Parts.Intake.UnknownKinds;
+        return unknown.FirstOrDefault(used => replica.Table.MayWriteIn(replica.State, used.Source.Peer)).Kind is { } kind
             ? $"A writer has used the kind '{kind}', which this version of the application does not know."
             : null;
     }

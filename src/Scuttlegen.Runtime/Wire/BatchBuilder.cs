@@ -120,7 +120,8 @@ internal sealed class BatchBuilder(bool isToBeEncrypted = false)
     /// <summary>Returns a batch with the collected updates, and begins an empty one.</summary>
     /// <param name="firstSequence">The sequence of the first update.</param>
     /// <param name="seen">The value of the extension <see cref="SeenUpdates"/>, if <see cref="MayNameSeen"/> is set.</param>
-    public Batch Seal(ulong firstSequence, byte[]? seen = null)
+    /// <param name="answer">The value of the extension <c>answer</c>. Only a batch with one update has room for it.</param>
+    public Batch Seal(ulong firstSequence, byte[]? seen = null, byte[]? answer = null)
     {
         var header = new BatchHeader(
             firstSequence,
@@ -136,8 +137,10 @@ internal sealed class BatchBuilder(bool isToBeEncrypted = false)
             Version: Version)
         {
             Seen = seen,
+            Answer = answer,
         };
         var size = BatchHeader.MaxSize(_kindBytes, Origin is not null, Place is not null, Cut is not null, Version);
+        if (answer is not null) size += FieldSize.Small + FieldSize.StringHead + answer.Length;
         var writer = new CborWriter(new byte[size + (seen is null ? 0 : SeenUpdates.MaxExtensionBytes)]);
         header.Write(ref writer);
         var batch = Batch.Create(header, writer.Written, _body.AsSpan(0, _length));

@@ -57,6 +57,9 @@ internal sealed record BatchHeader(
     private const ulong CutExtensionNumber = 5;
     private const int MaxCutBytes = FieldSize.Small + FieldSize.UInt64;
 
+    // It is even, so peers that do not know the extension keep it and ignore it.
+    private const ulong AnswerExtensionNumber = 6;
+
     /// <summary>
     /// The latest wall-clock time that is allowed, in milliseconds since the Unix epoch: the end of the year 9999, as for
     /// <see cref="DateTimeOffset"/>.
@@ -65,6 +68,9 @@ internal sealed record BatchHeader(
 
     /// <summary>The value of the extension <see cref="SeenUpdates"/>; <see langword="null"/> if the batch lacks it.</summary>
     public byte[]? Seen { get; init; }
+
+    /// <summary>The value of the extension <c>answer</c>, which marks the update of an effect; <see langword="null"/> in others.</summary>
+    public byte[]? Answer { get; init; }
 
     /// <summary>The sequence of the last update.</summary>
     public ulong LastSequence => FirstSequence + (uint)Count - 1;
@@ -102,7 +108,8 @@ internal sealed record BatchHeader(
         var kindsOffset = reader.Position;
         var kinds = ReadKinds(ref reader, (int)count);
         var hasUnknownCriticalExtension = ReadExtensions(
-            ref reader, count, baseTime, out var origin, out var key, out var place, out var cut, out var version, out var seen);
+            ref reader, count, baseTime, out var origin, out var key, out var place, out var cut, out var version, out var seen,
+            out var answer);
         reader.EnsureEnd();
         if ((kinds.Length == 0) != (key is not null))
             throw Invalid(kindsOffset, "The list of kinds must be empty if the body is encrypted, and only then");
@@ -117,6 +124,7 @@ internal sealed record BatchHeader(
             firstSequence, (int)count, baseTime, span, wallClock, kinds, hasUnknownCriticalExtension, origin, key, place, cut, version)
         {
             Seen = seen,
+            Answer = answer,
         };
     }
 
@@ -210,7 +218,7 @@ internal sealed record BatchHeader(
         var hasVersion = Version != WriterVersion.Default;
         writer.WriteMapHeader(
             (Origin is null ? 0 : 1) + (hasVersion ? 1 : 0) + (Key is null ? 0 : 1) + (Seen is null ? 0 : 1) + (Cut is null ? 0 : 1)
-            + (Place is null ? 0 : 1));
+            + (Answer is null ? 0 : 1) + (Place is null ? 0 : 1));
         Origin?.Write(ref writer);
         if (hasVersion) WriterVersion.Write(ref writer, Version);
         Key?.Write(ref writer);
@@ -226,6 +234,12 @@ internal sealed record BatchHeader(
             writer.WriteHash64(cut);
         }
 
+        if (Answer is not null)
+        {
+            writer.WriteUInt64(AnswerExtensionNumber);
+            writer.WriteBytes(Answer);
+        }
+
         Place?.Write(ref writer);
     }
 
@@ -239,8 +253,10 @@ internal sealed record BatchHeader(
         out FormerPlace? place,
         out ulong? cut,
         out int version,
-        out byte[]? seen)
+        out byte[]? seen,
+        out byte[]? answer)
     {
+        answer = null;
         (origin, bodyKey, place, cut, version, seen) = (null, null, null, null, WriterVersion.Default, null);
         var count = reader.ReadMapHeader();
         var hasUnknownCriticalExtension = false;
@@ -259,6 +275,7 @@ internal sealed record BatchHeader(
             else if (number == CutExtensionNumber) cut = ReadCut(value, offset);
             else if (number == WriterVersion.ExtensionNumber) version = WriterVersion.Read(value);
             else if (number == SeenUpdates.ExtensionNumber) seen = value.ToArray();
+            else if (number == AnswerExtensionNumber) answer = value.ToArray();
             else if (number == FormerPlace.ExtensionNumber) place = ReadPlace(value, updates, baseTime, origin, offset);
             else hasUnknownCriticalExtension |= (number & 1) != 0;
         }

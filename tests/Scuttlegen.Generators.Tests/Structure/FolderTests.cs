@@ -51,7 +51,8 @@ public sealed class FolderTests
         ],
         ["Archives"] =
         [
-            "Cuts", "Driver", "Events", "Feeds", "Gossip", "Ids", "Modules", "Options", "Ports", "Replica", "SnapshotTransfer", "Wire",
+            "Cuts", "Driver", "Events", "Feeds", "Gossip", "Ids", "Jobs", "Modules", "Options", "Ports", "Replica", "SnapshotTransfer",
+            "Wire",
         ],
         ["Sync"] =
         [
@@ -59,9 +60,13 @@ public sealed class FolderTests
             "Modules", "Order", "Ports", "Replica", "Wire",
         ],
         ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
-        ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Options", "Ports", "Sync", "Wire"],
+        ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire"],
         ["HotReload"] = ["Driver"],
-        ["Hosting"] = ["Attachments", "Driver", "Events", "History", "Ids", "Options", "Order", "Ports", "Replica", "Wire"],
+        ["Hosting"] =
+        [
+            "Actions", "Attachments", "Driver", "Encryption", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Options", "Order",
+            "Ports", "Replica", "Sync", "Wire",
+        ],
         ["Store"] =
         [
             "Actions", "Archives", "Attachments", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload",

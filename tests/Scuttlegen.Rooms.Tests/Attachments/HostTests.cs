@@ -235,6 +235,23 @@ public sealed class HostTests : IAsyncDisposable
         await Waiting.UntilAsync(async () => await Record.ExceptionAsync(() => ann.AddAsync([1])) is null);
     }
 
+    [Theory]
+    [InlineData(100, 100_000, "A file may")]
+    [InlineData(100_000, 100, "The files of a user may")]
+    public async Task A_reader_on_the_host_can_tell_a_refused_file_from_a_late_one(long ofFile, long ofUser, string limit)
+    {
+        _configure = host => host.LimitAttachments(ofFile, ofUser);
+        await StartAsync();
+        var ann = await OpenAsync("ann-phone");
+        var photo = await ann.Attachments.AddAsync(new MemoryStream(Draw(200)), cancellationToken: Soon);
+        ann.Dispatch(new Attached(photo));
+        await Waiting.UntilAsync(() => ann.Sync.Status.FileRefusal is not null);
+        await using var forMail = await _company.Host.OpenAttachmentAsync(Room, photo, Soon);
+        var failure = await Assert.ThrowsAsync<AttachmentUnavailableException>(() => forMail.CopyToAsync(Stream.Null, Soon));
+        Assert.Equal(AttachmentUnavailableReason.Refused, failure.Reason);
+        Assert.Contains(limit, failure.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Nothing_is_deleted_while_an_effect_lags()
     {

@@ -156,6 +156,20 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Stuck_work_is_listed_retried_and_skipped_through_any_instance()
+    {
+        await StartAsync();
+        _isMailDown = true;
+        await _holder.Host.DispatchAsync(Room, new Found("unsent"), Soon);
+        await _other.HealthSaysAsync("'mail' fails");
+        var stuck = Assert.Single(await _other.Host.ListStuckAsync(Soon));
+        await _other.Host.RetryAsync(Room, Soon);
+        Assert.True(await _other.Host.SkipAsync(Room, stuck.Key!, Soon));
+        await _other.HealthSaysAsync("Healthy");
+        Assert.Equal(0, _other.Host.Rooms.Count);
+    }
+
+    [Fact]
     public async Task A_follower_hears_of_changes_on_another_instance_and_a_stopped_instance_leaves_its_work_to_it()
     {
         await StartAsync();
@@ -255,7 +269,7 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
 
     private Task Mail(Confirmed<Found, Site> found)
     {
-        if (_isMailDown) throw new IOException("The mail server is down.");
+        if (_isMailDown) throw new IOException("The mail server is down. It says: \0 \ud800");
         _mails.Enqueue(found.Action.Text);
         return Task.CompletedTask;
     }

@@ -96,7 +96,7 @@ public sealed class LogTests(PostgreSqlServer server) : IAsyncLifetime
     {
         var (old, next) = (new RoomList(_database, "1") { Instance = "old" }, new RoomList(_database, "2") { Instance = "next" });
         await old.AddAsync("harbour", Genesis.Create(Author.Peer), isDue: false);
-        await next.NoteProjectionsAsync();
+        await next.NoteBuildAsync();
         await CloseAsync(old, await old.BeginOpeningAsync("harbour"));
         Assert.Equal([("harbour", false)], await next.FindDueAsync("", 9));
         await CloseAsync(next, await next.BeginOpeningAsync("harbour"));

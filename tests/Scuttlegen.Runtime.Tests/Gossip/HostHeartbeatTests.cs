@@ -12,7 +12,7 @@ public sealed class HostHeartbeatTests
     public HostHeartbeatTests()
     {
         _lab = new Lab(1) { Tap = Note };
-        (_host, _device) = (_lab.Add(1, options: new StoreOptions { Host = this }), _lab.Add(2));
+        (_host, _device) = (_lab.Add(1, options: new StoreOptions { Hosting = new() }), _lab.Add(2));
         _host.Replica.ReachesEveryPeer = _device.Replica.ReachesEveryPeer = false;
         Run(10);
     }

@@ -1,0 +1,62 @@
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Knows what one open room has not done yet, and keeps its rows in the <see cref="BacklogList"/> up to date.</summary>
+/// <param name="host">The host.</param>
+/// <param name="room">The room.</param>
+/// <param name="consumers">Its effects and projections.</param>
+/// <param name="findProblem">Says what holds up the whole room, if anything does.</param>
+/// <param name="stored">Its rows when it was opened.</param>
+#pragma warning disable CA1001 // The semaphore never creates a wait handle.
+internal sealed class RoomProgress<TState>(
+    HostParts<TState> host, ListedRoom room, ConsumerRunner<TState> consumers, Func<string?> findProblem, List<Backlog> stored)
+#pragma warning restore CA1001
+{
+    /// <summary>Stands in place of a consumer for a problem of the whole room.</summary>
+    public const string WholeRoom = "room";
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private List<Backlog> _stored = stored;
+    private volatile Backlog? _problem = stored.Find(static backlog => backlog.Consumer == WholeRoom);
+
+    public List<Backlog> Find()
+    {
+        var since = _problem?.Since ?? host.Time.GetUtcNow();
+        var problem = _problem = findProblem() is { } text ? new Backlog(WholeRoom, since, text, HasFailed: true) : null;
+        return [.. consumers.FindBacklogs().Prepend(problem).OfType<Backlog>()];
+    }
+
+    /// <summary>Stores the stuck work every few seconds, for other instances and for the time after a crash.</summary>
+    public async Task RunAsync(CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(HostProgress<TState>.Interval, host.Time);
+        while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
+        {
+            try
+            {
+                await StoreAsync(host.IsStuck).ConfigureAwait(false);
+            }
+            catch (Exception failure) when (failure is IOException or System.Data.Common.DbException)
+            {
+                host.Logger.BacklogNotStored(failure, room.Name);
+            }
+        }
+    }
+
+    /// <summary>Stores some of the unfinished work, if that has changed.</summary>
+    public async Task StoreAsync(Predicate<Backlog> counts)
+    {
+        await _turn.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            var backlogs = Find().FindAll(counts);
+            if (!backlogs.SequenceEqual(_stored)) await host.Backlogs.ReplaceAsync(room, backlogs).ConfigureAwait(false);
+            _stored = backlogs;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+}

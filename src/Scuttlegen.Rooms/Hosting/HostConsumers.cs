@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Checks the application's effects at the start, and makes its effects and projections the consumers of each room.</summary>
+internal sealed class HostConsumers<TState>
+{
+    private static readonly TimeSpan LongestProjectionPause = TimeSpan.FromMinutes(1);
+
+    private readonly RoomSettings<TState> _settings;
+    private readonly IServiceProvider _services;
+    private readonly ILogger _logger;
+    private readonly ImmutableArray<EffectRoute> _routes;
+
+    // One for each projection, so that a database that hangs holds up no other.
+    private readonly List<SemaphoreSlim> _turns;
+
+    public HostConsumers(RoomSettings<TState> settings, IServiceProvider services, ILogger logger)
+    {
+        _settings = settings;
+        _services = services;
+        _logger = logger;
+        _turns = settings.Projections.ConvertAll(_ => new SemaphoreSlim(settings.Options.MaxProjectionWrites));
+        var table = settings.CreateTable();
+        _routes = EffectRoute.Plan(table, settings.Effects.Select(static effect => (effect.Name, effect.Action)));
+        foreach (var route in _routes)
+        {
+            foreach (var (old, other) in route.LeftToOthers) logger.OldActionLeftOut(route.Name, old.Name, other);
+            if (!route.IsEmpty) continue;
+            Mistakes.Add($"The effect '{route.Name}' never runs: the store '{table.StoreName}' has no replicated action of the type "
+                + $"'{route.Action.Name}'. Name a [GossipAction] that it reduces, or an interface of such actions.");
+            logger.Mistake(Mistakes[^1]);
+        }
+    }
+
+    /// <summary>What is wrong with the registered consumers. The host runs all the same, and its health check is degraded.</summary>
+    public List<string> Mistakes { get; } = [];
+
+    public IEnumerable<Consumer> CreateEffects(string room, FinalLog<TState> log) =>
+        _routes.Zip(_settings.Effects, (route, effect) => new EffectConsumer<TState>(log, route, async call =>
+        {
+            var scope = _services.CreateAsyncScope();
+            await using (scope.ConfigureAwait(false)) await effect.Handle(room, call, scope.ServiceProvider).ConfigureAwait(false);
+        }));
+
+    public List<ProjectionConsumer<TState>> CreateProjections(string room, FinalLog<TState> log) =>
+    [
+        .. _settings.Projections.Select((projection, number) =>
+            new ProjectionConsumer<TState>(log, number, () => projection.Create(room), _services, LongestProjectionPause)
+            {
+                LogFailure = failure => _logger.ProjectionFailed(failure, room),
+                Turns = _turns[number],
+            }),
+    ];
+}

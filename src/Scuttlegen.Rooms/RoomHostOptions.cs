@@ -1,0 +1,79 @@
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Configuration;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>The limits of a host of rooms. Set them with <c>Configure</c> after <c>AddRooms</c>, in code or from configuration.</summary>
+public sealed record RoomHostOptions
+{
+    /// <summary>
+    /// How many rooms may be open. Each takes memory for its state and history, and in SQLite four file handles. Beyond the limit, the
+    /// longest idle one closes, or devices are told to try again. Default 1,000.
+    /// </summary>
+    public int MaxOpenRooms { get; init; } = 1000;
+
+    /// <summary>How long a room stays open after its last device has left. Unfinished work adds a minute. Default one minute.</summary>
+    public TimeSpan IdleTimeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// How long work may wait for an effect or a projection before it counts as stuck, and the health check is degraded. Work that has
+    /// failed counts at once. Default five minutes.
+    /// </summary>
+    public TimeSpan StuckAfter { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>How many rooms may write to one projection at a time, each over a connection to its database. Default 8.</summary>
+    public int MaxProjectionWrites { get; init; } = 8;
+
+    /// <summary>The length of one attachment, in bytes. Default 100 MiB.</summary>
+    public long MaxFileBytes { get; init; } = 100L << 20;
+
+    /// <summary>The bytes of all attachments that one user has uploaded. Each counts as at least 32 KiB. Default 10 GiB.</summary>
+    public long MaxFileBytesPerPerson { get; init; } = 10L << 30;
+
+    /// <summary>The bytes of all attachments of one room. Each counts as at least 32 KiB. Default 10 GiB.</summary>
+    public long MaxFileBytesPerRoom { get; init; } = 10L << 30;
+
+    /// <summary>
+    /// How long an attachment stays after the room has last named it, or after its last upload. Raise it to the age of the oldest backup
+    /// that you would restore. Default 7 days.
+    /// </summary>
+    public TimeSpan KeepRemovedFiles { get; init; } = TimeSpan.FromDays(7);
+
+    /// <exception cref="ArgumentException">A key is no option, or its value cannot be read.</exception>
+    internal RoomHostOptions With(IConfiguration section)
+    {
+        // .NET would read "60" as sixty days, and "05:00" as five hours.
+        foreach (var time in GetType().GetProperties().Where(static property => property.PropertyType == typeof(TimeSpan)))
+        {
+            if (section[time.Name] is { } text && !TimeSpan.TryParseExact(text, [@"h\:mm\:ss", @"d\.hh\:mm\:ss"], null, out _))
+                throw new ArgumentException($"{time.Name} is '{text}'. Write 00:05:00 for five minutes, or 7.00:00:00 for seven days.");
+        }
+
+        try
+        {
+            var bound = this with { };
+            section.Bind(bound, static binder => binder.ErrorOnUnknownConfiguration = true);
+            return bound;
+        }
+        catch (InvalidOperationException failure)
+        {
+            throw new ArgumentException($"The options of the host cannot be read. {failure.Message}", nameof(section), failure);
+        }
+    }
+
+    /// <exception cref="ArgumentOutOfRangeException">A value is not allowed.</exception>
+    internal void Validate()
+    {
+        AtLeast(1, MaxOpenRooms);
+        AtLeast(TimeSpan.Zero, IdleTimeout);
+        AtLeast(TimeSpan.FromSeconds(1), StuckAfter);
+        AtLeast(1, MaxProjectionWrites);
+        AtLeast(0, MaxFileBytes);
+        AtLeast(0, MaxFileBytesPerPerson);
+        AtLeast(0, MaxFileBytesPerRoom);
+        AtLeast(TimeSpan.Zero, KeepRemovedFiles);
+
+        static void AtLeast<T>(T least, T value, [CallerArgumentExpression(nameof(value))] string name = "")
+            where T : IComparable<T> => ArgumentOutOfRangeException.ThrowIfLessThan(value, least, name);
+    }
+}

@@ -1,0 +1,51 @@
+using Scuttlegen.Sync;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Hosting;
+
+/// <summary>
+/// An index of the accepted answers after a lease. An answer is decided after the action that it answers, so the lease keeps all that its
+/// effect may ask for. All members need the store's lock.
+/// </summary>
+internal sealed class AcceptedAnswers<TState>(Lease lease)
+{
+    private readonly Dictionary<string, List<string>> _actionsByCall = [];
+
+    // For each call in the index, the position after the confirmation with its first answer.
+    private readonly Queue<(ulong End, string Call)> _order = [];
+    private ConfirmationChain? _chain;
+    private ulong _readUntil;
+
+    /// <summary>Reads some more confirmations, and forgets those that the lease has passed.</summary>
+    /// <returns>The hashes of a call's accepted answers; <see langword="null"/> if there is more to read first.</returns>
+    public List<string>? TryFind(string call, Replica<TState> replica)
+    {
+        var chain = replica.Order!.Chain;
+        var cursor = lease.Cursor;
+        var start = chain.FindShared(cursor.Hash, cursor.Position);
+        while (_order.TryPeek(out var oldest) && (chain != _chain || oldest.End <= start)) _actionsByCall.Remove(_order.Dequeue().Call);
+        _readUntil = chain == _chain ? Math.Max(_readUntil, start) : start;
+        _chain = chain;
+        foreach (var confirmation in chain.KeptAfter(_readUntil).Take(FinalUpdates<TState>.MostConfirmations))
+        {
+            _readUntil = confirmation.End.Position;
+            foreach (var decision in confirmation.ReadDecisions())
+            {
+                if (decision.Cause is not null || decision.Key.Source.Peer != replica.Self.Peer) continue;
+                var value = FindHeader(decision.Key, replica.Parts.Feeds)?.Answer;
+                if (AnswerTag.Read(value, replica.Context.Encryption) is not { } tag) continue;
+                if (_actionsByCall.TryAdd(tag.Call, [])) _order.Enqueue((_readUntil, tag.Call));
+                _actionsByCall[tag.Call].Add(tag.Action);
+            }
+        }
+
+        return chain.KeptAfter(_readUntil).Any() ? null : [.. _actionsByCall.GetValueOrDefault(call) ?? []];
+    }
+
+    /// <summary>Finds the batch in which an update was written first: in its feed, or among those that a fork has cut off.</summary>
+    private static BatchHeader? FindHeader(Origin key, FeedSet feeds) =>
+        feeds.TryGet(key.Source, out var feed) && key.Sequence > feed.CoveredSequence && feeds.Holds(key)
+            ? feed[feed.FirstBatchAfter(key.Sequence - 1)].Header
+            : feeds.Evidence.Of(key.Source).Where(cutOff => cutOff.After.Prefix == key.Batch)
+                .Select(static cutOff => cutOff.Batch.Header).FirstOrDefault();
+}

@@ -1,0 +1,119 @@
+namespace Scuttlegen.Hosting;
+
+/// <summary>Runs the work of one consumer, one piece at a time. It retries failures for ever, and knows what is unfinished.</summary>
+/// <param name="consumer">The consumer.</param>
+/// <param name="time">The clock.</param>
+/// <param name="earlier">What an earlier opening has left unfinished. It is reported until the consumer makes progress.</param>
+internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog? earlier)
+{
+    private readonly Backoff _backoff = new(TimeSpan.FromSeconds(1), consumer.LongestPause);
+    private Backlog? _known = earlier;
+    private volatile Attempt? _running;
+    private volatile Exception? _failure;
+
+    // Completes when the pause after the present attempt has to end.
+    private volatile TaskCompletionSource _hurry = new();
+
+    public Consumer Consumer => consumer;
+
+    /// <summary>Whether work is running that has not failed in this opening.</summary>
+    public bool IsBusy => _running is not null && _failure is null;
+
+    /// <summary>Why the last attempt of this opening has failed; <see langword="null"/> if it has not.</summary>
+    public Exception? Failure => _failure;
+
+    /// <summary>What is unfinished; <see langword="null"/> if nothing is.</summary>
+    public Backlog? FindBacklog()
+    {
+        var known = Volatile.Read(ref _known);
+        if (consumer.BehindSince is not { } since)
+        {
+            Interlocked.CompareExchange(ref _known, null, known);
+            return null;
+        }
+
+        if (known?.Since < since) since = known.Since;
+        return known is { HasFailed: true }
+            ? known with { Since = since }
+            : new Backlog(consumer.Id, since, $"{consumer.Title} is behind.", HasFailed: false) { Key = _running?.Key ?? known?.Key };
+    }
+
+    /// <summary>Ends the pause after a failure. Gives up a call that has run for some time, and begins it again.</summary>
+    public void Retry(TimeSpan patience)
+    {
+        consumer.Retry();
+        _hurry.TrySetResult();
+        if (_running is { } running && time.GetElapsedTime(running.Began) >= patience) running.GiveUp.TrySetResult();
+    }
+
+    /// <summary>Stops trying some work that the consumer no longer offers.</summary>
+    public void Drop(string key)
+    {
+        if (Volatile.Read(ref _known) is { } known && known.Key == key) Interlocked.CompareExchange(ref _known, null, known);
+        _hurry.TrySetResult();
+        if (_running is { } running && running.Key == key) running.GiveUp.TrySetResult();
+    }
+
+    public async Task RunAsync(CancellationToken stop)
+    {
+        // Reading the log takes time, and the caller is opening a room.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        var pause = TimeSpan.Zero;
+        for (string? lastKey = null; ;)
+        {
+            var hurry = _hurry = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            var work = await consumer.NextAsync(stop).ConfigureAwait(false);
+            stop.ThrowIfCancellationRequested();
+
+            // Work that failed may have been skipped.
+            if (lastKey is not null && work.Key != lastKey) NoteProgress();
+            lastKey = work.Key;
+            pause = _backoff.After(_failure is null ? TimeSpan.Zero : pause);
+            if (await TryAsync(work, stop).ConfigureAwait(false) is not { } failure) continue;
+            var since = FindBacklog()?.Since ?? time.GetUtcNow();
+            var problem = consumer.Report(_failure = failure, pause);
+            var failed = new Backlog(consumer.Id, since, problem, HasFailed: true) { Key = work.Key, Cause = Backlog.Describe(failure) };
+            Volatile.Write(ref _known, failed);
+            using var pausing = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            var paused = Task.WhenAny(hurry.Task, Task.Delay(pause, time, pausing.Token));
+            await consumer.PauseAsync(failure, paused, pausing.Token).ConfigureAwait(false);
+            await pausing.CancelAsync().ConfigureAwait(false);
+        }
+    }
+
+    private void NoteProgress()
+    {
+        _failure = null;
+        Volatile.Write(ref _known, null);
+    }
+
+    /// <returns>The failure; <see langword="null"/> if the work is done or was given up.</returns>
+    private async Task<Exception?> TryAsync(Work work, CancellationToken stop)
+    {
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        var attempt = _running = new Attempt(work.Key, time.GetTimestamp());
+        try
+        {
+            var running = work.RunAsync(ending.Token);
+            if (await Task.WhenAny(running, attempt.GiveUp.Task).ConfigureAwait(false) != running)
+                await ending.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await running.ConfigureAwait(false);
+            NoteProgress();
+            return null;
+        }
+        catch (Exception failure)
+        {
+            // Libraries report a cancelled call in different ways.
+            return ending.IsCancellationRequested ? null : failure;
+        }
+        finally
+        {
+            _running = null;
+        }
+    }
+
+    private sealed record Attempt(string? Key, long Began)
+    {
+        public TaskCompletionSource GiveUp { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+}

@@ -1,0 +1,136 @@
+using System.Security.Cryptography;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Hosting;
+
+/// <summary>One call of an effect's handler.</summary>
+/// <param name="Update">The update, or one action of a group, after its upcasts.</param>
+/// <param name="State">The state after the whole update.</param>
+/// <param name="StateAfterAction">The state after this action.</param>
+/// <param name="Key">Identifies this action for this effect, for good.</param>
+/// <param name="DispatchAsync">Dispatches an action, unless an earlier call with this key has, and returns the verdict.</param>
+/// <param name="CancellationToken">Cancelled when the call is given up.</param>
+internal sealed record EffectCall<TState>(
+    Update Update,
+    TState State,
+    TState StateAfterAction,
+    string Key,
+    Func<IGossipAction, Task<UnappliedCause?>> DispatchAsync,
+    CancellationToken CancellationToken);
+
+/// <summary>Gives an effect the accepted actions of its type: in order, one at a time, and at least once.</summary>
+internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute route, Func<EffectCall<TState>, Task> handle) : Consumer
+{
+    private const string IdPrefix = "effect/", GapPrefix = "gap/";
+
+    private readonly Lease _lease = log.Leases[route.Name];
+    private readonly EffectAnswers<TState> _answers = new(log, log.Leases[route.Name]);
+    private IEnumerator<Work>? _calls;
+    private Work? _unfinished;
+
+    public override string Id => IdPrefix + route.Name;
+
+    public override string Title => $"The effect '{route.Name}'";
+
+    public override TimeSpan LongestPause => TimeSpan.FromMinutes(5);
+
+    public override DateTimeOffset? BehindSince => log.FindOldestAfter(_lease);
+
+    /// <summary>The name of the effect that has a backlog; <see langword="null"/> if it is that of another consumer.</summary>
+    public static string? NameIn(Backlog backlog) =>
+        backlog.Consumer.Split('/', count: 2) is [var kind, var name] && $"{kind}/" is IdPrefix or GapPrefix ? name : null;
+
+    public override async Task<Work> NextAsync(CancellationToken stop)
+    {
+        while (_unfinished is null || log.Leases.IsSkipped(_unfinished.Key!))
+        {
+            _unfinished = _calls?.MoveNext() == true ? _calls.Current : null;
+            if (_unfinished is not null) continue;
+
+            // Let go of the old history while there is nothing to do.
+            _calls = null;
+            var updates = await log.ReadUpdatesAsync(_lease, stop).ConfigureAwait(false);
+            if (updates.Start.Position > _lease.Cursor.Next) await NoteGapAsync(updates.Start).ConfigureAwait(false);
+            _calls = CallsFor(updates).GetEnumerator();
+        }
+
+        return _unfinished;
+    }
+
+    public override string Report(Exception failure, TimeSpan pause)
+    {
+        log.Logger.EffectFailed(failure, route.Name, pause.TotalSeconds);
+        return $"{Title} fails with {failure.GetType().Name}, and is tried again.";
+    }
+
+    /// <summary>The updates that the effect has missed for good, unless an operator has accepted that.</summary>
+    public Backlog? FindGap()
+    {
+        if (_lease.Gap is not { } gap) return null;
+        var problem = $"{Title} has missed {gap.Updates} updates: the log was compacted while the effect was absent. "
+            + "Make up for them, and then call SkipAsync.";
+        return new Backlog(GapPrefix + route.Name, DateTimeOffset.FromUnixTimeMilliseconds(gap.FoundAt), problem, HasFailed: true)
+        {
+            Key = KeyOf(new Origin(Source: default, Batch: 0, gap.End), part: 0),
+        };
+    }
+
+    public Task AcceptGapAsync() => log.Leases.SetGapAsync(_lease, gap: null);
+
+    private async Task NoteGapAsync(EffectCursor end)
+    {
+        // After a crash, the stored gap may hold some of these updates already.
+        var known = _lease.Gap ?? new EffectGap(Updates: 0, End: 0, log.Driver.WallClock);
+        var missed = end.Position - Math.Min(end.Position, Math.Max(known.End, _lease.Cursor.Next));
+        await log.Leases.SetGapAsync(_lease, known with { Updates = known.Updates + missed, End = end.Position }).ConfigureAwait(false);
+        log.Logger.EffectMissedUpdates(route.Name, missed);
+        log.Leases.Advance(_lease, end);
+    }
+
+    /// <summary>The lease passes an update when the caller asks for the work after it.</summary>
+    private IEnumerable<Work> CallsFor(FinalUpdates<TState> updates)
+    {
+        foreach (var update in updates.Read())
+        {
+            TState[]? states = null;
+            foreach (var (index, part) in update.Update.GetParts().Index())
+            {
+                if (!route.Takes(part.Action)) continue;
+                states ??= updates.StatesAfter(update);
+                var key = KeyOf(update.Key, index);
+                yield return new Work(key, token => CallAsync(part, states[^1], states[index], key, token));
+            }
+
+            log.Leases.Advance(_lease, update.After);
+        }
+    }
+
+    private async Task CallAsync(Update part, TState state, TState afterAction, string key, CancellationToken cancellationToken)
+    {
+        var dispatch = _answers.BeginCall(key, cancellationToken);
+        var call = new EffectCall<TState>(route.Convert(part), state, afterAction, key, dispatch, cancellationToken);
+
+        // The handler may block its thread, or ignore the cancellation.
+        await Task.Run(() => handle(call), cancellationToken).WaitAsync(cancellationToken).ConfigureAwait(false);
+
+        // It may also have left a dispatch running. The lease must not pass the action before that is decided.
+        await _answers.WhenDecidedAsync(cancellationToken).ConfigureAwait(false);
+        _unfinished = null;
+    }
+
+    /// <summary>The key of an action: 32 hexadecimal digits. It stays the same if the update is decided again.</summary>
+    private string KeyOf(Origin update, int part)
+    {
+        using var buffer = new GrowingBuffer();
+        var writer = new CborWriter(buffer);
+        writer.WriteArrayHeader(7);
+        writer.WriteString("scuttlegen effect 1");
+        writer.WriteStoreId(log.Driver.StoreId);
+        writer.WriteString(route.Name);
+        writer.WriteSource(update.Source);
+        writer.WriteHash64(update.Batch);
+        writer.WriteUInt64(update.Sequence);
+        writer.WriteUInt32((uint)part);
+        return Convert.ToHexStringLower(SHA256.HashData(writer.Written), 0, 16);
+    }
+}

@@ -1,0 +1,131 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Attachments;
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Hosting;
+
+/// <summary>A place in a <see cref="FinalLog{TState}"/>.</summary>
+/// <param name="Updates">How many updates come before it.</param>
+/// <param name="Revision">Tells apart two states with the same number of updates, as before and after a restore.</param>
+internal readonly record struct FinalPosition(long Updates, UInt128 Revision);
+
+/// <summary>The state at a position.</summary>
+internal sealed record FinalState<TState>(TState State, FinalPosition Position);
+
+/// <summary>
+/// The one reader of what is durable and final in an open store: its confirmed updates, or without an authority its stored ones. Consumers
+/// get nothing while this build cannot compute the right state. Any thread may call its members.
+/// </summary>
+internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger)
+{
+    public StoreDriver<TState> Driver => driver;
+
+    public StoreSync Sync => sync;
+
+    public Leases Leases => leases;
+
+    public ILogger Logger => logger;
+
+    public TimeProvider Time => driver.Options.TimeProvider;
+
+    public bool HasAuthority => driver.Table.HasAuthority;
+
+    public FinalPosition End => driver.Use(EndOf);
+
+    /// <summary>Whether no update waits for a verdict.</summary>
+    public bool IsDecided => driver.Use(static replica => replica.Order is null or { IsShown: true, Pending.IsEmpty: true });
+
+    /// <summary>Whether the confirmed state ends early, because this version of the application cannot read an accepted update.</summary>
+    public bool IsTooOld => driver.Use(static replica => replica.Order?.Shown.Unreadable is not null);
+
+    /// <summary>Says why consumers get nothing; <see langword="null"/> if the state is complete.</summary>
+    public string? Obstacle => driver.Use(FindObstacle);
+
+    /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
+    public void Wake() => _ = driver.TakeTurnAsync();
+
+    /// <summary>Waits for a complete state at a wanted position. The condition is called under the store's lock.</summary>
+    /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
+    public Task<FinalState<TState>> ReadStateAsync(Func<FinalPosition, bool> isWanted, CancellationToken cancellationToken) =>
+        WaitForStateAsync(replica => isWanted(EndOf(replica)) && FindObstacle(replica) is null, cancellationToken);
+
+    /// <summary>Returns the state as far as this build can compute it.</summary>
+    /// <param name="known">The method waits while the state has this number of updates; -1 not to wait.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
+    public Task<FinalState<TState>> PeekStateAsync(long known, CancellationToken cancellationToken) =>
+        WaitForStateAsync(replica => EndOf(replica).Updates != known, cancellationToken);
+
+    /// <summary>Waits for the updates after a lease. Also waits while the authority is paused: its verdicts may be replaced.</summary>
+    /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
+    public ValueTask<FinalUpdates<TState>> ReadUpdatesAsync(Lease lease, CancellationToken cancellationToken) => driver.WatchAsync(
+        replica => replica.Authority!.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, replica) : null,
+        cancellationToken);
+
+    /// <summary>When the first update after a lease was decided; <see langword="null"/> if the lease is at the end.</summary>
+    public DateTimeOffset? FindOldestAfter(Lease lease) => driver.Use<DateTimeOffset?>(replica =>
+    {
+        var chain = replica.Order!.Chain;
+        var cursor = lease.Cursor;
+        return chain.KeptAfter(chain.FindShared(cursor.Hash, cursor.Position)).FirstOrDefault() is { } next
+            ? DateTimeOffset.FromUnixTimeMilliseconds(next.WallClock)
+            : cursor.Next < chain.Start.Position ? Time.GetUtcNow() : null;
+    });
+
+    /// <summary>Stores the leases, and releases the updates before them. Only one call may run at a time.</summary>
+    public async Task SaveLeasesAsync()
+    {
+        await leases.SaveAsync().ConfigureAwait(false);
+        driver.Use(replica => replica.Order?.Leased = leases.Stored);
+    }
+
+    /// <summary>
+    /// Finds the files that the confirmed state names. Without an authority, finds those that the snapshot or any stored update names.
+    /// </summary>
+    /// <returns>The files; <see langword="null"/> if this build cannot read everything.</returns>
+    public async Task<IReadOnlySet<Attachment>?> FindFilesAsync(CancellationToken cancellationToken) =>
+        await NamedFiles.FindAsync(driver, cancellationToken).ConfigureAwait(false);
+
+    /// <summary>Opens a file as a seekable stream, and decrypts it with the store's room key.</summary>
+    /// <param name="pieces">The file.</param>
+    /// <param name="owned">Is disposed with the stream.</param>
+    public Stream OpenFile(AttachmentPieces pieces, IDisposable owned) => new AttachmentStream(pieces, ChunkCipher.Of(driver), owned);
+
+    private static FinalPosition EndOf(Replica<TState> replica)
+    {
+        if (replica.Order?.Shown.End is { } end) return new FinalPosition((long)end.Position, end.Hash);
+        var statistics = replica.GetStatistics();
+        return new FinalPosition(statistics.Updates + statistics.UpdatesCut, (ulong)replica.HistoryChanges);
+    }
+
+    private static string? FindObstacle(Replica<TState> replica) =>
+        replica.CutMaker.FindMissingState() is { } missing ? $"The state is incomplete: {missing}"
+        : replica.Order?.HasLockedConfirmations == true ? "The state is incomplete: a room key is missing."
+        : SyncTracker<TState>.FindNeedOfUpgrade(replica);
+
+    private async Task<FinalState<TState>> WaitForStateAsync(Predicate<Replica<TState>> isWanted, CancellationToken cancellationToken)
+    {
+        // A device can learn a verdict before the authority's own state shows it. The result must not be older than that.
+        var written = driver.Use(static replica => replica.Authority?.Confirmer.WrittenPosition);
+        var found = await driver.WatchAsync(Read, cancellationToken).ConfigureAwait(false);
+
+        // Without an authority, the state shows updates before they are stored. The running turn may have begun before some of them.
+        for (var turns = HasAuthority ? 0 : 2; turns > 0; turns--)
+        {
+            var turn = driver.TakeTurnAsync();
+            driver.ThrowIfUnusable();
+            await turn.WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        driver.ThrowIfUnusable();
+        return found;
+
+        FinalState<TState>? Read(Replica<TState> replica) => IsBehind(replica) || !isWanted(replica)
+            ? null
+            : new(replica.Order is null ? replica.State : replica.ConfirmedState, EndOf(replica));
+
+        bool IsBehind(Replica<TState> replica) =>
+            replica is { Order: { } order, Authority.Confirmer: var confirmer, Parts.Timeline.Halt: null }
+            && order.Shown.End.Position < written && (confirmer.HasUnread || !order.IsShown);
+    }
+}

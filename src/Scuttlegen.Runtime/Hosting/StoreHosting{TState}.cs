@@ -1,0 +1,59 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Storage;
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Hosting;
+
+/// <summary>The steps that a server adds to the opening of a store.</summary>
+/// <param name="Opened">Gets the reader of the store before its first turn.</param>
+internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : StoreHosting
+{
+    /// <exception cref="ArgumentException">The options are for a store with another state.</exception>
+    public static StoreHosting<TState>? Of(StoreOptions options) => options.Hosting switch
+    {
+        null => null,
+        StoreHosting<TState> hosting => hosting,
+        _ => throw new ArgumentException(
+            $"The store has the state '{typeof(TState).Name}', but its host or its projections are registered for another one."),
+    };
+
+    /// <summary>Prepares a replica that has loaded nothing yet.</summary>
+    /// <exception cref="InvalidOperationException">The host has effects, but the store has no authority.</exception>
+    public async Task<Leases> PrepareAsync(Replica<TState> replica, IFeedStorage storage, CancellationToken cancellationToken)
+    {
+        var values = storage as IKeyValueStorage
+            ?? throw new InvalidOperationException($"The storage of a host must implement {nameof(IKeyValueStorage)}.");
+        if (replica.Order is null && !Effects.IsEmpty)
+        {
+            throw new InvalidOperationException(
+                $"The effect '{Effects[0]}' needs final updates, but the store '{replica.Table.StoreName}' has no authority. "
+                + "Set HasAuthority = true in [GossipStore].");
+        }
+
+        // The answer must be that of the moment of deciding. A device may be removed while the authority is paused.
+        replica.Order?.MayConfirm = author => replica.Authority?.Pause.FindReason() is null && MayConfirm(author);
+        var leases = await Leases.ReadAsync(values, Effects, cancellationToken).ConfigureAwait(false);
+        replica.Order?.Leased = leases.Stored;
+        return leases;
+    }
+
+    /// <summary>Checks the loaded log. A new effect begins at the present position, which is stored before more is confirmed.</summary>
+    public async Task BeginAsync(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger)
+    {
+        if (driver.Use(static replica => replica) is { Order: { } order, Authority: { } authority })
+        {
+            var end = order.Chain.End;
+            if (KnownUpdates == long.MaxValue) authority.Pause.Restored("it was restored");
+            else if ((long)end.Position < KnownUpdates)
+                authority.Pause.Restored($"it had decided {KnownUpdates} updates, but its log has {end.Position}");
+
+            // An authority without confirmations first copies the log from before it was switched on.
+            var first = end.Writer is null ? (uint)order.Pending.Ready.Values.Sum(static updates => updates.Count) : end.Position;
+            leases.BeginNewAt(new EffectCursor(first, end.Position, end.Hash));
+        }
+
+        var log = new FinalLog<TState>(driver, sync, leases, logger);
+        await log.SaveLeasesAsync().ConfigureAwait(false);
+        Opened(log);
+    }
+}

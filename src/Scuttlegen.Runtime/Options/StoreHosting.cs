@@ -1,0 +1,22 @@
+using System.Collections.Immutable;
+
+namespace Scuttlegen.Hosting;
+
+/// <summary>Says that a server opens the store, and how. The server is the store's authority, if it has one.</summary>
+internal record StoreHosting
+{
+    /// <summary>
+    /// Whether the authority may decide the updates of an author now. If not, they stay pending. It is called under the store's lock, in
+    /// each turn while such updates wait, so it must return at once.
+    /// </summary>
+    public Func<PeerId, bool> MayConfirm { get; init; } = static _ => true;
+
+    /// <summary>
+    /// How many updates the store had decided when it was last open; <see cref="long.MaxValue"/> after a restore. The authority pauses if
+    /// its log has fewer.
+    /// </summary>
+    public long KnownUpdates { get; init; }
+
+    /// <summary>The names of the effects. Each gets a lease on the log.</summary>
+    public ImmutableArray<string> Effects { get; init; } = [];
+}
