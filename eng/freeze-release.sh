@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
 # Freezes a release: everything that later versions must read, and the public API that they must keep.
-#   eng/freeze-release.sh 0.3.0 [PACKAGES]
+#   eng/freeze-release.sh 0.4.0 [PACKAGES]
 # Packs this checkout under that version. PACKAGES is a folder with packages that were already made of this commit: they are not packed again.
-# With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.3.0, and a page fills IndexedDB.
+# With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.4.0, and pages fill IndexedDB.
 # Then the public API, the analyzers' rules and the program's wire contract move from "unshipped" to "shipped" (docs/compatibility.md).
-# Needs nats-server and Chromium, as ./test.sh does.
+# Needs nats-server, Chromium, and PostgreSQL with Debian's pg_virtualenv.
 set -euo pipefail
 packages="${2:+$(cd "$2" && pwd)}"
 cd "$(dirname "$0")/.."
 
 version="${1:-}"
 if [[ $# -gt 2 || ! "$version" =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]]; then
-  echo "Usage: eng/freeze-release.sh VERSION [PACKAGES], for example 0.3.0." >&2
+  echo "Usage: eng/freeze-release.sh VERSION [PACKAGES], for example 0.4.0." >&2
   exit 2
 fi
 
@@ -23,10 +23,12 @@ if [ -e "$released" ]; then
 fi
 
 PATH="$PATH:/usr/sbin"
-if ! command -v nats-server >/dev/null; then
-  echo "nats-server is not installed. ./test.sh installs it." >&2
-  exit 1
-fi
+for program in nats-server pg_virtualenv; do
+  if ! command -v "$program" >/dev/null; then
+    echo "$program is not installed. On Debian, eng/install-tools.sh nats-server postgresql chromium installs what this needs." >&2
+    exit 1
+  fi
+done
 
 temporary="$(mktemp -d)"
 nats=
@@ -78,15 +80,19 @@ until address="$(grep -oh 'nats://[0-9.:]*' "$temporary"/nats/*.ports 2>/dev/nul
   sleep 0.1
 done
 cp "$tests/Program/WireContract.Shipped.txt" "$temporary/files"
-SCUTTLEGEN_TOOL="$temporary/tool/scuttlegen" SCUTTLEGEN_NATS="$address" dotnet "$temporary/bin/ReleaseProgram.dll" "$temporary/files"
+
+# pg_virtualenv runs the program beside a temporary PostgreSQL server.
+SCUTTLEGEN_TOOL="$temporary/tool/scuttlegen" SCUTTLEGEN_NATS="$address" \
+  pg_virtualenv -t -o listen_addresses=localhost dotnet "$temporary/bin/ReleaseProgram.dll" "$temporary/files"
 
 echo "Filling IndexedDB in Chromium"
 SCUTTLEGEN_RELEASE_FOLDER="$temporary/files" dotnet run --project tests/Scuttlegen.Browser.Tests --configuration Release -- \
-  --filter-class '*ReleasedDatabaseTests' --filter-method '*_put_back' --fail-skips on
+  --filter-class '*ReleasedDatabaseTests' '*ReleasedRoomsTests' --filter-method '*_put_back' --fail-skips on
 
-# Later versions run this release's own peer beside theirs.
+# Later versions run this release's own peer, host and device beside theirs.
 mkdir "$temporary/files/peer"
 cp "$temporary"/bin/{ReleaseProgram,OlderApplication,Scuttlegen.{Runtime,Crdt,Ed25519,Encryption,Nats,Sqlite,Streams}}.dll "$temporary/files/peer"
+cp "$temporary"/bin/Scuttlegen.{AspNetCore,EntityFrameworkCore,Postgres,Rooms}.dll "$temporary/files/peer"
 mv "$temporary/files" "$released"
 
 # From now on the sources that wrote these files are frozen as well. Only their index grows.

@@ -17,7 +17,7 @@ public sealed class ReleasedDatabaseTests(Chromium chromium)
         });
         """;
 
-    private const string ReadAll = $$"""
+    internal const string ReadAll = $$"""
         async () => {
           {{Completed}}
           const databases = [];
@@ -40,7 +40,7 @@ public sealed class ReleasedDatabaseTests(Chromium chromium)
         }
         """;
 
-    private const string WriteAll = $$"""
+    internal const string WriteAll = $$"""
         async databases => {
           {{Completed}}
           for (const { name, version, stores } of JSON.parse(databases)) {

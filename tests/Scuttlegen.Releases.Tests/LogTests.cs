@@ -30,7 +30,7 @@ public sealed class LogTests : IDisposable
         Assert.Equal(expected, WithoutRemarks(await log.DescribeAsync(path)));
     }
 
-    /// <summary>Until a release has frozen these logs, nothing else writes or opens them.</summary>
+    /// <summary>The next release writes these logs again, so this version must still fill them.</summary>
     [Theory]
     [InlineData("confirmed-server", 0, 0)]
     [InlineData("confirmed-device", 1, 2)]

@@ -15,6 +15,9 @@ internal sealed class Release(string version)
     /// <summary>The release's own code. All tests share it, so it is compiled once.</summary>
     public ReleasedAssemblies Assemblies => Loaded.GetOrAdd(version, _ => new ReleasedAssemblies(this));
 
+    /// <summary>The releases before one.</summary>
+    public static IEnumerable<string> Before(string later) => Versions.Where(version => Version.Parse(version) < Version.Parse(later));
+
     /// <summary>The releases that have a file.</summary>
     public static IEnumerable<string> Having(string file) => Versions.Where(version => File.Exists(Path.Combine(Folder, version, file)));
 

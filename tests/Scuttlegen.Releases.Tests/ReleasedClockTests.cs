@@ -13,7 +13,7 @@ public sealed class ReleasedClockTests : IDisposable
     /// <summary>Each release, and this version without the switch.</summary>
     public static TheoryData<string?> Builds => new(Release.Versions.Append(null));
 
-    public static TheoryData<string> ReleasesWithKeepers => [.. ApplicationPeers.Versions];
+    public static TheoryData<string> ReleasesWithTheSwitch => [.. Release.Versions.Except(Release.Before("0.3.0"))];
 
     public void Dispose() => _folder.Delete(recursive: true);
 
@@ -41,7 +41,7 @@ public sealed class ReleasedClockTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(ReleasesWithKeepers))]
+    [InlineData("0.2.0")]
     public async Task A_released_keeper_reports_the_new_times_and_takes_them_with_a_raised_lead(string version)
     {
         await using var timed = await OpenTimedAsync();
@@ -54,6 +54,16 @@ public sealed class ReleasedClockTests : IDisposable
 
         await using var raised = await OpenOldAsync(new Release(version), typeof(StoreKeeper), RaisedLead);
         await UntilAsync(() => raised.Updates == 1);
+    }
+
+    [Theory]
+    [MemberData(nameof(ReleasesWithTheSwitch))]
+    public async Task A_keeper_of_a_release_with_the_switch_takes_the_new_times_at_once(string version)
+    {
+        await using var timed = await OpenTimedAsync();
+        await using var keeper = await OpenOldAsync(new Release(version), typeof(StoreKeeper));
+        timed.Add("new");
+        await UntilAsync(() => keeper.Updates == 1);
     }
 
     private static bool IsTooFarAhead(ReleasedBoardPeer peer) =>

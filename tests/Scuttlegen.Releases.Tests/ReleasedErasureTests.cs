@@ -12,8 +12,7 @@ public sealed class ReleasedErasureTests
     public static TheoryData<string> Versions => new(Release.Versions);
 
     /// <summary>The releases that do not know the forms of erased maps.</summary>
-    public static TheoryData<string> EarlierVersions =>
-        new(Release.Versions.Where(static version => Version.Parse(version) < new Version(0, 3)));
+    public static TheoryData<string> EarlierVersions => new(Release.Before("0.3.0"));
 
     /// <summary>A release that skipped what it does not know would let a stale replica bring the keys back.</summary>
     [Theory]

@@ -11,6 +11,8 @@ public sealed class ReleasedTextTests : IDisposable
 
     public static TheoryData<string, string> Releases => Release.With([("texts", Path.Combine("peer", "Scuttlegen.Crdt.dll"))]);
 
+    public static TheoryData<string> ReleasesWithOneKindOfAnchor => [.. Release.Before("0.3.0")];
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     /// <summary>The release reduces the same log to a state with the same hash.</summary>
@@ -74,8 +76,8 @@ public sealed class ReleasedTextTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Releases))]
-    public void Anchors_that_stick_to_the_previous_character_are_refused(string version, string _)
+    [MemberData(nameof(ReleasesWithOneKindOfAnchor))]
+    public void Anchors_that_stick_to_the_previous_character_are_refused(string version)
     {
         var assemblies = new Release(version).Assemblies;
         ReplicatedText text = ReplicatedText.Empty.Insert(0, "ab", new Dot(WireSamples.Author, 1, 0));

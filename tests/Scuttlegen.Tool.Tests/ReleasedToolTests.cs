@@ -23,6 +23,7 @@ public sealed class ReleasedToolTests
     {
         await using var nats = await NatsServer.StartAsync("""jetstream { store_dir: "." }""");
         using var tour = new ToolTour(Path.Combine(Releases, version), RunAsync);
+        await SiteTour.AddFilesAsync(tour);
         var facts = await tour.TakeAsync(nats.Url);
         Assert.Equal("", string.Join('\n', File.ReadLines(tour.PathOf(ToolTour.FileName)).Except(facts)));
     }

@@ -18,12 +18,6 @@ public sealed class RootNamespaceTests
             .Select(static type => type.ToDisplayString())
             .Except(released)
             .Where(static name => !name.EndsWith("StoreOptionsExtensions", StringComparison.Ordinal))
-
-            // It stands beside the other events of cuts, which are released.
-            .Except(["Scuttlegen.CutMissing"])
-
-            // It has only extensions, and store.Sync has to be found without a further namespace.
-            .Except(["Scuttlegen.StoreSyncExtensions"])
             .ToList();
         Assert.True(added.Count == 0, $"Move these types to the namespaces of their features: {string.Join(", ", added)}");
     }

@@ -13,7 +13,9 @@ public static class ReleaseFiles
     {
         ["actions.txt"] = WireSamples.All,
         ["crdts.txt"] = CrdtSamples.All,
+        ["erasures.txt"] = ErasureSamples.All,
         ["identities.txt"] = Identities.All,
+        ["marks.txt"] = MarkSamples.All,
         ["texts.txt"] = TextSamples.All,
     };
 
@@ -32,6 +34,7 @@ public static class ReleaseFiles
         {
             ["metrics.txt"] = HostingTour.ListMetricsAsync,
             ["routes.txt"] = HostingTour.ListRoutesAsync,
+            ["host.txt"] = SiteTour.ListAsync,
         };
 
     /// <summary>Logs in SQLite, each with a text that says what is in it.</summary>
@@ -46,6 +49,7 @@ public static class ReleaseFiles
         .. WorkshopLogs.All,
         .. CutLogs.All,
         .. ConfirmedLogs.All,
+        .. TimedLogs.All,
     ];
 
     public static IReadOnlyList<Conversation> Conversations { get; } =
@@ -59,7 +63,8 @@ public static class ReleaseFiles
 
     /// <summary>
     /// Writes all of them to a folder, which holds the wire contract already. <c>SCUTTLEGEN_TOOL</c> names the release's tool, and
-    /// <c>SCUTTLEGEN_NATS</c> the address of a new NATS server with JetStream.
+    /// <c>SCUTTLEGEN_NATS</c> the address of a new NATS server with JetStream. <c>PGHOST</c> and the other variables of PostgreSQL name an
+    /// empty database.
     /// </summary>
     public static async Task WriteAsync(string folder)
     {
@@ -82,11 +87,17 @@ public static class ReleaseFiles
         new FileKeyStore(Path.Combine(folder, KeyFile)).Save(key);
         foreach (var archive in Archives) await WriteLinesAsync(archive.FileName, await archive.RecordAsync(nats));
 
+        // Npgsql reads the user and the password from the environment by itself.
+        var database = $"Host={Variable("PGHOST")};Port={Variable("PGPORT")};Database={Variable("PGDATABASE")}";
+        await SiteBackup.WriteAsync(Path.Combine(folder, SiteBackup.OfFolder), database: null);
+        await SiteBackup.WriteAsync(Path.Combine(folder, SiteBackup.OfPostgres), database);
+
         // The tool works on the files above, and reads its own export.
         await WriteLinesAsync(ServeTour.FileName, [ServeTour.Configuration]);
         using var first = new ToolTour(folder, tool);
         await WriteLinesAsync(ToolTour.ExportFileName, [(await first.RunAsync(ToolTour.ExportCommand)).Output.TrimEnd()]);
         using var tour = new ToolTour(folder, tool);
+        await SiteTour.AddFilesAsync(tour);
         await WriteLinesAsync(ToolTour.FileName, await tour.TakeAsync(nats));
 
         Task WriteLinesAsync(string name, IEnumerable<string> lines) =>

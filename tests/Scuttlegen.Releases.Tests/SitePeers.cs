@@ -1,0 +1,76 @@
+using System.Collections.Concurrent;
+using ReleaseProgram;
+
+namespace Scuttlegen.Releases.Tests;
+
+/// <summary>
+/// Hosts and devices of any release, which use the same files in turn. They are <see langword="dynamic"/>, because each release has
+/// <see cref="SiteHost"/> and <see cref="SqliteSiteDevice"/> in its own assembly. The version <see langword="null"/> is this one.
+/// </summary>
+/// <param name="database">The connection string of PostgreSQL; <see langword="null"/> for a folder.</param>
+internal sealed class SitePeers(string? database) : IAsyncDisposable
+{
+    private readonly Stack<IAsyncDisposable> _running = [];
+    private string _address = "";
+
+    /// <summary>The releases that have a host and a device.</summary>
+    public static IEnumerable<string> Versions => Release.Having(Path.Combine("peer", "Scuttlegen.Rooms.dll"));
+
+    public string Folder { get; } = Directory.CreateTempSubdirectory("scuttlegen-sites-").FullName;
+
+    /// <summary>The calls of effects, by all hosts so far.</summary>
+    public ConcurrentQueue<(string Call, string Key, bool HasFailed)> Calls { get; } = [];
+
+    /// <summary>Stops all that runs, and starts a host.</summary>
+    /// <param name="version">Its release.</param>
+    /// <param name="failing">A call that always fails on this host.</param>
+    public async Task<dynamic> StartHostAsync(string? version, string? failing = null)
+    {
+        await StopAsync();
+        var host = Create<SiteHost>(version, Folder, database);
+        host.Handle = (Func<string, string, CancellationToken, Task>)Handle;
+        await host.StartAsync();
+        _address = host.Address;
+        return host;
+
+        Task Handle(string call, string key, CancellationToken cancellationToken)
+        {
+            Calls.Enqueue((call, key, call == failing));
+            return call == failing ? throw new IOException("The other service is down.") : Task.CompletedTask;
+        }
+    }
+
+    /// <summary>Opens a device of the host that runs now.</summary>
+    public dynamic OpenDevice(string? version, string user = "ann", int number = SiteBackup.WorkingDevice) =>
+        Create<SqliteSiteDevice>(version, _address, user, number, Folder, TimeProvider.System);
+
+    /// <summary>Opens Ann's device for one step of its work.</summary>
+    public async Task RunDeviceAsync(string? version, string step)
+    {
+        var device = OpenDevice(version);
+        await device.RunAsync(step);
+        await _running.Pop().DisposeAsync();
+    }
+
+    public Task UntilCalledAsync(params string[] calls) => Waiting.UntilAsync(
+        () => !calls.Except(Calls.Select(static call => call.Call)).Any(),
+        () => $"{string.Join(", ", calls)} in {string.Join(", ", Calls)}");
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
+        Directory.Delete(Folder, recursive: true);
+    }
+
+    private async Task StopAsync()
+    {
+        while (_running.TryPop(out var peer)) await peer.DisposeAsync();
+    }
+
+    private dynamic Create<T>(string? version, params object?[] arguments)
+    {
+        var type = version is null ? typeof(T) : new Release(version).Assemblies.TypeOf(typeof(T));
+        _running.Push((IAsyncDisposable)Activator.CreateInstance(type, arguments)!);
+        return _running.Peek();
+    }
+}
