@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.Diagnostics;
 using Scuttlegen.Analyzers.Tests.Testing;
 using Xunit;
 
@@ -10,13 +8,12 @@ namespace Scuttlegen.Analyzers.Tests.Rules;
 /// <summary>Every descriptor has a page, and what the page shows is true.</summary>
 public sealed partial class RulePages
 {
-    /// <summary>The examples stand alone; actions get here what the generator would add.</summary>
-    private const string Usings = "using Scuttlegen;\n";
-
     private static readonly DiagnosticDescriptor[] Descriptors =
         [.. Analysis.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).OrderBy(descriptor => descriptor.Id, StringComparer.Ordinal)];
 
     public static TheoryData<string> Ids => [.. Descriptors.Select(descriptor => descriptor.Id)];
+
+    public static TheoryData<string> ContractIds => [.. ExampleTest.ContractRules.Select(descriptor => descriptor.Id)];
 
     [Fact]
     public void Ids_are_declared_once_and_used()
@@ -58,14 +55,9 @@ public sealed partial class RulePages
         Assert.NotEmpty(violations);
         Assert.NotEmpty(fixes);
         foreach (var violation in violations)
-        {
-            var found = await RunAsync(id, violation, AllowList(id, "Violation"));
-            Assert.NotEmpty(found);
-            Assert.All(found, diagnostic => Assert.Equal(id, diagnostic.Id));
-        }
-
+            await new ExampleTest(Descriptor(id), violation, AllowList(id, "Violation")).ReportsAsync();
         foreach (var fix in fixes)
-            Assert.Empty(await RunAsync(id, fix));
+            await new ExampleTest(Descriptor(id), fix, "").IsCleanAsync();
     }
 
     /// <summary>Of what an allow-list can settle, the violation is clean with the list of the fix.</summary>
@@ -78,17 +70,23 @@ public sealed partial class RulePages
         var list = AllowList(id, "Fix");
         Assert.NotEmpty(list);
         foreach (var violation in Examples(id, "Violation"))
-            Assert.Empty(await RunAsync(id, violation, list));
+            await new ExampleTest(Descriptor(id), violation, list).IsCleanAsync();
     }
 
-    private static Task<ImmutableArray<Diagnostic>> RunAsync(string id, string example, string allowList = "")
+    [Theory]
+    [MemberData(nameof(ContractIds))]
+    public async Task The_violation_of_a_contract_reports_and_the_fix_is_clean(string id)
     {
-        // The hint at commutation stands beside much of what is honest: its own page alone is about it. Overflow is a matter of projects that check for it.
-        var compilation = id == RuleIds.CommutesCouldBeDeclared ? Programs.CompileWithHints(("Example.cs", Usings + example)) : Programs.Compile(("Example.cs", Usings + example));
-        compilation = compilation.WithOptions(compilation.Options.WithOverflowChecks(id == RuleIds.OverflowContext));
-        if (id == RuleIds.FluxorReducer) compilation = compilation.AddReferences(MetadataReference.CreateFromFile(typeof(Fluxor.IState<>).Assembly.Location));
-        Assert.Empty(compilation.GetDiagnostics().Where(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error));
-        return Analysis.RunAsync(compilation, allowList.Length == 0 ? null : new AnalyzerOptions([new ListFile(allowList)]));
+        foreach (var violation in ContractExamples(id, "Violation")) await violation.ReportsAsync();
+        foreach (var fix in ContractExamples(id, "Fix")) await fix.IsCleanAsync();
+    }
+
+    private static IEnumerable<ExampleTest> ContractExamples(string id, string section)
+    {
+        var rule = ExampleTest.ContractRules.Single(descriptor => descriptor.Id == id);
+        var examples = ContractAndCode().Matches(Section(id, section));
+        Assert.NotEmpty(examples);
+        return examples.Select(example => new ExampleTest(rule, example.Groups[2].Value, example.Groups[1].Value));
     }
 
     private static DiagnosticDescriptor Descriptor(string id) => Descriptors.Single(descriptor => descriptor.Id == id);
@@ -114,4 +112,7 @@ public sealed partial class RulePages
 
     [GeneratedRegex("^```text\n(.*?)^```", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex TextBlock();
+
+    [GeneratedRegex("^```text\n([^`]*)```\n```csharp\n([^`]*)```", RegexOptions.Multiline)]
+    private static partial Regex ContractAndCode();
 }
