@@ -62,7 +62,8 @@ public sealed class PeopleTests
         _room[Phone].Disconnect();
         var phoneLink = _room[Phone];
         var thief = _room.Join(Phone, isOffline: true);
-        await using (var again = await SiteStore.OpenAsync(o => thief(o) with { TimeProvider = new BackdatedClock() }, Cancel))
+        var backdated = new RunningClock { DaysAhead = -1.0 / 24 };
+        await using (var again = await SiteStore.OpenAsync(o => thief(o) with { TimeProvider = backdated }, Cancel))
         {
             stolen = [.. stolen, again.Dispatch(new NoteWritten(2, "new incarnation"))];
             _room[Phone].Reconnect();
@@ -121,10 +122,5 @@ public sealed class PeopleTests
         server.Dispatch(new DeviceAdded(Room.Peer(Tablet), Ann));
         await Room.ConfirmedAsync(3, server);
         return server;
-    }
-
-    private sealed class BackdatedClock : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddHours(-1);
     }
 }

@@ -1,6 +1,7 @@
 using NATS.Client.Core;
 using NATS.Client.JetStream;
 using NATS.Client.JetStream.Models;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Nats.Tests;
 
@@ -30,7 +31,7 @@ public sealed class ArchiveDamageTests
     {
         await using var server = await Archives.StartAsync();
         await using var client = await Archives.Client.ConnectAsync(server);
-        await using (await CutAsync(server, static o => o with { TimeProvider = new FastTime(30) }))
+        await using (await CutAsync(server, static o => o with { TimeProvider = new RunningClock { Speed = 30 } }))
         {
             await Archives.DeleteSnapshotsAsync(server);
             await NatsServer.UntilAsync(async () =>

@@ -1,5 +1,6 @@
 using NATS.Client.Core;
 using NATS.Client.JetStream;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Nats.Tests;
 
@@ -66,7 +67,7 @@ public sealed class ArchiveDomainTests
         }
 
         static ValueTask<LedgerStore> OpenAsync(NatsServer server) =>
-            Archives.OpenAsync(server.Url, configure: static o => o with { TimeProvider = new FastTime(50) });
+            Archives.OpenAsync(server.Url, configure: static o => o with { TimeProvider = new RunningClock { Speed = 50 } });
 
         static Task WriteAsync(LedgerStore author)
         {

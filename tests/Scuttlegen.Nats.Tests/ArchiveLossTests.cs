@@ -1,3 +1,5 @@
+using Scuttlegen.Tests;
+
 namespace Scuttlegen.Nats.Tests;
 
 /// <summary>Peers add again what JetStream has confirmed and then lost.</summary>
@@ -107,7 +109,8 @@ public sealed class ArchiveLossTests
         await foreach (var entry in whole.Archive.ReadAsync(1, Cancel).Where(static entry => entry.Info.Sequence != 2))
             position = await client.Archive.AppendAsync(entry with { Info = entry.Info with { Position = position } }, Cancel);
 
-        await using (var helper = await Archives.OpenAsync(server.Url, configure: o => o with { TimeProvider = new FastTime(50) }))
+        await using (var helper = await Archives.OpenAsync(
+            server.Url, configure: o => o with { TimeProvider = new RunningClock { Speed = 50 } }))
         {
             await UntilGapIsReportedAsync(helper);
             await using var author = await LedgerStore.OpenAsync(

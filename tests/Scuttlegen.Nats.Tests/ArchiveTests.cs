@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Microsoft.Extensions.Time.Testing;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Nats.Tests;
 
@@ -99,7 +100,8 @@ public sealed class ArchiveTests
     {
         await using var server = await Archives.StartAsync();
         await using (var author = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseNats(server.Url)))
-        await using (var other = await Archives.OpenAsync(server.Url, configure: o => o with { TimeProvider = new FastTime(30) }))
+        await using (var other = await Archives.OpenAsync(
+            server.Url, configure: o => o with { TimeProvider = new RunningClock { Speed = 30 } }))
         {
             author.Dispatch(new Noted("without an archive"));
             await Eventually.Holds(() => other.State.Notes.Count == 1);

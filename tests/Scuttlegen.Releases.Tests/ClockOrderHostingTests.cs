@@ -1,5 +1,6 @@
 using ReleaseProgram;
 using Scuttlegen.Nats;
+using Scuttlegen.Tests;
 using Scuttlegen.Tests.Shared;
 
 namespace Scuttlegen.Releases.Tests;
@@ -65,7 +66,7 @@ public sealed class ClockOrderHostingTests : IDisposable
     {
         await using var keeper = await StoreKeeper.OpenAsync("chores", o => Join(o, 9), Cancel);
         await using var right = await TimedChoreStore.OpenAsync(o => Join(o, 2), Cancel);
-        await using var wrong = await TimedChoreStore.OpenAsync(o => Join(o with { TimeProvider = new NextYear() }, 3), Cancel);
+        await using var wrong = await TimedChoreStore.OpenAsync(o => Join(o with { TimeProvider = NextYear() }, 3), Cancel);
         var ahead = await wrong.DispatchAsync(new ChoreAdded("ahead"), Cancel);
         await Waiting.UntilAsync(() => right.Statistics.FramesRefused > 0 && keeper.Statistics.FramesRefused > 0, () => "No refusal.");
 
@@ -77,7 +78,7 @@ public sealed class ClockOrderHostingTests : IDisposable
     [Fact]
     public async Task The_room_goes_on_after_a_cut_by_an_owner_with_a_wrong_clock()
     {
-        await using var owner = await TimedChoreStore.OpenAsync(o => Join(o with { TimeProvider = new NextYear() }, 1), Cancel);
+        await using var owner = await TimedChoreStore.OpenAsync(o => Join(o with { TimeProvider = NextYear() }, 1), Cancel);
         await owner.DispatchAsync(new ChoreAdded("ahead"), Cancel);
         Assert.NotNull(await owner.CutAsync(Everything, Cancel));
         await using var ann = await TimedChoreStore.OpenAsync(o => Join(o, 2), Cancel);
@@ -99,8 +100,5 @@ public sealed class ClockOrderHostingTests : IDisposable
     private StoreOptions Join(StoreOptions options, int key, bool isUnsigned = false) =>
         (isUnsigned ? Log.Quick(options).AllowUnsigned() : Sign(options, key)).UseTransport(_ => _network.Connect());
 
-    private sealed class NextYear : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddYears(1);
-    }
+    private static RunningClock NextYear() => new() { DaysAhead = 365 };
 }

@@ -2,6 +2,8 @@ using Npgsql;
 using ReleaseProgram;
 using ServerPeer.Tests;
 
+[assembly: AssemblyFixture(typeof(PostgreSqlServer))]
+
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>A host that keeps its rooms in PostgreSQL.</summary>

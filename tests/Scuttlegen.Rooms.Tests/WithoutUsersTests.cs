@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Rooms.Tests.Instances;
 using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Sync;
+using Scuttlegen.Tests;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -30,7 +31,7 @@ public sealed partial class WallStore
 public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("scuttlegen-rooms-").FullName;
-    private readonly ManualTime _time = new();
+    private readonly RunningClock _time = new();
     private WebApplication? _application;
     private Action<RoomsBuilder<Wall>>? _configure;
     private volatile Func<string, AccessRole?> _roleIn = static _ => AccessRole.Writer;
@@ -93,7 +94,7 @@ public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposabl
         Assert.Equal("h", (await Host.ReadAsync("hall", Soon)).Text);
 
         _roleIn = static _ => AccessRole.Writer;
-        _time.Recheck();
+        _time.FireTimers(HostParts<Wall>.RecheckInterval);
         await Waiting.UntilAsync(async () => (await Host.ReadAsync("hall", Soon)).Text.Length == 2);
     }
 
@@ -146,19 +147,5 @@ public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposabl
         await socket.ConnectAsync(AddressOf(room), Soon).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         return socket.HttpStatusCode;
-    }
-
-    /// <summary>The system's clock, but the test says when access is checked again.</summary>
-    private sealed class ManualTime : TimeProvider
-    {
-        private Action? _rechecks;
-
-        public void Recheck() => _rechecks!();
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            if (dueTime == HostParts<Wall>.RecheckInterval) _rechecks += () => callback(state);
-            return base.CreateTimer(callback, state, dueTime, period);
-        }
     }
 }

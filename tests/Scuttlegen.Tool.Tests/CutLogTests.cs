@@ -2,6 +2,7 @@ using System.Net;
 using ReleaseProgram;
 using Scuttlegen.Sqlite;
 using Scuttlegen.Streams;
+using Noted = ReleaseProgram.Noted;
 
 namespace Scuttlegen.Tool.Tests;
 

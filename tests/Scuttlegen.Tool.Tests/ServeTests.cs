@@ -321,7 +321,7 @@ public sealed class ServeTests : IDisposable
     [Fact]
     public async Task The_server_is_not_healthy_while_a_disk_hangs()
     {
-        var (network, clock) = (new InMemoryNetwork(), new JumpingClock());
+        var (network, clock) = (new InMemoryNetwork(), new RunningClock());
         var (writing, written) = (new TaskCompletionSource(), new TaskCompletionSource());
         await using var keeper = await StoreKeeper.OpenAsync(
             "board",
@@ -377,13 +377,4 @@ public sealed class ServeTests : IDisposable
         options with { Data = _place["data"], Stores = [.. stores] },
         Quiet,
         Cancel);
-
-    private sealed class JumpingClock : TimeProvider
-    {
-        private long _ahead;
-
-        public void Jump(TimeSpan time) => Interlocked.Add(ref _ahead, (long)(time.TotalSeconds * TimestampFrequency));
-
-        public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _ahead);
-    }
 }

@@ -1,6 +1,8 @@
 using Microsoft.EntityFrameworkCore;
 using Scuttlegen;
 
+[assembly: AssemblyFixture(typeof(ServerPeer.Tests.PostgreSqlServer))]
+
 namespace ServerPeer.Tests;
 
 /// <summary>The table follows the state, whatever happens.</summary>

@@ -147,10 +147,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
 
     /// <summary>Opens a store whose logical time only counts its updates, because its date stands still.</summary>
     private ValueTask<SeatStore> OpenByCountAsync(ITransport transport, IFeedStorage? storage = null) =>
-        SeatStore.OpenAsync(o => Configure(o, storage).UseTransport(transport) with { TimeProvider = new StoppedDate() }, Cancel);
+        SeatStore.OpenAsync(o => Configure(o, storage).UseTransport(transport) with { TimeProvider = StoppedDate() }, Cancel);
 
-    private sealed class StoppedDate : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
-    }
+    private static RunningClock StoppedDate() => new() { Date = new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero) };
 }

@@ -2,6 +2,7 @@ using Scuttlegen.Ed25519;
 using Scuttlegen.Generators.Tests.Fixtures;
 using Scuttlegen.Tests;
 using Scuttlegen.Wire;
+using Noted = Scuttlegen.Generators.Tests.Fixtures.Noted;
 
 namespace Scuttlegen.Generators.Tests.Access;
 

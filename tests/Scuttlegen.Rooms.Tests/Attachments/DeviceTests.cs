@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Scuttlegen.Attachments;
 using Scuttlegen.Encryption;
+using Scuttlegen.Tests;
 using Scuttlegen.Wire;
 using static Scuttlegen.Attachments.AttachmentUnavailableReason;
 using static Scuttlegen.Rooms.Tests.Attachments.Files;
@@ -16,7 +17,7 @@ public sealed class DeviceTests
     private static readonly Genesis Genesis = Genesis.Create(PeerId.NewRandom());
 
     private readonly TrustingServer _server = new();
-    private readonly Calendar _calendar = new();
+    private readonly RunningClock _calendar = new();
 
     public static MatrixTheoryData<int, bool> Lengths { get; } =
         new([0, 1, Chunk, Chunk + 1, Piece, Piece + 1, 1024 * Chunk, (1024 * Chunk) + 1], [false, true]);

@@ -36,14 +36,6 @@ internal static class Files
         Waiting.UntilAsync(() => store.Sync.Status.PendingFiles == files, () => $"{store.Sync.Status.FileRefusal}");
 }
 
-/// <summary>The system's time, with a date that can jump ahead.</summary>
-internal sealed class Calendar : TimeProvider
-{
-    public double DaysAhead { get; set; }
-
-    public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddDays(DaysAhead);
-}
-
 /// <summary>Values in memory. After some changes, the process seems to crash: the next change happens, and then each call fails.</summary>
 internal class CrashingValues : IKeyValueStorage
 {

@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Attachments;
 using Scuttlegen.Encryption;
 using Scuttlegen.Sync;
+using Scuttlegen.Tests;
 using static Scuttlegen.Attachments.AttachmentUnavailableReason;
 using static Scuttlegen.Rooms.Tests.Attachments.Files;
 using static Scuttlegen.Rooms.Tests.Company;
@@ -16,7 +17,7 @@ public sealed class HostTests : IAsyncDisposable
     private const string Room = "harbour";
 
     private readonly Company _company = new();
-    private readonly Calendar _calendar = new();
+    private readonly RunningClock _calendar = new();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
     private readonly List<IAsyncDisposable> _devices = [];
     private Action<RoomsBuilder<Site>>? _configure;

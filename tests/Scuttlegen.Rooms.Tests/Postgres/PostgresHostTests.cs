@@ -5,6 +5,7 @@ using Scuttlegen.Attachments;
 using Scuttlegen.Ed25519;
 using Scuttlegen.Rooms.Tests.Attachments;
 using Scuttlegen.Sync;
+using Scuttlegen.Tests;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 using static Scuttlegen.Rooms.Tests.Postgres.OwnServer;
@@ -33,7 +34,7 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
     [Fact]
     public async Task Devices_and_files_are_kept_limited_and_removed()
     {
-        var (calendar, files) = (new Calendar(), new CrashingValues());
+        var (calendar, files) = (new RunningClock(), new CrashingValues());
         _company.Configure = (rooms, services) =>
         {
             services.AddSingleton<TimeProvider>(calendar);

@@ -67,7 +67,7 @@ public class ArchiveTests
     [Fact]
     public async Task A_store_rests_if_the_archive_has_false_updates_under_its_name()
     {
-        var (archive, time) = (new EmptyArchive(), new CountingTime());
+        var (archive, time) = (new EmptyArchive(), new RunningClock());
         await using var author = await LedgerStore.OpenAsync(o => o.AllowUnsigned() with
         {
             TimeProvider = time,
@@ -145,7 +145,7 @@ public class ArchiveTests
             await cutter.FlushAsync(cancel);
         }
 
-        var (time, decoding, mayDecode) = (new CountingTime(), new TaskCompletionSource(), new TaskCompletionSource());
+        var (time, decoding, mayDecode) = (new RunningClock(), new TaskCompletionSource(), new TaskCompletionSource());
         await using var reader = await LedgerStore.OpenAsync(o => Use(o, archive) with { TimeProvider = time }, new LedgerTable
         {
             HashesStates = true,
@@ -179,7 +179,8 @@ public class ArchiveTests
             WritingCut = _ => (isFreed = fits) ? Task.CompletedTask : throw full,
         };
         await using var author = await LedgerStore.OpenAsync(
-            o => Use(o, archive) with { TimeProvider = new SlowTime() }, new LedgerTable { HashesStates = true });
+            o => Use(o, archive) with { TimeProvider = new RunningClock { Speed = 0.25, TimerSpeed = 1 } },
+            new LedgerTable { HashesStates = true });
         author.Dispatch(new Noted("covered"));
         await author.CutAsync(Everything, cancel);
         author.Dispatch(new Noted("refused at first"));
@@ -230,25 +231,6 @@ public class ArchiveTests
 
     private static StoreOptions Use(StoreOptions options, IArchive archive, ITransport? connection = null) =>
         options.AllowUnsigned().UseTransport(new ArchivingTransport(connection ?? new InMemoryNetwork().Connect(), archive));
-
-    /// <summary>Measures a second where four have passed.</summary>
-    private sealed class SlowTime : TimeProvider
-    {
-        public override long TimestampFrequency => 4 * base.TimestampFrequency;
-    }
-
-    private sealed class CountingTime : TimeProvider
-    {
-        private long _reads;
-
-        public long Reads => Interlocked.Read(ref _reads);
-
-        public override long GetTimestamp()
-        {
-            Interlocked.Increment(ref _reads);
-            return base.GetTimestamp();
-        }
-    }
 
     private sealed class ArchivingTransport(ITransport inner, IArchive archive) : ITransport, IArchiveTransport
     {

@@ -9,11 +9,13 @@ public class ReplayStepTests
     [Fact]
     public async Task A_replay_under_the_lock_reads_the_clock_after_a_few_updates_however_cheap_the_earlier_ones_were()
     {
-        var (network, clock) = (new InMemoryNetwork(), new CountingClock());
+        var network = new InMemoryNetwork();
+        var counter = new FoldCounter();
+        var clock = new RunningClock { Date = DateTimeOffset.UnixEpoch, Speed = 0, TimerSpeed = 1, OnRead = FoldCounter.NoteClockRead };
         var cable = network.Connect();
         await using var store = await LedgerStore.OpenAsync(
             o => o.AllowUnsigned().UseTransport(network.Connect()) with { TimeProvider = clock },
-            new LedgerTable { Folding = _ => clock.NoteFolded() });
+            new LedgerTable { Folding = _ => counter.NoteFolded() });
         cable.Disconnect();
         await using var late = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(cable) with { TimeProvider = clock });
         await late.DispatchAsync(new Added(1), Cancel);
@@ -25,15 +27,15 @@ public class ReplayStepTests
         {
             if (state.Value != before) changed.TrySetResult();
         });
-        clock.IsCounting = true;
+        counter.IsCounting = true;
         cable.Reconnect();
         await changed.Task.WaitAsync(Cancel);
 
         Assert.InRange(store.Statistics.UpdatesReplayed, 19_000, 21_000);
-        Assert.InRange(clock.MostFoldedUnseen, 1, 16);
+        Assert.InRange(counter.MostFoldedUnseen, 1, 16);
     }
 
-    private sealed class CountingClock : TimeProvider
+    private sealed class FoldCounter
     {
         [ThreadStatic]
         private static int _folded;
@@ -48,8 +50,6 @@ public class ReplayStepTests
             if (IsCounting) MostFoldedUnseen = Math.Max(MostFoldedUnseen, ++_folded);
         }
 
-        public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch;
-
-        public override long GetTimestamp() => _folded = 0;
+        public static void NoteClockRead() => _folded = 0;
     }
 }

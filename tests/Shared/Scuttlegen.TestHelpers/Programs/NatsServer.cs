@@ -11,8 +11,8 @@ using Xunit;
 namespace Scuttlegen.Tests.Shared;
 
 /// <summary>
-/// A real nats-server of the test's own, on a free loopback port, in a temporary folder. Link this file into a test project:
-/// <c>&lt;Compile Include="../Shared/NatsServer.cs" Link="NatsServer.cs" /&gt;</c>. Without an installed nats-server the test is skipped.
+/// A real nats-server of the test's own, on a free loopback port, in a temporary folder.
+/// Without an installed nats-server the test is skipped.
 /// </summary>
 public sealed class NatsServer : IAsyncDisposable
 {

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Npgsql;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Rooms.Tests.Postgres;
 
@@ -47,8 +48,12 @@ internal sealed class OwnServer(bool flushes = false) : IAsyncDisposable
     public static async Task<List<object>> RunSqlAsync(string database, string sql)
     {
         await using var connection = new NpgsqlConnection(database + ";Pooling=false");
-        await connection.OpenAsync(Company.Soon);
-        return await connection.QueryAsync(sql, static row => row[0]);
+        await connection.OpenAsync();
+        await using var command = new NpgsqlCommand(sql, connection);
+        await using var rows = await command.ExecuteReaderAsync();
+        var values = new List<object>();
+        while (await rows.ReadAsync()) values.Add(rows[0]);
+        return values;
     }
 
     public async Task<OwnServer> StartAsync()
@@ -61,7 +66,9 @@ internal sealed class OwnServer(bool flushes = false) : IAsyncDisposable
 
         var settings = $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync={flushes} -c restore_command=false";
         await RunAsync("pg_ctl", "start", "-D", _data, "-l", "log", "-t", "180", "-o", settings);
-        await Waiting.UntilAsync(async () => await RunSqlAsync(Database, "SELECT pg_is_in_recovery()") is [false]);
+        using var patience = new CancellationTokenSource(Eventually.Patience);
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        while (await RunSqlAsync(Database, "SELECT pg_is_in_recovery()") is not [false]) await timer.WaitForNextTickAsync(patience.Token);
         return this;
     }
 
