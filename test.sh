@@ -1,13 +1,25 @@
 #!/usr/bin/env bash
-# Runs the whole suite: installs what the tests need where it can, builds, tests, and prints "N passed, N failed[, N skipped]" as its last line.
-#   ./test.sh                      everything
-#   ./test.sh Runtime Crdt         only the test projects whose names contain one of the words, and only what they need
+# Builds and tests, and prints "N passed, N failed[, N skipped]" as its last line.
+#   ./test.sh                      the quick run: needs only the .NET SDK, and says what it left out
+#   ./test.sh --all                everything, with linters; installs the browsers, servers and tools that are missing
+#   ./test.sh Runtime Crdt         all tests of the projects whose names contain one of the words; installs only with --all
 set -euo pipefail
 cd "$(dirname "$0")"
 
 configuration="${CONFIGURATION:-Release}"
 framework="$(sed -n 's|.*<TargetFramework>\(.*\)</TargetFramework>.*|\1|p' Directory.Build.props)"
 results="artifacts/test-results"
+
+installs=0 words=""
+for argument in "$@"; do
+  case "$argument" in
+    --all) installs=1 ;;
+    -*) echo "Usage: ./test.sh [--all] [words from the names of test projects]" >&2; exit 2 ;;
+    *) words+=" $argument" ;;
+  esac
+done
+quick=$(($# == 0))
+export SCUTTLEGEN_QUICK=$quick
 
 command -v dotnet >/dev/null || { echo "The .NET 10 SDK is missing: see https://dotnet.microsoft.com/download." >&2; exit 1; }
 
@@ -20,23 +32,32 @@ all_projects() {
   done | sort -n | cut -d ' ' -f 2
 }
 
-projects=() computing=() waiting=() tools=""
+is_wanted() {
+  local word
+  if [ "$quick" -eq 1 ]; then grep -qF "\\$1.csproj" tests/Portable.slnf; return; fi
+  for word in $words; do case "$1" in *"$word"*) return 0 ;; esac; done
+  [ -z "$words" ]
+}
+
+projects=() computing=() waiting=() tools="" other_projects=""
 for project in $(all_projects); do
   name="$(basename "$project" .csproj)"
-  wanted=$(($# == 0))
-  for word in "$@"; do case "$name" in *"$word"*) wanted=1 ;; esac; done
-  if [ "$wanted" -eq 0 ]; then continue; fi
+  if ! is_wanted "$name"; then
+    other_projects+=" $name"
+    continue
+  fi
   projects+=("$project")
   read -r _ kind needs <<<"$(awk -v name="$name" '$1 == name' eng/test-projects.txt)"
   if [ "$kind" = computes ]; then computing+=("$project"); else waiting+=("$project"); fi
   tools+=" $needs "
 done
 if [ "${#projects[@]}" -eq 0 ]; then
-  echo "No test project has one of these words in its name: $*" >&2
+  echo "No test project has one of these words in its name:$words" >&2
   exit 2
 fi
 
-export CI="${CI:-true}"
+# CI turns the linters on.
+if [ "$quick" -eq 0 ]; then export CI="${CI:-true}"; fi
 
 # Compilers and tests run for minutes at most. Profiling their code for a better compilation costs more than it saves.
 export DOTNET_TieredPGO=0
@@ -53,18 +74,28 @@ export DOTNET_GCgen0size=0x10000000
 # Commands in the background ignore Ctrl+C.
 trap 'trap "" TERM; kill -TERM 0; exit 130' INT
 
-build() { dotnet build "$@" --configuration "$configuration" --nologo --verbosity quiet; }
+# Names each project when it is built.
+build() {
+  local line
+  dotnet build "$@" --configuration "$configuration" --nologo --verbosity minimal --tl:off | while IFS= read -r line; do
+    case "$line" in
+      "  Restored "*) ;;
+      "  "*" -> "*) echo "${line%% -> *}" ;;
+      *) echo "$line" ;;
+    esac
+  done
+}
 
-# The build needs npm. The other tools are installed meanwhile.
-case "$tools" in *" npm "*) eng/install-tools.sh npm ;; esac
-# shellcheck disable=SC2086
-eng/install-tools.sh $tools &
-installing=$!
-# A build that fails must not leave apt half done.
-trap wait EXIT
+if [ "$installs" -eq 1 ]; then
+  # shellcheck disable=SC2086
+  eng/install-tools.sh $tools
+fi
 
 rm -rf "$results"
-if [ $# -eq 0 ]; then
+echo "Building"
+if [ "$quick" -eq 1 ]; then
+  build tests/Portable.slnf -p:UseNpm=false
+elif [ -z "$words" ]; then
   eng/mutants.sh --check
   build Scuttlegen.sln
 else
@@ -73,10 +104,12 @@ else
   case "${projects[*]}" in *Simulation*) eng/mutants.sh --check ;; esac
   for project in "${projects[@]}"; do build "$project"; done
 fi
-wait "$installing"
 echo "Built in $SECONDS s"
 
-passed=0 failed=0 skipped=0 broken=0
+passed=0 failed=0 skipped=0 broken=0 reported=0
+
+# Prints the reason for each test in these logs that QuickRun has left out.
+left_out() { sed -n 's/^ *The quick run leaves out \(tests that .*\)\..*/\1/p' "$@"; }
 
 # Runs a test project, and notes its exit code and seconds beside its log. The log names each test that runs for five minutes.
 run_tests() {
@@ -93,7 +126,8 @@ report() {
   local name="$1" log="$results/$1.log" status seconds p f s
   read -r status seconds <"$results/$name.end"
   rm "$results/$name.end"
-  echo "== $name"
+  reported=$((reported + 1))
+  echo "== $name ($reported of ${#projects[@]})"
   count() { { grep -E "^  $1: [0-9]+" "$log" || true; } | tail -n 1 | sed -E 's/.*: ([0-9]+).*/\1/'; }
   p="$(count succeeded)" f="$(count failed)" s="$(count skipped)"
   if [ -z "$p" ] || [ -z "$f" ] || [ -z "$s" ]; then
@@ -102,7 +136,10 @@ report() {
     broken=$((broken + 1))
     return
   fi
-  if [ "$status" -ne 0 ] || [ "$s" -ne 0 ]; then grep -vE '^\s*$' "$log" | tail -n 200; fi
+  s=$((s - $(left_out "$log" | wc -l)))
+  if [ "$status" -ne 0 ] || [ "$s" -ne 0 ]; then
+    sed -e '/^skipped /N' -e '/The quick run leaves out/d' -e '/^[[:space:]]*$/d' "$log" | tail -n 200
+  fi
   # A runner that fails without a failed test (a crash after the last one, say) has failed all the same.
   if [ "$status" -ne 0 ] && [ "$f" -eq 0 ]; then broken=$((broken + 1)); fi
   echo "   $p passed, $f failed, $s skipped, in $seconds s"
@@ -116,14 +153,20 @@ report_ended() {
   done
 }
 
+# Waits until no more than so many projects run. The bash of macOS has no "wait -n".
+wait_for_at_most() {
+  while [ "$(jobs -rp | wc -l)" -gt "$1" ]; do
+    sleep 0.2
+    report_ended
+  done
+  report_ended
+}
+
 # Three projects at a time. One of them computes, and so takes the time in which the others wait.
 mkdir -p "$results"
 computer=none
 for _ in "${projects[@]}"; do
-  if [ "$(jobs -rp | wc -l)" -ge 3 ]; then
-    wait -n
-    report_ended
-  fi
+  wait_for_at_most 2
   if [ "${#computing[@]}" -gt 0 ] && { [ "${#waiting[@]}" -eq 0 ] || ! grep -qx "$computer" <<<"$(jobs -rp)"; }; then
     run_tests "${computing[0]}" &
     computer=$! computing=("${computing[@]:1}")
@@ -132,8 +175,15 @@ for _ in "${projects[@]}"; do
     waiting=("${waiting[@]:1}")
   fi
 done
-wait
-report_ended
+wait_for_at_most 0
+
+if [ "$quick" -eq 1 ]; then
+  echo "This quick run took $SECONDS s. It left out the following, which ./test.sh --all runs:"
+  left_out "$results"/*.log | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/  - \2: \1/'
+  echo "  - nine tenths of the seeds and random inputs of the long tests"
+  if [ "${CI:-}" != true ]; then echo "  - linters, and the checks of the public API and of the library's own merges"; fi
+  echo "  - projects that need browsers, servers or tools:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
+fi
 
 failed=$((failed + broken))
 if [ "$skipped" -gt 0 ]; then echo "$passed passed, $failed failed, $skipped skipped"; else echo "$passed passed, $failed failed"; fi

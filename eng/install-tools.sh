@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Installs programs that tests need besides the SDK, if they are missing and the distribution has apt. SeaweedFS needs micromamba.
+# It names them first. It starts no service and leaves none enabled: the tests run servers of their own.
 #   eng/install-tools.sh nats-server chromium
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -40,7 +41,7 @@ install_seaweedfs() {
     echo "Missing: seaweedfs; install micromamba, or put weed on the PATH. Tests that need it are skipped." >&2
     return
   fi
-  echo "Installing from conda-forge: seaweedfs"
+  echo "Installing from conda-forge into artifacts/seaweedfs: seaweedfs"
   micromamba create --yes --quiet --prefix "$PWD/artifacts/seaweedfs" --override-channels --channel conda-forge seaweedfs=4.18 >/dev/null
 }
 
@@ -62,8 +63,31 @@ if [ "$(id -u)" -ne 0 ]; then
   sudo="sudo"
 fi
 
-echo "Installing from the distribution: $missing"
+# Debian enables the service of a server that it installs. This undoes that for new services, also where systemd does not run.
+disable_new_services() {
+  local service
+  for service in $new_services; do
+    $sudo rm -f "/etc/systemd/system/multi-user.target.wants/$service.service"
+    if [ -e "/etc/init.d/$service" ]; then $sudo update-rc.d "$service" disable; fi
+  done
+}
+
+new_services=""
+for service in nats-server postgresql; do
+  if [[ " $missing" == *" $service "* ]] && [ ! -e "/lib/systemd/system/$service.service" ]; then new_services+=" $service"; fi
+done
+
+# Packages start their services with these two programs. During this installation, they find ones that do nothing.
+mkdir -p artifacts
+no_start="$(mktemp -d "$PWD/artifacts/no-start.XXXXXX")"
+trap 'rm -r "$no_start"; disable_new_services' EXIT
+for program in invoke-rc.d deb-systemd-invoke; do
+  echo '#!/bin/sh' >"$no_start/$program"
+  chmod +x "$no_start/$program"
+done
+
+echo "Installing with apt, with what they depend on: $missing"
 $sudo apt-get update -qq >/dev/null
-# A package's service must not start: the tests run servers of their own.
 # shellcheck disable=SC2086
-$sudo env DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get install -y -qq --no-install-recommends $missing >/dev/null
+$sudo env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+  -o "DPkg::Path=$no_start:/usr/sbin:/usr/bin:/sbin:/bin" $missing >/dev/null

@@ -1,4 +1,4 @@
-# Runs the tests that need only the .NET SDK on three systems.
+# Runs the tests of the quick run, which need only the .NET SDK, on three systems.
 # This workflow has not yet run: it was only checked with actionlint. So far, the tests have run on Linux alone.
 name: Portable tests
 
@@ -30,8 +30,10 @@ jobs:
         with:
           global-json-file: global.json
       - name: Build
-        run: dotnet build tests/Portable.slnf --configuration Release
+        run: dotnet build tests/Portable.slnf --configuration Release -p:UseNpm=false
       - name: Test
+        env:
+          SCUTTLEGEN_QUICK: 1
         run: dotnet test --solution tests/Portable.slnf --configuration Release --no-build --filter-not-trait Run=ByHand
 
   check:

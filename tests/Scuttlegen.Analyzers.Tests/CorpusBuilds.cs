@@ -23,7 +23,7 @@ public sealed class CorpusBuilds
 
     public static TheoryData<int> GroupNumbers => [.. Enumerable.Range(0, Groups.Count)];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(GroupNumbers))]
     public async Task A_build_reports_the_rules_that_an_editor_shows(int group)
     {

@@ -20,7 +20,7 @@ public sealed class FuzzTests
 
     public static TheoryData<int> GroupNumbers => [.. Enumerable.Range(0, Groups.Count)];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(GroupNumbers))]
     public async Task No_analyzer_throws_on_broken_programs(int group)
     {

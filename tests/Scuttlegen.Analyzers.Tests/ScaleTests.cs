@@ -25,7 +25,7 @@ public sealed class ScaleTests(ITestOutputHelper output)
             .Order(StringComparer.Ordinal),
     ];
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(Reducers)]
     [InlineData(20)]
     public async Task A_thousand_reducers_in_a_thousand_files(int states)
@@ -39,7 +39,7 @@ public sealed class ScaleTests(ITestOutputHelper output)
         Assert.Contains($"and {(Reducers / 100) - 3} others", found.GetMessage(null), StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Projects))]
     public async Task This_repository(string project)
     {

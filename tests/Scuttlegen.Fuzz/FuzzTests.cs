@@ -11,6 +11,7 @@ public sealed class FuzzTests
     [InlineData("sqlite", 150)]
     public void Nothing_crashes_hangs_or_grows(string target, int inputs)
     {
+        inputs = QuickRun.Shorten(inputs);
         var report = FuzzTarget.Create(target).Run(seed: 20261127, first: 0, inputs);
         Assert.True(report.Inputs >= inputs);
     }

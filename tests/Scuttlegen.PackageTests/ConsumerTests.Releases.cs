@@ -7,7 +7,7 @@ public sealed partial class ConsumerTests
         "# wire contract 3\n\"CardAdded\" Released.CardAdded [Text:text]\n"
         + "*DRAWS*\"BoardStore\" \"Released.BoardReducers.Add(CardAdded)\"\n*STORE*\"BoardStore\"\n";
 
-    [Fact]
+    [Fact, Slow]
     public async Task One_command_at_a_release_protects_kinds_and_ids()
     {
         Assert.Empty(consumers.Diagnostics("Released"));

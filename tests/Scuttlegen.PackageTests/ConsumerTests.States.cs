@@ -7,7 +7,7 @@ public sealed partial class ConsumerTests
     private const string SecondState = "*STATE*\"BoardStore\" 2 Upgraded.Board[Count:int32]\n";
     private const string ThirdState = "*STATE*\"BoardStore\" 3 Upgraded.Board[Name:text]\n";
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_state_is_upgraded_over_two_versions()
     {
         Assert.Empty(consumers.Diagnostics("Upgraded"));

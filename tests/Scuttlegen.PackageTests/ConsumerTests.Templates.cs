@@ -9,6 +9,7 @@ public sealed partial class ConsumerTests
     [MemberData(nameof(Kinds))]
     public async Task A_new_application_builds_without_warnings_and_passes_its_tests(string kind)
     {
+        if (kind == "offline") QuickRun.LeaveOut("need npm");
         var (application, tests) = ($"my-{kind}/my-{kind}", $"my-{kind}/my-{kind}.Tests");
         Assert.Empty(new[] { application, $"{application}.Shared", $"{application}.Client", tests }.SelectMany(consumers.Diagnostics));
         Assert.True(consumers.IsBuilt(tests), consumers.Output);
@@ -32,6 +33,7 @@ public sealed partial class ConsumerTests
     [Fact]
     public async Task A_new_offline_application_serves_all_files_that_its_service_worker_keeps()
     {
+        QuickRun.LeaveOut("need npm");
         var cancel = TestContext.Current.CancellationToken;
         await using var site = await consumers.StartAsync("my-offline/my-offline");
         using var client = new HttpClient { BaseAddress = site.Address };

@@ -90,7 +90,7 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
         Assert.Equal("# wire contract 1\n", await consumers.ReadAsync("Tracking", "WireContract.Unshipped.txt"));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_project_of_several_frameworks_ships_its_first_contract_and_then_has_nothing_to_ship()
     {
         Assert.Empty(consumers.Diagnostics("Spaced Out"));
@@ -107,7 +107,7 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Dotnet_format_fixes_what_can_be_fixed_in_every_file()
     {
         Assert.Contains(consumers.Diagnostics("Formatted"), line => line.Contains(": warning SCUT1001: ", StringComparison.Ordinal));

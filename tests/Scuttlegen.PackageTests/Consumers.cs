@@ -88,7 +88,8 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
         // Templates are installed for a user, so these get a home of their own.
         var home = new Dictionary<string, string> { ["DOTNET_CLI_HOME"] = Path.Combine(_folder.FullName, "home") };
         await NewAsync("install", Path.Combine(_feed, $"Scuttlegen.Templates.{_version}.nupkg"));
-        foreach (var kind in Kinds) await NewAsync("scuttlegen", "--kind", kind, "--output", $"my-{kind}");
+        foreach (var kind in Kinds.Where(static kind => !QuickRun.IsOn || kind != "offline"))
+            await NewAsync("scuttlegen", "--kind", kind, "--output", $"my-{kind}");
 
         async Task NewAsync(params string[] arguments)
         {

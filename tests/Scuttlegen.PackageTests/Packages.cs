@@ -21,7 +21,8 @@ public sealed class Packages : IAsyncLifetime
     {
         var filter = Path.Combine(Metadatum("RepositoryRoot"), "src", "Packages.slnf");
         var packing = await Dotnet.RunAsync(
-            _folder.FullName, new Dictionary<string, string>(), "pack", filter, "--no-build", "--configuration", Metadatum("Configuration"), "--output", Feed, "--nologo", "--verbosity", "quiet");
+            _folder.FullName, new Dictionary<string, string>(), "pack", filter, "--no-build", "--configuration", Metadatum("Configuration"), "--output", Feed, "--nologo", "--verbosity", "quiet",
+            $"-p:UseNpm={!QuickRun.IsOn}");
         Assert.True(packing.ExitCode == 0, packing.Output);
     }
 
@@ -32,7 +33,11 @@ public sealed class Packages : IAsyncLifetime
     }
 
     /// <summary>The names of the packages.</summary>
-    public IEnumerable<string> Names() => Directory.EnumerateFiles(Feed).Select(file => Path.GetFileName(file)).Select(file => file.Replace($".{Version}.nupkg", "", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+    public IEnumerable<string> Names()
+    {
+        QuickRun.LeaveOut("need npm");
+        return Directory.EnumerateFiles(Feed).Select(file => Path.GetFileName(file)).Select(file => file.Replace($".{Version}.nupkg", "", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+    }
 
     /// <summary>The names of the projects that say they are a package.</summary>
     public static IEnumerable<string> PackableProjects() => Directory
@@ -69,5 +74,9 @@ public sealed class Packages : IAsyncLifetime
     private static string Metadatum(string key) =>
         typeof(Packages).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == key).Value!;
 
-    private ZipArchive Open(string package) => ZipFile.OpenRead(Path.Combine(Feed, $"{package}.{Version}.nupkg"));
+    private ZipArchive Open(string package)
+    {
+        if (package is "Scuttlegen.Browser" or "Scuttlegen.Editors") QuickRun.LeaveOut("need npm");
+        return ZipFile.OpenRead(Path.Combine(Feed, $"{package}.{Version}.nupkg"));
+    }
 }

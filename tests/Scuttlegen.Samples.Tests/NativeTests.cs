@@ -11,6 +11,7 @@ public sealed class NativeTests : IDisposable
     [Fact]
     public async Task The_counter_compiles_to_a_native_program_without_warnings_and_its_peers_agree()
     {
+        QuickRun.LeaveOut("need a linker");
         Assert.SkipUnless(
             OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "Native programs are tested on Linux on x64.");
 

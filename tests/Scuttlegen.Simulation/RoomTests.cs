@@ -47,7 +47,7 @@ public class RoomTests(ITestOutputHelper output)
     }
 
     /// <summary>A heartbeat is 50 ms old when it arrives. That alone is no reason to pull.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(1, 0)]
     [InlineData(5, 20)]
     [InlineData(40, 20)]
@@ -125,7 +125,7 @@ public class RoomTests(ITestOutputHelper output)
     }
 
     /// <summary>Without losses, an update takes a hop in 50 ms.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("line", 0, 10.1)]
     [InlineData("star", 0, 0.2)]
     [InlineData("mesh", 0, 0.5)]

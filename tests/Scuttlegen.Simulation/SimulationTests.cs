@@ -7,7 +7,7 @@ public class SimulationTests
     // Several tests look at the same seeds, which are run only once.
     private static readonly ConcurrentDictionary<(Extras, int), Lazy<Outcome>> Outcomes = new();
 
-    public static TheoryData<int> Blocks => [.. Enumerable.Range(0, 10)];
+    public static TheoryData<int> Blocks => [.. Enumerable.Range(0, QuickRun.Shorten(10))];
 
     [Theory]
     [MemberData(nameof(Blocks))]
@@ -36,7 +36,7 @@ public class SimulationTests
     [MemberData(nameof(Blocks))]
     public void Peers_converge_and_lose_no_update_when_logs_are_cut(int block) => Assert.Empty(Run(Extras.Cuts, block).Failures);
 
-    [Fact]
+    [Fact, Slow]
     public void Logs_are_cut_in_every_way()
     {
         var seen = Enumerable.Range(0, 4).SelectMany(static block => Run(Extras.Cuts, block).Seen);
@@ -54,7 +54,7 @@ public class SimulationTests
     }
 
     /// <summary>A fault that never happens would not be tested.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Every_fault_and_every_topology_happens()
     {
         var seen = Enumerable.Range(0, 2).SelectMany(static block => Run(Extras.None, block).Seen);

@@ -45,7 +45,7 @@ public sealed class SoundnessTests(ITestOutputHelper output)
         "Pure/c-turnstile-counter-in-text.cs",
     ];
 
-    [Fact]
+    [Fact, Slow]
     public async Task Pure_programs_come_out_the_same_everywhere()
     {
         // A state whose constructor reads the clock is pure to copy, but not to make.
@@ -62,7 +62,7 @@ public sealed class SoundnessTests(ITestOutputHelper output)
         Assert.True(ran.Count >= results.Count * 8 / 10, $"only {ran.Count} of {results.Count} ran");
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Impure_programs_that_can_be_provoked_come_out_differently()
     {
         var known = (await File.ReadAllLinesAsync(Path.Combine(AppContext.BaseDirectory, "Soundness", "provoked.txt"), TestContext.Current.CancellationToken))

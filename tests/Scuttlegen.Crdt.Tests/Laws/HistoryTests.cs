@@ -36,7 +36,7 @@ public abstract class HistoryTests<T, TDelta, TEvent>
             Check(cluster.Replicas[0].Value, cluster.Replicas[0].Known);
             CheckSettled(cluster.Replicas[0].Value);
         },
-        iter: Histories);
+        iter: QuickRun.Shorten(Histories));
 
     [Fact]
     public void Values_and_deltas_obey_the_laws_in_every_combination() => Steps.Sample(
@@ -50,7 +50,7 @@ public abstract class HistoryTests<T, TDelta, TEvent>
                 SharedAssert.Same(value, value.MergeDelta(TDelta.Empty));
             }
         },
-        iter: LawHistories);
+        iter: QuickRun.Shorten(LawHistories));
 
     [Fact]
     public void Damaged_bytes_are_refused_or_are_another_values()

@@ -10,7 +10,7 @@ public sealed class RejectedEditTests
     [Fact]
     public void A_text_shows_all_that_was_not_rejected_in_whatever_order_the_edits_arrive()
     {
-        for (var seed = 0; seed < 300; seed++)
+        for (var seed = 0; seed < QuickRun.Shorten(300); seed++)
         {
             var random = new Random(seed);
             var (seen, next, rejected) = (ReplicatedText.Empty, 'A', "");

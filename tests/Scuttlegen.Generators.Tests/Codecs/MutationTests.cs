@@ -18,7 +18,7 @@ public sealed class MutationTests
 {
     private const int Seed = 20_260;
 
-    private static readonly int Count = int.TryParse(Environment.GetEnvironmentVariable("SCUTTLEGEN_MUTATIONS"), out var count) ? count : 1_000_000;
+    private static readonly int Count = int.TryParse(Environment.GetEnvironmentVariable("SCUTTLEGEN_MUTATIONS"), out var count) ? count : QuickRun.Shorten(1_000_000);
 
     // Heads, the simple values, and lengths that claim more than there is.
     private static readonly byte[] Telling =

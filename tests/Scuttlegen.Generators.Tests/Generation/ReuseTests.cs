@@ -11,7 +11,7 @@ public sealed class ReuseTests
     /// <summary><c>SCUTTLEGEN_EDITS</c> is how many edits each seed makes.</summary>
     private static int Edits => int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EDITS") ?? "60", CultureInfo.InvariantCulture);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

@@ -61,7 +61,7 @@ public sealed class RobustnessTests
             names);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(2)]

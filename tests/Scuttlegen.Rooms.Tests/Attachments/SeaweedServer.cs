@@ -24,6 +24,7 @@ public sealed class SeaweedServer : IAsyncLifetime
     /// <summary>Creates a client with pages of three names. Skips the test if SeaweedFS is not installed.</summary>
     public IAmazonS3 Connect(string secret = Secret, int? port = null)
     {
+        QuickRun.LeaveOut("need SeaweedFS");
         Assert.SkipWhen(_process is null, "SeaweedFS is not installed. Run eng/install-tools.sh seaweedfs, or put weed on the PATH.");
 
         // With credentials, a region and a mode, the SDK does not look for them on other hosts.
@@ -40,7 +41,7 @@ public sealed class SeaweedServer : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (FindProgram() is not { } program) return;
+        if (QuickRun.IsOn || FindProgram() is not { } program) return;
         Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
         await File.WriteAllTextAsync(Path.Combine(_folder.FullName, "s3.json"), $$"""
             { "identities": [

@@ -3,7 +3,7 @@ namespace Scuttlegen.Tests.Gossip;
 /// <summary>A peer that loads its storage has the same history and state as before.</summary>
 public class ReloadTests
 {
-    [Fact]
+    [Fact, Slow]
     public void A_reloaded_peer_has_the_same_history_state_and_hashes()
     {
         var (frozen, reissued, portions) = (0, 0, 0);

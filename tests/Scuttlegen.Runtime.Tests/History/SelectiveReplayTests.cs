@@ -15,7 +15,7 @@ public class SelectiveReplayTests
 
     [Fact]
     public void A_selective_replay_gives_the_same_state_as_a_fold_of_everything() =>
-        Parallel.For(0, Logs, static seed => new Run(seed, commuting: seed % 3 == 0).Check());
+        Parallel.For(0, QuickRun.Shorten(Logs), static seed => new Run(seed, commuting: seed % 3 == 0).Check());
 
     [Fact]
     public void Only_the_late_update_is_folded_if_no_later_one_touches_its_slice()

@@ -14,7 +14,7 @@ public sealed class TimelineTests
     [Fact]
     public void The_state_is_the_fold_of_the_history_after_any_sequence_of_changes()
     {
-        for (var seed = 0; seed < 2000; seed++) new Run(seed).Check();
+        for (var seed = 0; seed < QuickRun.Shorten(2000); seed++) new Run(seed).Check();
     }
 
     [Fact]

@@ -41,7 +41,7 @@ public abstract class InstalledChromium : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (FindBrowser() is not { } browser) return;
+        if (QuickRun.IsOn || FindBrowser() is not { } browser) return;
         var program = NeedsWholeBrowser ? browser : FindProgram("chromium-headless-shell") ?? browser;
         await PrepareAsync();
         _playwright = await Playwright.CreateAsync();
@@ -59,6 +59,7 @@ public abstract class InstalledChromium : IAsyncLifetime
     /// <summary>A browser of a user's own: nothing is stored in it yet.</summary>
     public async Task<IBrowserContext> NewUserAsync(BrowserNewContextOptions? options = null)
     {
+        QuickRun.LeaveOut("need Chromium");
         if (_browser is null) Assert.Skip(Missing);
         return BePatient(await _browser.NewContextAsync(options));
     }
@@ -66,6 +67,7 @@ public abstract class InstalledChromium : IAsyncLifetime
     /// <summary>As <see cref="NewUserAsync"/>, but with a profile on the disk, as people have one.</summary>
     public async Task<IBrowserContext> NewLastingUserAsync()
     {
+        QuickRun.LeaveOut("need Chromium");
         if (_playwright is null) Assert.Skip(Missing);
         return BePatient(await _playwright.Chromium.LaunchPersistentContextAsync(
             Path.Combine(Folder.FullName, Guid.NewGuid().ToString("n")), new() { ExecutablePath = FindBrowser(), Args = Arguments }));

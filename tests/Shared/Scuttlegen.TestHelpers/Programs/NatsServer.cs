@@ -171,6 +171,7 @@ public sealed class NatsServer : IAsyncDisposable
 
     private static NatsServer Create(string configuration)
     {
+        QuickRun.LeaveOut("need nats-server");
         var name = OperatingSystem.IsWindows() ? "nats-server.exe" : "nats-server";
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
         var program = folders.Concat(["/usr/sbin", "/usr/local/sbin", "/usr/local/bin"]).Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);

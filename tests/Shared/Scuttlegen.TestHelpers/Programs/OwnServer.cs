@@ -103,6 +103,7 @@ internal sealed class OwnServer(bool flushes = false) : IAsyncDisposable
     /// <summary>PostgreSQL refuses to run as root, so it then runs as nobody.</summary>
     private async Task RunAsync(string program, params string[] arguments)
     {
+        QuickRun.LeaveOut("need PostgreSQL");
         var programs = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
             .Concat(Directory.Exists(Debian) ? Directory.GetDirectories(Debian).Select(static path => Path.Combine(path, "bin")) : [])
             .FirstOrDefault(folder => File.Exists(Path.Combine(folder, "initdb")) && File.Exists(Path.Combine(folder, program)));
