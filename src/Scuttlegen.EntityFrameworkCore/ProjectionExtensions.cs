@@ -11,17 +11,22 @@ public static class ProjectionExtensions
 {
     /// <summary>
     /// Keeps a table equal to a function of each room's state: of the confirmed state, or of the last durable one if the rooms have no
-    /// authority. The host compares rows and writes those that differ, so there is nothing to rebuild after a change of the code.
+    /// authority. The host compares rows and writes those that differ, so there is nothing to rebuild after a change of the code,
+    /// or after a restore of the table's database.
     /// </summary>
+    /// <remarks>
+    /// All tables of one context are written in one transaction. Several calls for one table add up their rows. The health check names a
+    /// row that the database refuses, and a type that cannot be projected; all other rows are written.
+    /// </remarks>
     /// <typeparam name="TState">The state of a room.</typeparam>
     /// <typeparam name="TContext">A registered context, whose model calls <see cref="AddProjectionMarks"/>.</typeparam>
     /// <typeparam name="TRow">
-    /// An entity with a string property <c>Room</c>, and without complex properties or owned types. The function must set its key. Nothing
-    /// else may write these rows.
+    /// An entity with a string property <c>Room</c>. The function must set its key. Derived, owned and complex types and child collections
+    /// are written too. Nothing else may write these rows.
     /// </typeparam>
     /// <param name="rooms">The host.</param>
     /// <param name="table">Chooses the table, as in <c>(Office db) => db.Findings</c>.</param>
-    /// <param name="project">Gets the name of a room and its state, and returns all rows of that room.</param>
+    /// <param name="project">Gets the name of a room and its state, and returns all rows of that room. They must not change later.</param>
     public static RoomsBuilder<TState> Project<TState, TContext, TRow>(
         this RoomsBuilder<TState> rooms, Func<TContext, DbSet<TRow>> table, Func<string, TState, IEnumerable<TRow>> project)
         where TContext : DbContext
@@ -30,9 +35,19 @@ public static class ProjectionExtensions
         ArgumentNullException.ThrowIfNull(rooms);
         ArgumentNullException.ThrowIfNull(table);
         ArgumentNullException.ThrowIfNull(project);
-        return rooms.AddProjection(
-            $"{typeof(TRow).FullName} {typeof(TRow).Module.ModuleVersionId} {project.Method.Module.ModuleVersionId}",
-            room => new TableProjection<TState, TContext, TRow>(room, table, state => project(room, state)));
+        var tables = FindTables<TState>(rooms.Services, typeof(TContext), hasRooms: true, added =>
+        {
+            var place = rooms.Settings.Projections.Count;
+            rooms.AddProjection($"{typeof(TContext).FullName} {typeof(TContext).Module.ModuleVersionId}", added.CreateProjection);
+            rooms.Services.AddSingleton<IHostedService>(provider =>
+                new HostTableWatcher<TState>(added, provider.GetRequiredService<RoomHost<TState>>(), place, provider));
+        });
+        tables.Add(table, project);
+        var number = rooms.Settings.Projections.FindIndex(projection => projection.Create.Target == tables);
+        var (build, create) = rooms.Settings.Projections[number];
+        build += $" {typeof(TRow).FullName} {typeof(TRow).Module.ModuleVersionId} {project.Method.Module.ModuleVersionId}";
+        rooms.Settings.Projections[number] = (build, create);
+        return rooms;
     }
 
     /// <summary>
@@ -42,8 +57,8 @@ public static class ProjectionExtensions
     /// </summary>
     /// <param name="services">The application's services.</param>
     /// <param name="name">
-    /// The name of the health check that this method adds. The check is degraded while the table cannot be written, and has the cause as
-    /// its exception. The projection then tries again every two seconds.
+    /// The name of the health check that this method adds. The check is degraded while a table of the context cannot be written, and has
+    /// the cause as its exception. The projection then tries again every two seconds.
     /// </param>
     /// <param name="table">Chooses the table, as in <c>(Office db) => db.Findings</c>.</param>
     /// <param name="project">Gets the state, and returns all rows.</param>
@@ -65,13 +80,21 @@ public static class ProjectionExtensions
         ArgumentNullException.ThrowIfNull(table);
         ArgumentNullException.ThrowIfNull(project);
         services.TryAddSingleton<ProjectedStore<TState>>();
-        services.AddKeyedSingleton(name, (provider, _) =>
-            new ProjectionService<TState>(name, new TableProjection<TState, TContext, TRow>("", table, project, prepare), provider));
-        services.AddSingleton<IHostedService>(Find);
-        services.AddHealthChecks().Add(new HealthCheckRegistration(name, Find, HealthStatus.Degraded, tags: null));
+        var tables = FindTables<TState>(services, typeof(TContext), hasRooms: false, added =>
+        {
+            AddService(added, provider => new StoreTableWatcher<TState>(added, provider));
+            AddService(added, provider => new ProjectionService<TState>(added.Names, added.CreateProjection(""), provider));
+        });
+        tables.Add(table, (_, state) => project(state), name);
+        if (prepare is not null) tables.Preparations.Add((database, cancellationToken) => prepare((TContext)database, cancellationToken));
+        services.AddHealthChecks().Add(new HealthCheckRegistration(
+            name, provider => provider.GetRequiredKeyedService<StoreTableWatcher<TState>>(tables), HealthStatus.Degraded, tags: null));
         return services;
 
-        ProjectionService<TState> Find(IServiceProvider provider) => provider.GetRequiredKeyedService<ProjectionService<TState>>(name);
+        void AddService<T>(object key, Func<IServiceProvider, T> create)
+            where T : class, IHostedService => services
+            .AddKeyedSingleton(key, (provider, _) => create(provider))
+            .AddSingleton<IHostedService>(provider => provider.GetRequiredKeyedService<T>(key));
     }
 
     /// <summary>
@@ -87,7 +110,7 @@ public static class ProjectionExtensions
             ?? throw new InvalidOperationException($"Call AddProjection for '{typeof(TState).Name}' before builder.Build().");
 
     /// <summary>
-    /// Adds the table <c>ProjectionMark</c> to a model. For each projection and room, it says how many updates are behind the rows. So a
+    /// Adds the table <c>ProjectionMark</c> to a model. For each table and room, it says how many updates are behind the rows. So a
     /// room that has lost its updates does not delete them.
     /// </summary>
     public static ModelBuilder AddProjectionMarks(this ModelBuilder model)
@@ -101,11 +124,31 @@ public static class ProjectionExtensions
             mark.Property(static row => row.Token).IsConcurrencyToken();
         });
     }
+
+    /// <summary>Finds the tables of a context that earlier calls have registered, or begins them.</summary>
+    private static ProjectedTables<TState> FindTables<TState>(
+        IServiceCollection services, Type context, bool hasRooms, Action<ProjectedTables<TState>> register)
+    {
+        var known = services.Select(static service => service.ImplementationInstance).OfType<ProjectedTables<TState>>()
+            .Where(tables => tables.HasRooms == hasRooms).ToList();
+        if (known.Find(tables => tables.Context == context) is { } found) return found;
+        var added = new ProjectedTables<TState>(context, hasRooms) { Writers = known.FirstOrDefault()?.Writers ?? [] };
+        services.AddSingleton(added);
+        register(added);
+        return added;
+    }
 }
 
 /// <summary>Commits together with the rows of a room.</summary>
-/// <param name="Projection">The name of the rows' type.</param>
+/// <param name="Projection">The name of the rows' type, or a <see cref="Part.Mark"/>.</param>
 /// <param name="Room">The room's name; empty for a store outside a host.</param>
 /// <param name="Updates">How many updates are behind the rows.</param>
 /// <param name="Token">Changes with each write, so that two writers cannot overwrite each other.</param>
-internal sealed record ProjectionMark(string Projection, string Room, long Updates, Guid Token);
+internal sealed record ProjectionMark(string Projection, string Room, long Updates, Guid Token)
+{
+    public static IQueryable<ProjectionMark> In(DbContext database, IReadOnlyList<string> names) =>
+        database.Set<ProjectionMark>().AsNoTracking().IgnoreQueryFilters().Where(mark => names.Contains(mark.Projection));
+
+    public static long Checksum(IEnumerable<ProjectionMark> marks) =>
+        marks.Aggregate(0L, static (sum, mark) => sum ^ BitConverter.ToInt64(mark.Token.ToByteArray()));
+}

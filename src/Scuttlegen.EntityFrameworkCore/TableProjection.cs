@@ -1,125 +1,127 @@
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Metadata;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>Keeps the rows of one open room equal to its state. It reads them once, and again after a failure.</summary>
+/// <summary>
+/// Keeps the rows of one open room equal to its state, in all tables of one context. It reads them once, and again after a failure or when
+/// it gets the same state again.
+/// </summary>
+/// <param name="tables">The tables.</param>
 /// <param name="room">The room's name; empty for a store outside a host, to which all rows belong.</param>
-/// <param name="findTable">Chooses the table.</param>
-/// <param name="project">Returns the rows of a state.</param>
-/// <param name="prepare">Runs before the rows are read.</param>
-internal sealed class TableProjection<TState, TContext, TRow>(
-    string room,
-    Func<TContext, DbSet<TRow>> findTable,
-    Func<TState, IEnumerable<TRow>> project,
-    Func<TContext, CancellationToken, Task>? prepare = null) : IRoomProjection<TState>
-    where TContext : DbContext
-    where TRow : class
+internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, string room) : IRoomProjection<TState>
 {
-    private const string RoomProperty = "Room";
+    private const int MostProblemsNamed = 5;
+
+    // Each refused row costs a few statements. If there are more than this, some writes do not try them again.
+    private const int RetriesPerWrite = 8;
 
     // What the database holds; null if that is not known.
-    private (HashSet<TRow> Rows, ProjectionMark? Mark)? _stored;
+    private StoredRows? _stored;
+    private Receipt? _receipt;
+    private bool _isRevoked;
+    private long _updates;
+    private Dictionary<Row, Refusal> _refused = [];
+    private int _writesUntilRetry;
 
-    private bool HasAllRows => room.Length == 0;
+    public string Room => room;
 
-    private string Owner => HasAllRows ? "store" : $"room '{room}'";
+    /// <summary>What the last write has left; <see langword="null"/> during a write, and unless that write was complete.</summary>
+    public Receipt? Receipt => Volatile.Read(ref _receipt);
+
+    /// <summary>Lets the next write read the rows again, unless another one has begun since a receipt was read.</summary>
+    public bool Revoke(Receipt? receipt)
+    {
+        if (!ReferenceEquals(Interlocked.CompareExchange(ref _receipt, null, receipt), receipt)) return false;
+        return _isRevoked = true;
+    }
 
     public async Task WriteAsync(TState state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken)
     {
-        var database = services.GetRequiredService<TContext>();
-        var table = findTable(database);
-        var type = Check(table.EntityType);
-        var keys = new RowComparer<TRow>(type.FindPrimaryKey()!.Properties);
-        var isFirst = _stored is null;
-        var (stored, mark) = _stored ?? await ReadAsync(database, table, keys, cancellationToken).ConfigureAwait(false);
+        var known = !Interlocked.Exchange(ref _isRevoked, false) && updates > _updates ? _stored : null;
 
         // If the answer to a commit is lost, nobody knows what the database holds.
         _stored = null;
-        var isBehind = updates < mark?.Updates;
-        if (isBehind && !isResumed)
+        Volatile.Write(ref _receipt, null);
+        var database = tables.Open(services);
+        var layout = tables.LayoutOf(database);
+        var wanted = layout.Project(room, state, known?.Rows.Count ?? 0);
+        wanted.Problems.AddRange(layout.Faults.Except(tables.FaultsAtStart).Select(static fault => new Problem(fault.Value)));
+        var stored = known ?? await ReadMarksAsync(database, layout.Marks, cancellationToken).ConfigureAwait(false);
+        if (!isResumed) CheckNotBehind(stored, updates);
+        try
         {
-            var remedy = HasAllRows ? "Set Updates to 0 in the table ProjectionMark" : "Call ResumeAsync of the host";
-            throw new InvalidOperationException(
-                $"The {Owner} has {updates} updates, but its rows of '{type.ShortName()}' come from {mark!.Updates}. The rows stay "
-                + $"until it has caught up. {remedy} if the updates are lost.");
+            await stored.ReadAsync(database, wanted, cancellationToken).ConfigureAwait(false);
+            await SaveAsync(new BatchWriter(database, stored, cancellationToken), stored, wanted.Rows, updates).ConfigureAwait(false);
+        }
+        catch (DbUpdateException failure) when (stored.IsOld && Refusal.IsCause(failure))
+        {
+            // A mark or a row is not as remembered.
+            await WriteAsync(state, updates, isResumed, services, cancellationToken).ConfigureAwait(false);
+            return;
         }
 
-        var rows = Project(state, type, keys);
-        Track(table, stored, rows);
+        stored.IsOld = true;
+        _stored = stored;
+        _updates = updates;
+        wanted.Problems.AddRange(_refused.Select(static row => new Problem($"{row.Key} is set aside: It was refused.", row.Value.Cause)));
+        if (wanted.Problems.Count > 0) throw Report(wanted.Problems);
+        Volatile.Write(ref _receipt, new Receipt(ProjectionMark.Checksum(stored.Marks), stored.Rows.Count));
+    }
 
-        // An earlier opening of the room may still be about to write an older state. A new mark refuses that, even if no row changes.
-        if (isBehind || (isFirst && !HasAllRows && updates > (mark?.Updates ?? 0)) || database.ChangeTracker.Entries().Any())
+    private static IncompleteProjectionException Report(List<Problem> problems)
+    {
+        var named = problems.Take(MostProblemsNamed).ToList();
+        var message = string.Join(' ', named.Select(static problem => problem.Message));
+        if (problems.Count > named.Count) message += $" Further problems: {problems.Count - named.Count}.";
+        var causes = named.Select(static problem => problem.Cause?.GetBaseException()).OfType<Exception>().ToList();
+        return new IncompleteProjectionException(message, causes.Count > 1 ? new AggregateException(causes) : causes.FirstOrDefault());
+    }
+
+    private async Task<StoredRows> ReadMarksAsync(DbContext database, string[] names, CancellationToken cancellationToken)
+    {
+        _writesUntilRetry = 0;
+        foreach (var prepare in tables.Preparations) await prepare(database, cancellationToken).ConfigureAwait(false);
+        if (names.Length == 0) return new StoredRows(room, []);
+        return await StoredRows.ReadMarksAsync(database, room, names, cancellationToken).ConfigureAwait(false);
+    }
+
+    private void CheckNotBehind(StoredRows stored, long updates)
+    {
+        if (stored.Marks.FirstOrDefault(mark => mark.Updates > updates) is not { } ahead) return;
+        var owner = room.Length == 0 ? "store" : $"room '{room}'";
+        var remedy = room.Length == 0 ? "Set Updates to 0 in the table ProjectionMark" : "Call ResumeAsync of the host";
+        throw new InvalidOperationException(
+            $"The {owner} has {updates} updates, but its rows of '{ahead.Projection}' come from {ahead.Updates}. The rows stay "
+            + $"until it has caught up. {remedy} if the updates are lost.");
+    }
+
+    private async Task SaveAsync(BatchWriter writer, StoredRows stored, HashSet<Row> wanted, long updates)
+    {
+        var changes = Change.Between(stored.Rows, wanted);
+        List<Refusal> refused = [];
+        if (_writesUntilRetry > 0)
         {
-            var next = new ProjectionMark(type.ShortName(), room, updates, Guid.NewGuid());
-            if (mark is null) database.Add(next);
-            else database.Attach(mark).CurrentValues.SetValues(next);
-            await database.SaveChangesAsync(cancellationToken).ConfigureAwait(false);
-            mark = next;
+            _writesUntilRetry--;
+            refused.AddRange(changes.Where(WasRefused).Select(change => _refused[change.Row]));
+            changes.RemoveAll(WasRefused);
         }
 
-        _stored = (rows, mark);
-    }
-
-    private IEntityType Check(IEntityType type)
-    {
-        var fault =
-            type.Model.FindEntityType(typeof(ProjectionMark)) is null ? "its context does not call AddProjectionMarks in OnModelCreating"
-            : !HasAllRows && type.FindProperty(RoomProperty)?.PropertyInfo?.PropertyType != typeof(string)
-                ? "it has no string property Room"
-            : type.FindPrimaryKey()?.Properties.Any(static key => key.IsShadowProperty()) != false ? "its class has no key"
-            : type.GetComplexProperties().Any() || type.GetNavigations().Any(static link => link.TargetEntityType.IsOwned())
-                ? "it has complex properties or owned types, whose changes would be missed"
-            : null;
-        return fault is null ? type : throw new InvalidOperationException($"'{type.ShortName()}' cannot be projected: {fault}.");
-    }
-
-    /// <summary>Tells the context which rows to add, change and delete. It does not follow navigations.</summary>
-    private static void Track(DbSet<TRow> table, HashSet<TRow> stored, HashSet<TRow> rows)
-    {
-        var values = new RowComparer<TRow>(table.EntityType.GetProperties().Where(static property => !property.IsShadowProperty()));
-        var kept = 0;
-        foreach (var row in rows)
+        // An earlier opening of the room may still be about to write an older state. New marks refuse that, even if no row changes.
+        var isOpening = !stored.IsOld && room.Length > 0;
+        var marks = stored.NextMarks(updates, (table, marked) =>
+            marked > updates || (isOpening && marked < updates) || changes.Exists(change => change.Row.Type.Table == table.Root));
+        if (marks.Count > 0 && (changes.Exists(WasRefused) || !await writer.TrySaveAtOnceAsync(changes, marks).ConfigureAwait(false)))
         {
-            var isKnown = stored.TryGetValue(row, out var before);
-            kept += isKnown ? 1 : 0;
-            if (isKnown && values.Equals(row, before)) continue;
-            var entry = table.Entry(row);
-            entry.State = isKnown ? EntityState.Modified : EntityState.Added;
-
-            // An interceptor or an override of SaveChangesAsync can then see what changes.
-            if (isKnown) entry.OriginalValues.SetValues(before!);
+            marks = stored.NextMarks(updates, static (_, _) => true);
+            refused = await writer.InTransactionAsync(marks, new StepwiseWriter(writer, wanted).WriteAsync).ConfigureAwait(false);
+            _writesUntilRetry = refused.Count / RetriesPerWrite;
         }
 
-        if (kept == stored.Count) return;
-        foreach (var row in stored.Where(row => !rows.Contains(row))) table.Entry(row).State = EntityState.Deleted;
+        // Entities that the next state shares with this one are then compared by reference.
+        if (refused.Count == 0) stored.Rows = wanted;
+        _refused = refused.ToDictionary(static refusal => refusal.Change.Row, Row.ByKey);
     }
 
-    private HashSet<TRow> Project(TState state, IEntityType type, RowComparer<TRow> keys)
-    {
-        var (rows, roomOf) = (new HashSet<TRow>(keys), HasAllRows ? null : type.FindProperty(RoomProperty)!.GetGetter());
-        foreach (var row in project(state))
-        {
-            if (roomOf is not null && !room.Equals(roomOf.GetClrValueUsingContainingEntity(row) as string, StringComparison.Ordinal))
-                throw new InvalidOperationException($"A row of '{type.ShortName()}' for the room '{room}' names another room.");
-            if (!rows.Add(row)) throw new InvalidOperationException($"Two rows of '{type.ShortName()}' in the {Owner} have one key.");
-        }
-
-        return rows;
-    }
-
-    private async Task<(HashSet<TRow> Rows, ProjectionMark? Mark)> ReadAsync(
-        TContext database, DbSet<TRow> table, RowComparer<TRow> keys, CancellationToken cancellationToken)
-    {
-        if (prepare is not null) await prepare(database, cancellationToken).ConfigureAwait(false);
-
-        // The mark comes first. If somebody writes in between, its token is then out of date.
-        var name = table.EntityType.ShortName();
-        var mark = await database.Set<ProjectionMark>().AsNoTracking()
-            .SingleOrDefaultAsync(mark => mark.Projection == name && mark.Room == room, cancellationToken).ConfigureAwait(false);
-        var rows = table.AsNoTracking().IgnoreQueryFilters();
-        if (!HasAllRows) rows = rows.Where(row => EF.Property<string>(row, RoomProperty) == room);
-        return (await rows.ToHashSetAsync(keys, cancellationToken).ConfigureAwait(false), mark);
-    }
+    private bool WasRefused(Change change) => _refused.GetValueOrDefault(change.Row)?.Change is { } earlier
+        && (change.After is null ? earlier.After is null : earlier.After?.Matches(change.After) == true);
 }

@@ -131,7 +131,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Sqlite", "Microsoft.Data.Sqlite", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Streams", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.AspNetCore", "OpenTelemetry.Api.ProviderBuilderExtensions", "Scuttlegen.Inspector", "Scuttlegen.Streams")]
-    [InlineData("Scuttlegen.EntityFrameworkCore", "Microsoft.EntityFrameworkCore", "Scuttlegen.Rooms")]
+    [InlineData("Scuttlegen.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Relational", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Orleans", "Microsoft.Orleans.Runtime", "Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Postgres", "Npgsql", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Sqlite")]

@@ -117,7 +117,6 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         var withRust = Site.Initial with { Findings = [new("rust", "ann", 1, 0)] };
         await WriteAsync(earlier, Site.Initial, updates: 1);
         await WriteAsync(later, Site.Initial, updates: 3);
-        await Assert.ThrowsAnyAsync<DbUpdateException>(() => WriteAsync(earlier, withRust, updates: 2));
         await Assert.ThrowsAsync<InvalidOperationException>(() => WriteAsync(earlier, withRust, updates: 2));
         await ShowsAsync();
 
@@ -126,14 +125,14 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
     }
 
     [Theory]
-    [InlineData("harbour", "have one key")]
+    [InlineData("harbour", "have one key", "harbour rust 0")]
     [InlineData("elsewhere", "names another room")]
-    public async Task Wrong_rows_are_refused_with_a_reason(string room, string reason)
+    public async Task Wrong_rows_are_refused_with_a_reason(string room, string reason, params string[] written)
     {
         await CreateDatabaseAsync("SQLite");
         await StartAsync((_, _) => [new(room, "rust", "", 0), new(room, "rust", "", 1)]);
         await Waiting.UntilAsync(() => _company.Log.Entries.Any(entry => entry.Exception?.Message.Contains(reason) == true));
-        await ShowsAsync();
+        await ShowsAsync(written);
     }
 
     private async Task CreateDatabaseAsync(string database)

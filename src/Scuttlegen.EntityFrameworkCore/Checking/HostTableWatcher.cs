@@ -1,0 +1,94 @@
+using Microsoft.Extensions.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Watches the tables of a host. Each instance checks its open rooms, and one checks the closed rooms by their receipts.</summary>
+internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, RoomHost<TState> host, int number, IServiceProvider services)
+    : TableWatcher<TState>(tables, services), IHostedLifecycleService
+{
+    private const int RoomsPerQuery = 500, RoomsPerSecond = 32;
+    private const string NoReceipts = "The tables of closed rooms are not checked, because the host cannot use its table receipt. "
+        + "Grant its role CREATE on its schema, or all rights on that table, and restart it.";
+
+    private readonly ReceiptList _receipts = new(host.Parts.Database, number, host.Parts.Settings.ConsumerBuild);
+    private HashSet<ClosedRoom> _withoutReceipt = [];
+    private bool _hasReceipts;
+
+    private bool ChecksClosedRooms => _hasReceipts && host.Router.CollectsFiles;
+
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        _hasReceipts = await TryAsync(_ => _receipts.PrepareAsync(), cancellationToken).ConfigureAwait(false);
+        if (!_hasReceipts) host.Parts.Consumers.Mistakes.Add(NoReceipts);
+        await base.StartAsync(cancellationToken).ConfigureAwait(false);
+        host.Parts.Consumers.Mistakes.AddRange(Tables.FaultsAtStart.Values);
+    }
+
+    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => TryAsync(StoreReceiptsAsync, cancellationToken);
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(FollowRoomsAsync(stoppingToken), base.ExecuteAsync(stoppingToken));
+
+    protected override async Task CheckAsync(CancellationToken stop)
+    {
+        foreach (var open in Tables.Projections.Values.Chunk(RoomsPerQuery))
+        {
+            foreach (var room in await CheckOpenAsync(open, stop).ConfigureAwait(false))
+                await TryAsync(token => host.RetryAsync(room, token), stop).ConfigureAwait(false);
+        }
+
+        if (!ChecksClosedRooms) return;
+        var withoutReceipt = new HashSet<ClosedRoom>();
+        var after = "";
+        while (await _receipts.FindAsync(after, RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false) is [.., var last] rooms)
+        {
+            var receipts = rooms.ToDictionary(static room => room.Name, static room => room.Receipt);
+            var changed = await FindChangedAsync(receipts, stop).ConfigureAwait(false);
+
+            // A receipt is stored a moment after its room has closed. If two checks miss it, a crash came in between.
+            withoutReceipt.UnionWith(rooms.Where(static room => room.Receipt is null));
+            var behind = rooms.Where(room => changed.Contains(room.Name) || _withoutReceipt.Contains(room));
+            await _receipts.NoteBehindAsync(behind, Time.GetUtcNow()).WaitAsync(stop).ConfigureAwait(false);
+            after = last.Name;
+        }
+
+        _withoutReceipt = withoutReceipt;
+    }
+
+    private async Task FollowRoomsAsync(CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), Time);
+        while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
+        {
+            await TryAsync(StoreReceiptsAsync, stop).ConfigureAwait(false);
+            await TryAsync(OpenRoomsBehindAsync, stop).ConfigureAwait(false);
+        }
+    }
+
+    private Task StoreReceiptsAsync(CancellationToken stop)
+    {
+        var closed = new List<(string, Receipt)>();
+        foreach (var open in Tables.Projections)
+        {
+            if (!host.Rooms.Contains(open.Key) && Tables.Projections.TryRemove(open) && open.Value.Receipt is { } receipt)
+                closed.Add((open.Key, receipt));
+        }
+
+        return _hasReceipts ? _receipts.StoreAsync(closed).WaitAsync(stop) : Task.CompletedTask;
+    }
+
+    /// <summary>The sweeper cannot do this: it leaves a room alone for minutes after it has opened it.</summary>
+    private async Task OpenRoomsBehindAsync(CancellationToken stop)
+    {
+        var free = Math.Min(RoomsPerSecond, host.Parts.Options.MaxOpenRooms - host.Rooms.Count);
+        if (free <= 0 || !ChecksClosedRooms) return;
+        foreach (var room in await _receipts.FindBehindAsync(free).WaitAsync(stop).ConfigureAwait(false))
+            await host.Router.WakeAsync(room, stop).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,116 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Names faults of the model at the start, and then notices if the tables' database is restored or loses rows.</summary>
+internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, IServiceProvider services) : BackgroundService
+{
+    // Checks take about a fiftieth of the time of one connection.
+    private const int RestPerCheck = 50;
+    private static readonly TimeSpan ShortestRest = TimeSpan.FromSeconds(5), LongestRest = TimeSpan.FromMinutes(10);
+
+    private readonly ILogger _logger = services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms");
+    private bool _isFailing;
+
+    protected ProjectedTables<TState> Tables => tables;
+
+    protected TimeProvider Time { get; } = services.GetService<TimeProvider>() ?? TimeProvider.System;
+
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        await TryAsync(InspectAsync, cancellationToken).ConfigureAwait(false);
+        await base.StartAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        for (var previous = TimeSpan.Zero; !stoppingToken.IsCancellationRequested;)
+        {
+            var began = Time.GetTimestamp();
+            await TryAsync(CheckAsync, stoppingToken).ConfigureAwait(false);
+            var duration = Time.GetElapsedTime(began);
+
+            // A single slow check has compiled its queries, or has waited for a lock.
+            var rest = Math.Clamp(RestPerCheck * Math.Min(duration.Ticks, previous.Ticks), ShortestRest.Ticks, LongestRest.Ticks);
+            previous = duration;
+            await Task.Delay(new TimeSpan(rest), Time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Checks all rooms once.</summary>
+    protected abstract Task CheckAsync(CancellationToken stop);
+
+    /// <summary>Runs some work, and says whether it has succeeded. A failure is logged.</summary>
+    protected async Task<bool> TryAsync(Func<CancellationToken, Task> work, CancellationToken stop)
+    {
+        try
+        {
+            await work(stop).ConfigureAwait(false);
+            return true;
+        }
+        catch (Exception failure)
+        {
+            if (!stop.IsCancellationRequested) _logger.TablesNotChecked(failure, tables.Context.Name);
+            return false;
+        }
+    }
+
+    /// <summary>Lets the projections whose tables have changed forget their rows.</summary>
+    /// <returns>Their rooms.</returns>
+    protected async Task<List<string>> CheckOpenAsync(TableProjection<TState>[] projections, CancellationToken stop)
+    {
+        var receipts = projections.ToDictionary(static open => open.Room, static open => open.Receipt);
+        var changed = await FindChangedAsync(receipts, stop).ConfigureAwait(false);
+        return [.. projections.Where(open => changed.Contains(open.Room) && open.Revoke(receipts[open.Room])).Select(open => open.Room)];
+    }
+
+    /// <summary>Finds the rooms with other marks or fewer rows than their receipts say. A soft delete may leave more rows.</summary>
+    protected async Task<HashSet<string>> FindChangedAsync(Dictionary<string, Receipt?> receipts, CancellationToken stop)
+    {
+        var rooms = receipts.Keys.Where(room => receipts[room] is not null).ToList();
+        if (rooms.Count == 0) return [];
+        var scope = services.CreateAsyncScope();
+        await using var closing = scope.ConfigureAwait(false);
+        try
+        {
+            var database = tables.Open(scope.ServiceProvider);
+            var layout = tables.LayoutOf(database);
+            if (layout.Tables.Count == 0) return [];
+            var query = ProjectionMark.In(database, layout.Marks).Where(mark => rooms.Contains(mark.Room));
+            var marks = (await query.ToListAsync(stop).ConfigureAwait(false)).ToLookup(static mark => mark.Room);
+            var counts = new List<KeyValuePair<string, long>>();
+            foreach (var set in layout.Tables.Keys.SelectMany(static table => table.Sets))
+                counts.AddRange(await EntityQuery.Of(set).CountAsync(database, rooms, stop).ConfigureAwait(false));
+            var rows = counts.ToLookup(static count => count.Key, static count => count.Value);
+            _isFailing = false;
+            return [.. rooms.Where(room => Differs(receipts[room]!, ProjectionMark.Checksum(marks[room]), rows[room].Sum()))];
+        }
+        catch (Exception failure) when (!_isFailing && !stop.IsCancellationRequested)
+        {
+            // One room tries to write. If that fails too, the health check says so until the database is back.
+            _logger.TablesNotChecked(failure, tables.Context.Name);
+            _isFailing = true;
+            return [rooms[0]];
+        }
+
+        static bool Differs(Receipt receipt, long checksum, long rows) => checksum != receipt.Checksum || rows < receipt.Rows;
+    }
+
+    private async Task InspectAsync(CancellationToken stop)
+    {
+        var scope = services.CreateAsyncScope();
+        await using var closing = scope.ConfigureAwait(false);
+        tables.FaultsAtStart = tables.LayoutOf(tables.Open(scope.ServiceProvider)).Faults;
+        foreach (var fault in tables.FaultsAtStart.Values) _logger.Mistake(fault);
+    }
+}
+
+/// <summary>The messages of this package. Operators filter by their ids, so an id never changes.</summary>
+internal static partial class TablesLog
+{
+    [LoggerMessage(4152, LogLevel.Warning, "The projected tables of '{Context}' were not checked.")]
+    public static partial void TablesNotChecked(this ILogger logger, Exception exception, string context);
+}

@@ -1,0 +1,76 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>What the database holds of one room: the marks, and the rows of the tables that were read.</summary>
+internal sealed class StoredRows(string room, Dictionary<string, ProjectionMark> marks)
+{
+    private readonly List<TableModel> _tables = [];
+    private readonly HashSet<string> _filled = [];
+
+    public HashSet<Row> Rows { get; set; } = new(Row.ByKey);
+
+    public IReadOnlyCollection<ProjectionMark> Marks => marks.Values;
+
+    /// <summary>Whether an earlier write has read the rows, so that the database may have changed since.</summary>
+    public bool IsOld { get; set; }
+
+    /// <summary>Reads the marks. They come before the rows: if somebody writes in between, a token is then out of date.</summary>
+    public static async Task<StoredRows> ReadMarksAsync(DbContext database, string room, string[] names, CancellationToken stop)
+    {
+        var marks = ProjectionMark.In(database, names).Where(mark => mark.Room == room);
+        return new StoredRows(room, await marks.ToDictionaryAsync(static mark => mark.Projection, stop).ConfigureAwait(false));
+    }
+
+    public bool HasMark(string name) => marks.ContainsKey(name) || _filled.Contains(name);
+
+    /// <summary>Whether the projection writes the rows of a type.</summary>
+    public bool Covers(IEntityType type) => _tables.Exists(table => table.Root == type.GetRootType()
+        || table.Types.SelectMany(static row => row.AllParts)
+            .Any(part => part.Link.TargetEntityType.GetRootType() == type.GetRootType() && (part.IsOwned || HasMark(part.Mark))));
+
+    /// <summary>Reads the wanted tables that are not in memory, and forgets the others. A table that cannot be read is left out.</summary>
+    public async Task ReadAsync(DbContext database, WantedRows wanted, CancellationToken stop)
+    {
+        var hasNewChildren = !wanted.Filled.All(HasMark);
+        _filled.UnionWith(wanted.Filled);
+        if (_tables.RemoveAll(table => hasNewChildren || !wanted.Tables.Contains(table)) > 0)
+            Rows.RemoveWhere(row => !_tables.Exists(table => table.Root == row.Type.Table));
+        foreach (var table in wanted.Tables.Except(_tables).ToList())
+        {
+            try
+            {
+                Rows.UnionWith(await table.ReadAsync(database, room, HasMark, stop).ConfigureAwait(false));
+                _tables.Add(table);
+            }
+            catch (Exception failure) when (Refusal.IsCause(failure))
+            {
+                database.ChangeTracker.Clear();
+                wanted.LeaveOut(table, "Reading it fails", failure);
+            }
+        }
+    }
+
+    /// <summary>Makes new marks for some tables, and for the navigations that hold children for the first time.</summary>
+    /// <param name="updates">The number of updates behind the rows.</param>
+    /// <param name="needsMark">Gets a table, and the number of updates in its present mark.</param>
+    public List<ProjectionMark> NextMarks(long updates, Func<TableModel, long, bool> needsMark) =>
+    [
+        .. _tables.SelectMany(table => table.Marks.Where(name => needsMark(table, marks.GetValueOrDefault(name)?.Updates ?? 0)))
+            .Distinct()
+            .Select(name => new ProjectionMark(name, room, updates, Guid.NewGuid())),
+        .. _filled.Except(marks.Keys).Select(name => new ProjectionMark(name, room, Updates: 0, Guid.NewGuid())),
+    ];
+
+    public void Stage(DbContext database, List<ProjectionMark> next)
+    {
+        foreach (var mark in next)
+        {
+            if (marks.TryGetValue(mark.Projection, out var old)) database.Attach(old with { }).CurrentValues.SetValues(mark);
+            else database.Add(mark);
+        }
+    }
+
+    public void Note(List<ProjectionMark> saved) => saved.ForEach(mark => marks[mark.Projection] = mark);
+}
