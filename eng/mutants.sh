@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Breaks a copy of the runtime in one way after the other (tests/Scuttlegen.Simulation/mutants.txt) and runs the simulation on each.
+# Breaks a copy of the runtime or the host in one way after the other (tests/Scuttlegen.Simulation/mutants.txt) and runs the simulation on each.
 # Succeeds if every one is caught.
 #   eng/mutants.sh                       all
 #   SEEDS=1000 eng/mutants.sh a b        those, for so many seeds
@@ -34,7 +34,7 @@ if [ "${1:-}" = --check ]; then exit 0; fi
 copy="$(mktemp -d)"
 trap 'rm -rf "$copy"' EXIT
 git ls-files -z --cached --others --exclude-standard -- ':(top,glob)*' tests/Directory.Build.props tests/Shared tests/Scuttlegen.Simulation \
-    tests/Scuttlegen.Releases.Tests/Released/0.1.0/peer src/Scuttlegen.Runtime src/Scuttlegen.Generators src/Scuttlegen.Testing |
+    tests/Scuttlegen.Releases.Tests/Released/0.1.0/peer src |
   xargs -0 cp --parents -t "$copy"
 runtime="$copy/src/Scuttlegen.Runtime"
 simulation="$copy/tests/Scuttlegen.Simulation"
@@ -51,7 +51,7 @@ simulate() (
 )
 
 build "$simulation"
-simulate || { cat "$log"; echo "The simulation fails without being broken." >&2; exit 2; }
+{ simulate && simulate --host; } || { cat "$log"; echo "The simulation fails without being broken." >&2; exit 2; }
 
 wanted="$*"
 survived=0
@@ -62,8 +62,7 @@ try() {
 
   cp "$file" "$copy/original"
   sed -i "$3" "$file"
-  build "$runtime" --no-restore
-  cp "$runtime/bin/Release/net10.0/Scuttlegen.Runtime.dll" "$simulation/bin/Release/net10.0/"
+  build "$simulation" --no-restore
   # shellcheck disable=SC2086
   simulate $options || status=$?
   if [ "$status" -eq 0 ]; then

@@ -10,8 +10,9 @@ namespace Scuttlegen.Streams;
 /// </remarks>
 internal sealed class EchoFilter
 {
-    // Each hash has one place, and replaces the hash that was there.
+    // The latest hashes, in a ring. So which one is forgotten does not depend on the seed.
     private readonly uint[] _heard = new uint[64];
+    private uint _count;
 
     /// <summary>The hash of the batches in a live frame, whoever sends it; 0 for any other frame.</summary>
     public static uint HashOf(StoreId store, ReadOnlySpan<byte> frame)
@@ -25,8 +26,8 @@ internal sealed class EchoFilter
 
     public void Note(uint hash)
     {
-        if (hash != 0) _heard[hash % _heard.Length] = hash;
+        if (hash != 0) _heard[Interlocked.Increment(ref _count) % _heard.Length] = hash;
     }
 
-    public bool HasHeard(uint hash) => hash != 0 && _heard[hash % _heard.Length] == hash;
+    public bool HasHeard(uint hash) => hash != 0 && _heard.AsSpan().Contains(hash);
 }

@@ -67,8 +67,8 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
     public Backlog? FindGap()
     {
         if (_lease.Gap is not { } gap) return null;
-        var problem = $"{Title} has missed {gap.Updates} updates: the log was compacted while the effect was absent. "
-            + "Make up for them, and then call SkipAsync.";
+        var problem = $"{Title} has missed {gap.Updates} updates: they were compacted while it was absent, or after the restored backup. "
+            + "Make up for what it has not done, and then call SkipAsync.";
         return new Backlog(GapPrefix + route.Name, DateTimeOffset.FromUnixTimeMilliseconds(gap.FoundAt), problem, HasFailed: true)
         {
             Key = KeyOf(new Origin(Source: default, Batch: 0, gap.End), part: 0),

@@ -14,7 +14,7 @@ internal static partial class HostingLog
     [LoggerMessage(1162, LogLevel.Information, "Its stored updates were applied in {Seconds:0.0} s.")]
     public static partial void RoomFolded(this ILogger logger, double seconds);
 
-    [LoggerMessage(1163, LogLevel.Error, "The effect '{Effect}' has missed {Updates} updates, which were compacted while it was absent.")]
+    [LoggerMessage(1163, LogLevel.Error, "The effect '{Effect}' has missed {Updates} updates, which are no longer in the log.")]
     public static partial void EffectMissedUpdates(this ILogger logger, string effect, ulong updates);
 
     [LoggerMessage(1164, LogLevel.Warning, "{Effect} skips the action with the key {Key}, as SkipAsync has asked.")]

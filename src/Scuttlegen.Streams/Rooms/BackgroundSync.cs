@@ -51,7 +51,8 @@ internal sealed class BackgroundSync<TStore>
         await foreach (var news in _news.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
             foreach (var ended in running.Where(static room => room.Value.IsCompleted).ToList()) running.Remove(ended.Key);
-            foreach (var room in _listRooms().Where(room => IsDue(room) && !running.ContainsKey(room)))
+            var due = _listRooms().Where(room => IsDue(room) && !running.ContainsKey(room));
+            foreach (var room in due.OrderBy(static room => room.Name, StringComparer.Ordinal))
             {
                 if (running.Count == MostRoomsAtOnce) break;
                 running[room] = SyncAsync(room, stop);

@@ -1,0 +1,54 @@
+namespace Scuttlegen.Simulation.Host;
+
+/// <summary>
+/// Runs scenarios of a host. Production code uses the thread pool, so this class leaves the pool one thread, and advances virtual time only
+/// when the pool is idle. The order of all work then follows from the seed. That needs a process of its own.
+/// </summary>
+internal static class HostRuns
+{
+    private static readonly TimeSpan Longest = TimeSpan.FromHours(2);
+
+    /// <returns>The exit code.</returns>
+    public static int Run(int first, int seeds, bool traces)
+    {
+        if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
+            throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
+        var seen = new SortedDictionary<string, long>(StringComparer.Ordinal);
+        for (var seed = first; seed < first + seeds; seed++)
+        {
+            var world = new World(seed, traces ? Console.WriteLine : null);
+            try
+            {
+                Task.Run(() => RunAsync(world)).GetAwaiter().GetResult();
+            }
+            catch (Exception failure)
+            {
+                Console.WriteLine($"Seed {seed} failed: {failure}");
+                Console.WriteLine(
+                    $"dotnet run -c Release --project tests/Scuttlegen.Simulation -- --host --first {seed} --seeds 1 --trace");
+                return 1;
+            }
+
+            foreach (var (what, times) in world.Seen) seen[what] = seen.GetValueOrDefault(what) + times;
+        }
+
+        foreach (var (what, times) in seen) Console.WriteLine($"{times,12} x {what}");
+        Console.WriteLine($"{seeds} seeds passed.");
+        return 0;
+    }
+
+    private static async Task RunAsync(World world)
+    {
+        using var scenario = new HostScenario(world);
+        var running = scenario.RunAsync();
+        while (true)
+        {
+            while (ThreadPool.PendingWorkItemCount > 0) await Task.Yield();
+            if (running.IsCompleted) break;
+            if (world.Now > Longest) throw new TimeoutException("A step of the scenario waits for ever.");
+            world.RunUntil(world.Now + SimulatedProcess.Tick);
+        }
+
+        await running;
+    }
+}

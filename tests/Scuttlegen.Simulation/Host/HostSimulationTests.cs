@@ -1,0 +1,34 @@
+using System.Diagnostics;
+
+namespace Scuttlegen.Simulation.Host;
+
+public sealed class HostSimulationTests
+{
+    [Fact]
+    public async Task Effects_tables_and_health_are_right_under_random_faults()
+    {
+        var report = await RunAsync("--seeds", "20");
+        string[] faults =
+        [
+            "the host crashes", "a restore", "a rollback", "an upgrade", "a cut", "a reported gap", "a repeated call", "bill: Fails",
+            "mail: Hangs", "table: Fails", "a healthy host", "a degraded host",
+        ];
+        Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_seed_repeats_its_run_in_another_process() =>
+        Assert.Equal(await RunAsync("--seeds", "3", "--trace"), await RunAsync("--seeds", "3", "--trace"));
+
+    private static async Task<string> RunAsync(params string[] options)
+    {
+        var start = new ProcessStartInfo("dotnet", [typeof(HostRuns).Assembly.Location, "--host", .. options]);
+        start.RedirectStandardOutput = true;
+        using var process = Process.Start(start)!;
+        await using var killing = TestContext.Current.CancellationToken.Register(process.Kill);
+        var output = await process.StandardOutput.ReadToEndAsync();
+        await process.WaitForExitAsync();
+        Assert.True(process.ExitCode == 0, output);
+        return output;
+    }
+}

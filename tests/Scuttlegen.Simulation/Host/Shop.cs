@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+
+namespace Scuttlegen.Simulation.Host;
+
+/// <summary>An order, as the old build knows it.</summary>
+[GossipAction("noted")]
+public sealed partial record Noted(int Order);
+
+[GossipAction("ordered")]
+public sealed partial record Ordered(int Order);
+
+/// <summary>The answer of an effect. No guard refuses a second one.</summary>
+[GossipAction("billed")]
+public sealed partial record Billed(int Order);
+
+/// <summary>Only makes the log long enough for a saved state.</summary>
+[GossipAction("browsed")]
+public sealed partial record Browsed;
+
+public sealed record Shop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills)
+{
+    public static Shop Initial { get; } = new(AccessControl.Initial, [], []);
+
+    public static bool Accepts(int order) => order % 7 != 0;
+}
+
+public sealed record OldShop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills)
+{
+    public static OldShop Initial { get; } = new(AccessControl.Initial, [], []);
+}
+
+[GossipStore(typeof(Shop), Name = "shop", StateVersion = 1, HasAuthority = true)]
+public sealed partial class ShopStore
+{
+    [Upcast]
+    public static Ordered ToOrdered(Noted old) => new(old.Order);
+
+    [Guard]
+    public static bool IsValid(Shop shop, Ordered action) => Shop.Accepts(action.Order);
+
+    [Reducer]
+    public static Shop Order(Shop shop, Ordered action) => shop with { Orders = shop.Orders.Add(action.Order) };
+
+    [Reducer]
+    public static Shop Bill(Shop shop, Billed action) => shop with { Bills = shop.Bills.Add(action.Order) };
+
+    [Reducer]
+    public static Shop Browse(Shop shop, Browsed action) => shop;
+}
+
+/// <summary>The build to which the host is rolled back. It cannot read <see cref="Ordered"/>.</summary>
+[GossipStore(typeof(OldShop), Name = "shop", StateVersion = 1, HasAuthority = true)]
+public sealed partial class OldShopStore
+{
+    [Guard]
+    public static bool IsValid(OldShop shop, Noted action) => Shop.Accepts(action.Order);
+
+    [Reducer]
+    public static OldShop Order(OldShop shop, Noted action) => shop with { Orders = shop.Orders.Add(action.Order) };
+
+    [Reducer]
+    public static OldShop Bill(OldShop shop, Billed action) => shop with { Bills = shop.Bills.Add(action.Order) };
+
+    [Reducer]
+    public static OldShop Browse(OldShop shop, Browsed action) => shop;
+}

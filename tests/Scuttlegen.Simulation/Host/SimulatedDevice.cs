@@ -1,0 +1,84 @@
+using System.Runtime.CompilerServices;
+using Scuttlegen.Rooms;
+using Scuttlegen.Streams.Tests;
+
+namespace Scuttlegen.Simulation.Host;
+
+/// <summary>A user's device with a production <see cref="RoomSet{TStore}"/>. It keeps its disk when it crashes.</summary>
+/// <param name="world">The world.</param>
+/// <param name="name">The name of the user.</param>
+/// <param name="findHost">Returns the host, if it is running.</param>
+/// <param name="watch">Gets work in the background, which must not fail.</param>
+#pragma warning disable CA1001 // A killed process disposes of nothing.
+internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHost?> findHost, Action<Task> watch)
+#pragma warning restore CA1001
+{
+    private readonly Dictionary<string, StrongBox<LogContent>> _disk = [];
+    private readonly SortedDictionary<string, RoomLease<ShopStore>> _leases = new(StringComparer.Ordinal);
+    private SimulatedProcess? _process;
+    private RoomSet<ShopStore> _rooms = null!;
+    private Stream[] _connection = [];
+
+    public string Name => name;
+
+    public bool IsOnline
+    {
+        get;
+        set
+        {
+            field = value;
+            if (!value) Disconnect();
+        }
+    } = true;
+
+    public IEnumerable<(string Room, ShopStore Store)> OpenRooms => _leases.Select(static lease => (lease.Key, lease.Value.Store));
+
+    public void Disconnect() => Array.ForEach(_connection, static end => end.Dispose());
+
+    /// <summary>Starts the application. If it is running, it crashes first.</summary>
+    public async Task StartAsync()
+    {
+        _process?.Kill();
+        _leases.Clear();
+        Disconnect();
+        var process = _process = new SimulatedProcess(world, name);
+        _rooms = new RoomSet<ShopStore>(
+            ShopStore.OpenAsync,
+            $"ws://{SimulatedHost.Name}/shops",
+            (room, options) => process.Configure(options) with { StorageFactory = _ => new LogFile(FileOf(room), process.WorkAsync) },
+            configureConnection: options => options with
+            {
+                // The pause is drawn without a seed, but now always ends at the next tick.
+                ReconnectDelayMin = SimulatedProcess.Tick,
+                ReconnectDelayMax = SimulatedProcess.Tick,
+                Connect = token => ConnectAsync(process, token),
+            });
+        await _rooms.ListAsync();
+    }
+
+    public async Task<ShopStore> OpenAsync(string room)
+    {
+        if (!_leases.TryGetValue(room, out var lease)) lease = _leases[room] = await _rooms.OpenAsync(room);
+        return lease.Store;
+    }
+
+    public async Task CloseAllAsync()
+    {
+        var leases = _leases.Values.ToList();
+        _leases.Clear();
+        foreach (var lease in leases) await lease.DisposeAsync();
+    }
+
+    private StrongBox<LogContent> FileOf(string room) =>
+        _disk.TryGetValue(room, out var file) ? file : _disk[room] = LogFile.Create(world, name);
+
+    private async Task<Stream> ConnectAsync(SimulatedProcess process, CancellationToken cancellationToken)
+    {
+        do await process.WaitAsync(1, cancellationToken);
+        while (!IsOnline || findHost() is null);
+        var (own, other) = MemoryDuplex.CreatePair();
+        _connection = [own, other];
+        watch(findHost()!.ServeAsync(name, other));
+        return own;
+    }
+}
