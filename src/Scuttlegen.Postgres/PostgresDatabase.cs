@@ -39,6 +39,8 @@ internal sealed class PostgresDatabase : Database
         {
             await database.InTransactionAsync([nameof(PostgresSchema)], sql => PostgresSchema.PrepareAsync(sql, settings.Schema))
                 .ConfigureAwait(false);
+            database.HasReportTables = await database.InTransactionAsync(
+                [nameof(PostgresSchema)], sql => PostgresSchema.TryAddReportTablesAsync(sql, settings.Schema)).ConfigureAwait(false);
             await database.CheckRestoreAsync().ConfigureAwait(false);
             return database;
         }

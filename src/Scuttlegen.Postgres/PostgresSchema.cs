@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Npgsql;
 
 namespace Scuttlegen.Rooms;
 
@@ -122,25 +121,25 @@ internal static class PostgresSchema
 
         // Even with IF NOT EXISTS, creating a schema needs a right that the role may lack.
         if (!hasSchema) await connection.ExecuteAsync($"CREATE SCHEMA \"{schema}\"").ConfigureAwait(false);
-        if (!hasTables) return await connection.ExecuteAsync(Tables + Database.ReportTables).ConfigureAwait(false);
+        if (!hasTables) return await connection.ExecuteAsync(Tables).ConfigureAwait(false);
         if (!hasFormat) throw new IOException($"The schema '{schema}' has tables of another application. Give the host its own schema.");
         return await connection.QueryAsync("SELECT format FROM host", static row => row.GetInt32(0)).ConfigureAwait(false) is [Format]
-            ? await AddReportTablesAsync(connection, schema).ConfigureAwait(false)
+            ? 0
             : throw new IOException($"A later version of Scuttlegen has written the schema '{schema}'.");
     }
 
-    private static async Task<int> AddReportTablesAsync(DbConnection connection, string schema)
+    /// <summary>Adds <see cref="Database.ReportTables"/> if they are missing. The role may have lost the right to create tables.</summary>
+    /// <returns>Whether the role can use them.</returns>
+    public static async Task<bool> TryAddReportTablesAsync(DbConnection connection, string schema)
     {
-        const string Exists = "SELECT EXISTS (SELECT FROM pg_tables WHERE schemaname = @0 AND tablename = 'file_refusal')";
-        if (await connection.QueryAsync(Exists, static row => row.GetBoolean(0), schema).ConfigureAwait(false) is [true]) return 0;
-        try
-        {
-            return await connection.ExecuteAsync(Database.ReportTables).ConfigureAwait(false);
-        }
-        catch (PostgresException refusal) when (refusal.SqlState == PostgresErrorCodes.InsufficientPrivilege)
-        {
-            throw new IOException(
-                $"This version adds two tables. Grant the host's role CREATE on the schema '{schema}' for one start.", refusal);
-        }
+        var found = await connection.QueryAsync(
+            """
+            SELECT to_regclass('backlog') IS NULL AND has_schema_privilege(@0, 'CREATE'),
+              (has_table_privilege(to_regclass('backlog'), 'INSERT') AND has_table_privilege(to_regclass('file_refusal'), 'INSERT')) IS TRUE
+            """,
+            static row => (Adds: row.GetBoolean(0), Has: row.GetBoolean(1)),
+            schema).ConfigureAwait(false);
+        if (found[0].Adds) await connection.ExecuteAsync(Database.ReportTables).ConfigureAwait(false);
+        return found[0].Adds || found[0].Has;
     }
 }

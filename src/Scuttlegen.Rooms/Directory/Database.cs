@@ -29,6 +29,9 @@ internal abstract class Database : IDisposable
         );
         """;
 
+    /// <summary>Whether the host can use the <see cref="ReportTables"/>. If not, it works without them, and its health says so.</summary>
+    public bool HasReportTables { get; protected set; } = true;
+
     /// <summary>Whether each write to a log stores the room's version with it. If not, an open room knows its version alone.</summary>
     public virtual bool StoresVersions => false;
 
@@ -62,6 +65,10 @@ internal abstract class Database : IDisposable
 
     public Task<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
         UseAsync(connection => connection.QueryAsync(sql, read, values));
+
+    /// <summary>Queries the <see cref="ReportTables"/>. Missing ones count as empty.</summary>
+    public Task<List<T>> QueryReportsAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
+        HasReportTables ? QueryAsync(sql, read, values) : Task.FromResult<List<T>>([]);
 
     public abstract void Dispose();
 }

@@ -40,8 +40,8 @@ internal sealed class FileList(Database database)
 
     public Task<FileState?> FindAsync(string room, Attachment file) => database.UseAsync(connection => FindAsync(connection, room, file));
 
-    /// <summary>The limit for which the last upload of a file was refused, if it was.</summary>
-    public async Task<string?> FindRefusalAsync(string room, Attachment file) => (await database.QueryAsync(
+    /// <summary>The limit for which an upload of a file was refused, if one was. A later reservation outdates it.</summary>
+    public async Task<string?> FindRefusalAsync(string room, Attachment file) => (await database.QueryReportsAsync(
         "SELECT reason FROM file_refusal WHERE room = @0 AND reference = @1", static row => row.GetString(0), room, file.ToString())
         .ConfigureAwait(false)).SingleOrDefault();
 
@@ -65,7 +65,7 @@ internal sealed class FileList(Database database)
             if (state != FileState.Reserved
                 && await FindExcessAsync(connection, room, file.Length, bytes, person, limits).ConfigureAwait(false) is { } excess)
             {
-                await NoteRefusedAsync(connection, room, file, excess, now).ConfigureAwait(false);
+                if (database.HasReportTables) await NoteRefusedAsync(connection, room, file, excess, now).ConfigureAwait(false);
                 return (state, excess);
             }
 
@@ -74,8 +74,7 @@ internal sealed class FileList(Database database)
                 """
                 INSERT INTO file VALUES (@0, @1, @2, @3, 0, NULL) ON CONFLICT (room, reference)
                 DO UPDATE SET person = CASE WHEN file.state = 0 THEN file.person ELSE @2 END, state = 0, unnamed_since = NULL;
-                INSERT INTO file_scan VALUES (@0, @4, @5) ON CONFLICT (room) DO UPDATE SET version = @4;
-                DELETE FROM file_refusal WHERE room = @0 AND reference = @1
+                INSERT INTO file_scan VALUES (@0, @4, @5) ON CONFLICT (room) DO UPDATE SET version = @4
                 """,
                 room,
                 file.ToString(),

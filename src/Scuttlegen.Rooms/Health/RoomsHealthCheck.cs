@@ -7,6 +7,8 @@ namespace Scuttlegen.Rooms;
 internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthCheck
 {
     private const int MostNamed = 5;
+    private const string NoReports = "The work of closed rooms is not watched, because the host cannot use the tables backlog and "
+        + "file_refusal. Grant its role CREATE on its schema, or all rights on these tables, and restart it.";
 
     private static readonly TimeSpan DatabaseTimeout = TimeSpan.FromSeconds(5);
 
@@ -35,6 +37,7 @@ internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthC
         };
         var problems = new List<string>();
         if (failure is not null) problems.Add("The host's database does not answer.");
+        if (!host.Parts.Database.HasReportTables) problems.Add(NoReports);
         if (stuckRooms > 0) problems.Add($"Rooms with a problem: {stuckRooms}.");
         var named = host.Progress.StuckOf(unfinished).Take(MostNamed);
         problems.AddRange(named.Select(static work => $"{work.Room}: {work.Problem} Since {work.Since:u}."));

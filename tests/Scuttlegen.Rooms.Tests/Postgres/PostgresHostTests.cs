@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
 using Scuttlegen.Attachments;
 using Scuttlegen.Ed25519;
 using Scuttlegen.Rooms.Tests.Attachments;
@@ -22,6 +23,32 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
     public async ValueTask InitializeAsync() => _company.Database = _database = await server.CreateDatabaseAsync();
 
     public ValueTask DisposeAsync() => _company.DisposeAsync();
+
+    [Fact]
+    public async Task A_role_that_may_not_add_the_tables_for_reports_still_serves_its_rooms()
+    {
+        await (await _company.StartAsync("harbour")).StopAsync();
+        var role = $"host_{Guid.NewGuid():N}";
+        await using var owner = new NpgsqlConnection(_company.Database);
+        await owner.OpenAsync(Soon);
+        await owner.ExecuteAsync($"""
+            DROP TABLE scuttlegen.backlog, scuttlegen.file_refusal;
+            CREATE ROLE {role} LOGIN PASSWORD 'test';
+            GRANT USAGE ON SCHEMA scuttlegen TO {role};
+            GRANT ALL ON ALL TABLES IN SCHEMA scuttlegen TO {role}
+            """);
+        _company.Database += $";Username={role};Password=test";
+        await _company.StartAsync();
+        Assert.Null(await _company.Host.DispatchAsync("harbour", new Found("rust"), Soon));
+        await _company.HealthSaysAsync("Grant its role CREATE");
+
+        await owner.ExecuteAsync($"GRANT CREATE ON SCHEMA scuttlegen TO {role}");
+        for (var start = 0; start < 2; start++)
+        {
+            await _company.StopAsync();
+            await (await _company.StartAsync()).HealthSaysAsync("Healthy");
+        }
+    }
 
     [Fact]
     public void An_address_in_place_of_a_connection_string_is_refused_without_its_password()
