@@ -16,6 +16,9 @@ internal sealed class BatchList(ChainHash start)
     // pattern `_last is var (…)` does not match null.
     private (Batch Batch, ChainHash Before)? _last;
 
+    // The hash that was computed last. While a run of batches is appended, the digest asks twice for each for the hash before the run.
+    private (int Batch, ChainHash Before)? _computed;
+
     // The index of the segment that was found last. Batches are mostly read in order, so the next one is usually in the same segment.
     private int _lastFound;
 
@@ -123,9 +126,9 @@ internal sealed class BatchList(ChainHash start)
         if (batch == Count) return Head;
         if (batch == Count - 1 && _last is var (_, before)) return before;
         var segment = Find(batch);
-        return segment.Stored is { } stored && segment.First == batch
-            ? stored.Outline.Before
-            : segment.Batches.HashBefore(batch - segment.First);
+        if (segment.Stored is { } stored && segment.First == batch) return stored.Outline.Before;
+        if (_computed?.Batch != batch) _computed = (batch, segment.Batches.HashBefore(batch - segment.First));
+        return _computed.Value.Before;
     }
 
     /// <summary>
@@ -170,6 +173,7 @@ internal sealed class BatchList(ChainHash start)
     {
         while (_segments.Count > 0 && _segments[^1].First >= batch) _segments.RemoveAt(_segments.Count - 1);
         (_last, Head, Count) = (null, head, batch);
+        _computed = null;
         if (_segments.Count == 0)
         {
             (LastSequence, LastTime) = (0, 0);
