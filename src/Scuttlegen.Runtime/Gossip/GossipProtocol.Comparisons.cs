@@ -30,7 +30,7 @@ internal sealed partial class GossipProtocol
     private void StartComparison(Source from, int firstGroup, TimeSpan now, bool isRestarted = false)
     {
         var request = _addresses.CreateRequestId(++_requestsDrawn);
-        _pull = new PullUnderWay(from, request, PullScope.Everything, End: null, Evidence: default, now + _options.PullTimeout)
+        _pull = new PullUnderWay(from, request, PullScope.Everything, End: null, Evidence: default, now)
         {
             FirstComparedGroup = firstGroup,
             IsRestarted = isRestarted,

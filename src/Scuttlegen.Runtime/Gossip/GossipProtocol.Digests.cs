@@ -70,8 +70,7 @@ internal sealed partial class GossipProtocol
     /// </summary>
     private void NoteRoundTrip(PullUnderWay answered, TimeSpan now)
     {
-        var sent = answered.Deadline - _options.PullTimeout;
-        var time = now - sent;
+        var time = now - answered.SentAt;
 
         // Count at most the timeout: after a machine has slept, an answer may seem to have taken hours.
         if (time > _options.PullTimeout) time = _options.PullTimeout;

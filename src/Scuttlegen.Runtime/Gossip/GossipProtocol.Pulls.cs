@@ -11,6 +11,7 @@ internal sealed partial class GossipProtocol
     // Sources whose next batch cannot enter its feed now. Pulls leave them out, because their batches could fill every answer.
     private readonly HashSet<Source> _excluded = [];
     private readonly EvidenceHints _evidenceHints = new();
+    private readonly AnswerWindow _window;
 
     // The neighbours to pull from after the planned pull, one after the other; at most MaxPeers. Only used if this peer reaches only
     // neighbours, because each of them may then hold different updates.
@@ -143,6 +144,8 @@ internal sealed partial class GossipProtocol
         // the digest has changed, and they pull the batches that they lack.
         if (!ReachesEveryPeer && _feeds.DigestHash != before) SendHeartbeatSoon(now);
 
+        if (reply.More) _window.NoteLate(reply.Request, now);
+
         // Any peer may send a reply. Only the awaited one ends the pull.
         if (_pull is not { WaitsForToken: false, FirstComparedGroup: null } pull) yield break;
         if (pull.Request != reply.Request || pull.From != from) yield break;
@@ -154,6 +157,8 @@ internal sealed partial class GossipProtocol
 
         _pull = null;
         NoteRoundTrip(pull, now);
+        if (reply.More) _window.NoteFull(now - pull.SentAt);
+        else _window.Reset();
         var scope = pull.Scope;
         if (scope.IsSample)
         {
@@ -235,7 +240,7 @@ internal sealed partial class GossipProtocol
         // somebody could use forged frames to direct long digests at another peer.
         if (!_addresses.IsProven(from))
         {
-            _pull = new PullUnderWay(from, Request: 0, scope, End: null, Evidence: default, now + _options.PullTimeout)
+            _pull = new PullUnderWay(from, Request: 0, scope, End: null, Evidence: default, now)
             {
                 WaitsForToken = true,
             };
@@ -253,14 +258,14 @@ internal sealed partial class GossipProtocol
         Source[] wanted = [.. WantedEvidence().Select(static proof => proof.Source)];
         var sources = scope.IsSample ? SampledSources : PullMessage.MaxSources;
         var message = Pulls.Ask(
-            _feeds, request, _requests.Budget, scope.First, _excluded, _evidenceHints, wanted, MaxFrameBytes, sources, scope.Parts) with
+            _feeds, request, _window.Bytes, scope.First, _excluded, _evidenceHints, wanted, MaxFrameBytes, sources, scope.Parts) with
         {
             Token = _addresses.TokenFrom(from),
             OnlyNamed = scope.OnlyNamed,
             Cut = _cutHash,
         };
         var evidence = Members.TryGet(from, out var member) ? (member!.EvidenceHash, HashOfWantedEvidence()) : default;
-        _pull = new PullUnderWay(from, request, scope, message.End, evidence, now + _options.PullTimeout) { IsRestarted = isRestarted };
+        _pull = new PullUnderWay(from, request, scope, message.End, evidence, now) { IsRestarted = isRestarted };
         PullsStarted++;
         Send(from, message.ToFrame(_store, Self));
     }

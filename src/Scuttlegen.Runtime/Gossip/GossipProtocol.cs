@@ -42,6 +42,7 @@ internal sealed partial class GossipProtocol : Module
         _addresses = _requests.Addresses;
         _session = (ulong)context.Random.NextInt64();
         _sessionSignature = feeds.Signatures.SignSession(Self, _session);
+        _window = new AnswerWindow(context);
         _digestChanges = new DigestChanges(_options.PullTimeout);
 
         // Heartbeats, live batches and proofs under this peer's own source can show that another process uses this source.
@@ -63,7 +64,7 @@ internal sealed partial class GossipProtocol : Module
         get
         {
             var due = _heartbeatDue < _reconcileDue ? _heartbeatDue : _reconcileDue;
-            var pullDue = _pull?.Deadline ?? (IsPulling ? null : _planned?.Due);
+            var pullDue = _pull?.SentAt + _window.Timeout ?? (IsPulling ? null : _planned?.Due);
             return pullDue < due ? pullDue.Value : due;
         }
     }
@@ -88,6 +89,7 @@ internal sealed partial class GossipProtocol : Module
         (_heartbeatDue, _isHeartbeatWanted) = (now, true);
         _reconcileDue = now + Jitter(_options.PullJitter);
         (_pull, Missing) = (null, 0);
+        _window.Reset();
 
         // Updates may have been missed, so let a single heartbeat that shows missing updates cause an early pull. In a large room,
         // CompareDigests needs such heartbeats from two different senders in a row. So count this peer as the first sender.
@@ -104,8 +106,9 @@ internal sealed partial class GossipProtocol : Module
         _digestChanges.Note(_feeds.DigestHash, now);
         _probes = 0;
         if (now >= _heartbeatDue) EndHeartbeatInterval(now);
-        if (_pull is { } pull && now >= pull.Deadline)
+        if (_pull is { } pull && now >= pull.SentAt + _window.Timeout)
         {
+            _window.NoteMissed(pull.Request, pull.SentAt);
             if (Members.TryGet(pull.From, out var asked)) asked!.HasNotAnswered = true;
             (_pull, Missing) = (null, 0);
             PlanPull(null, now);

@@ -56,9 +56,9 @@ internal readonly record struct PullScope
 /// Two hashes from the time when the pull was sent: the hash of the evidence that the asked peer held, and
 /// that of the fork proofs for which this peer wanted evidence.
 /// </param>
-/// <param name="Deadline">When this peer gives up waiting.</param>
+/// <param name="SentAt">When it was sent.</param>
 internal readonly record struct PullUnderWay(
-    Source From, uint Request, PullScope Scope, Source? End, (ulong Theirs, ulong Wanted) Evidence, TimeSpan Deadline)
+    Source From, uint Request, PullScope Scope, Source? End, (ulong Theirs, ulong Wanted) Evidence, TimeSpan SentAt)
 {
     /// <summary>Whether this peer still waits for the greeting with the asked peer's token, and has not sent the pull yet.</summary>
     public bool WaitsForToken { get; init; }

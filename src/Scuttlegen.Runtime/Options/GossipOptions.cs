@@ -26,7 +26,7 @@ public sealed record GossipOptions
 
     /// <summary>
     /// How long a peer waits for the answer to a pull, which is a request for missing updates, before it asks another peer. Default 2 s;
-    /// 10 ms to 10 min.
+    /// 10 ms to 10 min. On a slow link, the peer asks for as much as arrives in that time, and waits longer.
     /// </summary>
     public TimeSpan PullTimeout { get; init; } = TimeSpan.FromSeconds(2);
 

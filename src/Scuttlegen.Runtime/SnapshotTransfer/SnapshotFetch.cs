@@ -36,8 +36,8 @@ internal sealed class SnapshotFetch(CutChain chain)
     /// <summary>The peer that was asked for the next chunks; <see langword="null"/> if no peer is asked at the moment.</summary>
     public Source? From { get; set; }
 
-    /// <summary>The time at which this peer stops waiting for the answer.</summary>
-    public TimeSpan Deadline { get; set; }
+    /// <summary>When that peer was asked.</summary>
+    public TimeSpan AskedAt { get; set; }
 
     /// <summary>Adds the next chunk, if it has the expected length and hash. Returns whether it was added.</summary>
     /// <param name="next">The hash of the chunk after it, as its sender says; <see langword="null"/> for the last one.</param>

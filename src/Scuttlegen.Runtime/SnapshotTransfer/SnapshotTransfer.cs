@@ -18,6 +18,7 @@ internal sealed class SnapshotTransfer : Module
     private readonly ModuleContext _context;
     private readonly GossipProtocol _gossip;
     private readonly FeedSet _feeds;
+    private readonly AnswerWindow _window;
 
     // If this store begins with the state of another store: the record of that first cut, which needs no signature. Otherwise null.
     private readonly CutRecord? _beginning;
@@ -32,6 +33,7 @@ internal sealed class SnapshotTransfer : Module
     public SnapshotTransfer(ModuleContext context, GossipProtocol gossip, FeedSet feeds)
     {
         (_context, _gossip, _feeds, _beginning) = (context, gossip, feeds, CutRecord.Beginning(context.Store, context.Options.Genesis));
+        _window = new AnswerWindow(context);
         context.Messages.Add(MessageType.Cut, CutMessage.Read, ReceiveCut);
         context.Messages.Add(MessageType.ChunkRequest, ChunkRequest.Read, ReceiveChunkRequest);
         context.Messages.Add(MessageType.Chunks, ChunksMessage.Read, ReceiveChunks);
@@ -41,7 +43,7 @@ internal sealed class SnapshotTransfer : Module
         gossip.Answering += (pull, arrival) => OfferCut(arrival.Sender!.Value, pull.Cut, arrival.Now);
     }
 
-    public override TimeSpan Deadline => IsConverging ? _fetch!.Deadline : TimeSpan.MaxValue;
+    public override TimeSpan Deadline => IsConverging ? _fetch!.AskedAt + _window.Timeout : TimeSpan.MaxValue;
 
     /// <summary>Whether this peer waits for a part of the snapshot of a better cut.</summary>
     public override bool IsConverging => _fetch is { IsComplete: false, From: not null };
@@ -54,6 +56,7 @@ internal sealed class SnapshotTransfer : Module
     {
         if (now < Deadline) return;
         _fetch!.From = null;
+        _window.Reset();
         _gossip.PlanPull(null, now);
     }
 
@@ -143,6 +146,7 @@ internal sealed class SnapshotTransfer : Module
             // cut.
             if (_fetch is { From: not null } && !chain.IsBetterThan(_fetch.Chain)) return;
             _fetch = new SnapshotFetch(chain);
+            _window.Reset();
         }
 
         if (_fetch.From is null) AskForChunks(_fetch, from, now);
@@ -168,8 +172,8 @@ internal sealed class SnapshotTransfer : Module
             return;
         }
 
-        (fetch.From, fetch.Deadline) = (from, now + _context.Options.Gossip.PullTimeout);
-        var request = new ChunkRequest(fetch.Chain.Record.Root, (uint)fetch.Count, (uint)_context.Requests.Budget, token);
+        (fetch.From, fetch.AskedAt) = (from, now);
+        var request = new ChunkRequest(fetch.Chain.Record.Root, (uint)fetch.Count, (uint)_window.Bytes, token);
         _context.Send(from, request.ToFrame(_context.Store, _context.Self));
     }
 
@@ -220,6 +224,8 @@ internal sealed class SnapshotTransfer : Module
 
         // Ask for more only if this answer had chunks: after an empty one, the next would be empty too. Tick then looks for another
         // peer at the deadline.
-        if (message.Chunks.Length > 0) AskForChunks(fetch, from, now);
+        if (message.Chunks.Length == 0) return;
+        _window.NoteFull(now - fetch.AskedAt);
+        AskForChunks(fetch, from, now);
     }
 }

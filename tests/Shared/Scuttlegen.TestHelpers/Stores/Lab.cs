@@ -5,6 +5,7 @@ namespace Scuttlegen.Tests.Gossip;
 /// <summary>A simulated network with a few replicas, in steps of 5 ms. It has only the faults that a test causes.</summary>
 internal sealed class Lab(int seed, bool isSigned = false)
 {
+    private readonly List<(TimeSpan ArrivesAt, (Peer From, Source? To, byte[] Frame) Item)> _underWay = [];
     private readonly Random _random = new(seed);
     private readonly List<Peer> _peers = [];
     private readonly HashSet<(Peer, Peer)> _cut = [];
@@ -16,6 +17,11 @@ internal sealed class Lab(int seed, bool isSigned = false)
     public StoreOptions Options { get; init; } = new();
 
     public int FramesSent { get; private set; }
+
+    public long BytesSent { get; private set; }
+
+    /// <summary>If set, the frames of each peer travel one after the other, at this speed.</summary>
+    public int? BytesPerSecond { get; init; }
 
     /// <summary>
     /// The secret with which all peers make and check tokens, so that each accepts the tokens of all others. If it is
@@ -62,6 +68,8 @@ internal sealed class Lab(int seed, bool isSigned = false)
             foreach (var peer in _peers.Where(peer => peer.IsUp))
                 sent.AddRange(peer.Turn().Select(frame => (peer, frame.Peer, frame.Frame)));
             FramesSent += sent.Count;
+            BytesSent += sent.Sum(static item => item.Frame.Length);
+            if (BytesPerSecond is { } speed) sent = PassSlowly(sent, speed);
             foreach (var (from, addressee, frame) in sent.OrderBy(_ => _random.Next()))
             {
                 Tap?.Invoke(frame);
@@ -71,6 +79,20 @@ internal sealed class Lab(int seed, bool isSigned = false)
                     to.Replica.Receive(frame, Now);
             }
         }
+    }
+
+    /// <summary>Queues new frames, and returns those that arrive now.</summary>
+    private List<(Peer From, Source? To, byte[] Frame)> PassSlowly(List<(Peer From, Source? To, byte[] Frame)> sent, double speed)
+    {
+        foreach (var item in sent)
+        {
+            var free = _underWay.Where(other => other.Item.From == item.From).Select(static other => other.ArrivesAt).Append(Now).Max();
+            _underWay.Add((free + TimeSpan.FromSeconds(item.Frame.Length / speed), item));
+        }
+
+        var arrived = _underWay.FindAll(frame => frame.ArrivesAt <= Now).ConvertAll(static frame => frame.Item);
+        _underWay.RemoveAll(frame => frame.ArrivesAt <= Now);
+        return arrived;
     }
 
     /// <summary>

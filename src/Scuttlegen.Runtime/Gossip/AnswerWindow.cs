@@ -1,0 +1,63 @@
+namespace Scuttlegen.Gossip;
+
+/// <summary>
+/// Fits the size of answers, and the wait for them, to the speed of the link. An answer that outlasts its timeout is asked for again, and
+/// then travels twice. So a transfer begins with a small answer, and each full one says how much the next may carry.
+/// </summary>
+internal sealed class AnswerWindow(ModuleContext context)
+{
+    private const int FewestBytes = 64 * 1024, MostGrowth = 8;
+
+    // A link may become this many times slower before an answer is late.
+    private const int Margin = 3;
+
+    // In timeouts. After a machine has slept, an answer may seem to have taken hours.
+    private const int LongestAnswer = 5;
+
+    private int _bytes = FewestBytes;
+    private TimeSpan _expected;
+
+    // The first request that has timed out since the last answer.
+    private (uint Request, TimeSpan SentAt)? _missed;
+
+    /// <summary>How many bytes to ask for.</summary>
+    public int Bytes => Math.Min(_bytes, context.Requests.Budget);
+
+    /// <summary>How long to wait for them.</summary>
+    public TimeSpan Timeout => Margin * _expected > Target ? Margin * _expected : Target;
+
+    /// <summary>The time that a full answer should take, and the shortest timeout.</summary>
+    private TimeSpan Target => context.Options.Gossip.PullTimeout;
+
+    /// <summary>Notes how long an answer has taken that had no room for more.</summary>
+    public void NoteFull(TimeSpan time)
+    {
+        var timeouts = Math.Min(time / Target, LongestAnswer);
+        var carried = Math.Max(Bytes, 1);
+        _bytes = Math.Max((int)(carried / Math.Max(timeouts, 1.0 / MostGrowth)), FewestBytes);
+        _expected = Target * (timeouts * Bytes / carried);
+        _missed = null;
+    }
+
+    /// <summary>Notes that a request has timed out. Its answer may be lost, or still on its way.</summary>
+    public void NoteMissed(uint request, TimeSpan sentAt)
+    {
+        var first = _missed ?? (request, sentAt);
+        Reset();
+        _missed = first;
+    }
+
+    /// <summary>Learns from a full answer if its request had timed out. On a very slow link, none would come in time otherwise.</summary>
+    public void NoteLate(uint request, TimeSpan now)
+    {
+        if (_missed is { } missed && missed.Request == request) NoteFull(now - missed.SentAt);
+    }
+
+    /// <summary>Notes that a transfer has ended. The next one may go over another link.</summary>
+    public void Reset()
+    {
+        _bytes = FewestBytes;
+        _expected = TimeSpan.Zero;
+        _missed = null;
+    }
+}

@@ -1,0 +1,24 @@
+namespace Scuttlegen.Tests.Gossip;
+
+public sealed class SlowLinkTests
+{
+    private const int Notes = 200, NoteBytes = 10_000, AllBytes = Notes * NoteBytes;
+
+    [Theory]
+    [InlineData(false, 400)]
+    [InlineData(false, 120)]
+    [InlineData(true, 400)]
+    [InlineData(true, 120)]
+    public void A_first_sync_keeps_a_slow_link_busy_and_sends_little_twice(bool isCut, int kilobitsPerSecond)
+    {
+        var lab = new Lab(seed: 1) { BytesPerSecond = kilobitsPerSecond * 1000 / 8 };
+        var server = lab.Add(1, table: new LedgerTable { HashesStates = true });
+        server.WriteAt(0, [.. Enumerable.Range(0, Notes).Select(static _ => new Noted(new string('x', NoteBytes)))]);
+        server.Turn();
+        if (isCut) Assert.NotNull(server.CutLog());
+        var device = lab.Add(2, table: new LedgerTable { HashesStates = true });
+        lab.Run(seconds: 1.2 * AllBytes / lab.BytesPerSecond.Value);
+        Assert.Equal(server.Replica.Parts.Feeds.DigestHash, device.Replica.Parts.Feeds.DigestHash);
+        Assert.InRange(lab.BytesSent, AllBytes, 1.15 * AllBytes);
+    }
+}
