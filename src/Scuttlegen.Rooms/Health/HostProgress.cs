@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -6,7 +7,9 @@ namespace Scuttlegen.Rooms;
 internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TState> rooms, Sweeper<TState> sweeper)
 {
     /// <summary>How many stored backlogs are read at most.</summary>
-    public const int MostStored = 1000;
+    private const int MostStored = 1000;
+
+    private static readonly TimeSpan DatabaseTimeout = TimeSpan.FromSeconds(5);
 
     private volatile List<RoomBacklog> _stored = [];
 
@@ -24,9 +27,20 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
     /// <summary>Does the same without waiting, with what was last read of the other rooms.</summary>
     public List<RoomBacklog> FindKnown() => Merge(rooms.List(includesClosing: true), _stored);
 
-    public async Task<List<RoomBacklog>> ReadStoredAsync(CancellationToken cancellationToken) => _stored =
-        await Task.Run(() => host.Backlogs.FindWorstAsync(MostStored), cancellationToken)
-            .WaitAsync(cancellationToken).ConfigureAwait(false);
+    /// <exception cref="IOException">The database fails, or does not answer in time.</exception>
+    public async Task<List<RoomBacklog>> ReadStoredAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            // The time-out is in real time, because the database is real.
+            return _stored = await Task.Run(() => host.Backlogs.FindWorstAsync(MostStored), cancellationToken)
+                .WaitAsync(DatabaseTimeout, cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is DbException or TimeoutException)
+        {
+            throw new IOException($"The host's database does not answer: {failure.Message}", failure);
+        }
+    }
 
     public int CountStuckRooms(List<RoomBacklog> all) => StuckOf(all).DistinctBy(static work => work.Room).Count();
 

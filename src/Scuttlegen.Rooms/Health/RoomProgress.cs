@@ -5,26 +5,46 @@ namespace Scuttlegen.Rooms;
 /// <summary>Knows what one open room has not done yet, and keeps its rows in the <see cref="BacklogList"/> up to date.</summary>
 /// <param name="host">The host.</param>
 /// <param name="room">The room.</param>
+/// <param name="log">Its store.</param>
 /// <param name="consumers">Its effects and projections.</param>
 /// <param name="findProblem">Says what holds up the whole room, if anything does.</param>
 /// <param name="stored">Its rows when it was opened.</param>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
 internal sealed class RoomProgress<TState>(
-    HostParts<TState> host, ListedRoom room, ConsumerRunner<TState> consumers, Func<string?> findProblem, List<Backlog> stored)
+    HostParts<TState> host,
+    ListedRoom room,
+    FinalLog<TState> log,
+    ConsumerRunner<TState> consumers,
+    Func<string?> findProblem,
+    List<Backlog> stored)
 #pragma warning restore CA1001
 {
     /// <summary>Stands in place of a consumer for a problem of the whole room.</summary>
     public const string WholeRoom = "room";
 
+    private const string Busy = "busy";
+
+    // How long to wait for the store's lock: at first, and once the room is known to be busy.
+    private static readonly TimeSpan FirstWait = TimeSpan.FromSeconds(2), LaterWait = TimeSpan.FromMilliseconds(50);
+
     private readonly SemaphoreSlim _turn = new(1);
     private List<Backlog> _stored = stored;
-    private volatile Backlog? _problem = stored.Find(static backlog => backlog.Consumer == WholeRoom);
+    private volatile List<Backlog> _found = stored;
 
+    /// <summary>What is unfinished. If the store stays locked, that is what was last found, and the lock itself.</summary>
     public List<Backlog> Find()
     {
-        var since = _problem?.Since ?? host.Time.GetUtcNow();
-        var problem = _problem = findProblem() is { } text ? new Backlog(WholeRoom, since, text, HasFailed: true) : null;
-        return [.. consumers.FindBacklogs().Prepend(problem).OfType<Backlog>()];
+        var before = _found;
+        var isBusy = before.Exists(static backlog => backlog.Consumer == Busy);
+        return _found = log.TryAsk(isBusy ? LaterWait : FirstWait, Ask)
+            ?? (isBusy ? before : [.. before, new(Busy, host.Time.GetUtcNow(), "A reducer or guard does not return.", HasFailed: false)]);
+
+        List<Backlog> Ask()
+        {
+            var since = before.Find(static backlog => backlog.Consumer == WholeRoom)?.Since ?? host.Time.GetUtcNow();
+            var problem = findProblem() is { } text ? new Backlog(WholeRoom, since, text, HasFailed: true) : null;
+            return [.. consumers.FindBacklogs().Prepend(problem).OfType<Backlog>()];
+        }
     }
 
     /// <summary>Stores the stuck work every few seconds, for other instances and for the time after a crash.</summary>

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Scuttlegen.Rooms;
@@ -10,16 +9,13 @@ internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthC
     private const string NoReports = "The work of closed rooms is not watched, because the host cannot use the tables backlog and "
         + "file_refusal. Grant its role CREATE on its schema, or all rights on these tables, and restart it.";
 
-    private static readonly TimeSpan DatabaseTimeout = TimeSpan.FromSeconds(5);
-
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         try
         {
-            var finding = host.Progress.FindAsync(cancellationToken);
-            return Judge(await finding.WaitAsync(DatabaseTimeout, host.Parts.Time, cancellationToken).ConfigureAwait(false), failure: null);
+            return Judge(await host.Progress.FindAsync(cancellationToken).ConfigureAwait(false), failure: null);
         }
-        catch (Exception failure) when (failure is IOException or DbException or TimeoutException)
+        catch (IOException failure)
         {
             return Judge(host.Progress.FindKnown(), failure);
         }

@@ -28,7 +28,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         _version = listed.Version;
         _projections = host.Consumers.CreateProjections(Name, log);
         _consumers = new ConsumerRunner<TState>(log, [.. host.Consumers.CreateEffects(Name, log), .. _projections], earlier);
-        Progress = new RoomProgress<TState>(host, listed, _consumers, FindProblem, earlier);
+        Progress = new RoomProgress<TState>(host, listed, log, _consumers, FindProblem, earlier);
     }
 
     public string Name => _listed.Name;

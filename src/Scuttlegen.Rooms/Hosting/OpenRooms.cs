@@ -134,10 +134,10 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     {
         lock (_gate)
         {
-            foreach (var slot in _slots.Values.Where(static slot => slot.IsIdle))
+            foreach (var slot in _slots.Values.Where(slot => HasIdledFor(slot, TimeSpan.Zero)))
             {
-                var overdue = host.Time.GetElapsedTime(slot.UsedAt) - (slot.WasVisited ? host.Options.IdleTimeout : TimeSpan.Zero);
-                if (overdue >= Patience || (overdue >= TimeSpan.Zero && slot.Room!.IsDone)) Close(slot);
+                if (HasIdledFor(slot, Patience)) Close(slot);
+                else if (slot.Checking.IsCompleted) slot.Checking = Task.Run(() => CloseIfDone(slot));
             }
         }
     }
@@ -154,6 +154,20 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             // Callbacks must not run under the lock.
             _ = _stop.CancelAsync();
             return Task.WhenAll(_slots.Values.Select(slot => Close(slot)).ToList());
+        }
+    }
+
+    /// <summary>Needs the lock. Whether a room has been idle for some time beyond its timeout.</summary>
+    private bool HasIdledFor(Slot slot, TimeSpan more) =>
+        slot.IsIdle && host.Time.GetElapsedTime(slot.UsedAt) - (slot.WasVisited ? host.Options.IdleTimeout : TimeSpan.Zero) >= more;
+
+    /// <summary>Asking a room takes the lock of its store, which a slow reducer may hold. No other room must wait for that.</summary>
+    private void CloseIfDone(Slot slot)
+    {
+        if (!slot.Room!.IsDone) return;
+        lock (_gate)
+        {
+            if (HasIdledFor(slot, TimeSpan.Zero)) Close(slot);
         }
     }
 
@@ -272,6 +286,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         public HostedRoom<TState>? Room { get; set; }
 
         public Task? Closing { get; set; }
+
+        public Task Checking { get; set; } = Task.CompletedTask;
 
         public int Users { get; set; }
 

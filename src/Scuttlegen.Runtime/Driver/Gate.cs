@@ -23,6 +23,14 @@ internal sealed class Gate
         return new Scope(_lock);
     }
 
+    /// <summary>Calls a function with the lock. Returns <see langword="null"/> if the lock is not free in time.</summary>
+    public T? TryUse<T>(TimeSpan timeout, Func<T> function)
+        where T : class
+    {
+        if (!_lock.TryEnter(timeout)) return null;
+        using (new Scope(_lock)) return function();
+    }
+
     /// <summary>
     /// Waits until every waiting thread has got the lock, but no longer than 1 ms. Call it after releasing the lock and before taking it
     /// again.

@@ -167,6 +167,10 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         using (_gate.Enter()) return function(_replica);
     }
 
+    /// <inheritdoc cref="Gate.TryUse"/>
+    public T? TryUse<T>(TimeSpan timeout, Func<T> function)
+        where T : class => _gate.TryUse(timeout, function);
+
     /// <summary>Calls a function under the lock now and after each turn, until it finds something. Causes no turn.</summary>
     public async ValueTask<T> WatchAsync<T>(Func<Replica<TState>, T?> find, CancellationToken cancellationToken)
         where T : class

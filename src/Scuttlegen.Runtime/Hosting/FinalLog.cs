@@ -44,6 +44,10 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
     public void Wake() => _ = driver.TakeTurnAsync();
 
+    /// <summary>Calls a function that asks the store. Returns <see langword="null"/> if a reducer keeps it locked for too long.</summary>
+    public T? TryAsk<T>(TimeSpan timeout, Func<T> ask)
+        where T : class => driver.TryUse(timeout, ask);
+
     /// <summary>Waits for a complete state at a wanted position. The condition is called under the store's lock.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
     public Task<FinalState<TState>> ReadStateAsync(Func<FinalPosition, bool> isWanted, CancellationToken cancellationToken) =>

@@ -1,0 +1,35 @@
+using Scuttlegen.Rooms.Tests.Consumers;
+
+namespace Scuttlegen.Rooms.Tests;
+
+public sealed class SlowRoomTests : HostWithClock
+{
+    [Fact]
+    public async Task A_room_whose_code_does_not_return_holds_up_no_other_and_is_named()
+    {
+        await DeployAsync();
+        var store = await OpenStoreAsync();
+        var began = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var mayEnd = new ManualResetEventSlim();
+        var slow = Task.Factory.StartNew(() => store.Dispatch(Prepare), Soon, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        await began.Task;
+        await AssertHealthAsync("Healthy");
+        Time.Advance(Host.Parts.Options.IdleTimeout);
+        Host.Rooms.CloseIdle();
+        await Host.CreateAsync("mill", Soon);
+        Assert.Null(await Host.DispatchAsync("mill", new Found("dust"), Soon));
+        Time.Advance(Host.Parts.Options.StuckAfter);
+        await Company.HealthSaysAsync("harbour: A reducer or guard does not return.");
+        mayEnd.Set();
+        await slow;
+        await Company.HealthSaysAsync("Healthy");
+
+        // It runs under the store's lock, as a reducer does.
+        IGossipAction[] Prepare(Site site)
+        {
+            began.SetResult();
+            mayEnd.Wait(Soon);
+            return [new Found("rust")];
+        }
+    }
+}
