@@ -13,6 +13,13 @@ namespace Scuttlegen.Rooms;
 /// <param name="Epoch">The number of this opening. Only the last opening of a room can write.</param>
 internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, long Due, long Updates, bool Resumes, long Epoch);
 
+/// <summary>A room that may have unfinished work.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="IsAbandoned">Whether the instance that had it open is gone.</param>
+/// <param name="Due">How often it was marked since its work was last done. Each opening counts.</param>
+/// <param name="Resumes">Whether the operator has resumed all rooms since it was last open.</param>
+internal sealed record DueRoom(string Name, bool IsAbandoned, long Due, bool Resumes);
+
 /// <summary>The rooms of a host. A room is <em>due</em> if it may have unfinished work; the host then opens it by itself.</summary>
 /// <param name="database">The database.</param>
 /// <param name="build">Identifies the effects and projections of this instance.</param>
@@ -86,15 +93,14 @@ internal sealed class RoomList(Database database, string build)
     public Task<List<string>> FindNamesAsync(string after, int count) => database.QueryAsync(
         "SELECT name FROM room WHERE name > @0 ORDER BY name LIMIT @1", static row => row.GetString(0), after, count);
 
-    /// <summary>The next due rooms after a name, apart from those of running instances. An abandoned room's holder is gone.</summary>
-    public Task<List<(string Name, bool IsAbandoned)>> FindDueAsync(
-        string after, int count, params string[] running) => database.QueryAsync(
+    /// <summary>The next due rooms after a name, apart from those of running instances.</summary>
+    public Task<List<DueRoom>> FindDueAsync(string after, int count, params string[] running) => database.QueryAsync(
         $"""
-        SELECT name, holder NOT IN ('', @2) FROM room
+        SELECT name, holder NOT IN ('', @2), due, resumes FROM room
         WHERE due > 0 AND name > @0 {string.Concat(running.Select(static (_, index) => $"AND holder <> @{index + 3} "))}
         ORDER BY name LIMIT @1
         """,
-        static row => (row.GetString(0), row.GetBoolean(1)),
+        static row => new DueRoom(row.GetString(0), row.GetBoolean(1), row.GetInt64(2), row.GetBoolean(3)),
         [after, count, Instance, .. running]);
 
     /// <summary>Marks all rooms as due if other consumers, or other code, have run before.</summary>

@@ -8,7 +8,7 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
     // A room that is still due after it was swept has work that fails or waits. It is left alone for a while.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1), Rest = TimeSpan.FromMinutes(5);
 
-    private readonly Dictionary<string, long> _sweptAt = [];
+    private readonly Dictionary<string, (DueRoom Room, long At)> _swept = [];
     private string _last = "";
     private volatile WaitingRoom? _waiting;
 
@@ -36,33 +36,36 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
 
     private async Task SweepAsync(CancellationToken stop)
     {
-        foreach (var (name, at) in _sweptAt)
+        foreach (var (name, (_, at)) in _swept)
         {
-            if (host.Time.GetElapsedTime(at) >= Rest) _sweptAt.Remove(name);
+            if (host.Time.GetElapsedTime(at) >= Rest) _swept.Remove(name);
         }
 
         // All open rooms are due, so read far enough to get past them.
-        var limit = rooms.Count + _sweptAt.Count + MostRoomsAtOnce + 1;
+        var limit = rooms.Count + _swept.Count + MostRoomsAtOnce + 1;
         var others = await router.FindOtherInstancesAsync(stop).ConfigureAwait(false);
         var due = (await host.Rooms.FindDueAsync(_last, limit, others).ConfigureAwait(false))
-            .Where(room => !rooms.Contains(room.Name) && (room.IsAbandoned || !_sweptAt.ContainsKey(room.Name)))
-            .Select(static room => room.Name)
+            .Where(room => !rooms.Contains(room.Name) && !IsResting(room))
             .ToList();
         var chosen = due.Take(Math.Min(MostRoomsAtOnce, host.Options.MaxOpenRooms - rooms.Count)).ToList();
-        _waiting = due.Count == 0 ? null : new WaitingRoom(due[0], _waiting?.Since ?? host.Time.GetUtcNow());
+        _waiting = due.Count == 0 ? null : new WaitingRoom(due[0].Name, _waiting?.Since ?? host.Time.GetUtcNow());
 
         // A full host keeps its place in the list, or the last rooms might never get their turn.
-        _last = due.Count == 0 ? "" : chosen.LastOrDefault(_last);
-        foreach (var name in chosen)
+        _last = due.Count == 0 ? "" : chosen.LastOrDefault()?.Name ?? _last;
+        foreach (var room in chosen)
         {
             // A room that fails to open is logged and listed where it opens.
-            var opening = router.WakeAsync(name, stop);
+            var opening = router.WakeAsync(room.Name, stop);
             await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (opening.IsCompletedSuccessfully) _sweptAt[name] = host.Time.GetTimestamp();
+            if (opening.IsCompletedSuccessfully) _swept[room.Name] = (room, host.Time.GetTimestamp());
         }
 
         if (chosen.Count == due.Count) _waiting = null;
     }
+
+    /// <summary>A room need not rest if it has finished its work since the sweep and has new work, or if it was resumed since.</summary>
+    private bool IsResting(DueRoom room) =>
+        _swept.GetValueOrDefault(room.Name).Room is { } swept && room.Due > swept.Due && room.Resumes == swept.Resumes && !room.IsAbandoned;
 
     internal sealed record WaitingRoom(string Room, DateTimeOffset Since);
 }

@@ -72,6 +72,28 @@ public sealed class StuckWorkTests : HostWithClock
     }
 
     [Fact]
+    public async Task After_a_restore_a_closed_room_is_listed_until_it_is_resumed()
+    {
+        await DeployAsync();
+        await AcceptAsync(new Found("rust"));
+        await Company.StopAsync();
+        await File.WriteAllTextAsync(Path.Combine(Company.Folder, "sites", "restored"), "", Soon);
+        await DeployAsync();
+        await WhenStuckAsync();
+        await Host.Rooms.CloseAsync(Room);
+        await AssertHealthAsync("Degraded");
+
+        // The sweeper has just opened the room. It must not wait minutes before it does so again.
+        await Host.ResumeAsync(Soon);
+        var end = Time.GetUtcNow().AddMinutes(4);
+        await Waiting.UntilAsync(async () =>
+        {
+            if (Time.GetUtcNow() < end) Time.Advance(TimeSpan.FromMilliseconds(200));
+            return await Host.ListStuckAsync(Soon) is [];
+        });
+    }
+
+    [Fact]
     public async Task Rooms_for_which_a_full_host_has_no_place_get_stuck()
     {
         await DeployAsync(rooms => Project(rooms.Limit(maxOpen: 1), static _ => new TaskCompletionSource().Task));

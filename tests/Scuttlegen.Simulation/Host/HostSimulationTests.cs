@@ -17,6 +17,7 @@ public sealed class HostSimulationTests
     }
 
     [Fact]
+    [Slow]
     public async Task A_seed_repeats_its_run_in_another_process() =>
         Assert.Equal(await RunAsync("--seeds", "3", "--trace"), await RunAsync("--seeds", "3", "--trace"));
 
