@@ -21,6 +21,7 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
         ("file_scan", "room, version, next_at", null),
         ("file_refusal", "room, reference, reason, refused_at", null),
         ("backlog", "room, consumer, since, problem, has_failed, key, cause", null),
+        ("receipt", "room, projection, epoch, checksum, row_count", null),
     ];
 
     /// <exception cref="IOException">A host uses the folder, a log is damaged, the schema has rooms, or the server fails.</exception>

@@ -134,12 +134,13 @@ internal static class PostgresSchema
     {
         var found = await connection.QueryAsync(
             """
-            SELECT to_regclass('backlog') IS NULL AND has_schema_privilege(@0, 'CREATE'),
-              (has_table_privilege(to_regclass('backlog'), 'INSERT') AND has_table_privilege(to_regclass('file_refusal'), 'INSERT')) IS TRUE
+            SELECT bool_or(to_regclass(name) IS NULL) AND has_schema_privilege(@0, 'CREATE'),
+              bool_and(has_table_privilege(to_regclass(name), 'INSERT') IS TRUE)
+            FROM unnest(ARRAY['backlog', 'file_refusal', 'receipt']) AS name
             """,
             static row => (Adds: row.GetBoolean(0), Has: row.GetBoolean(1)),
             schema).ConfigureAwait(false);
-        if (found[0].Adds) await connection.ExecuteAsync(Database.ReportTables).ConfigureAwait(false);
+        if (found[0].Adds) await connection.ExecuteAsync(Database.ReportTables(collation: "C")).ConfigureAwait(false);
         return found[0].Adds || found[0].Has;
     }
 }

@@ -6,22 +6,17 @@ namespace Scuttlegen.Rooms;
 internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, RoomHost<TState> host, int number, IServiceProvider services)
     : TableWatcher<TState>(tables, services), IHostedLifecycleService
 {
-    private const int RoomsPerQuery = 500, RoomsPerSecond = 32;
-    private const string NoReceipts = "The tables of closed rooms are not checked, because the host cannot use its table receipt. "
-        + "Grant its role CREATE on its schema, or all rights on that table, and restart it.";
+    private const int RoomsPerQuery = 500;
 
     private readonly ReceiptList _receipts = new(host.Parts.Database, number, host.Parts.Settings.ConsumerBuild);
     private HashSet<ClosedRoom> _withoutReceipt = [];
-    private bool _hasReceipts;
 
-    private bool ChecksClosedRooms => _hasReceipts && host.Router.CollectsFiles;
+    private bool HasReceipts => host.Parts.Database.HasReportTables;
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        _hasReceipts = await TryAsync(_ => _receipts.PrepareAsync(), cancellationToken).ConfigureAwait(false);
-        if (!_hasReceipts) host.Parts.Consumers.Mistakes.Add(NoReceipts);
         await base.StartAsync(cancellationToken).ConfigureAwait(false);
         host.Parts.Consumers.Mistakes.AddRange(Tables.FaultsAtStart.Values);
     }
@@ -43,7 +38,7 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
                 await TryAsync(token => host.RetryAsync(room, token), stop).ConfigureAwait(false);
         }
 
-        if (!ChecksClosedRooms) return;
+        if (!HasReceipts || !host.Router.CollectsFiles) return;
         var withoutReceipt = new HashSet<ClosedRoom>();
         var after = "";
         while (await _receipts.FindAsync(after, RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false) is [.., var last] rooms)
@@ -65,10 +60,7 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
     {
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), Time);
         while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
-        {
             await TryAsync(StoreReceiptsAsync, stop).ConfigureAwait(false);
-            await TryAsync(OpenRoomsBehindAsync, stop).ConfigureAwait(false);
-        }
     }
 
     private Task StoreReceiptsAsync(CancellationToken stop)
@@ -80,15 +72,6 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
                 closed.Add((open.Key, receipt));
         }
 
-        return _hasReceipts ? _receipts.StoreAsync(closed).WaitAsync(stop) : Task.CompletedTask;
-    }
-
-    /// <summary>The sweeper cannot do this: it leaves a room alone for minutes after it has opened it.</summary>
-    private async Task OpenRoomsBehindAsync(CancellationToken stop)
-    {
-        var free = Math.Min(RoomsPerSecond, host.Parts.Options.MaxOpenRooms - host.Rooms.Count);
-        if (free <= 0 || !ChecksClosedRooms) return;
-        foreach (var room in await _receipts.FindBehindAsync(free).WaitAsync(stop).ConfigureAwait(false))
-            await host.Router.WakeAsync(room, stop).ConfigureAwait(false);
+        return HasReceipts ? _receipts.StoreAsync(closed).WaitAsync(stop) : Task.CompletedTask;
     }
 }

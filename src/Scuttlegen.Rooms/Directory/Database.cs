@@ -12,9 +12,10 @@ internal abstract class Database : IDisposable
     /// The tables that a database of 0.3.0 lacks. They hold only reports, which the host can find out again. So they do not raise the
     /// format, and 0.3.0 still opens the database.
     /// </summary>
-    public const string ReportTables = """
+    /// <param name="collation">That of the rooms' names. A join uses an index only if both sides have the same one.</param>
+    public static string ReportTables(string collation = "BINARY") => $"""
         CREATE TABLE IF NOT EXISTS backlog (
-          room text NOT NULL,
+          room text COLLATE "{collation}" NOT NULL,
           consumer text NOT NULL,
           since bigint NOT NULL,
           problem text NOT NULL,
@@ -27,10 +28,18 @@ internal abstract class Database : IDisposable
         CREATE TABLE IF NOT EXISTS file_refusal (
           room text NOT NULL, reference text NOT NULL, reason text NOT NULL, refused_at bigint NOT NULL, PRIMARY KEY (room, reference)
         );
+        CREATE TABLE IF NOT EXISTS receipt (
+          room text COLLATE "{collation}" NOT NULL,
+          projection integer NOT NULL,
+          epoch bigint NOT NULL,
+          checksum bigint NOT NULL,
+          row_count bigint NOT NULL,
+          PRIMARY KEY (room, projection)
+        );
         """;
 
     /// <summary>Whether the host can use the <see cref="ReportTables"/>. If not, it works without them, and its health says so.</summary>
-    public bool HasReportTables { get; protected set; } = true;
+    public bool HasReportTables { get; set; } = true;
 
     /// <summary>Whether each write to a log stores the room's version with it. If not, an open room knows its version alone.</summary>
     public virtual bool StoresVersions => false;

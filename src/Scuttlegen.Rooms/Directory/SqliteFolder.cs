@@ -168,7 +168,7 @@ internal sealed class SqliteFolder : Database
                 _ => throw new IOException("It is the database of another application."),
             };
         }).ConfigureAwait(false);
-        await InTransactionAsync([], static connection => connection.ExecuteAsync(ReportTables)).ConfigureAwait(false);
+        await InTransactionAsync([], static connection => connection.ExecuteAsync(ReportTables())).ConfigureAwait(false);
 
         // Nothing else shows that a snapshot was restored, or that the files were overwritten.
         var restored = Path.Combine(_folder, "restored");

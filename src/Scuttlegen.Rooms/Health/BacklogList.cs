@@ -13,6 +13,9 @@ internal sealed class BacklogList(Database database)
     private const string Select = "SELECT room, consumer, since, problem, has_failed, key, cause FROM backlog";
     private const int LongestText = 2000;
 
+    /// <summary>The consumer that stands for a projection, by its place among those of the host.</summary>
+    public static string NameOfProjection(int number) => $"projection/{number}";
+
     public Task<List<Backlog>> FindAsync(string room) =>
         database.QueryReportsAsync($"{Select} WHERE room = @0", static row => Read(row).Backlog, room);
 

@@ -6,8 +6,8 @@ namespace Scuttlegen.Rooms;
 internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthCheck
 {
     private const int MostNamed = 5;
-    private const string NoReports = "The work of closed rooms is not watched, because the host cannot use the tables backlog and "
-        + "file_refusal. Grant its role CREATE on its schema, or all rights on these tables, and restart it.";
+    private const string NoReports = "The work of closed rooms is not watched, because the host cannot use the tables backlog, "
+        + "file_refusal and receipt. Grant its role CREATE on its schema, or all rights on these tables, and restart it.";
 
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {

@@ -25,7 +25,7 @@ internal sealed class ProjectionConsumer<TState>(
     /// <summary>Limits the writes that run at a time in the whole host.</summary>
     public SemaphoreSlim? Turns { get; init; }
 
-    public override string Id => $"projection/{number}";
+    public override string Id => BacklogList.NameOfProjection(number);
 
     public override string Title => "A projection";
 

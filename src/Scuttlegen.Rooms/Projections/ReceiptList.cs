@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Scuttlegen.Rooms;
 
 /// <summary>Sums up what the tables of one projection hold of one room.</summary>
@@ -18,34 +16,7 @@ internal sealed class ReceiptList(Database database, int projection, string buil
 {
     private const string Problem = "Its tables may not hold what was written. It waits to be projected again.";
 
-    // In PostgreSQL, a join uses the index only if both names have one collation.
-    private string Table => $"""
-        CREATE TABLE IF NOT EXISTS receipt (
-          room text {(database is SqliteFolder ? "" : "COLLATE \"C\"")} NOT NULL,
-          projection integer NOT NULL,
-          epoch bigint NOT NULL,
-          checksum bigint NOT NULL,
-          row_count bigint NOT NULL,
-          PRIMARY KEY (room, projection)
-        )
-        """;
-
-    private string Consumer => $"projection/{projection}";
-
-    /// <summary>Creates the table if it is missing. Even with IF NOT EXISTS, that needs a right which the role may lack.</summary>
-    public async Task PrepareAsync()
-    {
-        const string Probe = "UPDATE receipt SET epoch = epoch WHERE room = ''";
-        try
-        {
-            await database.ExecuteAsync(Probe).ConfigureAwait(false);
-        }
-        catch (Exception missing) when (missing is DbException or IOException)
-        {
-            await database.InTransactionAsync(["receipt"], connection => connection.ExecuteAsync(Table)).ConfigureAwait(false);
-            await database.ExecuteAsync(Probe).ConfigureAwait(false);
-        }
-    }
+    private string Consumer => BacklogList.NameOfProjection(projection);
 
     public Task StoreAsync(IEnumerable<(string Room, Receipt Receipt)> receipts) => ExecuteAllAsync(
         """
@@ -68,21 +39,17 @@ internal sealed class ReceiptList(Database database, int projection, string buil
         projection,
         build);
 
-    /// <summary>Adds rooms to the <see cref="BacklogList"/>, unless they were opened meanwhile. A missing receipt is no failure.</summary>
+    /// <summary>Marks rooms as due and as behind, unless they were opened meanwhile. A missing receipt is no failure.</summary>
     public Task NoteBehindAsync(IEnumerable<ClosedRoom> rooms, DateTimeOffset now) => ExecuteAllAsync(
-        "INSERT INTO backlog SELECT name, @2, @3, @4, @5, '', '' FROM room WHERE name = @0 AND epoch = @1 ON CONFLICT DO NOTHING",
+        """
+        UPDATE room SET due = due + 1 WHERE name = @0 AND epoch = @1;
+        INSERT INTO backlog (room, consumer, since, problem, has_failed, key, cause)
+        SELECT name, @2, @3, @4, @5, '', '' FROM room WHERE name = @0 AND epoch = @1 ON CONFLICT DO NOTHING
+        """,
         [
             .. rooms.Select(room =>
                 new object[] { room.Name, room.Epoch, Consumer, now.ToUnixTimeMilliseconds(), Problem, room.Receipt is null ? 0 : 1 }),
         ]);
-
-    /// <summary>Some rooms that were noted as behind, and not opened since.</summary>
-    public Task<List<string>> FindBehindAsync(int count) => database.QueryAsync(
-        "SELECT name FROM backlog CROSS JOIN room WHERE name = backlog.room AND consumer = @0 AND problem = @1 AND due = 0 LIMIT @2",
-        static row => row.GetString(0),
-        Consumer,
-        Problem,
-        count);
 
     private Task ExecuteAllAsync(string sql, List<object[]> rows) => rows.Count == 0
         ? Task.CompletedTask

@@ -98,7 +98,7 @@ public sealed class LogTests(PostgreSqlServer server) : IAsyncLifetime
         await old.AddAsync("harbour", Genesis.Create(Author.Peer), isDue: false);
         await next.NoteBuildAsync();
         await CloseAsync(old, await old.BeginOpeningAsync("harbour"));
-        Assert.Equal([("harbour", false)], await next.FindDueAsync("", 9));
+        Assert.Equal("harbour", Assert.Single(await next.FindDueAsync("", 9), static room => !room.IsAbandoned).Name);
         await CloseAsync(next, await next.BeginOpeningAsync("harbour"));
         Assert.Empty(await next.FindDueAsync("", 9));
 
@@ -107,7 +107,7 @@ public sealed class LogTests(PostgreSqlServer server) : IAsyncLifetime
         await old.BeginOpeningAsync("harbour");
         await CloseAsync(next, frozen);
         Assert.Empty(await next.FindDueAsync("", 9, running: "old"));
-        Assert.Equal([("harbour", true)], await next.FindDueAsync("", 9));
+        Assert.Equal("harbour", Assert.Single(await next.FindDueAsync("", 9), static room => room.IsAbandoned).Name);
 
         static Task CloseAsync(RoomList rooms, ListedRoom room) => rooms.NoteClosedAsync(room, room.Version, updates: 0, isDone: true);
     }

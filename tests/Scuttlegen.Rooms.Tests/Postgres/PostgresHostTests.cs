@@ -32,7 +32,7 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
         await using var owner = new NpgsqlConnection(_company.Database);
         await owner.OpenAsync(Soon);
         await owner.ExecuteAsync($"""
-            DROP TABLE scuttlegen.backlog, scuttlegen.file_refusal;
+            DROP TABLE scuttlegen.backlog, scuttlegen.file_refusal, scuttlegen.receipt;
             CREATE ROLE {role} LOGIN PASSWORD 'test';
             GRANT USAGE ON SCHEMA scuttlegen TO {role};
             GRANT ALL ON ALL TABLES IN SCHEMA scuttlegen TO {role}

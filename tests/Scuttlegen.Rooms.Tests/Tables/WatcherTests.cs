@@ -100,10 +100,9 @@ public abstract class WatcherTests : IAsyncLifetime
     public async Task A_host_that_cannot_keep_receipts_says_so_and_still_projects()
     {
         await _company.StartAsync("mill");
-        await _company.Host.Parts.Database.ExecuteAsync("ALTER TABLE receipt DROP COLUMN epoch");
-        await _company.StopAsync();
-        await _company.StartAsync();
-        Assert.Contains("The tables of closed rooms are not checked", await _company.CheckHealthAsync());
+        _company.Host.Parts.Database.HasReportTables = false;
+        await _company.Host.Parts.Database.ExecuteAsync("DROP TABLE receipt");
+        Assert.Contains("The work of closed rooms is not watched", await _company.CheckHealthAsync());
         await _company.Host.DispatchAsync("mill", new Found("rust"), Soon);
         await ShowsAsync("mill 0");
     }

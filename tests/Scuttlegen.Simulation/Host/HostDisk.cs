@@ -22,7 +22,7 @@ internal sealed class HostDisk : IDisposable
     public static async Task<HostDisk> CreateAsync(SimulatedProcess installer, IEnumerable<string> rooms)
     {
         var disk = new HostDisk();
-        await disk._tables.ExecuteAsync(SqliteFolder.Schema + Database.ReportTables);
+        await disk._tables.ExecuteAsync(SqliteFolder.Schema + Database.ReportTables());
         foreach (var room in rooms)
         {
             disk._logs[room] = LogFile.Create(installer.World, Owner);
