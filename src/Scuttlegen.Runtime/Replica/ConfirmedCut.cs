@@ -21,6 +21,9 @@ internal sealed class ConfirmedCut(
     /// <summary>The first position that effects still need, if there are any.</summary>
     public ulong? KeepFrom { get; init; }
 
+    /// <summary>The first 8 bytes of the hash of the present cut, if there is one.</summary>
+    public ulong? PresentCut { get; init; }
+
     /// <summary>The position of the history's first update.</summary>
     public ulong FirstPosition => before.End.Position;
 
@@ -30,7 +33,7 @@ internal sealed class ConfirmedCut(
     /// <param name="encryption">Decrypts their batches.</param>
     /// <param name="date">Confirmations that were written at this wall-clock time or later stay in the log.</param>
     /// <param name="now">The current wall-clock time.</param>
-    /// <param name="forgetUntil">As in <see cref="FeedCopy.Cover"/>. The rejections that such cuts have covered are forgotten too.</param>
+    /// <param name="forgetUntil">As in <see cref="FeedCopy.Cover"/>. The rejections that such cuts have covered may go too.</param>
     /// <returns>The parts, what the snapshot keeps of the order, and the highest logical time that it covers.</returns>
     public (List<CoveredFeed> Feeds, CoveredOrder Order, ulong Time) Cover(
         StoreId store, ImmutableArray<FeedCopy> feeds, RoomEncryption encryption, long date, long now, long forgetUntil)
@@ -40,6 +43,7 @@ internal sealed class ConfirmedCut(
         var rejections = before.Rejections
             .Select(item => (CoveredAt: Math.Min(item.CoveredAt, now), item.Rejection))
             .ToList();
+        ForgetKnown(rejections, feeds, forgetUntil);
         var (end, terms, time) = (before.End, before.Terms, 0UL);
         var last = KeepFrom ?? ulong.MaxValue;
         foreach (var confirmation in ReadChain(feeds, encryption).TakeWhile(next => next.WallClock < date && next.End.Position <= last))
@@ -53,10 +57,24 @@ internal sealed class ConfirmedCut(
             }
         }
 
-        rejections.RemoveAll(item => item.CoveredAt <= forgetUntil && item.Rejection.Decision.Places.IsEmpty);
         var extents = feeds.ToDictionary(static feed => feed.Source, feed => new Extent(decided, end, authority, encryption).Of(feed));
         var covered = CoverFeeds(store, feeds, decided, extents, now, forgetUntil);
         return (covered, new CoveredOrder(end, terms, [.. rejections]), covered.Select(static part => part.Time).Append(time).Max());
+    }
+
+    /// <summary>
+    /// Forgets old rejections of the present snapshot, but only if their author has shown that it has that snapshot. An author takes each
+    /// covered update for accepted unless the snapshot lists it.
+    /// </summary>
+    private void ForgetKnown(List<(long CoveredAt, Rejection Rejection)> rejections, ImmutableArray<FeedCopy> feeds, long forgetUntil)
+    {
+        var authors = rejections.Where(IsOld).Select(static item => item.Rejection.Decision.Key.Source).ToHashSet();
+        var informed = feeds.Where(feed => authors.Contains(feed.Source) && feed.Batches.Any(batch => batch.Header.Cut == PresentCut))
+            .Select(static feed => feed.Source)
+            .ToHashSet();
+        rejections.RemoveAll(item => IsOld(item) && informed.Contains(item.Rejection.Decision.Key.Source));
+
+        bool IsOld((long CoveredAt, Rejection Rejection) item) => item.CoveredAt <= forgetUntil && item.Rejection.Decision.Places.IsEmpty;
     }
 
     /// <summary>The confirmations that the history shows, in order.</summary>

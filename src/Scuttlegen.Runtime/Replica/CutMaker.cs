@@ -206,6 +206,7 @@ internal sealed class CutMaker<TState>(
         return new ConfirmedCut(confirmed.Start.Covered, confirmed.Shown.End, authority, [.. evidence])
         {
             KeepFrom = confirmed.KeepFrom,
+            PresentCut = confirmed.Start.Cut?.Hash.Prefix,
             Loss = confirmed.Unreadable is { } unreadable ? $"this peer cannot read an accepted update. {unreadable.Reason}"
                 : _timeline.Decoder.KindWithSkippedMembers is { } kind ? UnreadData<TState>.DescribeSkippedMembers(kind)
                 : null,

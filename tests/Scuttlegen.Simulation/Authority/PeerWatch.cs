@@ -204,7 +204,9 @@ internal sealed class PeerWatch
             var number = NumberOf(update);
             _awaited.Remove(number);
             _world.See(rejection is null ? "an own update accepted" : "an own update rejected");
-            if (rejection is null && _allowed.Forgets) continue;
+
+            // Another copy of the disk may have shown the authority that this source knows its rejections.
+            if (rejection is null && _allowed.Forgets && _allowed.Copies) continue;
             Require(shown.ByNumber.TryGetValue(number, out var verdict), $"is told a verdict on {number}, which is not decided");
             Require(verdict!.Reason == rejection?.Decision.Cause!.Reason, $"is told the wrong verdict on {number}");
         }
