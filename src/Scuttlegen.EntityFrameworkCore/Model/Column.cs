@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.EntityFrameworkCore.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -10,23 +11,30 @@ namespace Scuttlegen.Rooms;
 internal sealed partial class Column(IPropertyBase property)
 {
     private readonly bool _isGenerated =
-        property is IProperty { ValueGenerated: not ValueGenerated.Never } scalar && !HasConstantDefault(scalar);
+        property is IProperty { ValueGenerated: not ValueGenerated.Never } scalar && !DefaultHidesValue(scalar);
 
     // Each write compares all rows, so these are looked up once.
     private readonly IClrPropertyGetter? _getter = property.IsShadowProperty() ? null : property.GetGetter();
-    private readonly ValueComparer? _comparer = (property as IProperty)?.GetValueComparer();
+    private readonly bool _isPlain = IsPlain(property.ClrType);
+
+    // PostgreSQL cuts times to microseconds. If a key that was read back looked like another one, its row would be deleted.
+    private readonly ValueComparer? _rounding = property is IProperty key && key.IsKey()
+        && key.FindTypeMapping() is RelationalTypeMapping { StoreType: "timestamp with time zone" or "timestamp without time zone" }
+            ? new ValueComparer<object>((x, y) => Equals(ToMicroseconds(x), ToMicroseconds(y)), x => ToMicroseconds(x)!.GetHashCode())
+            : null;
 
     public IPropertyBase Property => property;
 
-    public ValueComparer KeyComparer => field ??= ((IProperty)property).GetKeyValueComparer();
+    public ValueComparer KeyComparer => field ??= _rounding ?? ((IProperty)property).GetKeyValueComparer();
 
     public object? In(Row row) => row.Overrides.IsEmpty ? _getter?.GetClrValueUsingContainingEntity(row.Entity) : row[property];
 
-    /// <summary>Whether an insert replaces a valid value, such as 0, by a constant. EF Core takes that value for "not set".</summary>
-    public static bool HasConstantDefault(IProperty property) =>
+    /// <summary>Whether an insert replaces a valid value, such as 0 or null, by a default. EF Core takes it for "not set".</summary>
+    public static bool DefaultHidesValue(IProperty property) =>
         !property.IsKey()
         && (property.IsNullable || property.Sentinel is not null)
-        && (property.TryGetDefaultValue(out _) || SqlLiteral().IsMatch(property.GetDefaultValueSql() ?? ""));
+        && (property.TryGetDefaultValue(out _)
+            || (property.GetDefaultValueSql() is { } sql && (property.IsNullable || SqlLiteral().IsMatch(sql))));
 
     /// <summary>Whether the row leaves this value to the database, like a time of creation.</summary>
     public bool IsLeftOpen(Row row) => _isGenerated && Equals(In(row), property.Sentinel);
@@ -35,20 +43,34 @@ internal sealed partial class Column(IPropertyBase property)
     {
         var before = In(stored);
         var after = In(wanted);
-        var isSame = before is ValueType && after is not null && _comparer?.Equals(before, after) == true;
-        return !isSame && !AreEqual(property, before, after) && !IsLeftOpen(wanted);
+        var isSame = _rounding?.Equals(before, after) ?? (_isPlain ? Equals(before, after) : AreEqual(property, before, after));
+        return !isSame && !IsLeftOpen(wanted);
     }
+
+    private static object? ToMicroseconds(object? value) => value switch
+    {
+        DateTime time => time.Ticks / TimeSpan.TicksPerMicrosecond,
+        DateTimeOffset time => time.UtcTicks / TimeSpan.TicksPerMicrosecond,
+        _ => value,
+    };
+
+    /// <summary>Whether equal values of a type are stored alike. <c>Equals</c> of others may ignore case, offsets or fragments.</summary>
+    private static bool IsPlain(Type type) => Nullable.GetUnderlyingType(type) is { } value
+        ? IsPlain(value)
+        : Type.GetTypeCode(type) != TypeCode.Object || type == typeof(Guid) || type == typeof(DateOnly);
 
     private static bool AreEqual(IPropertyBase member, object? x, object? y)
     {
         if (x is null || y is null || x == y) return x == y;
-
-        // The model's comparer may ignore case, or compare converted objects by reference.
-        if (x is string) return x.Equals(y);
+        if (IsPlain(member.ClrType)) return x.Equals(y);
         if (member is IProperty scalar)
         {
-            return scalar.GetValueComparer().Equals(x, y)
-                || StructuralComparisons.StructuralEqualityComparer.Equals(ToProvider(scalar, x), ToProvider(scalar, y));
+            return (ToProvider(scalar, x), ToProvider(scalar, y)) switch
+            {
+                (DateTimeOffset one, DateTimeOffset other) => one.EqualsExact(other),
+                var (one, other) => StructuralComparisons.StructuralEqualityComparer.Equals(one, other)
+                    || (scalar.GetTypeMapping().Converter is null && scalar.GetValueComparer().Equals(x, y)),
+            };
         }
 
         var type = ((IComplexProperty)member).ComplexType;

@@ -163,7 +163,7 @@ internal sealed class BatchWriter(DbContext database, StoredRows stored, Cancell
         .. from entry in database.ChangeTracker.Entries()
            where entry.State == EntityState.Added
            from property in entry.Metadata.GetProperties()
-           where property.ValueGenerated == ValueGenerated.OnAdd && !property.IsShadowProperty() && Column.HasConstantDefault(property)
+           where property.ValueGenerated == ValueGenerated.OnAdd && !property.IsShadowProperty() && Column.DefaultHidesValue(property)
            where Equals(entry.Property(property).CurrentValue, property.Sentinel)
            where !property.TryGetDefaultValue(out var constant) || !Equals(constant, property.Sentinel)
            select entry.Property(property),

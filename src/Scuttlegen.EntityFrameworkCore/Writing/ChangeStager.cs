@@ -116,6 +116,9 @@ internal sealed class ChangeStager(DbContext database, Func<string, bool> hasMar
         {
             var member = entry.Member(column.Property);
             member.CurrentValue = after[column.Property];
+
+            // The tracker ignores a value that its comparer takes for the old one.
+            Set(tracked.Entity, column.Property, after[column.Property]);
             member.IsModified = true;
         }
 

@@ -40,6 +40,8 @@ internal sealed class Shop(DbContextOptions<Shop> options) : DbContext(options)
         article.Property(static row => row.Day).HasConversion<string>();
         article.Property(static row => row.Words).HasConversion(static words => string.Join(' ', words), static text => Split(text));
         article.Property(static row => row.Created).HasDefaultValueSql("CURRENT_TIMESTAMP");
+        article.Property(static row => row.Sold).HasDefaultValueSql("CURRENT_DATE");
+        if (Database.IsNpgsql()) article.Property(static row => row.Due).HasConversion<string>();
         article.Property(static row => row.Twice).HasComputedColumnSql("2 * \"Stock\"", stored: true);
         if (Database.IsNpgsql()) article.Property<uint>("Version").IsRowVersion();
         else article.Property<int>("Version").IsRowVersion().HasDefaultValue(7);
@@ -49,6 +51,7 @@ internal sealed class Shop(DbContextOptions<Shop> options) : DbContext(options)
         Table<Tagging>().HasOne<Tag>().WithMany().HasForeignKey("Room", "Tag");
         model.Entity<Tagging>().Property(static row => row.Tag).UseCollation("NOCASE");
         Table<Reading>().Property(static row => row.Text).HasMaxLength(8);
+        Table<Shift>();
         model.Entity<Total>().HasNoKey();
 
         EntityTypeBuilder<T> Table<T>()
@@ -134,6 +137,12 @@ internal sealed record Phone(string Kind, int Number);
 
 internal sealed record Article(int Id, int Stock, DayOfWeek Day, string[] Words) : ShopRow
 {
+    public DateOnly? Sold { get; init; }
+
+    public DateTimeOffset Due { get; init; }
+
+    public Uri? Link { get; init; }
+
     [JsonIgnore]
     public DateTime Created { get; init; }
 
@@ -146,5 +155,7 @@ internal sealed record Tag(string Id) : ShopRow;
 internal sealed record Tagging(int Id, string Tag) : ShopRow;
 
 internal sealed record Reading(int Id, string Text = "", double Share = 0, DateTimeOffset Time = default) : ShopRow;
+
+internal sealed record Shift(DateTime Id) : ShopRow;
 
 internal sealed record Total(int Count) : ShopRow;

@@ -81,7 +81,12 @@ internal sealed class ShopStates(Random random)
         Phones = Some(kind => new Phone($"kind {kind}", Value())),
     });
 
-    private IEnumerable<ShopRow> Articles() => Ids().Select(id => new Article(id, Value(), (DayOfWeek)Value(), [.. Some(Spell)]));
+    private IEnumerable<ShopRow> Articles() => Ids().Select(id => new Article(id, Value(), (DayOfWeek)Value(), [.. Some(Spell)])
+    {
+        Sold = Value() == 0 ? null : new DateOnly(2000, 1, 1 + Value()),
+        Due = DateTimeOffset.UnixEpoch.ToOffset(TimeSpan.FromHours(Value())),
+        Link = new Uri($"https://shop.example/#{Value()}"),
+    });
 
     private IEnumerable<ShopRow> Tags()
     {

@@ -123,6 +123,16 @@ public abstract class TableTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_row_whose_key_the_database_has_rounded_is_not_replaced()
+    {
+        var shift = new Shift(new DateTime(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc).AddTicks(17));
+        Assert.Null(await _shop.Project<Shift>().WriteAsync(shift));
+        _shop.Reopen();
+        Assert.Null(await _shop.WriteAsync(shift));
+        Assert.DoesNotContain(_shop.Statements, static statement => statement.Contains("DELETE", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Children_belong_to_the_application_until_the_function_returns_some()
     {
         await _shop.Project<Purchase>(static rows => rows.Include("Lines")).FollowsAsync(new Purchase(1));
