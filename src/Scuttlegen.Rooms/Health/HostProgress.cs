@@ -16,6 +16,9 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
     /// <summary>How often stuck work is stored, and read for the metrics.</summary>
     public static TimeSpan Interval { get; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>Whether the last reading may have left stuck work out.</summary>
+    public bool MayHaveMore => _stored is { Count: MostStored } stored && host.IsStuck(stored[^1].Backlog);
+
     /// <summary>The unfinished work, the oldest first.</summary>
     public async Task<List<RoomBacklog>> FindAsync(CancellationToken cancellationToken)
     {

@@ -34,7 +34,7 @@ internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthC
         var problems = new List<string>();
         if (failure is not null) problems.Add("The host's database does not answer.");
         if (!host.Parts.Database.HasReportTables) problems.Add(NoReports);
-        if (stuckRooms > 0) problems.Add($"Rooms with a problem: {stuckRooms}.");
+        if (stuckRooms > 0) problems.Add($"Rooms with a problem: {stuckRooms}{(host.Progress.MayHaveMore ? " or more" : "")}.");
         var named = host.Progress.StuckOf(unfinished).Take(MostNamed);
         problems.AddRange(named.Select(static work => $"{work.Room}: {work.Problem} Since {work.Since:u}."));
         problems.AddRange(host.Parts.Consumers.Mistakes);

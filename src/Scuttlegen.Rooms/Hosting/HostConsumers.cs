@@ -26,6 +26,10 @@ internal sealed class HostConsumers<TState>
         _turns = settings.Projections.ConvertAll(_ => new SemaphoreSlim(settings.Options.MaxProjectionWrites));
         var table = settings.CreateTable();
         _routes = EffectRoute.Plan(table, settings.Effects.Select(static effect => (effect.Name, effect.Action)));
+
+        // The generator of 0.3.0 names upcasts only in the contract.
+        if (!_routes.IsEmpty && table.Upcasts.IsEmpty && table.Contract.Contains("\n  upcast: ", StringComparison.Ordinal))
+            logger.UpcastsUnknown(table.StoreName);
         foreach (var route in _routes)
         {
             foreach (var (old, other) in route.LeftToOthers) logger.OldActionLeftOut(route.Name, old.Name, other);

@@ -49,6 +49,9 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <inheritdoc cref="ConsumerRunner{TState}.IsBusy"/>
     public bool IsBusy => _consumers.IsBusy;
 
+    /// <summary>Whether closing would interrupt only calls that are stuck, if any.</summary>
+    public bool MayGiveWay => _consumers.HasHungFor(_host.Options.StuckAfter);
+
     /// <inheritdoc cref="ConsumerRunner{TState}.IsDone"/>
     public bool IsDone => _consumers.IsDone;
 

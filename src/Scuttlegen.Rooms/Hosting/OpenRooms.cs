@@ -199,7 +199,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
 
     /// <summary>Needs the lock. Returns a closing that will free a slot.</summary>
     private Task MakeRoom() =>
-        _slots.Values.Where(static slot => slot.IsIdle).MinBy(static slot => (slot.WasVisited, slot.UsedAt)) is { } idle ? Close(idle)
+        _slots.Values.Where(static slot => slot is { Users: 0, Closing: null, Room.MayGiveWay: true })
+            .MinBy(static slot => (!slot.IsIdle, slot.WasVisited, slot.UsedAt)) is { } unused ? Close(unused)
         : _slots.Values.Select(static slot => slot.Closing).FirstOrDefault(static closing => closing is not null)
             ?? throw new IOException($"All {_slots.Count} open rooms are in use. Try again, or raise the host's limit.");
 

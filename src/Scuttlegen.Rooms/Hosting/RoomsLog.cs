@@ -55,6 +55,12 @@ internal static partial class RoomsLog
     [LoggerMessage(4115, LogLevel.Warning, "The stuck work of the room '{Room}' was not stored. It is tried again.")]
     public static partial void BacklogNotStored(this ILogger logger, Exception exception, string room);
 
+    [LoggerMessage(
+        4116,
+        LogLevel.Error,
+        "Effects get no old actions through upcasts, because the store '{Store}' was built with 0.3.0. Build it again.")]
+    public static partial void UpcastsUnknown(this ILogger logger, string store);
+
     [LoggerMessage(4120, LogLevel.Error, "Unused files were not deleted. It is tried again. The room, if any, is '{Room}'.")]
     public static partial void FilesNotCollected(this ILogger logger, Exception exception, string? room);
 

@@ -6,6 +6,8 @@ namespace Scuttlegen.Hosting;
 /// <param name="earlier">What an earlier opening has left unfinished. It is reported until the consumer makes progress.</param>
 internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog? earlier)
 {
+    private static readonly TimeSpan LongCall = TimeSpan.FromSeconds(30);
+
     private readonly Backoff _backoff = new(TimeSpan.FromSeconds(1), consumer.LongestPause);
     private Backlog? _known = earlier;
     private volatile Attempt? _running;
@@ -18,6 +20,9 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
 
     /// <summary>Whether work is running that has not failed in this opening.</summary>
     public bool IsBusy => _running is not null && _failure is null;
+
+    /// <summary>How long the present attempt has been running; zero if there is none.</summary>
+    public TimeSpan RunningFor => _running is { } running ? time.GetElapsedTime(running.Began) : TimeSpan.Zero;
 
     /// <summary>Why the last attempt of this opening has failed; <see langword="null"/> if it has not.</summary>
     public Exception? Failure => _failure;
@@ -33,9 +38,9 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
         }
 
         if (known?.Since < since) since = known.Since;
-        return known is { HasFailed: true }
-            ? known with { Since = since }
-            : new Backlog(consumer.Id, since, $"{consumer.Title} is behind.", HasFailed: false) { Key = _running?.Key ?? known?.Key };
+        if (known is { HasFailed: true }) return known with { Since = since };
+        var problem = RunningFor >= LongCall ? $"{consumer.Title} is behind: a call has not returned." : $"{consumer.Title} is behind.";
+        return new Backlog(consumer.Id, since, problem, HasFailed: false) { Key = _running?.Key ?? known?.Key };
     }
 
     /// <summary>Ends the pause after a failure. Gives up a call that has run for some time, and begins it again.</summary>

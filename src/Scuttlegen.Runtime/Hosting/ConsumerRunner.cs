@@ -16,6 +16,9 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
     /// <summary>Whether closing would interrupt work that has not failed.</summary>
     public bool IsBusy => _loops.Any(static loop => loop.IsBusy);
 
+    /// <summary>Whether all that closing would interrupt has been running for some time.</summary>
+    public bool HasHungFor(TimeSpan time) => _loops.All(loop => !loop.IsBusy || loop.RunningFor >= time);
+
     /// <summary>Whether no update waits for a verdict or for a consumer.</summary>
     public bool IsDone => log.IsDecided && _loops.All(static loop => loop.Consumer.BehindSince is null);
 

@@ -52,7 +52,7 @@ public sealed class StuckWorkTests : HostWithClock
         await Host.RetryAsync(Room, Soon);
         await AssertHealthAsync("Healthy");
         Time.Advance(TimeSpan.FromMinutes(1));
-        await AssertHealthAsync("Degraded: Rooms with a problem: 1. harbour: The effect 'mail' is behind.");
+        await AssertHealthAsync("Degraded: Rooms with a problem: 1. harbour: The effect 'mail' is behind: a call has not returned.");
 
         await Host.RetryAsync(Room, Soon);
         await Waiting.UntilAsync(() => _hanging.Count == 2);
@@ -103,6 +103,13 @@ public sealed class StuckWorkTests : HostWithClock
         {
             Time.Advance(TimeSpan.FromMinutes(1));
             return (await Host.ListStuckAsync(Soon)).Select(static work => work.Room).Order().SequenceEqual([Room, "mill"]);
+        });
+
+        // A visitor takes the place of the room that hangs.
+        await Waiting.UntilAsync(async () =>
+        {
+            Time.Advance(TimeSpan.FromMinutes(1));
+            return await Record.ExceptionAsync(() => Host.ReadAsync("mill", Soon)) is null;
         });
     }
 
