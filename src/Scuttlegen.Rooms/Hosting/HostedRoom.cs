@@ -52,8 +52,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <summary>Whether closing would interrupt only calls that are stuck, if any.</summary>
     public bool MayGiveWay => _consumers.HasHungFor(_host.Options.StuckAfter);
 
-    /// <inheritdoc cref="ConsumerRunner{TState}.IsDone"/>
-    public bool IsDone => _consumers.IsDone;
+    /// <summary>Whether no update waits for a verdict or for a consumer, and the last one's version is announced.</summary>
+    public bool IsDone => _consumers.IsDone && Volatile.Read(ref _updates) == _log.End.Updates;
 
     /// <summary>Whether no update or effect waits, and the authority is not paused.</summary>
     public bool IsQuiet => _consumers.AreEffectsDone && Store.Health.AuthorityPause is null;
@@ -161,7 +161,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         await Progress.StoreAsync(static _ => true).ConfigureAwait(false);
         var updates = _log.End.Updates;
         var version = updates == _updates ? _version : RoomList.NewVersion();
-        await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, IsDone).ConfigureAwait(false);
+        await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, _consumers.IsDone).ConfigureAwait(false);
     }
 
     private async Task StartAsync(Task lost, Action<string> changed)
@@ -186,9 +186,10 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     {
         while (true)
         {
-            _updates = (await _log.PeekStateAsync(_updates, stop).ConfigureAwait(false)).Position.Updates;
+            var updates = (await _log.PeekStateAsync(_updates, stop).ConfigureAwait(false)).Position.Updates;
             _version = RoomList.NewVersion();
             changed(Name);
+            Volatile.Write(ref _updates, updates);
         }
     }
 
