@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using System.Threading.Channels;
@@ -24,6 +25,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly SessionRooms<TState> _rooms;
     private readonly byte[] _challenge = RandomNumberGenerator.GetBytes(RoomMessage.ChallengeSize);
     private readonly Channel<Func<Task>> _work = Channel.CreateBounded<Func<Task>>(MaxWaiting);
+    private readonly ConcurrentQueue<RoomMessage> _urgent = [];
     private readonly TaskCompletionSource<RoomMessage> _proof = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
@@ -122,12 +124,20 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     void ITransportReceiver.OnFrame(ReadOnlySpan<byte> frame)
     {
         if (RoomMessage.TryRead(frame) is not { } message) End();
-        else if (!_proof.TrySetResult(message)) Add(() => _rooms.HandleAsync(message));
+        else if (!_proof.TrySetResult(message)) Add(message);
     }
 
     void ITransportReceiver.OnDisconnected(string reason) => End();
 
     void ITransportReceiver.OnFramesLost(string reason) => End();
+
+    // A user waits for a room that opens, so that goes before the checks of watched rooms. The empty work wakes the loop.
+    private void Add(RoomMessage message)
+    {
+        var isUrgent = message.Type is RoomMessageType.Open or RoomMessageType.Close;
+        if (isUrgent) _urgent.Enqueue(message);
+        Add(() => isUrgent ? Task.CompletedTask : _rooms.HandleAsync(message));
+    }
 
     private void Add(Func<Task> work)
     {
@@ -149,6 +159,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         await foreach (var work in _work.Reader.ReadAllAsync(_stop.Token).ConfigureAwait(false))
         {
             _stop.Token.ThrowIfCancellationRequested();
+            if (_urgent.TryDequeue(out var urgent)) await _rooms.HandleAsync(urgent).ConfigureAwait(false);
             await work().ConfigureAwait(false);
         }
     }

@@ -13,15 +13,15 @@ internal sealed class SessionRooms<TState>(
     StreamTransport transport,
     CancellationToken stop)
 {
-    // After so many refusals, each further one is delayed. That slows the guessing of names.
-    private const int FreeRefusals = 32;
+    // A device may have lost all the rooms that it can name. Refusals of further names are delayed, which slows guessing.
+    private const int FreeRefusals = RoomMessage.MaxWatched + RoomMessage.MaxOpen;
     private static readonly TimeSpan RefusalDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly Dictionary<string, ISeat> _open = [];
 
     // The watched rooms, and whether the user may enter each.
     private readonly Dictionary<string, bool> _watched = [];
-    private int _refusals;
+    private readonly HashSet<string> _refused = [];
 
     public Task HandleAsync(RoomMessage message) => message switch
     {
@@ -35,7 +35,7 @@ internal sealed class SessionRooms<TState>(
 
     public async Task RecheckAsync()
     {
-        _refusals = 0;
+        _refused.Clear();
         foreach (var room in _open.Keys.ToList()) await EnterAsync(room).ConfigureAwait(false);
         foreach (var room in _watched.Keys.ToList()) await WatchAsync(room).ConfigureAwait(false);
     }
@@ -62,7 +62,7 @@ internal sealed class SessionRooms<TState>(
             var mayTry = _open.ContainsKey(room) || (decision.Access is not null && await rooms.ExistsAsync(room).ConfigureAwait(false));
             if (mayTry && await TryEnterAsync(room, decision).ConfigureAwait(false)) return;
             await LeaveAsync(room).ConfigureAwait(false);
-            await DelayRefusalAsync().ConfigureAwait(false);
+            await DelayRefusalAsync(room).ConfigureAwait(false);
             session.Send(RoomMessageType.Forbidden, room, "The user may not enter this room, or it does not exist."u8.ToArray());
         }
         catch (Exception failure) when (!stop.IsCancellationRequested)
@@ -70,7 +70,7 @@ internal sealed class SessionRooms<TState>(
             // Authorize is the application's code, and may throw anything. The device is not told what.
             host.Logger.RoomNotEntered(failure, room, session.Remote);
             await LeaveAsync(room).ConfigureAwait(false);
-            await DelayRefusalAsync().ConfigureAwait(false);
+            await DelayRefusalAsync(room).ConfigureAwait(false);
             session.Send(RoomMessageType.Unavailable, room, Encoding.UTF8.GetBytes($"The host cannot open the room '{room}' now."));
         }
     }
@@ -106,7 +106,7 @@ internal sealed class SessionRooms<TState>(
 
         session.Watch(room, _watched[room] = mayEnter);
         await SendVersionAsync(room).ConfigureAwait(false);
-        if (!mayEnter) await DelayRefusalAsync().ConfigureAwait(false);
+        if (!mayEnter) await DelayRefusalAsync(room).ConfigureAwait(false);
     }
 
     private Task Unwatch(string room)
@@ -116,5 +116,9 @@ internal sealed class SessionRooms<TState>(
         return Task.CompletedTask;
     }
 
-    private Task DelayRefusalAsync() => ++_refusals > FreeRefusals ? Task.Delay(RefusalDelay, host.Time, stop) : Task.CompletedTask;
+    private Task DelayRefusalAsync(string room)
+    {
+        if (_refused.Count < FreeRefusals) _refused.Add(room);
+        return _refused.Contains(room) ? Task.CompletedTask : Task.Delay(RefusalDelay, host.Time, stop);
+    }
 }

@@ -20,7 +20,8 @@ internal sealed class BackgroundSync<TStore>
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<string, byte[]> _versions = [];
-    private readonly ConcurrentDictionary<string, long> _failedAt = [];
+    private readonly ConcurrentDictionary<string, (long At, TimeSpan Pause)> _failures = [];
+    private readonly ConcurrentDictionary<string, Action<RoomMessageType>> _onRefusal = [];
     private readonly Channel<bool> _news =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
@@ -30,9 +31,10 @@ internal sealed class BackgroundSync<TStore>
         connection.Connected += () =>
         {
             _versions.Clear();
-            _failedAt.Clear();
+            _failures.Clear();
             Wake();
         };
+        connection.RoomRefused += (room, type) => _onRefusal.GetValueOrDefault(room)?.Invoke(type);
         connection.VersionHeard += (room, version) =>
         {
             _versions[room] = version;
@@ -51,8 +53,10 @@ internal sealed class BackgroundSync<TStore>
         await foreach (var news in _news.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
             foreach (var ended in running.Where(static room => room.Value.IsCompleted).ToList()) running.Remove(ended.Key);
-            var due = _listRooms().Where(room => IsDue(room) && !running.ContainsKey(room));
-            foreach (var room in due.OrderBy(static room => room.Name, StringComparer.Ordinal))
+            var due = _listRooms().Where(room => IsDue(room) && !running.ContainsKey(room))
+                .OrderBy(room => _failures.GetValueOrDefault(room.Name).At)
+                .ThenBy(static room => room.Name, StringComparer.Ordinal);
+            foreach (var room in due)
             {
                 if (running.Count == MostRoomsAtOnce) break;
                 running[room] = SyncAsync(room, stop);
@@ -66,7 +70,7 @@ internal sealed class BackgroundSync<TStore>
     private bool IsDue(DeviceRoom<TStore> room)
     {
         if (!_connection.IsConnected || room.Store is not null) return false;
-        if (_failedAt.TryGetValue(room.Name, out var failed) && _time.GetElapsedTime(failed) < Rest) return false;
+        if (_failures.TryGetValue(room.Name, out var failed) && _time.GetElapsedTime(failed.At) < failed.Pause) return false;
         return room.Record is { Pending: not 0 }
             || (_versions.TryGetValue(room.Name, out var version) && !version.AsSpan().SequenceEqual(room.Record?.Version));
     }
@@ -79,6 +83,15 @@ internal sealed class BackgroundSync<TStore>
         // It is not disposed, because a subscriber may still be running.
         var stalled = new CancellationTokenSource(Patience, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, stalled.Token);
+
+        // A refused room makes way for the next one at once.
+        var rest = Rest;
+        _failures.TryRemove(room.Name, out _);
+        _onRefusal[room.Name] = type =>
+        {
+            if (type == RoomMessageType.Unavailable) rest = Patience / 2;
+            _ = stalled.CancelAsync();
+        };
         try
         {
             var lease = await room.LeaseAsync(either.Token).ConfigureAwait(false);
@@ -89,7 +102,7 @@ internal sealed class BackgroundSync<TStore>
                 await lease.Store.Sync.WhenUpToDateAsync(either.Token).ConfigureAwait(false);
 
                 // A refused file stays pending, and would open the room again at once.
-                if (lease.Store.Sync.Status.FileRefusal is not null) _failedAt[room.Name] = _time.GetTimestamp();
+                if (lease.Store.Sync.Status.FileRefusal is not null) _failures[room.Name] = (_time.GetTimestamp(), rest);
                 if (version is not null) await room.CaughtUpAsync(version).ConfigureAwait(false);
             }
         }
@@ -97,7 +110,11 @@ internal sealed class BackgroundSync<TStore>
         {
             // Opening a store runs the application's code, which may throw anything.
             if (!either.IsCancellationRequested) _logger.RoomNotSynced(failure, room.Name);
-            _failedAt[room.Name] = _time.GetTimestamp();
+            _failures[room.Name] = (_time.GetTimestamp(), rest);
+        }
+        finally
+        {
+            _onRefusal.TryRemove(room.Name, out _);
         }
     }
 }

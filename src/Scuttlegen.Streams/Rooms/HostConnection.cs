@@ -42,6 +42,9 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     /// <summary>Raised under the lock with a watched room and its version.</summary>
     public event Action<string, byte[]>? VersionHeard;
 
+    /// <summary>Raised under the lock with a room that is forbidden, or that the host cannot open now.</summary>
+    public event Action<string, RoomMessageType>? RoomRefused;
+
     /// <summary>Whether the key was proved on the present connection, and the host has not refused it.</summary>
     public bool IsConnected { get; private set; }
 
@@ -129,10 +132,12 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                 case RoomMessageType.Forbidden:
                     seat?.Refused(ConnectionRefusal.Forbidden, Encoding.UTF8.GetString(content.Span));
                     seat?.Retry.Change(RetryForbidden, Timeout.InfiniteTimeSpan);
+                    RoomRefused?.Invoke(room, type);
                     break;
                 case RoomMessageType.Unavailable:
                     seat?.Receiver?.OnDisconnected(Encoding.UTF8.GetString(content.Span));
                     seat?.Retry.Change(RetryUnavailable, Timeout.InfiniteTimeSpan);
+                    RoomRefused?.Invoke(room, type);
                     break;
             }
         }
