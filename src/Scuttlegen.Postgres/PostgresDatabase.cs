@@ -58,7 +58,7 @@ internal sealed class PostgresDatabase : Database
             try
             {
                 var connection = await _source.OpenConnectionAsync().ConfigureAwait(false);
-                await using (connection.ConfigureAwait(false)) return await work(connection).ConfigureAwait(false);
+                await using (connection.ConfigureAwait(false)) return await RunAsync(connection, work).ConfigureAwait(false);
             }
             catch (PostgresException failure) when (failure.SqlState == PostgresErrorCodes.DeadlockDetected && attempt < MostAttempts)
             {
@@ -114,6 +114,19 @@ internal sealed class PostgresDatabase : Database
     }
 
     public override void Dispose() => _source.Dispose();
+
+    /// <summary>
+    /// If the wait for a synchronous standby is cancelled, as by a timeout, the server reports success and only warns. Such a commit is
+    /// visible, but a failover loses it. A room reads it only after opening again, and that commit waits for all earlier ones.
+    /// </summary>
+    private static async Task<T> RunAsync<T>(NpgsqlConnection connection, Func<DbConnection, Task<T>> work)
+    {
+        // The warning has no code of its own, and its text is translated.
+        var isUnreplicated = false;
+        connection.Notice += (_, raised) => isUnreplicated |= raised.Notice.Routine == "SyncRepWaitForLSN";
+        var result = await work(connection).ConfigureAwait(false);
+        return isUnreplicated ? throw new IOException("PostgreSQL's synchronous standby has not confirmed a commit.") : result;
+    }
 
     /// <summary>A room that does not write would otherwise go on showing its devices an old state.</summary>
     private async Task FindLostLogsAsync()

@@ -16,7 +16,7 @@ public static class PostgresExtensions
     /// <param name="schema">The host's own schema: up to 63 of the characters <c>a</c> to <c>z</c>, digits and <c>_</c>.</param>
     /// <param name="hasSynchronousStandbys">
     /// Whether a failover never loses a commit. If not, a failover counts as a restore, and all rooms pause. If so, the host does not
-    /// notice a point-in-time recovery either.
+    /// notice a point-in-time recovery either, and sets <c>synchronous_commit = on</c> for its connections.
     /// </param>
     /// <exception cref="ArgumentException">The connection string or the name of the schema is malformed.</exception>
     public static RoomsBuilder<TState> UsePostgres<TState>(

@@ -32,6 +32,10 @@ internal sealed class PostgresSettings
         // A process that freezes in a transaction must not keep its locks. The fences need each statement to see the latest commits.
         connection.Options =
             $@"-c idle_in_transaction_session_timeout=15s {connection.Options} -c default_transaction_isolation=read\ committed";
+
+        // Only a warning tells of a commit that no standby has. Neither the role's settings nor a reload may switch the wait off.
+        connection.Options += " -c client_min_messages=warning";
+        if (hasSynchronousStandbys) connection.Options += " -c synchronous_commit=on";
         (ConnectionString, Schema, HasSynchronousStandbys) = (connection.ConnectionString, schema, hasSynchronousStandbys);
     }
 

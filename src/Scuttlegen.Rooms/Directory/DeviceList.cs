@@ -50,8 +50,10 @@ internal sealed class DeviceList(Database database)
     /// <summary>Marks a key as removed and the rooms of its user as due, in one transaction.</summary>
     public Task RemoveAsync(PeerId key, PeerId person, DateTimeOffset now) => database.InTransactionAsync([key, person], async connection =>
     {
-        const string Remove = "UPDATE device SET is_removed = TRUE WHERE key = @0 AND NOT is_removed";
-        if (await connection.ExecuteAsync(Remove, key).ConfigureAwait(false) == 0) return 0;
+        // Write even if the key is removed: a failed attempt may have left a mark that no standby has.
+        var before = await FindAsync(connection, key).ConfigureAwait(false);
+        await connection.ExecuteAsync("UPDATE device SET is_removed = TRUE WHERE key = @0", key).ConfigureAwait(false);
+        if (before is not { IsRemoved: false }) return 0;
         return await connection.ExecuteAsync(
             """
             UPDATE person SET removed_at = @1 WHERE id = @0;

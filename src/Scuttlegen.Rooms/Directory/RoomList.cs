@@ -37,12 +37,22 @@ internal sealed class RoomList(Database database, string build)
         connection.ExecuteAsync("UPDATE room SET resumes = FALSE, updates = @0, epoch = epoch + 1, due = due + 1", long.MaxValue);
 
     /// <returns>Whether the name was free.</returns>
-    public async Task<bool> AddAsync(string name, Genesis genesis, bool isDue) => await database.ExecuteAsync(
-        "INSERT INTO room (name, genesis, version, due) VALUES (@0, @1, @2, @3) ON CONFLICT DO NOTHING",
-        name,
-        genesis.Bytes.ToArray(),
-        NewVersion(),
-        isDue ? 1 : 0).ConfigureAwait(false) > 0;
+    public async Task<bool> AddAsync(string name, Genesis genesis, bool isDue)
+    {
+        // Write even if the room exists: a failed attempt may have left a row that no standby has, and only a write waits for that.
+        var version = NewVersion();
+        var stored = await database.QueryAsync(
+            """
+            INSERT INTO room (name, genesis, version, due) VALUES (@0, @1, @2, @3)
+            ON CONFLICT (name) DO UPDATE SET version = room.version RETURNING version
+            """,
+            static row => (byte[])row[0],
+            name,
+            genesis.Bytes.ToArray(),
+            version,
+            isDue ? 1 : 0).ConfigureAwait(false);
+        return stored[0].AsSpan().SequenceEqual(version);
+    }
 
     public async Task<Genesis?> FindGenesisAsync(string name) => (await database.QueryAsync(
         "SELECT genesis FROM room WHERE name = @0", static row => Genesis.FromBytes((byte[])row[0]), name).ConfigureAwait(false))

@@ -82,7 +82,7 @@ internal sealed class SqliteFolder : Database
         catch (Exception failure) when (failure is SqliteException or IOException)
         {
             opened.Dispose();
-            var hint = failure is SqliteException ? "Only one process can use it. " : "";
+            var hint = failure.GetBaseException() is SqliteException ? "Only one process can use it. " : "";
             var path = Path.Combine(folder, ListFile);
             throw new IOException($"The list of rooms '{path}' cannot be opened. {hint}{failure.Message}", failure);
         }
@@ -99,6 +99,10 @@ internal sealed class SqliteFolder : Database
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
             return await work(_connection).ConfigureAwait(false);
+        }
+        catch (SqliteException failure)
+        {
+            throw new IOException(failure.Message, failure);
         }
         finally
         {

@@ -20,6 +20,9 @@ internal static class Statements
         await using var closing = reader.ConfigureAwait(false);
         var rows = new List<T>();
         while (await reader.ReadAsync().ConfigureAwait(false)) rows.Add(read(reader));
+
+        // The commit follows the rows. Disposing the reader would wait for it too, but may hide a timeout.
+        await reader.NextResultAsync().ConfigureAwait(false);
         return rows;
     }
 

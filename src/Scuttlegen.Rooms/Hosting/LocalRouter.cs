@@ -28,23 +28,14 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         }
     }
 
-    public async Task<TState> ReadAsync(string room, CancellationToken cancellationToken)
-    {
-        using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return await use.Room.ReadAsync(cancellationToken).ConfigureAwait(false);
-    }
+    public Task<TState> ReadAsync(string room, CancellationToken cancellationToken) =>
+        VisitAsync(room, open => open.ReadAsync(cancellationToken), cancellationToken);
 
-    public async Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken)
-    {
-        using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return await use.Room.DispatchAsync(action, cancellationToken).ConfigureAwait(false);
-    }
+    public Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken) =>
+        VisitAsync(room, open => open.DispatchAsync(action, cancellationToken), cancellationToken);
 
-    public async Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken)
-    {
-        using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
-        return await use.Room.CutAsync(options, cancellationToken).ConfigureAwait(false);
-    }
+    public Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken) =>
+        VisitAsync(room, open => open.CutAsync(options, cancellationToken), cancellationToken);
 
     public async Task<(IReadOnlySet<Attachment>? Files, bool IsQuiet)> FindFilesAsync(string room, CancellationToken cancellationToken)
     {
@@ -95,6 +86,24 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         HostedRoom<TState> room, PeerId? key, Decision decision, CancellationToken cancellationToken) => key is { } device
         ? (await room.UpdateMemberAsync(device, decision, cancellationToken).ConfigureAwait(false)).Access?.Role
         : decision.Access?.Role;
+
+    /// <summary>Callers never see a room's store. If that stops, they get the same exception as for a room that cannot open.</summary>
+    private async Task<T> VisitAsync<T>(string room, Func<HostedRoom<TState>, Task<T>> work, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var use = await rooms.UseAsync(room, isVisit: true, cancellationToken).ConfigureAwait(false);
+            return await work(use.Room).ConfigureAwait(false);
+        }
+        catch (StoreFaultedException fault)
+        {
+            throw new IOException($"The room '{room}' has failed: {fault.InnerException?.Message}", fault);
+        }
+        catch (ObjectDisposedException closed) when (!rooms.IsStopped)
+        {
+            throw new IOException($"The room '{room}' has failed or moved during the call.", closed);
+        }
+    }
 
     /// <summary>A closed room checks each key before it confirms anything of it, so only the open ones need to be told.</summary>
     private async Task UpdateOpenRoomsAsync(PeerId person, PeerId[] keys)

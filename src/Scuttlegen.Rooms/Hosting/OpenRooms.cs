@@ -36,6 +36,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     private readonly Dictionary<string, (Exception Cause, long At, TimeSpan Pause, DateTimeOffset Since)> _failures = [];
     private readonly CancellationTokenSource _stop = new();
 
+    public bool IsStopped => _stop.IsCancellationRequested;
+
     public int Count
     {
         get

@@ -97,4 +97,49 @@ public sealed class RestoreTests : IAsyncLifetime
         await _company.StartAsync();
         Assert.Null(await harbour.Store.DecideAsync(new Found("leak")));
     }
+
+    [Fact]
+    public async Task A_call_in_an_open_room_throws_an_IOException_while_the_database_is_down()
+    {
+        await _company.StartAsync("harbour");
+        await _company.Host.ReadAsync("harbour", Soon);
+        await _server.CrashAsync();
+        await Assert.ThrowsAsync<IOException>(() => _company.Host.DispatchAsync("harbour", new Found("rust"), Soon));
+        await _company.HealthSaysAsync("database does not answer");
+    }
+
+    [Fact]
+    public async Task Nothing_is_acknowledged_while_the_synchronous_standby_is_away()
+    {
+        await SqlAsync("ALTER ROLE tests SET synchronous_commit = local; ALTER ROLE tests SET client_min_messages = error");
+        _company.Configure = (rooms, _) => rooms.UsePostgres(_server.Database, hasSynchronousStandbys: true);
+        var host = (await _company.StartAsync("harbour")).Host;
+        await host.DispatchAsync("harbour", new Found("rust"), Soon);
+        await NameStandbysAsync("away");
+
+        // The server applies the setting a moment later.
+        await Waiting.UntilAsync(() => FailsAsync(host.CreateAsync($"{Guid.NewGuid()}", Soon)));
+        Assert.True(await FailsAsync(host.DispatchAsync("harbour", new Found("leak"), Soon)));
+        Assert.True(await FailsAsync(host.RetryAsync("harbour", Soon)) | await FailsAsync(host.ReadAsync("harbour", Soon)));
+        Assert.True(await FailsAsync(host.CreateAsync("mill", Soon)));
+        Assert.True(await FailsAsync(host.CreateAsync("mill", Soon)));
+
+        await NameStandbysAsync("");
+        await Waiting.UntilAsync(async () => !await FailsAsync(host.DispatchAsync("harbour", new Found("dust"), Soon)));
+
+        Task SqlAsync(string sql) => OwnServer.RunSqlAsync(_server.Database, sql);
+
+        async Task NameStandbysAsync(string names)
+        {
+            await SqlAsync($"ALTER SYSTEM SET synchronous_standby_names = '{names}'");
+            await SqlAsync("SELECT pg_reload_conf()");
+        }
+
+        // Cancels each wait for the standby, as the timeout of a command does.
+        async Task<bool> FailsAsync(Task call)
+        {
+            while (!call.IsCompleted) await SqlAsync("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+            return call.Exception?.InnerException is IOException;
+        }
+    }
 }
