@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen.Hosting;
 
@@ -10,6 +11,9 @@ internal record StoreHosting
     /// each turn while such updates wait, so it must return at once.
     /// </summary>
     public Func<PeerId, bool> MayConfirm { get; init; } = static _ => true;
+
+    /// <summary>Says why the devices of an open room are stalled. It is called under the store's lock, in each turn.</summary>
+    public Func<SyncCause> FindCause { get; init; } = static () => SyncCause.None;
 
     /// <summary>
     /// How many updates the store had decided when it was last open; <see cref="long.MaxValue"/> after a restore. The authority pauses if

@@ -8,4 +8,10 @@ public enum ConnectionRefusal
 
     /// <summary>This user or device may not connect. In HTTP, this is the status 403.</summary>
     Forbidden,
+
+    /// <summary>The server has reached one of its limits. The status has <see cref="SyncCause.ServerFull"/>.</summary>
+    ServerFull,
+
+    /// <summary>The server cannot serve the room now. The status has <see cref="SyncCause.ServerFailure"/>.</summary>
+    ServerFailure,
 }

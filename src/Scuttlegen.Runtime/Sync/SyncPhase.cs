@@ -25,8 +25,7 @@ public enum SyncPhase
     CatchingUp,
 
     /// <summary>
-    /// The other side answers, but something keeps this peer from following it: a room key is missing, the history is halted, or this
-    /// key's updates have had no verdict for 30 seconds. A paused authority is stalled, too. <see cref="SyncStatus.Detail"/> says which.
+    /// The other side answers, but this peer cannot follow it, or its updates are not decided. <see cref="SyncStatus.Cause"/> says why.
     /// </summary>
     Stalled,
 

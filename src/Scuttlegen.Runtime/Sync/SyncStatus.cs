@@ -19,6 +19,9 @@ public sealed class SyncStatus
     /// <summary>How far the store is in sync.</summary>
     public SyncPhase Phase { get; }
 
+    /// <summary>Why the store is <see cref="SyncPhase.Stalled"/> or, if the server has said so, <see cref="SyncPhase.Offline"/>.</summary>
+    public SyncCause Cause { get; internal init; }
+
     /// <summary>A sentence for logs that says why the store is in this phase. Its wording may change, so do not parse it.</summary>
     public string Detail { get; }
 
@@ -65,6 +68,6 @@ public sealed class SyncStatus
     /// <summary>Whether two statuses differ in nothing but <see cref="LastContact"/>.</summary>
     internal bool IsLike(SyncStatus? other) => other is not null
         && (Phase, Detail, HasSynced, _pending) == (other.Phase, other.Detail, other.HasSynced, other._pending)
-        && (PendingFiles, FileRefusal) == (other.PendingFiles, other.FileRefusal)
+        && (Cause, PendingFiles, FileRefusal) == (other.Cause, other.PendingFiles, other.FileRefusal)
         && Rejected == other.Rejected;
 }

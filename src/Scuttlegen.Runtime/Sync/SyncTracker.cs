@@ -179,10 +179,18 @@ internal sealed class SyncTracker<TState> : Module
     public SyncStatus GetStatus(StoreHealth health, bool isOpen)
     {
         Update();
-        var (phase, detail) = ChoosePhase(health, isOpen);
+        var stall = FindObstacle() ?? FindDelay(health);
+        var (phase, detail) = ChoosePhase(health, isOpen, stall);
         var (files, refusal) = CountFiles?.Invoke() ?? default;
         var status = new SyncStatus(phase, detail, _hasSynced, Contact.LastContact, _pending.GetPending(), Rejections.Listed)
         {
+            Cause = (phase, health.Disconnection?.Refusal) switch
+            {
+                (SyncPhase.Stalled, _) => stall!.Cause,
+                (SyncPhase.Offline, ConnectionRefusal.ServerFull) => SyncCause.ServerFull,
+                (SyncPhase.Offline, ConnectionRefusal.ServerFailure) => SyncCause.ServerFailure,
+                _ => SyncCause.None,
+            },
             PendingFiles = files,
             FileRefusal = refusal,
         };
@@ -201,10 +209,10 @@ internal sealed class SyncTracker<TState> : Module
         var hasCaughtUp = Contact.Update();
         Verdicts?.Update(Contact.IsReached || IsAuthority);
         if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))
-            _hasSynced = (FindNeedOfUpgrade(_replica) ?? FindObstacle()) is null;
+            _hasSynced = FindNeedOfUpgrade(_replica) is null && FindObstacle() is null;
     }
 
-    private (SyncPhase Phase, string Detail) ChoosePhase(StoreHealth health, bool isOpen)
+    private (SyncPhase Phase, string Detail) ChoosePhase(StoreHealth health, bool isOpen, Stall? stall)
     {
         var disconnection = health.Disconnection;
         if (disconnection?.Refusal == ConnectionRefusal.Forbidden) return (SyncPhase.LockedOut, disconnection.Reason);
@@ -218,8 +226,7 @@ internal sealed class SyncTracker<TState> : Module
         // Behind a snapshot that this peer cannot read, catching up would never end.
         if (Contact.IsCatchingUp && !IsAuthority && _replica.Cuts is { Unreadable: null, IsLocked: false })
             return (SyncPhase.CatchingUp, "This peer is fetching or applying the updates of others.");
-        if ((FindObstacle() ?? health.AuthorityPause?.Message) is { } obstacle) return (SyncPhase.Stalled, obstacle);
-        if (Verdicts?.IsOverdue == true) return (SyncPhase.Stalled, AwaitedVerdicts<TState>.OverdueDetail);
+        if (stall is not null) return (SyncPhase.Stalled, stall.Detail);
         return (SyncPhase.UpToDate, IsAuthority ? "This peer is the authority." : "This peer has all that the other side last reported.");
     }
 
@@ -236,21 +243,33 @@ internal sealed class SyncTracker<TState> : Module
     }
 
     /// <summary>Says why the state lacks updates that this peer has received.</summary>
-    private string? FindObstacle()
+    private Stall? FindObstacle()
     {
         var (feeds, _, _, timeline, _) = _replica.Parts;
-        if (timeline.Halt is { } halt) return $"The history is halted: {UnappliedCause.Describe(halt)}";
-        if (_replica.Cuts.Unreadable is { } cut) return cut.Event.Message;
-        if (_replica.Cuts.IsLocked) return "The snapshot of the log is encrypted with a room key that this peer does not hold.";
-        if (_replica.Order?.HasLockedConfirmations == true) return "Confirmations are encrypted with a room key that this peer lacks.";
-        if (_replica.MissingCut is { } missing) return missing.Message;
+        if (timeline.Halt is { } halt) return new(SyncCause.Halted, $"The history is halted: {UnappliedCause.Describe(halt)}");
+        if (_replica.Cuts.Unreadable is { } cut)
+            return new(_replica.Cuts.IsLocked ? SyncCause.MissingRoomKey : SyncCause.MissingSnapshot, cut.Event.Message);
+        if (_replica.Cuts.IsLocked)
+            return new(SyncCause.MissingRoomKey, "The snapshot of the log is encrypted with a room key that this peer does not hold.");
+        if (_replica.Order?.HasLockedConfirmations == true)
+            return new(SyncCause.MissingRoomKey, "Confirmations are encrypted with a room key that this peer lacks.");
+        if (_replica.MissingCut is { } missing) return new(SyncCause.MissingSnapshot, missing.Message);
         foreach (var (source, key) in timeline.Decoder.Locked.Sources)
         {
-            if (MayWrite(feeds[source].Source)) return $"Updates are encrypted with the room key {key}, which this peer does not hold.";
+            if (MayWrite(feeds[source].Source))
+                return new(SyncCause.MissingRoomKey, $"Updates are encrypted with the room key {key}, which this peer does not hold.");
         }
 
         return null;
     }
 
+    /// <summary>Says why new updates are not decided.</summary>
+    private Stall? FindDelay(StoreHealth health) =>
+        health.AuthorityPause is { } pause ? new(SyncCause.ServerPaused, pause.Message)
+        : Verdicts?.IsOverdue == true ? new(SyncCause.NoVerdict, AwaitedVerdicts<TState>.OverdueDetail)
+        : null;
+
     private bool MayWrite(Source source) => _replica.Table.MayWriteIn(State, source.Peer);
+
+    private sealed record Stall(SyncCause Cause, string Detail);
 }

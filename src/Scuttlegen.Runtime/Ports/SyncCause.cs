@@ -1,0 +1,37 @@
+namespace Scuttlegen.Sync;
+
+/// <summary>Why a store is stalled or offline, for a page to put into its own words. Later versions may add causes.</summary>
+public enum SyncCause
+{
+    // Heartbeats carry these numbers, so they never change.
+
+    /// <summary>The phase says all that is known.</summary>
+    None = 0,
+
+    /// <summary>The server decides nothing for now, for example after a restore. It may also lack updates.</summary>
+    ServerPaused = 1,
+
+    /// <summary>The server has reached a limit of open rooms, connections or memory.</summary>
+    ServerFull = 2,
+
+    /// <summary>The server cannot serve the room, for example because its disk is full or its database is down.</summary>
+    ServerFailure = 3,
+
+    /// <summary>The room has reached the size that its server allows.</summary>
+    RoomFull = 4,
+
+    /// <summary>The clocks of this device and of the other side differ by many hours. Ask the user to check the date.</summary>
+    Clock = 5,
+
+    /// <summary>This key's updates have had no verdict for 30 seconds.</summary>
+    NoVerdict = 6,
+
+    /// <summary>This peer lacks a room key.</summary>
+    MissingRoomKey = 7,
+
+    /// <summary>The snapshot with which the log begins is lost or unusable.</summary>
+    MissingSnapshot = 8,
+
+    /// <summary>The history is halted (<see cref="StoreHealth.Halt"/>).</summary>
+    Halted = 9,
+}
