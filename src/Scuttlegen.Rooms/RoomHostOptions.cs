@@ -7,6 +7,13 @@ namespace Scuttlegen.Rooms;
 public sealed record RoomHostOptions
 {
     /// <summary>
+    /// Whether devices start from a recent snapshot, so that an old room opens as fast as a new one with the same state. The host then
+    /// compacts each log by itself, and sends a device only the accepted updates of others. <see cref="Store{TState}.History"/> begins at
+    /// the last checkpoint. The store needs an authority, access control and a <c>StateVersion</c>. Default <see langword="false"/>.
+    /// </summary>
+    public bool Checkpoints { get; init; }
+
+    /// <summary>
     /// How many rooms may be open. Each takes memory for its state and history, and in SQLite four file handles. Beyond the limit, the
     /// longest idle one closes, or devices are told to try again. Default 1,000.
     /// </summary>

@@ -18,6 +18,11 @@ internal sealed class HostParts<TState> : IDisposable
         if (settings.OpenDatabase is null)
             throw new InvalidOperationException("The host needs a storage: call UseSqliteFolder or UsePostgres after AddRooms.");
         if (settings.Authorize is null) throw new InvalidOperationException("Nobody may enter a room: call Authorize after AddRooms.");
+        if (settings.Options.Checkpoints && (!settings.HasOwner || settings.CreateTable() is not { HasAuthority: true, StateVersion: > 0 }))
+        {
+            throw new InvalidOperationException(
+                "Checkpoints need a state with AccessControl, and HasAuthority = true and a StateVersion in [GossipStore].");
+        }
         (Settings, _services, Time) = (settings, services, services.GetService<TimeProvider>() ?? TimeProvider.System);
         Loggers = services.GetRequiredService<ILoggerFactory>();
         Logger = Loggers.CreateLogger("Scuttlegen.Rooms");

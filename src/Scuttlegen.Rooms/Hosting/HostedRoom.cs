@@ -97,6 +97,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             Hosting = new StoreHosting<TState>(opened => log = opened)
             {
                 MayConfirm = members.MayConfirm,
+                Checkpoints = host.Options.Checkpoints ? host.Settings.CheckpointPolicy : null,
                 KnownUpdates = listed.Updates,
                 Effects = [.. host.Settings.Effects.Select(static effect => effect.Name)],
             },
@@ -203,6 +204,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             ?? health.UpgradeNeeded?.Message
             ?? (health.StoringFor >= _host.Options.StuckAfter ? "A write to its log does not end." : null)
             ?? (_projections.Count > 0 ? _log.Obstacle : null)
+            ?? _log.CheckpointProblem
             ?? _members.Problem;
     }
 }

@@ -32,6 +32,8 @@ internal sealed record RoomSettings<TState>(
 
     public RoomHostOptions Options { get; set; } = new();
 
+    public CheckpointPolicy CheckpointPolicy { get; set; } = new();
+
     /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
     public bool HasOwner => _access is not null;
 

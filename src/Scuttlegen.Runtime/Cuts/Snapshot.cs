@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -40,8 +41,10 @@ internal sealed record Snapshot(ImmutableArray<CoveredFeed> Feeds, int StateVers
     }
 
     /// <summary>Reads a snapshot. Its state stays encoded.</summary>
+    /// <param name="bytes">The snapshot.</param>
+    /// <param name="sharesBytes">Whether the bytes stay in memory unchanged, so that the lists of batches need no copies.</param>
     /// <exception cref="WireFormatException">The bytes are not a snapshot.</exception>
-    public static Snapshot Read(ReadOnlyMemory<byte> bytes)
+    public static Snapshot Read(ReadOnlyMemory<byte> bytes, bool sharesBytes = false)
     {
         var reader = new CborReader(bytes.Span);
         reader.ReadArrayHeader(Fields);
@@ -50,7 +53,7 @@ internal sealed record Snapshot(ImmutableArray<CoveredFeed> Feeds, int StateVers
         while (feeds.Count < count)
         {
             var offset = reader.Position;
-            var feed = CoveredFeed.Read(ref reader);
+            var feed = CoveredFeed.Read(ref reader, sharesBytes ? bytes : default);
             if (feeds.Count > 0 && feed.Source <= feeds[^1].Source)
                 throw new WireFormatException(
                     WireFormatError.NotAllowed, offset, "The feeds of a snapshot are not in strictly ascending order");
@@ -122,12 +125,9 @@ internal sealed record CoveredFeed(
     /// </summary>
     public bool HasBatch(ulong chainAfter)
     {
-        for (var batches = Batches.Span; batches.Length > 0; batches = batches[sizeof(ulong)..])
-        {
-            if (BinaryPrimitives.ReadUInt64BigEndian(batches) == chainAfter) return true;
-        }
-
-        return false;
+        // The list may be long, and most questions are about recent batches.
+        var stored = BitConverter.IsLittleEndian ? BinaryPrimitives.ReverseEndianness(chainAfter) : chainAfter;
+        return MemoryMarshal.Cast<byte, ulong>(Batches.Span).LastIndexOf(stored) >= 0;
     }
 
     /// <summary>The chain hash prefixes in <see cref="Batches"/>.</summary>
@@ -187,13 +187,16 @@ internal sealed record CoveredFeed(
         writer.WriteUInt64(KeptTime);
     }
 
-    public static CoveredFeed Read(ref CborReader reader)
+    /// <param name="reader">The reader.</param>
+    /// <param name="shared">All bytes of the reader, if the result may refer to them.</param>
+    public static CoveredFeed Read(ref CborReader reader, ReadOnlyMemory<byte> shared = default)
     {
         reader.ReadArrayHeader(Fields);
         var offset = reader.Position;
         var (source, sequence, time, hash) = (reader.ReadSource(), reader.ReadUInt64(), reader.ReadUInt64(), reader.ReadHash());
         var (forgotten, forgottenChain) = (reader.ReadUInt64(), reader.ReadHash64());
-        var batches = reader.ReadBytes();
+        var listed = reader.ReadBytes();
+        var batches = shared.IsEmpty ? listed.ToArray() : shared.Slice(reader.Position - listed.Length, listed.Length);
         if (sequence > WireLimits.MaxSequence || forgotten > sequence || batches.Length % sizeof(ulong) != 0)
             throw new WireFormatException(WireFormatError.OutOfRange, offset, $"The snapshot covers an invalid part of source {source}");
         var count = reader.ReadArrayHeader();
@@ -223,7 +226,7 @@ internal sealed record CoveredFeed(
             hash,
             forgotten,
             forgottenChain,
-            batches.ToArray(),
+            batches,
             ends.DrainToImmutable(),
             reissued.DrainToImmutable(),
             reader.ReadUInt64(),

@@ -50,7 +50,12 @@ internal sealed class StateHashes<TState>(
     /// <summary>
     /// A number that changes with everything that the state depends on: the updates that this peer holds, and the keys that it lacks.
     /// </summary>
-    public ulong Basis => feeds.DigestHash ^ MissingKeysHash;
+    public ulong Basis => Digest ^ MissingKeysHash;
+
+    /// <summary>Returns the digest that takes the place of that of all feeds, if a host sends only confirmations.</summary>
+    public Func<ulong?>? ConfirmedDigest { get; set; }
+
+    private ulong Digest => ConfirmedDigest?.Invoke() ?? feeds.DigestHash;
 
     /// <summary>Whether this peer can compare its state with that of a member.</summary>
     public bool CanCompareWith(Member member) => table.HasStateCodec && member.Fingerprint == fingerprint;
@@ -59,8 +64,8 @@ internal sealed class StateHashes<TState>(
     {
         // While updates arrive, the state changes before anybody can compare it. So wait until the digest has rested for an interval.
         if (now < _check.Due) return;
-        _isWanted |= feeds.DigestHash == _check.Digest && context.Members.All.Any(CanCompareWith);
-        _check = (feeds.DigestHash, now + context.Options.Gossip.HeartbeatInterval);
+        _isWanted |= Digest == _check.Digest && context.Members.All.Any(CanCompareWith);
+        _check = (Digest, now + context.Options.Gossip.HeartbeatInterval);
     }
 
     public override void TurnStored(TimeSpan now)
@@ -79,7 +84,7 @@ internal sealed class StateHashes<TState>(
     {
         heartbeat = heartbeat with { MissingKeysHash = MissingKeysHash };
         if (Current is not { } hash) return heartbeat;
-        var (hidden, key) = context.Encryption.Hide(hash, heartbeat.DigestHash, fingerprint, MissingKeysHash);
+        var (hidden, key) = context.Encryption.Hide(hash, Digest, fingerprint, MissingKeysHash);
         return heartbeat with { StateHash = hidden, Key = key };
     }
 
@@ -89,8 +94,9 @@ internal sealed class StateHashes<TState>(
     /// </summary>
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {
-        var digest = feeds.DigestHash;
-        if (heartbeat.DigestHash != digest || !CanCompareWith(member) || heartbeat.MissingKeysHash != MissingKeysHash) return;
+        var digest = Digest;
+        if ((heartbeat.ConfirmedDigest ?? heartbeat.DigestHash) != digest) return;
+        if (!CanCompareWith(member) || heartbeat.MissingKeysHash != MissingKeysHash) return;
         if (heartbeat.StateHash is not { } hidden || Current is not { } ours) return;
         if (context.Encryption.Reveal(hidden, heartbeat.Key, digest, fingerprint, MissingKeysHash) is not { } theirs) return;
         if (theirs == ours || (_diverged.TryGetValue(member.Source, out var reported) && reported == digest)) return;

@@ -170,6 +170,10 @@ internal sealed class RoomEncryption(StoreId store, IRoomCipher? cipher, HashSet
         return (key, encrypted);
     }
 
+    /// <summary>Repeats the encryption of another peer, in place. The array holds its nonce, the plaintext, and room for the tag.</summary>
+    public void EncryptAgain(string purpose, RoomKeyId key, byte[] bytes) =>
+        cipher!.EncryptInPlace(key, bytes.AsSpan(0, IRoomCipher.NonceSize), AssociatedData(purpose), bytes.AsSpan(IRoomCipher.NonceSize));
+
     /// <summary>Decrypts a snapshot or a message. Without a <paramref name="key"/>, returns the bytes as they are.</summary>
     /// <returns>The plaintext; <see langword="null"/> if this peer does not have the key.</returns>
     /// <exception cref="WireFormatException">The bytes were not encrypted with this key, or for this purpose.</exception>

@@ -25,6 +25,16 @@ internal sealed partial class GossipProtocol
     /// </summary>
     private void Relay(Feed feed, int firstBatch)
     {
+        if (Filter?.IsPrivate(feed.Source) == true)
+        {
+            // The author's other tabs need the originals, to show rejected work.
+            foreach (var tab in Members.All.Where(member => member.Source != feed.Source && member.Source.Peer == feed.Source.Peer))
+            {
+                foreach (var frame in ToLiveFrames(feed, firstBatch)) Send(tab.Source, frame);
+            }
+            return;
+        }
+
         foreach (var frame in ToLiveFrames(feed, firstBatch))
         {
             // An authority's confirmation has to wait for the disk. If the batches wait with it, each neighbour gets one write, not two.

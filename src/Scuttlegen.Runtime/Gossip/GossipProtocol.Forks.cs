@@ -74,7 +74,7 @@ internal sealed partial class GossipProtocol
         if (!_requests.MayAnswer(from, probe.Token, now)) return;
         var (next, batch) = Bisection.Answer(feed, probe);
         if (next is not null) SendProbe(from, next);
-        if (batch is not { } index) return;
+        if (batch is not { } index || !MaySend(feed.Source, from)) return;
 
         // The branches part at this batch, so send it. The other peer must be able to check its signature, so also send the batches after
         // it, up to the next signed one. In a store without signatures, the batch alone is enough. If only a fork proof covers the batch,

@@ -55,7 +55,7 @@ internal sealed partial class GossipProtocol
     private void NoteAsked(Member member, HeartbeatMessage heartbeat)
     {
         member.Asks = heartbeat.AskedIntervals is { } asked ? ((int)Math.Clamp(asked, 1, Members.IntervalsToAsk), heartbeat.Session) : null;
-        _isHeartbeatWanted |= Members.Asked is not null && heartbeat.DigestHash != _feeds.DigestHash;
+        _isHeartbeatWanted |= Members.Asked is not null && (heartbeat.DigestHash != _feeds.DigestHash || Filter?.AwaitsHost == true);
     }
 
     private void SendHeartbeat(int intervals)

@@ -87,7 +87,8 @@ internal sealed partial class GossipProtocol
         if (!_feeds.Signatures.AreRequired && HasMoreOfOwnFeed(pull))
             arrival.NewSourceReason = "a peer holds updates of this peer's source that this peer never wrote, or has lost";
         if (Members.NotesLacks && Members.TryGet(from, out var asker)) asker!.Lacks = Pulls.FindLacks(_feeds, pull, asker.Lacks ?? []);
-        var answer = Pulls.Respond(_feeds, pull, (int)Math.Min(pull.Budget, (uint)_requests.Budget), MaxProofBytes);
+        var budget = (int)Math.Min(pull.Budget, (uint)_requests.Budget);
+        var answer = Pulls.Respond(_feeds, pull, budget, MaxProofBytes, feed => MaySend(feed, from));
         foreach (var feed in answer.Forked) Bisect(feed, from, "the peer's digest names another chain", now);
         var reply = ReplyMessage.ToFrame(
             _store, Self, pull.Request, answer.More, answer.Sections, answer.Branches, answer.Proofs, answer.Missing);

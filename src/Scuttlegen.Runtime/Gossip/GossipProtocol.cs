@@ -71,6 +71,9 @@ internal sealed partial class GossipProtocol : Module
 
     public override bool IsConverging => IsPulling;
 
+    /// <summary>Set in a store with an authority.</summary>
+    public IFeedFilter? Filter { get; set; }
+
     private Source Self => _context.Self;
 
     private Membership Members => _context.Members;
@@ -139,6 +142,7 @@ internal sealed partial class GossipProtocol : Module
     /// <summary>Broadcasts a feed's batches from the index <paramref name="firstBatch"/> on, once the turn is stored.</summary>
     public void BroadcastBatches(Feed feed, int firstBatch)
     {
+        if (Filter?.IsPrivate(feed.Source) == true) return;
         foreach (var frame in ToLiveFrames(feed, firstBatch)) Send(null, frame);
     }
 
@@ -195,6 +199,7 @@ internal sealed partial class GossipProtocol : Module
             return;
         }
 
+        if (Filter is not null) heartbeat = heartbeat with { DigestHash = Filter.DigestOf(from, heartbeat) };
         var (member, isNew, replaced) = Members.Heard(from, now);
         if (replaced is not null) HandleLeft(replaced, now);
         member.Name = heartbeat.Name;
@@ -249,6 +254,8 @@ internal sealed partial class GossipProtocol : Module
 
     /// <summary>Sends a frame to a peer; to all if <paramref name="peer"/> is <see langword="null"/>.</summary>
     private void Send(Source? peer, byte[] frame) => _context.Send(peer, frame);
+
+    private bool MaySend(Source feed, Source to) => feed.Peer == to.Peer || Filter?.IsPrivate(feed) != true;
 
     private TimeSpan Jitter(TimeSpan longest) => longest * _context.Random.NextDouble();
 }

@@ -111,10 +111,13 @@ internal static class Pulls
 
     /// <summary>
     /// Collects the proofs and batches that the asker lacks: up to <paramref name="budget"/> bytes, but at least one proof or run, so that
-    /// a pull always advances. Proofs of more than <paramref name="maxProofBytes"/> do not fit a frame, so they are left out.
+    /// a pull always advances. Proofs of more than <paramref name="maxProofBytes"/> do not fit a frame, so they are left out. So are
+    /// the batches of the sources that <paramref name="maySend"/> refuses.
     /// </summary>
-    public static Answer Respond(FeedSet feeds, PullMessage pull, int budget, int maxProofBytes = int.MaxValue)
+    public static Answer Respond(
+        FeedSet feeds, PullMessage pull, int budget, int maxProofBytes = int.MaxValue, Func<Source, bool>? maySend = null)
     {
+        if (maySend is not null) pull = pull with { Evidence = Array.FindAll(pull.Evidence, wanted => maySend(wanted.Source)) };
         var held = new Dictionary<Source, DigestEntry>(pull.Digest.Length);
         foreach (var entry in pull.Digest) held.Add(entry.Source, entry);
         var excluded = pull.Excluded.ToHashSet();
@@ -152,6 +155,7 @@ internal static class Pulls
                 continue;
             }
 
+            if (maySend?.Invoke(feed.Source) == false) continue;
             var first = feed.FirstBatchAfter(entry.Sequence);
             if (first < feed.BatchCount && !excluded.Contains(feed.Source)) next.Enqueue((feed, first), TimeOf(feed, first));
         }

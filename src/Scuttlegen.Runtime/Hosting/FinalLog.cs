@@ -41,6 +41,9 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     /// <summary>Says why consumers get nothing; <see langword="null"/> if the state is complete.</summary>
     public string? Obstacle => driver.Use(FindObstacle);
 
+    /// <inheritdoc cref="CheckpointMaker{TState}.Problem"/>
+    public string? CheckpointProblem => driver.Use(static replica => replica.Checkpoints?.Problem);
+
     /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
     public void Wake() => _ = driver.TakeTurnAsync();
 

@@ -35,6 +35,9 @@ public sealed record CutOptions
     /// </summary>
     public TimeSpan Every { get; init; } = TimeSpan.FromDays(30);
 
+    /// <summary>Whether a host makes the cut by itself. It then keeps the pruned updates, unless the store has scheduled cuts.</summary>
+    internal bool IsCheckpoint { get; init; }
+
     /// <exception cref="ArgumentException">An option is out of range.</exception>
     internal void Validate()
     {

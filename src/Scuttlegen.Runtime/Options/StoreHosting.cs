@@ -21,6 +21,9 @@ internal record StoreHosting
     /// </summary>
     public long KnownUpdates { get; init; }
 
+    /// <summary>If set, the server makes checkpoints, and sends a device the updates of others only in confirmations.</summary>
+    public CheckpointPolicy? Checkpoints { get; init; }
+
     /// <summary>The names of the effects. Each gets a lease on the log.</summary>
     public ImmutableArray<string> Effects { get; init; } = [];
 }

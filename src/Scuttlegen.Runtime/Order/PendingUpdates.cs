@@ -39,6 +39,9 @@ internal sealed class PendingUpdates<TState>(
     /// <summary>The ready updates of each feed that has some, in feed order.</summary>
     public IReadOnlyDictionary<Feed, Queue<PendingUpdate>> Ready => _ready;
 
+    /// <summary>The feeds that may have undecided updates.</summary>
+    public IEnumerable<Feed> Feeds => _ready.Keys.Union(_unfinished);
+
     /// <summary>Whether all updates in the feeds are decided.</summary>
     public bool IsEmpty => _ready.Count == 0 && _unfinished.Count == 0;
 

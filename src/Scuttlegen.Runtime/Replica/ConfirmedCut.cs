@@ -21,6 +21,9 @@ internal sealed class ConfirmedCut(
     /// <summary>The first position that effects still need, if there are any.</summary>
     public ulong? KeepFrom { get; init; }
 
+    /// <summary>Whether the storage may still hold forgotten batches. A cut then has work to do, even if it covers nothing new.</summary>
+    public bool MayHoldForgotten { get; init; }
+
     /// <summary>The first 8 bytes of the hash of the present cut, if there is one.</summary>
     public ulong? PresentCut { get; init; }
 

@@ -146,6 +146,10 @@ internal sealed class CutChoice<TState>(
         return true;
     }
 
+    // A browser takes half as long to hash a snapshot as to decode it, and is rarely asked for its chunks.
+    private static ChainHash[]? Hash(ReadOnlyMemory<byte> snapshot) =>
+        OperatingSystem.IsBrowser() ? null : SnapshotChunks.HashesOf(snapshot);
+
     private void Decode(CutChain chain, ReadOnlyMemory<byte> snapshot)
     {
         try
@@ -186,8 +190,7 @@ internal sealed class CutChoice<TState>(
             var owner = feeds.Signatures.AreRequired ? context.Options.Genesis?.Owner : null;
             var decided = Current?.Order?.End.Position ?? 0;
             var review = isStored ? null : new SnapshotReview<TState>(timeline.GetHistory(), Current?.Chain, decided, owner);
-            return () => CutWithState<TState>.Read(
-                table, context.Options.Genesis, chain, snapshot, SnapshotChunks.HashesOf(snapshot), plaintext, review);
+            return () => CutWithState<TState>.Read(table, context.Options.Genesis, chain, snapshot, Hash(snapshot), plaintext, review);
         }
 
         // Report each snapshot only once, although every turn tries again to decrypt it.

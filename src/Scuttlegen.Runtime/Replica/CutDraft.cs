@@ -118,7 +118,8 @@ internal sealed record CutDraft<TState>(
         var (covered, order, time) = Confirmed!.Cover(Store, Feeds, Encryption, date, now, now - (long)options.Remember.TotalMilliseconds);
         var (updates, forgotten) = (Snapshot.CountOf(covered), Snapshot.CountForgotten(covered));
         var decided = (int)(order.End.Position - Confirmed.FirstPosition);
-        if (decided == 0 && updates <= Snapshot.CountOf(before) && forgotten <= Snapshot.CountForgotten(before)) return null;
+        var isNew = decided > 0 || updates > Snapshot.CountOf(before) || forgotten > Snapshot.CountForgotten(before);
+        if (!isNew && (options.IsCheckpoint || !Confirmed.MayHoldForgotten)) return null;
         ThrowIfDataIsLost(options, time);
 
         // This peer's local actions stand between the confirmed updates.

@@ -39,6 +39,11 @@ internal sealed class CutMaker<TState>(
 
     private CutChain? Current => cuts.Current?.Chain;
 
+    private bool HasCheckpoints => context.Options.Hosting?.Checkpoints is not null;
+
+    /// <summary>Whether the storage keeps the batches that checkpoints forget, until the application cuts the log.</summary>
+    private bool KeepsForgotten => HasCheckpoints && context.Options.Cuts is null;
+
     /// <summary>
     /// The only peer that may make the next cut: the one that the last cut names or, before the first cut, the owner. It is
     /// <see langword="null"/> in a store without signatures, where every peer may cut the log. It is also <see langword="null"/> in a
@@ -58,7 +63,7 @@ internal sealed class CutMaker<TState>(
     {
         if (Draft() is not { } draft || parts.Own.Outbox.DurableCount < written || areVerdictsShown?.Invoke() == false) return null;
         var attempt = new CutAttempt();
-        context.Jobs.Add(Write(draft, options, now, Finish(attempt, draft.Before, now, cancellationToken), attempt.End));
+        context.Jobs.Add(Write(draft, options, now, Finish(attempt, cuts.Current, options, now, cancellationToken), attempt.End));
         return attempt;
     }
 
@@ -168,21 +173,22 @@ internal sealed class CutMaker<TState>(
         new(_ => new(draft.Write(options, now)), then, failed);
 
     /// <summary>Returns the step that has the written snapshot read again and encrypted, and then signs the cut.</summary>
-    private Action<WrittenSnapshot?> Finish(CutAttempt attempt, CutChain? before, long now, CancellationToken cancelled) => written =>
+    private Action<WrittenSnapshot?> Finish(
+        CutAttempt attempt, CutWithState<TState>? before, CutOptions options, long now, CancellationToken cancelled) => written =>
     {
         if (cancelled.IsCancellationRequested) return;
         if (written is null) attempt.End();
-        else context.Jobs.Add(new Job<FinishedSnapshot>(_ => new(ReadAndEncrypt(written)), Sign, attempt.End));
+        else context.Jobs.Add(new Job<FinishedSnapshot>(_ => new(ReadAndEncrypt(written, before)), Sign, attempt.End));
 
         void Sign(FinishedSnapshot snapshot)
         {
             if (context.IsCodeReloaded) attempt.End(Refused(Reloaded));
             if (attempt.HasEnded || cancelled.IsCancellationRequested) return;
-            var (decoded, key, bytes, hashes) = snapshot;
-            if (TrySign(before, written, key, bytes, hashes[0], now) is { } chain)
+            var (decoded, key, bytes, hashes, patch) = snapshot;
+            if (TrySign(before?.Chain, written, key, bytes, hashes[0], now) is { } chain)
             {
                 (attempt.Chain, attempt.CoveredUpTo) = (chain, written.Time);
-                cuts.Adopt(CutWithState<TState>.Of(chain, bytes, hashes, decoded));
+                cuts.Adopt(CutWithState<TState>.Of(chain, bytes, hashes, decoded) with { Patch = patch, Prunes = Prunes(options) });
             }
 
             attempt.IsOvertaken = attempt.Chain is null;
@@ -190,12 +196,18 @@ internal sealed class CutMaker<TState>(
         }
     };
 
+    private bool? Prunes(CutOptions options) => KeepsForgotten ? !options.IsCheckpoint : null;
+
     // Read first: the ciphertext takes the place of the plaintext, so that a large snapshot is in memory only once.
-    private FinishedSnapshot ReadAndEncrypt(WrittenSnapshot written)
+    private FinishedSnapshot ReadAndEncrypt(WrittenSnapshot written, CutWithState<TState>? before)
     {
         var decoded = DecodedSnapshot<TState>.ReadBack(table, written.Bytes, written.StateHash);
+        var delta = HasCheckpoints && before is not null
+            ? SnapshotPatch.Compare(context.Encryption, before.Chain.Record, before.Bytes, written.Bytes)
+            : null;
         var (key, bytes) = context.Encryption.EncryptInPlace(Snapshot.Purpose, written.Bytes);
-        return new FinishedSnapshot(decoded, key, bytes, SnapshotChunks.HashesOf(bytes));
+        var patch = delta is null ? null : SnapshotPatch.Create(context.Encryption, delta, bytes);
+        return new FinishedSnapshot(decoded, key, bytes, SnapshotChunks.HashesOf(bytes), patch);
     }
 
     private ConfirmedCut CopyConfirmations(ConfirmedOrder<TState> confirmed)
@@ -206,6 +218,7 @@ internal sealed class CutMaker<TState>(
         return new ConfirmedCut(confirmed.Start.Covered, confirmed.Shown.End, authority, [.. evidence])
         {
             KeepFrom = confirmed.KeepFrom,
+            MayHoldForgotten = KeepsForgotten && Current?.Record.Forgotten > 0,
             PresentCut = confirmed.Start.Cut?.Hash.Prefix,
             Loss = confirmed.Unreadable is { } unreadable ? $"this peer cannot read an accepted update. {unreadable.Reason}"
                 : _timeline.Decoder.KindWithSkippedMembers is { } kind ? UnreadData<TState>.DescribeSkippedMembers(kind)
@@ -245,7 +258,8 @@ internal sealed class CutMaker<TState>(
         ? $"this peer cannot read the snapshot of cut {cut.Event.Number}, and the updates in it would be lost. {cut.Event.Reason}"
         : null;
 
-    private sealed record FinishedSnapshot(DecodedSnapshot<TState> Decoded, RoomKeyId? Key, byte[] Bytes, ChainHash[] Hashes);
+    private sealed record FinishedSnapshot(
+        DecodedSnapshot<TState> Decoded, RoomKeyId? Key, byte[] Bytes, ChainHash[] Hashes, byte[]? Patch);
 }
 
 /// <summary>An attempt to cut the log (<see cref="CutMaker{TState}.TryBegin"/>). Guarded by the store's lock.</summary>

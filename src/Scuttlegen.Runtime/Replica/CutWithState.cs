@@ -8,18 +8,24 @@ namespace Scuttlegen;
 /// <summary>A cut whose snapshot was read, so that the log can begin with it.</summary>
 /// <param name="Chain">The cut.</param>
 /// <param name="Bytes">The snapshot as it is sent and stored: encrypted if the room has a key.</param>
-/// <param name="Hashes">The hashes of its chunks (<see cref="SnapshotChunks"/>).</param>
+/// <param name="Hashes">The hashes of its chunks (<see cref="SnapshotChunks"/>), if they were computed.</param>
 /// <param name="Snapshot">The snapshot without the bytes of its state, which would keep a decrypted copy in memory.</param>
 /// <param name="State">The state in it.</param>
 /// <param name="IsPartial">Whether a later version of the application has written members of the state that this one does not know.</param>
 internal sealed record CutWithState<TState>(
-    CutChain Chain, ReadOnlyMemory<byte> Bytes, ChainHash[] Hashes, Snapshot Snapshot, TState State, bool IsPartial)
+    CutChain Chain, ReadOnlyMemory<byte> Bytes, ChainHash[]? Hashes, Snapshot Snapshot, TState State, bool IsPartial)
 {
     /// <summary>The event to raise when the log begins with this cut, if the snapshot may have lost data.</summary>
     public SnapshotSuspect? Suspicion { get; init; }
 
     /// <summary>The confirmations in the snapshot; <see langword="null"/> if the store had no authority when it was cut.</summary>
     public CoveredOrder? Order { get; init; }
+
+    /// <summary>The patch from the snapshot before, if this peer has made the cut as a host with checkpoints.</summary>
+    public byte[]? Patch { get; init; }
+
+    /// <summary>Whether such a host deletes the forgotten batches; <see langword="null"/> to do as other peers do.</summary>
+    public bool? Prunes { get; init; }
 
     /// <summary>Reads a snapshot. May run on any thread.</summary>
     /// <param name="table">Reads the state.</param>
@@ -39,11 +45,11 @@ internal sealed record CutWithState<TState>(
         Genesis? genesis,
         CutChain chain,
         ReadOnlyMemory<byte> bytes,
-        ChainHash[] hashes,
+        ChainHash[]? hashes,
         ReadOnlyMemory<byte> plaintext,
         SnapshotReview<TState>? review = null)
     {
-        var snapshot = Snapshot.Read(plaintext);
+        var snapshot = Snapshot.Read(plaintext, sharesBytes: chain.Record.Key is null);
         if (Snapshot.CountOf(snapshot.Feeds) != chain.Record.Updates || Snapshot.CountForgotten(snapshot.Feeds) != chain.Record.Forgotten)
             throw new WireFormatException(
                 WireFormatError.NotAllowed, 0, "The snapshot covers another number of updates than its record says");
@@ -62,6 +68,6 @@ internal sealed record CutWithState<TState>(
     }
 
     /// <summary>Joins a cut and its snapshot, which was read already.</summary>
-    public static CutWithState<TState> Of(CutChain chain, ReadOnlyMemory<byte> bytes, ChainHash[] hashes, DecodedSnapshot<TState> read) =>
+    public static CutWithState<TState> Of(CutChain chain, ReadOnlyMemory<byte> bytes, ChainHash[]? hashes, DecodedSnapshot<TState> read) =>
         new(chain, bytes, hashes, read.Snapshot with { State = default }, read.State, read.IsPartial) { Order = read.Order };
 }

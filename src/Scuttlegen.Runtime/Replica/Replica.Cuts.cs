@@ -34,8 +34,12 @@ internal sealed partial class Replica<TState>
         BeginOrderWith(cut);
         _own.Outbox.SetCut(cut.Chain.Hash.Prefix);
         Snapshots.Offer(cut.Chain, cut.Bytes, cut.Hashes, Now);
+        if (cut.Patch is { } patch) Snapshots.OfferPatch(patch);
         Output.Cut = new StoredCut(cut.Chain.ToBytes(), cut.Bytes, [.. covered.Select(_feeds.ToStored)]);
-        foreach (var feed in covered.Where(feed => feed.Forgotten > 0 && !Context.Options.KeepsHistory))
+
+        // Pruning rewrites the whole storage. Checkpoints are frequent, and most forget nothing new.
+        var prunes = cut.Prunes ?? (Order is null || Snapshot.CountForgotten(covered) != Snapshot.CountForgotten(former));
+        foreach (var feed in covered.Where(feed => prunes && feed.Forgotten > 0 && !Context.Options.KeepsHistory))
             Output.Forgotten[feed.Source] = feed.Forgotten;
         Output.Raise(cut.Chain.ToEvent());
         if (cut.Suspicion is { } suspicion) Output.Raise(suspicion);

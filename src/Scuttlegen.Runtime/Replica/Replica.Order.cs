@@ -11,6 +11,9 @@ internal sealed partial class Replica<TState>
     /// <summary>Confirms updates; <see langword="null"/> if this peer is not the authority.</summary>
     public Authority<TState>? Authority { get; }
 
+    /// <summary>Set on a host that makes checkpoints.</summary>
+    public CheckpointMaker<TState>? Checkpoints { get; }
+
     /// <summary>Tells the authority the time in milliseconds since the Unix epoch. By default, turns count from 1970.</summary>
     public Func<long>? WallClock { get; init; }
 
@@ -36,6 +39,11 @@ internal sealed partial class Replica<TState>
         if (!Table.HasAuthority) return null;
         var order = new ConfirmedOrder<TState>(Context, Table, _feeds, _own, _timeline, new Waits(ReadWallClock));
         (_timeline.Order, _own.Outbox.TakeSeen, _intake.Authority) = (order, order.TakeSeen, order.Authority);
+
+        var filter = new ConfirmationsOnly<TState>(Context, order, _feeds);
+        _gossip.Filter = filter;
+        StateHashes.ConfirmedDigest = () => filter.ConfirmedDigest;
+        Context.Modules.Add(filter);
         return order;
     }
 
@@ -48,6 +56,14 @@ internal sealed partial class Replica<TState>
         return new Authority<TState>(Context, Table, sources, Parts, order, CutMaker, IsFetching, ReadWallClock);
 
         bool IsFetching() => _gossip.IsPulling || Snapshots.IsConverging || Cuts.IsConverging;
+    }
+
+    private CheckpointMaker<TState>? CreateCheckpoints()
+    {
+        if (Authority is null || Context.Options.Hosting?.Checkpoints is not { } policy) return null;
+        var checkpoints = new CheckpointMaker<TState>(this, policy, ReadWallClock);
+        Context.Modules.Add(checkpoints);
+        return checkpoints;
     }
 
     private void BeginOrderWith(CutWithState<TState> cut)

@@ -121,6 +121,7 @@ internal sealed partial class Replica<TState>
         };
         Context.Modules.AddRange([_gossip, _rules, Snapshots, StateHashes, tracer, Cuts]);
         Authority = CreateAuthority(sources);
+        Checkpoints = CreateCheckpoints();
 
         bool IsKnown(string kind) => _timeline.Decoder.TryGetKind(kind, out _) || (table.HasAuthority && kind == Confirmation.Kind);
     }

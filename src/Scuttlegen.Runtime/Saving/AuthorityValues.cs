@@ -18,6 +18,8 @@ internal static class AuthorityValues
         if (replica.Order?.Waits is not { } waits) return;
         await new RestoreNote<TState>(replica, storage, logger).OpenAsync(restored, cancellationToken).ConfigureAwait(false);
         await WaitSaver.AddToAsync(replica.Context, waits, storage, logger, cancellationToken).ConfigureAwait(false);
+        if (replica.Checkpoints is not null)
+            await new PatchSaver<TState>(replica).OpenAsync(storage, cancellationToken).ConfigureAwait(false);
         await StateConsent<TState>.AddToAsync(replica, storage, logger, cancellationToken).ConfigureAwait(false);
     }
 }

@@ -16,6 +16,9 @@ internal static partial class SavingLog
     [LoggerMessage(1106, LogLevel.Warning, "The state was not saved, so the next opening may take longer: {Reason}")]
     public static partial void StateNotSaved(this ILogger logger, string reason);
 
+    [LoggerMessage(1190, LogLevel.Warning, "The download of a snapshot may begin again after a restart: {Reason}")]
+    public static partial void DownloadNotKept(this ILogger logger, string reason);
+
     [LoggerMessage(1150, LogLevel.Warning, "The confirmed state was not stored, so the next build may go unchecked: {Reason}")]
     public static partial void ConfirmedStateNotKept(this ILogger logger, string reason);
 

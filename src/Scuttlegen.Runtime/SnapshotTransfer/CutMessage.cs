@@ -4,7 +4,7 @@ namespace Scuttlegen.Gossip;
 
 /// <summary>
 /// A message that names a cut whose snapshot the sender holds. It is the CBOR array <c>[chain]</c>: the cut with the proof that its signer
-/// was entitled to make it (<see cref="CutChain"/>).
+/// was entitled to make it (<see cref="CutChain"/>). If the sender has a patch for the receiver, its root and length follow.
 /// </summary>
 /// <remarks>
 /// The number of this message's type is odd, because a peer reports an unknown type only if its number is odd. So users of older versions,
@@ -12,26 +12,36 @@ namespace Scuttlegen.Gossip;
 /// </remarks>
 internal static class CutMessage
 {
-    private const int Fields = 1;
+    private const int Fields = 1, PatchFields = 2;
 
-    public static CutChain Read(ref CborReader reader)
+    public static CutChain Read(ref CborReader reader) => ReadWithPatch(ref reader).Chain;
+
+    public static (CutChain Chain, PatchOffer? Patch) ReadWithPatch(ref CborReader reader)
     {
-        var unknownFields = reader.ReadMessageHeader(Fields);
+        var optionalFields = reader.ReadMessageHeader(Fields);
         var chain = CutChain.Read(ref reader);
-        reader.SkipValues(unknownFields);
-        return chain;
+        var patch = optionalFields < PatchFields ? null : new PatchOffer(reader.ReadHash(), SnapshotChunks.ReadLength(ref reader));
+        reader.SkipValues(patch is null ? optionalFields : optionalFields - PatchFields);
+        return (chain, patch);
     }
 
-    public static byte[] ToFrame(StoreId store, Source sender, CutChain chain)
+    public static byte[] ToFrame(StoreId store, Source sender, CutChain chain, PatchOffer? patch = null)
     {
-        // The head of the array fits into 16 bytes.
-        var writer = new CborWriter(new byte[Frame.MaxHeadBytes + 16 + chain.MaxSize]);
+        var writer = new CborWriter(new byte[Frame.MaxHeadBytes + FieldSize.Small + chain.MaxSize + FieldSize.Hash + FieldSize.UInt32]);
         Frame.WriteHead(ref writer, store, sender, MessageType.Cut);
-        writer.WriteArrayHeader(Fields);
+        writer.WriteArrayHeader(patch is null ? Fields : Fields + PatchFields);
         chain.Write(ref writer);
+        if (patch is not null)
+        {
+            writer.WriteHash(patch.Root);
+            writer.WriteUInt32((uint)patch.Length);
+        }
         return writer.Written.ToArray();
     }
 }
+
+/// <summary>Names a <see cref="SnapshotPatch"/>, which travels in chunks like a snapshot.</summary>
+internal sealed record PatchOffer(ChainHash Root, int Length);
 
 /// <summary>
 /// A message that asks for consecutive chunks of a snapshot. It is the CBOR array <c>[root, first chunk, budget, token or null]</c>. The

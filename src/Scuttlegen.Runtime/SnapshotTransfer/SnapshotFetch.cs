@@ -6,15 +6,16 @@ namespace Scuttlegen.Gossip;
 /// A snapshot that arrives in chunks, perhaps from several peers one after the other. Each chunk is checked as it arrives.
 /// </summary>
 /// <param name="chain">The cut that the snapshot belongs to.</param>
-internal sealed class SnapshotFetch(CutChain chain)
+/// <param name="patch">If set, this <see cref="SnapshotPatch"/> is fetched in place of the snapshot.</param>
+internal sealed class SnapshotFetch(CutChain chain, PatchOffer? patch = null)
 {
     private const int Growth = 8;
 
     // The snapshot, if it has arrived in one piece.
     private readonly ReadOnlyMemory<byte>? _whole;
 
-    // The hash of the next chunk; null after the last one.
-    private ChainHash? _expected = chain.Record.Root;
+    // The hash of each chunk that has arrived, and of the next one; null after the last.
+    private readonly List<ChainHash?> _hashes = [patch?.Root ?? chain.Record.Root];
     private byte[] _bytes = [];
     private int _length;
     private bool _isTaken;
@@ -27,17 +28,32 @@ internal sealed class SnapshotFetch(CutChain chain)
 
     public CutChain Chain => chain;
 
+    public PatchOffer? Patch => patch;
+
+    public ChainHash Root => _hashes[0]!.Value;
+
+    /// <summary>The share of the bytes that have arrived.</summary>
+    public double Progress => (double)_length / Length;
+
     /// <summary>How many chunks have arrived.</summary>
-    public int Count { get; private set; }
+    public int Count => _hashes.Count - 1;
 
     /// <summary>Whether all chunks have arrived.</summary>
-    public bool IsComplete => _length == chain.Record.Length;
+    public bool IsComplete => _length == Length;
 
     /// <summary>The peer that was asked for the next chunks; <see langword="null"/> if no peer is asked at the moment.</summary>
     public Source? From { get; set; }
 
     /// <summary>When that peer was asked.</summary>
     public TimeSpan AskedAt { get; set; }
+
+    /// <summary>The first chunk for which it was asked. Stored chunks may have been added since.</summary>
+    public int AskedFor { get; set; }
+
+    private int Length => patch?.Length ?? chain.Record.Length;
+
+    /// <summary>A chunk that has arrived, with the hash of the next one. Its bytes never change.</summary>
+    public (ChainHash? Next, ReadOnlyMemory<byte> Bytes) this[int chunk] => (_hashes[chunk + 1], SnapshotChunks.Of(_bytes, chunk));
 
     /// <summary>Adds the next chunk, if it has the expected length and hash. Returns whether it was added.</summary>
     /// <param name="next">The hash of the chunk after it, as its sender says; <see langword="null"/> for the last one.</param>
@@ -47,12 +63,13 @@ internal sealed class SnapshotFetch(CutChain chain)
         // Check the chunk's length, and that the last chunk, and no other, lacks a next hash. The hash alone is not enough: it is computed
         // over the next hash followed by the chunk's bytes, so a sender could pass the next hash off as a part of the chunk, or the
         // reverse.
-        var missing = chain.Record.Length - _length;
+        var missing = Length - _length;
         if (chunk.Length != Math.Min(SnapshotChunks.Size, missing) || next is null != (chunk.Length == missing)) return false;
-        if (SnapshotChunks.HashOf(next, chunk) != _expected) return false;
+        if (SnapshotChunks.HashOf(next, chunk) != _hashes[^1]) return false;
         if (_bytes.Length < _length + chunk.Length) Grow(CapacityFor(_length + chunk.Length));
         chunk.CopyTo(_bytes.AsSpan(_length));
-        (_length, _expected, Count) = (_length + chunk.Length, next, Count + 1);
+        _length += chunk.Length;
+        _hashes.Add(next);
         return true;
     }
 
@@ -78,7 +95,7 @@ internal sealed class SnapshotFetch(CutChain chain)
     /// </summary>
     private int CapacityFor(int needed)
     {
-        var capacity = chain.Record.Length;
+        var capacity = Length;
         while (capacity / Growth >= needed) capacity /= Growth;
         return capacity;
     }

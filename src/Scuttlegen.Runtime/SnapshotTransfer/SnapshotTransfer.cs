@@ -23,18 +23,18 @@ internal sealed class SnapshotTransfer : Module
     // If this store begins with the state of another store: the record of that first cut, which needs no signature. Otherwise null.
     private readonly CutRecord? _beginning;
 
-    // The cut with which this peer's log begins, its snapshot, and the hashes of the snapshot's chunks.
-    private (CutChain Chain, ReadOnlyMemory<byte> Snapshot, ChainHash[] Hashes)? _cut;
+    // The cut with which this peer's log begins.
+    private HeldSnapshot? _cut;
     private SnapshotFetch? _fetch;
 
     // A cut whose snapshot this peer cannot decrypt, and only passes on (Relay).
-    private (CutChain Chain, ReadOnlyMemory<byte> Snapshot, ChainHash[] Hashes)? _relayed;
+    private HeldSnapshot? _relayed;
 
     public SnapshotTransfer(ModuleContext context, GossipProtocol gossip, FeedSet feeds)
     {
         (_context, _gossip, _feeds, _beginning) = (context, gossip, feeds, CutRecord.Beginning(context.Store, context.Options.Genesis));
         _window = new AnswerWindow(context);
-        context.Messages.Add(MessageType.Cut, CutMessage.Read, ReceiveCut);
+        context.Messages.Add(MessageType.Cut, CutMessage.ReadWithPatch, (offer, arrival) => ReceiveCut(offer.Chain, offer.Patch, arrival));
         context.Messages.Add(MessageType.ChunkRequest, ChunkRequest.Read, ReceiveChunkRequest);
         context.Messages.Add(MessageType.Chunks, ChunksMessage.Read, ReceiveChunks);
 
@@ -43,13 +43,20 @@ internal sealed class SnapshotTransfer : Module
         gossip.Answering += (pull, arrival) => OfferCut(arrival.Sender!.Value, pull.Cut, arrival.Now);
     }
 
-    public override TimeSpan Deadline => IsConverging ? _fetch!.AskedAt + _window.Timeout : TimeSpan.MaxValue;
+    public override TimeSpan Deadline =>
+        _fetch is { IsComplete: false, From: not null } ? _fetch.AskedAt + _window.Timeout : TimeSpan.MaxValue;
 
-    /// <summary>Whether this peer waits for a part of the snapshot of a better cut.</summary>
-    public override bool IsConverging => _fetch is { IsComplete: false, From: not null };
+    /// <summary>Whether this peer waits for a part of the snapshot of a better cut, or applies a patch.</summary>
+    public override bool IsConverging => _fetch is { IsComplete: false, From: not null } or { IsComplete: true, Patch: not null };
+
+    /// <summary>The whole snapshot that is on its way, if any.</summary>
+    public SnapshotFetch? Download => _fetch is { IsComplete: false, Patch: null } ? _fetch : null;
+
+    /// <summary>When this peer last sent chunks after which more were left.</summary>
+    public TimeSpan? LastPartSent { get; private set; }
 
     /// <summary>The cut that this peer offers, and its snapshot; <see langword="null"/> if the log was not cut.</summary>
-    public (CutChain Chain, ReadOnlyMemory<byte> Snapshot)? Offered => _cut is var (chain, snapshot, _) ? (chain, snapshot) : null;
+    public (CutChain Chain, ReadOnlyMemory<byte> Snapshot)? Offered => _cut is { } cut ? (cut.Chain, cut.Snapshot.Bytes) : null;
 
     /// <summary>If the asked peer has not answered in time, looks for another one that has the snapshot.</summary>
     public override void Tick(TimeSpan now)
@@ -87,25 +94,28 @@ internal sealed class SnapshotTransfer : Module
     }
 
     /// <summary>Notes the cut with which this peer's log begins. From now on this peer offers it to others.</summary>
-    public void Offer(CutChain chain, ReadOnlyMemory<byte> snapshot, ChainHash[] hashes, TimeSpan now)
+    public void Offer(CutChain chain, ReadOnlyMemory<byte> snapshot, ChainHash[]? hashes, TimeSpan now)
     {
-        _cut = (chain, snapshot, hashes);
+        _cut = new HeldSnapshot(chain, new ChunkedBytes(snapshot, hashes));
         if (_fetch is { } fetch && !fetch.Chain.IsBetterThan(chain)) _fetch = null;
         _gossip.BeginWith(chain, now);
     }
+
+    /// <summary>Offers a <see cref="SnapshotPatch"/> to the peers whose logs begin with the cut before the offered one.</summary>
+    public void OfferPatch(ReadOnlyMemory<byte> patch) => _cut = _cut! with { Patch = new ChunkedBytes(patch) };
 
     /// <summary>
     /// Offers a cut to other peers although this peer's log does not begin with it, because its snapshot cannot be decrypted here.
     /// </summary>
     public void Relay(CutChain chain, ReadOnlyMemory<byte> snapshot)
     {
-        if (chain.IsBetterThan(_relayed?.Chain)) _relayed = (chain, snapshot, SnapshotChunks.HashesOf(snapshot));
+        if (chain.IsBetterThan(_relayed?.Chain)) _relayed = new HeldSnapshot(chain, new ChunkedBytes(snapshot));
     }
 
     /// <summary>
     /// Returns a snapshot once all of it has arrived. Later calls do not return it again, and this peer does not fetch it again.
     /// </summary>
-    public (CutChain Chain, ReadOnlyMemory<byte> Snapshot)? TakeFetched() => _fetch?.Take();
+    public (CutChain Chain, ReadOnlyMemory<byte> Snapshot)? TakeFetched() => _fetch is { Patch: null } ? _fetch.Take() : null;
 
     /// <summary>
     /// Notes that this peer cannot read the snapshot of a cut, so that it does not fetch it again. It may then fetch the snapshot of a
@@ -131,21 +141,27 @@ internal sealed class SnapshotTransfer : Module
     private void OfferCut(Source to, ulong theirs, TimeSpan now)
     {
         var best = _relayed is { } relayed && relayed.Chain.IsBetterThan(_cut?.Chain) ? _relayed : _cut;
-        if (best is { } cut && cut.Chain.Hash.Prefix != theirs)
-            _context.Requests.Answer(to, CutMessage.ToFrame(_context.Store, _context.Self, cut.Chain), now);
+        if (best is null || best.Chain.Hash.Prefix == theirs) return;
+
+        var patch = best.Chain.Record.Previous?.Prefix == theirs ? best.Patch : null;
+        var offer = patch is null ? null : new PatchOffer(patch.Hashes[0], patch.Bytes.Length);
+        _context.Requests.Answer(to, CutMessage.ToFrame(_context.Store, _context.Self, best.Chain, offer), now);
     }
 
-    private void ReceiveCut(CutChain chain, Arrival arrival)
+    private void ReceiveCut(CutChain chain, PatchOffer? patch, Arrival arrival)
     {
         var (from, now) = arrival;
         if (!Wants(chain, from)) return;
         _gossip.NoteBetterCut(from);
-        if (_fetch?.Chain.Hash != chain.Hash)
+        if (_cut is null || patch?.Length >= chain.Record.Length) patch = null;
+
+        // Only the cutter has the patch. If it no longer answers, take what this peer offers.
+        if (_fetch?.Chain.Hash != chain.Hash || (_fetch is { From: null, IsComplete: false, Patch: { } wanted } && wanted != patch))
         {
             // Keep the present fetch if its cut is better and a peer was asked for its chunks. Otherwise fetch the snapshot of the received
             // cut.
             if (_fetch is { From: not null } && !chain.IsBetterThan(_fetch.Chain)) return;
-            _fetch = new SnapshotFetch(chain);
+            _fetch = new SnapshotFetch(chain, patch);
             _window.Reset();
         }
 
@@ -172,8 +188,8 @@ internal sealed class SnapshotTransfer : Module
             return;
         }
 
-        (fetch.From, fetch.AskedAt) = (from, now);
-        var request = new ChunkRequest(fetch.Chain.Record.Root, (uint)fetch.Count, (uint)_window.Bytes, token);
+        (fetch.From, fetch.AskedAt, fetch.AskedFor) = (from, now, fetch.Count);
+        var request = new ChunkRequest(fetch.Root, (uint)fetch.Count, (uint)_window.Bytes, token);
         _context.Send(from, request.ToFrame(_context.Store, _context.Self));
     }
 
@@ -181,8 +197,7 @@ internal sealed class SnapshotTransfer : Module
     {
         var (from, now) = arrival;
         if (!_context.Requests.MayAnswer(from, request.Token, now)) return;
-        var held = _relayed?.Chain.Record.Root == request.Root ? _relayed : _cut;
-        if (held is not { } cut || cut.Chain.Record.Root != request.Root)
+        if ((_relayed?.Find(request.Root) ?? _cut?.Find(request.Root)) is not { } held)
         {
             // This peer does not have the snapshot that the other one asks for. Offer its own cut, if there is one.
             OfferCut(from, theirs: 0, now);
@@ -191,14 +206,15 @@ internal sealed class SnapshotTransfer : Module
 
         var chunks = new List<(ChainHash?, ReadOnlyMemory<byte>)>();
         var budget = (int)Math.Min(request.Budget, (uint)_context.Requests.Budget);
-        for (var next = request.First; next < cut.Hashes.Length; next++)
+        for (var next = request.First; next < held.Hashes.Length; next++)
         {
-            var chunk = SnapshotChunks.Of(cut.Snapshot, (int)next);
+            var chunk = SnapshotChunks.Of(held.Bytes, (int)next);
             budget -= ChunksMessage.MaxItemHeadBytes + chunk.Length;
             if (budget < 0 && chunks.Count > 0) break;
-            chunks.Add((next + 1 < cut.Hashes.Length ? cut.Hashes[next + 1] : null, chunk));
+            chunks.Add((next + 1 < held.Hashes.Length ? held.Hashes[next + 1] : null, chunk));
         }
 
+        if (chunks is [.., (not null, _)]) LastPartSent = now;
         var answer = new ChunksMessage(request.Root, request.First, [.. chunks]);
         _context.Requests.Answer(from, answer.ToFrame(_context.Store, _context.Self), now);
     }
@@ -206,8 +222,9 @@ internal sealed class SnapshotTransfer : Module
     private void ReceiveChunks(ChunksMessage message, Arrival arrival)
     {
         var (from, now) = arrival;
-        if (_fetch is not { IsComplete: false } fetch || fetch.Chain.Record.Root != message.Root || fetch.Count != message.First) return;
-        foreach (var (next, bytes) in message.Chunks)
+        if (_fetch is not { IsComplete: false } fetch || fetch.Root != message.Root) return;
+        if (message.First != fetch.Count && (message.First != fetch.AskedFor || from != fetch.From)) return;
+        foreach (var (next, bytes) in message.Chunks.Skip(fetch.Count - (int)message.First))
         {
             if (fetch.TryAdd(next, bytes.Span)) continue;
             _context.Refusals.Add(
@@ -227,5 +244,27 @@ internal sealed class SnapshotTransfer : Module
         if (message.Chunks.Length == 0) return;
         _window.NoteFull(now - fetch.AskedAt);
         AskForChunks(fetch, from, now);
+        if (fetch.Patch is not null && fetch.Take() is var (_, patch)) ApplyPatch(fetch, patch, from);
+    }
+
+    /// <summary>Computes the snapshot in a job. If that fails, fetches the whole snapshot.</summary>
+    private void ApplyPatch(SnapshotFetch fetch, ReadOnlyMemory<byte> patch, Source from)
+    {
+        var old = _cut!;
+        _context.Jobs.Add(new Job<byte[]?>(
+            job => SnapshotPatch.ApplyAsync(_context.Encryption, old, fetch.Chain.Record, patch, job), Applied, Failed));
+
+        void Applied(byte[]? snapshot)
+        {
+            if (_fetch != fetch) return;
+            _fetch = snapshot is null ? new SnapshotFetch(fetch.Chain) : new SnapshotFetch(fetch.Chain, snapshot);
+            AskForChunks(_fetch, from, _context.Now);
+        }
+
+        void Failed(Exception failure)
+        {
+            _context.Refusals.Add(from, Refusal.BadCut, $"the patch to cut {fetch.Chain.Record.Number}: {failure.Message}");
+            Applied(null);
+        }
     }
 }

@@ -87,7 +87,10 @@ public sealed class OpenStore<TState>
             // for example because its feed had forked.
             if (reason is not null && replica.Self == self) replica.Restored(reason);
             if (storage is IKeyValueStorage values)
+            {
                 await AuthorityValues.LoadAsync(replica, values, reason, logger, cancellationToken).ConfigureAwait(false);
+                replica.Context.Modules.Add(new DownloadSaver(replica.Context, replica.Snapshots, values, logger));
+            }
 
             // Leave the operation that the caller may be tracing. The store and its transport go on working after that operation has ended,
             // so their traces and log messages must not appear as a part of it.

@@ -36,7 +36,10 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
 
     /// <summary>A cut deletes the originals of rejected updates, so it is stored only after their copies.</summary>
     public override void CutBegun() => context.Output.ValuesBeforeCut =
-        [.. _unwritten.Values.Where(static write => write.IsCopy).Select(static write => (write.Key, write.Value!))];
+    [
+        .. context.Output.ValuesBeforeCut,
+        .. _unwritten.Values.Where(static write => write.IsCopy).Select(static write => (write.Key, write.Value!)),
+    ];
 
     public override void TurnStored(TimeSpan now)
     {

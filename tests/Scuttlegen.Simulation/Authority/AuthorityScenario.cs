@@ -1,3 +1,5 @@
+using Scuttlegen.Hosting;
+
 namespace Scuttlegen.Simulation;
 
 /// <summary>
@@ -21,6 +23,7 @@ internal sealed class AuthorityScenario : IScenario
     private readonly DeskTable _newest;
     private readonly RoomKeys? _keys;
     private readonly bool _isSigned, _withCuts;
+    private readonly StoreHosting? _hosting;
     private long _dispatched;
 
     /// <param name="seed">Determines everything that happens.</param>
@@ -47,6 +50,15 @@ internal sealed class AuthorityScenario : IScenario
         };
         _allowed.Handovers = _isSigned && _withCuts && !_allowed.AuthorityCopies && _world.Chance(0.6);
         _owners.AddRange(Enumerable.Range(0, _allowed.Handovers ? 2 : 1).Select(_ => DrawPeer()));
+
+        // Only the author gets the branches of a forked feed from such a host, so it must reach the host directly.
+        var reachHost = _network.Topology == Topology.All || !_allowed.DeviceCopies;
+        if (_isSigned && _withCuts && reachHost && seed % 3 != 1)
+        {
+            _world.See("a host with checkpoints");
+            _hosting = new StoreHosting { Checkpoints = new() { LeastTailBytes = 1500, Pause = TimeSpan.FromMilliseconds(300) } };
+        }
+
         if (hasRelay) AddRelay();
         var old = DrawOldVersion();
         foreach (var owner in _owners) _servers.Add(AddPeer(NewDisk(owner), _world.Chance(0.5) ? old : _newest));
@@ -123,6 +135,7 @@ internal sealed class AuthorityScenario : IScenario
         {
             Genesis = Genesis.Create(_owners[0], nonce: new byte[Genesis.NonceSize]),
             IsAuthority = isServer && table.HasAuthority,
+            Hosting = isServer ? _hosting : null,
         };
         var peer = new SimulatedPeer(_world, _network, disk, options, table, _dispatches, $"{(isServer ? "S" : "P")}{_peers.Count}")
         {
@@ -333,7 +346,7 @@ internal sealed class AuthorityScenario : IScenario
         foreach (var peer in Applications)
         {
             var replica = peer.Replica;
-            if (replica.DigestHash != server.DigestHash) return $"{peer} has other feeds.";
+            if (_hosting is null && replica.DigestHash != server.DigestHash) return $"{peer} has other feeds.";
             if (replica.Cut?.Hash != server.Cut?.Hash) return $"{peer} has another cut.";
             if (_watches[peer].Shown != shown) return $"{peer} shows other confirmations.";
             if (!replica.Order!.Pending.IsEmpty) return $"{peer} has pending updates. {server.Authority!.Pause.Reported}";

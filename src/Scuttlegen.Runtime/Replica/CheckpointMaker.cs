@@ -1,0 +1,87 @@
+using Scuttlegen.Gossip;
+using Scuttlegen.Hosting;
+using Scuttlegen.Sync;
+
+namespace Scuttlegen;
+
+/// <summary>
+/// Cuts the log of a host whenever replaying its tail would add much to loading its snapshot. Such a cut is a <em>checkpoint</em>. So a
+/// device never replays more than a short tail, whatever the age of the room.
+/// </summary>
+internal sealed class CheckpointMaker<TState>(Replica<TState> replica, CheckpointPolicy policy, Func<long> wallClock) : Module
+{
+    // Checkpoints take a tenth of the time at most.
+    private const int PauseFactor = 10;
+
+    // A checkpoint makes a slow download begin again. So it waits for that, until the tail is this many times too long.
+    private const int LongestTail = 8;
+
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1), RetryAfter = TimeSpan.FromMinutes(10);
+
+    // To prune, a device has to rewrite its file. So the limit of pruning moves in steps.
+    private static readonly TimeSpan PruningStep = TimeSpan.FromDays(7);
+
+    private readonly ConfirmedOrder<TState> _order = replica.Order!;
+
+    // This needs no deadline, because each heartbeat interval ends with a turn.
+    private TimeSpan _nextCheck;
+
+    private (CutAttempt Attempt, TimeSpan Began)? _running;
+
+    /// <summary>Why the last attempt has failed; <see langword="null"/> if the log was cut since.</summary>
+    public string? Problem { get; private set; }
+
+    public override void CutBegun() => Problem = null;
+
+    public override void TurnStored(TimeSpan now)
+    {
+        try
+        {
+            if (_running is var (attempt, began) && attempt.HasEnded)
+            {
+                _running = null;
+                _nextCheck = now + policy.Pause + ((now - began) * PauseFactor);
+                attempt.ThrowIfFailed();
+            }
+            if (_running is not null || now < _nextCheck || replica.Context.IsClosing) return;
+
+            if (!IsDue(now)) _nextCheck = now + CheckInterval;
+            else if (replica.CutMaker.TryBegin(CreateOptions(), wallClock(), written: 0) is { } begun) _running = (begun, now);
+        }
+        catch (Exception failure)
+        {
+            // The application's codecs may throw anything. The room works without a checkpoint.
+            Problem = $"It cannot make a checkpoint, so devices take ever longer to open it. {failure.Message}";
+            _nextCheck = now + RetryAfter;
+        }
+    }
+
+    private bool IsDue(TimeSpan now)
+    {
+        var first = _order.Start.Covered.End.Position;
+        var end = _order.Shown.End.Position;
+        var last = Math.Min(end, _order.KeepFrom ?? end);
+        if (last <= first || replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return false;
+
+        var feeds = replica.Parts.Feeds;
+        var bytes = feeds.SourcesOf(replica.Self.Peer).Sum(source => feeds.GetOrAdd(source).Bytes);
+        var tail = policy.Measure(bytes, end - first, replica.Cut?.Record.Length ?? 0) * (last - first) / (end - first);
+        return tail >= (now - replica.Snapshots.LastPartSent < policy.Pause ? LongestTail : 1);
+    }
+
+    /// <summary>Checkpoints take the place of scheduled cuts, so they prune what those would.</summary>
+    private CutOptions CreateOptions()
+    {
+        var remember = replica.Context.Options.Cuts is { } cuts
+            ? cuts.OlderThan.TotalMilliseconds + cuts.Remember.TotalMilliseconds
+            : new CutOptions().Remember.TotalMilliseconds;
+        var step = Math.Clamp(remember / 8, 1, PruningStep.TotalMilliseconds);
+        var now = Math.Max(wallClock(), 0);
+        return new CutOptions
+        {
+            OlderThan = TimeSpan.Zero,
+            Remember = TimeSpan.FromMilliseconds(Math.Min(remember + (now % step), now + 1)),
+            IsCheckpoint = true,
+        };
+    }
+}
