@@ -12,6 +12,7 @@ builder.Services.AddDbContext<Office>(o => o.UseSqlite($"Data Source={folder}/of
 builder.Services.AddRooms<SiteStore, Site>(SiteStore.OpenAsync, o => o.UseEd25519($"{folder}/server.key"))
     .UseSqliteFolder($"{folder}/sites")
     .UseAttachmentFolder($"{folder}/photos")
+    .Configure(o => o with { Checkpoints = true })
     .Authorize((user, site, _) => Task.FromResult(user.AccessTo(site)))
     .OnConfirmed<FindingAssigned>("assignment-mail", Effects.MailAsync)
     .OnConfirmed<InspectionClosed>("report-number", Effects.NumberAsync)

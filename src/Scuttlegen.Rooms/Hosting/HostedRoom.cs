@@ -74,7 +74,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         var earlier = await host.Backlogs.FindAsync(name).ConfigureAwait(false);
         FinalLog<TState> log = null!;
         var members = new RoomMembers<TState>(host, name, () => log.Wake());
-        var transport = new RoomTransport();
+        var transport = new RoomTransport { ChecksKeys = host.Options.Checkpoints };
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
         var room = new HostedRoom<TState>(host, listed, log, members, earlier) { Store = store, Transport = transport };
@@ -97,7 +97,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             Hosting = new StoreHosting<TState>(opened => log = opened)
             {
                 MayConfirm = members.MayConfirm,
-                Checkpoints = host.Options.Checkpoints ? host.Settings.CheckpointPolicy : null,
+                Checkpoints = host.Settings.Checkpoints,
                 KnownUpdates = listed.Updates,
                 Effects = [.. host.Settings.Effects.Select(static effect => effect.Name)],
             },

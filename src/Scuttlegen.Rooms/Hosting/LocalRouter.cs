@@ -19,7 +19,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         try
         {
             if (await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
-            var visitor = await use.Room.Transport.AddAsync(connection, role == AccessRole.Writer, dropped).ConfigureAwait(false);
+            var visitor = await use.Room.Transport.AddAsync(connection, key, role == AccessRole.Writer, dropped).ConfigureAwait(false);
             return seat = new Seat(use, visitor, key);
         }
         finally

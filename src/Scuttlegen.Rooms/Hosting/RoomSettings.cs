@@ -32,7 +32,11 @@ internal sealed record RoomSettings<TState>(
 
     public RoomHostOptions Options { get; set; } = new();
 
-    public CheckpointPolicy CheckpointPolicy { get; set; } = new();
+    /// <summary>Lets tests have a checkpoint after so many bytes, without a pause.</summary>
+    public int? CheckpointBytes { get; set; }
+
+    public CheckpointPolicy? Checkpoints =>
+        !Options.Checkpoints ? null : CheckpointBytes is { } bytes ? new() { LeastTailBytes = bytes, Pause = TimeSpan.Zero } : new();
 
     /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
     public bool HasOwner => _access is not null;

@@ -15,15 +15,19 @@ internal sealed class RoomTransport : ITransport
     private (StoreId Store, Source Self, ITransportReceiver Receiver)? _joined;
     private bool _isClosed;
 
+    /// <summary>Whether a frame for a peer goes only to connections that have proved its key.</summary>
+    public bool ChecksKeys { get; init; }
+
     /// <summary>Lets a connection take part in the room, until the result is disposed.</summary>
     /// <param name="connection">The transport of the connection.</param>
+    /// <param name="key">The key that the device has proved, if any.</param>
     /// <param name="mayWrite">Whether the room takes updates from it.</param>
     /// <param name="dropped">Called if the room can no longer serve the connection.</param>
     /// <exception cref="ObjectDisposedException">The room is closed.</exception>
-    public async Task<Visitor> AddAsync(ITransport connection, bool mayWrite, Action dropped)
+    public async Task<Visitor> AddAsync(ITransport connection, PeerId? key, bool mayWrite, Action dropped)
     {
         var (store, self, receiver) = _joined!.Value;
-        var visitor = new Visitor(this, receiver, dropped) { MayWrite = mayWrite };
+        var visitor = new Visitor(this, receiver, dropped) { Key = key, MayWrite = mayWrite };
         visitor.Link = await connection.JoinAsync(store, self, visitor).ConfigureAwait(false);
         bool isAdded;
         lock (_gate)
@@ -64,6 +68,8 @@ internal sealed class RoomTransport : ITransport
         public ITransportLink Link { get; set; } = null!;
 
         public bool MayWrite { get => _mayWrite; set => _mayWrite = value; }
+
+        public PeerId? Key { get; init; }
 
         public Action Dropped => dropped;
 
@@ -109,7 +115,11 @@ internal sealed class RoomTransport : ITransport
         public ValueTask SendAsync(Source peer, ReadOnlyMemory<byte> frame, CancellationToken cancellationToken = default)
         {
             var asks = GossipFrame.UseOf(frame.Span) == GossipFrameUse.Asks;
-            return ForEachAsync(visitor => asks && !visitor.MayWrite ? default : visitor.Link.SendAsync(peer, frame, cancellationToken));
+
+            // A device could claim the address of another one, to get its rejected updates.
+            return ForEachAsync(visitor => (asks && !visitor.MayWrite) || (room.ChecksKeys && visitor.Key != peer.Peer)
+                ? default
+                : visitor.Link.SendAsync(peer, frame, cancellationToken));
         }
 
         // One device that does not read must not hold the room up. Each connection writes its own queue before it closes.

@@ -19,6 +19,9 @@ internal static partial class SavingLog
     [LoggerMessage(1190, LogLevel.Warning, "The download of a snapshot may begin again after a restart: {Reason}")]
     public static partial void DownloadNotKept(this ILogger logger, string reason);
 
+    [LoggerMessage(1191, LogLevel.Warning, "The stored snapshot cannot be read, so the store fetches it again: {Reason}")]
+    public static partial void SnapshotNotRead(this ILogger logger, string reason);
+
     [LoggerMessage(1150, LogLevel.Warning, "The confirmed state was not stored, so the next build may go unchecked: {Reason}")]
     public static partial void ConfirmedStateNotKept(this ILogger logger, string reason);
 

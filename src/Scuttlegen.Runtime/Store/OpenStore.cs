@@ -253,7 +253,7 @@ public sealed class OpenStore<TState>
                 if (!mayReplay) replica.HaltBecause(reason);
             }
 
-            await LoadCutAsync(replica, storage as ICutStorage, options, cancellationToken).ConfigureAwait(false);
+            await LoadCutAsync(replica, storage as ICutStorage, options, logger, cancellationToken).ConfigureAwait(false);
             foreach (var proof in await storage.ReadProofsAsync(cancellationToken).ConfigureAwait(false)) replica.LoadProof(proof);
             await LoadBatchesAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
         }
@@ -277,9 +277,20 @@ public sealed class OpenStore<TState>
     /// store, the log begins with that state.
     /// </summary>
     private static async ValueTask LoadCutAsync(
-        Replica<TState> replica, ICutStorage? storage, StoreOptions options, CancellationToken cancellationToken)
+        Replica<TState> replica, ICutStorage? storage, StoreOptions options, ILogger logger, CancellationToken cancellationToken)
     {
-        var cut = storage is null ? null : await storage.ReadCutAsync(cancellationToken).ConfigureAwait(false);
+        StoredCut? cut;
+        try
+        {
+            cut = storage is null ? null : await storage.ReadCutAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception damage) when (damage is IOException or InvalidDataException
+            && replica is { Order: not null, Authority: null, HasNoTransport: false })
+        {
+            // The authority has the snapshot, and nobody repairs the storage of a device.
+            logger.SnapshotNotRead(damage.Message);
+            cut = new StoredCut(Record: default, Snapshot: default, Covered: []);
+        }
 
         // The mark of a lost cut stays in the storage. The beginning does not replace it, because it covers no updates.
         var isLost = cut is { IsLost: true };

@@ -29,14 +29,14 @@ public sealed class FolderTests
         ["Jobs"] = ["Ports"],
         ["Modules"] = ["Encryption", "Events", "Feeds", "Ids", "Jobs", "Options", "Output", "Wire"],
         ["Gossip"] = ["Cuts", "Events", "Feeds", "Ids", "Modules", "Options", "Output", "Wire"],
-        ["SnapshotTransfer"] = ["Cuts", "Events", "Feeds", "Gossip", "Ids", "Modules", "Wire"],
+        ["SnapshotTransfer"] = ["Cuts", "Encryption", "Events", "Feeds", "Gossip", "Ids", "Jobs", "Modules", "Ports", "Wire"],
         ["Generated"] = ["Actions", "History", "Ids", "Wire"],
         ["History"] = ["Actions", "Cuts", "Encryption", "Events", "Feeds", "Generated", "Ids", "Output", "Wire"],
         ["Values"] = [],
         ["Divergence"] = ["Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Values", "Wire"],
         ["Access"] = ["History", "Ids", "Wire"],
         ["Upgrades"] = ["Access", "Actions", "Cuts", "Divergence", "Encryption", "Events", "Generated", "History", "Ids", "Output", "Wire"],
-        ["Order"] = ["Cuts", "Encryption", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Options", "Wire"],
+        ["Order"] = ["Cuts", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules", "Options", "Wire"],
         ["Replica"] =
         [
             "Actions", "Cuts", "Divergence", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules",

@@ -36,6 +36,7 @@ public class AuthorityTests
             "a cut made",
             "a full disk",
             "a handover",
+            "a host with checkpoints",
             "a keeper as the only relay",
             "a key that comes late",
             "a known copy of a device",
