@@ -45,6 +45,10 @@ internal interface IInstance : IGrainService
     [Alias("Wake")]
     Task WakeAsync(string room, CancellationToken cancellationToken);
 
+    [Alias("FetchAll")]
+    [ResponseTimeout(Patient)]
+    Task FetchAllAsync(string room, byte[] device, CancellationToken cancellationToken);
+
     [Alias("Retry")]
     Task RetryAsync(string room, CancellationToken cancellationToken);
 

@@ -83,6 +83,9 @@ internal sealed class InstanceService<TState>(
     public Task WakeAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(() => local.WakeAsync(room, cancellationToken), cancellationToken);
 
+    public Task FetchAllAsync(string room, byte[] device, CancellationToken cancellationToken) =>
+        RunAsync(() => local.FetchAllAsync(room, new Source(device), cancellationToken), cancellationToken);
+
     public Task RetryAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(() => local.RetryAsync(room, cancellationToken), cancellationToken);
 

@@ -86,6 +86,12 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         holder => DoneAsync(_cluster[holder].WakeAsync(room, cancellationToken)),
         cancellationToken);
 
+    public Task FetchAllAsync(string room, Source device, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => DoneAsync(_local.FetchAllAsync(room, device, cancellationToken)),
+        holder => DoneAsync(_cluster[holder].FetchAllAsync(room, device.ToBytes(), cancellationToken)),
+        cancellationToken);
+
     public Task RetryAsync(string room, CancellationToken cancellationToken) => AskAsync(
         room,
         () => DoneAsync(_local.RetryAsync(room, cancellationToken)),

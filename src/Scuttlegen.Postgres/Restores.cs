@@ -30,7 +30,7 @@ internal static class Restores
             var (isLoaded, isRecovered) = await CompareAsync(connection).ConfigureAwait(false);
             await connection.ExecuteAsync($"UPDATE host SET (origin, timeline) = ({Present})").ConfigureAwait(false);
             if (!isLoaded && (!isRecovered || ignoresTimeline)) return false;
-            await RoomList.NoteRestoredAsync(connection).ConfigureAwait(false);
+            await RestoreList.NoteRestoredAsync(connection, database.HasReportTables).ConfigureAwait(false);
             await connection.ExecuteAsync("UPDATE log SET is_copy = true, epoch = room.epoch FROM room WHERE name = log.room")
                 .ConfigureAwait(false);
             return true;

@@ -159,13 +159,23 @@ public sealed partial class RoomHost<TState>
     }
 
     /// <summary>
+    /// Lists the devices that are not removed, the last connected one first. Each says whether it has returned its rooms since the last
+    /// restore. The list is empty if the host has noticed no restore. A device that the backup lacks is listed once it has connected.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <exception cref="IOException">The database fails.</exception>
+    public async Task<ImmutableArray<DeviceReturn>> ListReturnsAsync(CancellationToken cancellationToken = default) =>
+        [.. await Task.Run(Parts.Restores.ListAsync, cancellationToken).ConfigureAwait(false)];
+
+    /// <summary>
     /// Lets all rooms go on that are paused after a restore or by changed reducers: the open ones now, the others in the background.
-    /// Let the devices connect first, because they return the confirmations that a backup lacks.
+    /// After a restore, first wait until <see cref="ListReturnsAsync"/> shows that the devices have returned what the backup lacks.
     /// </summary>
     /// <exception cref="InvalidOperationException">Resuming does not end the pause of an open room. The message says why.</exception>
     public async Task ResumeAsync(CancellationToken cancellationToken = default)
     {
         await Parts.Rooms.ResumeAllAsync().ConfigureAwait(false);
+        await Parts.Restores.NoteResumedAsync().ConfigureAwait(false);
         await Router.ResumeAsync(cancellationToken).ConfigureAwait(false);
     }
 

@@ -26,7 +26,7 @@ command.SetAction(async line =>
         await Screen.RunAsync(lease.Store);
         return 0;
     }
-    catch (Exception refusal) when (refusal is UnauthorizedAccessException or ArgumentException)
+    catch (Exception refusal) when (refusal is UnauthorizedAccessException or ArgumentException or IOException)
     {
         await Console.Error.WriteLineAsync(refusal.Message);
         return 1;

@@ -70,8 +70,15 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         await Task.WhenAny(closed, serving).ConfigureAwait(false);
         End();
         await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (serving.Exception?.InnerException is IOException failure) _host.Logger.SessionFailed(failure, _remote);
-        else if (serving.IsFaulted) await serving.ConfigureAwait(false);
+        if (serving.Exception?.InnerException is IOException failure)
+        {
+            _host.Logger.SessionFailed(failure, _remote);
+            Send(RoomMessageType.Unavailable, "", "The host's storage is full, fails, or cannot be reached."u8.ToArray());
+        }
+        else if (serving.IsFaulted)
+        {
+            await serving.ConfigureAwait(false);
+        }
     }
 
     public void Send(RoomMessageType type, string room, ReadOnlyMemory<byte> content) =>
@@ -154,6 +161,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         }
 
         _isAccepted = true;
+        await _rooms.AskForReturnAsync().ConfigureAwait(false);
         var interval = HostParts<TState>.RecheckInterval;
         using var rechecks = _host.Time.CreateTimer(_ => Add(_rooms.RecheckAsync), null, interval, interval);
         await foreach (var work in _work.Reader.ReadAllAsync(_stop.Token).ConfigureAwait(false))

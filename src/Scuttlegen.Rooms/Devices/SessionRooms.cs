@@ -22,11 +22,22 @@ internal sealed class SessionRooms<TState>(
     // The watched rooms, and whether the user may enter each.
     private readonly Dictionary<string, bool> _watched = [];
     private readonly HashSet<string> _refused = [];
+    private SessionReturn<TState>? _return;
+
+    /// <summary>Asks the device for all its rooms, if it has not returned them since the last restore.</summary>
+    public async Task AskForReturnAsync()
+    {
+        if (await host.Restores.FindAwaitingAsync(session.Key).ConfigureAwait(false) is not { } restore) return;
+        _return = new SessionReturn<TState>(host, router, session, restore);
+        session.Send(RoomMessageType.Restored, "", default);
+    }
 
     public Task HandleAsync(RoomMessage message) => message switch
     {
+        { Type: RoomMessageType.Returned } => Interlocked.Exchange(ref _return, null)?.FinishAsync() ?? Task.CompletedTask,
         { Room: "" } => Task.CompletedTask,
         { Type: RoomMessageType.Open } => EnterAsync(message.Room),
+        { Type: RoomMessageType.Return } when _return is not null => ReturnAsync(_return, message),
         { Type: RoomMessageType.Close } => LeaveAsync(message.Room),
         { Type: RoomMessageType.Watch } when _watched.Count < RoomMessage.MaxWatched => WatchAsync(message.Room),
         { Type: RoomMessageType.Unwatch } => Unwatch(message.Room),
@@ -55,11 +66,12 @@ internal sealed class SessionRooms<TState>(
     /// <summary>Lets the device into a room, changes what it may do there, or puts it out.</summary>
     private async Task EnterAsync(string room)
     {
+        Decision? decision = null;
         try
         {
             // A room that does not exist looks like a forbidden one.
-            var decision = await host.AuthorizeAsync(user, room, stop).ConfigureAwait(false);
-            var mayTry = _open.ContainsKey(room) || (decision.Access is not null && await rooms.ExistsAsync(room).ConfigureAwait(false));
+            decision = await host.AuthorizeAsync(user, room, stop).ConfigureAwait(false);
+            var mayTry = _open.ContainsKey(room) || await MayEnterAsync(room, decision).ConfigureAwait(false);
             if (mayTry && await TryEnterAsync(room, decision).ConfigureAwait(false)) return;
             await LeaveAsync(room).ConfigureAwait(false);
             await DelayRefusalAsync(room).ConfigureAwait(false);
@@ -71,9 +83,36 @@ internal sealed class SessionRooms<TState>(
             host.Logger.RoomNotEntered(failure, room, session.Remote);
             await LeaveAsync(room).ConfigureAwait(false);
             await DelayRefusalAsync(room).ConfigureAwait(false);
-            session.Send(RoomMessageType.Unavailable, room, Encoding.UTF8.GetBytes($"The host cannot open the room '{room}' now."));
+            var cause = decision is null ? "It cannot check what the user may do." : Describe(failure);
+            session.Send(RoomMessageType.Unavailable, room, Encoding.UTF8.GetBytes($"The host cannot open the room '{room}' now. {cause}"));
         }
     }
+
+    /// <summary>Names the kind of a failure. Its own message may hold paths and addresses.</summary>
+    private static string Describe(Exception failure) =>
+        failure.Message.Contains(OpenRooms<TState>.Full, StringComparison.Ordinal) ? "It has too many rooms in use."
+        : failure is IOException or StoreFaultedException ? "The room's storage is full, fails, or cannot be reached."
+        : "The room has failed, and the host's log says why.";
+
+    private async Task ReturnAsync(SessionReturn<TState> returning, RoomMessage request)
+    {
+        var room = request.Room;
+        try
+        {
+            if (_open.TryGetValue(room, out var seat)) returning.Begin(request, seat.Genesis, stop);
+            else if (!await MayEnterAsync(room, await host.AuthorizeAsync(user, room, stop).ConfigureAwait(false)).ConfigureAwait(false))
+                returning.Refuse(room);
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            host.Logger.RoomNotReturned(failure, room, session.Remote);
+        }
+
+        if (!_open.ContainsKey(room)) await DelayRefusalAsync(room).ConfigureAwait(false);
+    }
+
+    private async Task<bool> MayEnterAsync(string room, Decision decision) =>
+        decision.Access is not null && await rooms.ExistsAsync(room).ConfigureAwait(false);
 
     private async Task<bool> TryEnterAsync(string room, Decision decision)
     {

@@ -59,4 +59,13 @@ internal sealed class Sessions<TState>
     {
         foreach (var session in _watching.GetValueOrDefault(room, [])) session.NoteChanged(room);
     }
+
+    /// <summary>Lets all devices connect again.</summary>
+    public void EndAll()
+    {
+        lock (_gate)
+        {
+            foreach (var session in _ofPerson.Values.SelectMany(static sessions => sessions)) session.End();
+        }
+    }
 }

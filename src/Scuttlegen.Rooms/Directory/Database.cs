@@ -36,6 +36,8 @@ internal abstract class Database : IDisposable
           row_count bigint NOT NULL,
           PRIMARY KEY (room, projection)
         );
+        CREATE TABLE IF NOT EXISTS last_restore (id bigint PRIMARY KEY, is_resumed integer NOT NULL);
+        CREATE TABLE IF NOT EXISTS device_return (key bytea PRIMARY KEY, restore_id bigint NOT NULL, refused_rooms text NOT NULL);
         """;
 
     /// <summary>Whether the host can use the <see cref="ReportTables"/>. If not, it works without them, and its health says so.</summary>

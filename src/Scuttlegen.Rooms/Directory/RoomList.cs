@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Security.Cryptography;
 
 namespace Scuttlegen.Rooms;
@@ -31,10 +30,6 @@ internal sealed class RoomList(Database database, string build)
     public static KeyNotFoundException NotFound(string name) => new($"There is no room '{name}'. Create it with CreateAsync.");
 
     public static byte[] NewVersion() => RandomNumberGenerator.GetBytes(16);
-
-    /// <summary>Lets each room pause, as one does that has lost updates. The host opens them, so that its health says so.</summary>
-    public static Task<int> NoteRestoredAsync(DbConnection connection) =>
-        connection.ExecuteAsync("UPDATE room SET resumes = FALSE, updates = @0, epoch = epoch + 1, due = due + 1", long.MaxValue);
 
     /// <returns>Whether the name was free.</returns>
     public async Task<bool> AddAsync(string name, Genesis genesis, bool isDue)

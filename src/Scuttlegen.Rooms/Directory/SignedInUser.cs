@@ -18,7 +18,7 @@ internal sealed record SignedInUser(PeerId Person, ClaimsPrincipal Claims, DateT
     /// <summary>The id of a user's person; <see langword="null"/> if no claim identifies the user.</summary>
     public static PeerId? PersonOf(ClaimsPrincipal user)
     {
-        if ((user.FindFirst(ClaimTypes.NameIdentifier) ?? user.FindFirst("sub")) is not { Value.Length: > 0 } id) return null;
+        if (FindId(user) is not { Value.Length: > 0 } id) return null;
         var writer = new CborWriter(new byte[32 + CborSize.OfText(id.Issuer) + CborSize.OfText(id.Value)]);
         writer.WriteArrayHeader(3);
         writer.WriteString("scuttlegen person 1");
@@ -26,6 +26,8 @@ internal sealed record SignedInUser(PeerId Person, ClaimsPrincipal Claims, DateT
         writer.WriteString(id.Value);
         return new PeerId(SHA256.HashData(writer.Written));
     }
+
+    public static Claim? FindId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier) ?? user.FindFirst("sub");
 
     public static bool IsSignedIn(ClaimsPrincipal user) => user.Identities.Any(static identity => identity.IsAuthenticated);
 

@@ -176,7 +176,8 @@ internal sealed class SqliteFolder : Database
 
         // Nothing else shows that a snapshot was restored, or that the files were overwritten.
         var restored = Path.Combine(_folder, "restored");
-        if (File.Exists(restored)) await UseAsync(RoomList.NoteRestoredAsync).ConfigureAwait(false);
+        if (File.Exists(restored))
+            await InTransactionAsync([], static sql => RestoreList.NoteRestoredAsync(sql, hasReportTables: true)).ConfigureAwait(false);
         File.Delete(restored);
     }
 }

@@ -7,7 +7,8 @@ internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthC
 {
     private const int MostNamed = 5;
     private const string NoReports = "The work of closed rooms is not watched, because the host cannot use the tables backlog, "
-        + "file_refusal and receipt. Grant its role CREATE on its schema, or all rights on these tables, and restart it.";
+        + "file_refusal, receipt, last_restore and device_return. Nor are devices told of a restore. "
+        + "Grant its role CREATE on its schema, or all rights on these tables, and restart it.";
 
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {

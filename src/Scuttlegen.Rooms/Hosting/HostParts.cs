@@ -35,6 +35,7 @@ internal sealed class HostParts<TState> : IDisposable
         Database = settings.OpenDatabase(services).GetAwaiter().GetResult();
         (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database));
         Backlogs = new BacklogList(Database);
+        Restores = new RestoreList(Database);
         Files = settings.CreateFileStorage is { } create
             ? new HostFiles(new FileList(Database), create(), Options, Time)
             : null;
@@ -43,6 +44,7 @@ internal sealed class HostParts<TState> : IDisposable
             CheckKeyAsync().GetAwaiter().GetResult();
             Rooms.NoteBuildAsync().GetAwaiter().GetResult();
             Backlogs.MarkDueAsync().GetAwaiter().GetResult();
+            Restores.RefreshAsync().GetAwaiter().GetResult();
         }
         catch
         {
@@ -67,6 +69,8 @@ internal sealed class HostParts<TState> : IDisposable
     public DeviceList Devices { get; }
 
     public BacklogList Backlogs { get; }
+
+    public RestoreList Restores { get; }
 
     /// <summary>The attachments; <see langword="null"/> if the host keeps none.</summary>
     public HostFiles? Files { get; }

@@ -57,8 +57,13 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
         _sweeper.RunAsync(stoppingToken),
         _host.Parts.Files is { } files ? new FileCollector<TState>(_host, files).RunAsync(stoppingToken) : Task.CompletedTask);
 
-    private async Task ReadChangesAsync(CancellationToken stop) =>
+    private async Task ReadChangesAsync(CancellationToken stop)
+    {
         (await _host.Parts.Database.PollAsync().WaitAsync(stop).ConfigureAwait(false)).ForEach(_host.Sessions.NoteChanged);
+
+        // Devices hear of a restore when they connect. The backup may also lack their keys.
+        if (await _host.Parts.Restores.RefreshAsync().WaitAsync(stop).ConfigureAwait(false)) _host.Sessions.EndAll();
+    }
 
     private async Task PollAsync(TimeSpan interval, Func<CancellationToken, Task> read, CancellationToken stop)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Scuttlegen.Attachments;
 using Scuttlegen.Hosting;
 
@@ -14,6 +15,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     private readonly ConsumerRunner<TState> _consumers;
     private readonly CancellationTokenSource _stop = new();
     private Task[] _loops = [];
+    private ImmutableList<PeerId> _returning = [];
     private volatile byte[] _version;
 
     // The number of updates that the version stands for.
@@ -137,6 +139,23 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         _projections.ForEach(static projection => projection.Resume());
         _consumers.Retry(patience: TimeSpan.MaxValue);
         await _host.Rooms.NoteResumedAsync(_listed).ConfigureAwait(false);
+    }
+
+    /// <summary>Whether a device may be returning what a backup lacks. One of 0.3.0 does so without being asked.</summary>
+    public bool IsReturning(PeerId key) => _host.Restores.AwaitsDevices || Volatile.Read(ref _returning).Contains(key);
+
+    /// <summary>Fetches all that a device in the room holds, even a reader. Completes when that is durable.</summary>
+    public async Task FetchAllAsync(Source device, CancellationToken cancellationToken)
+    {
+        ImmutableInterlocked.Update(ref _returning, keys => keys.Add(device.Peer));
+        try
+        {
+            await _log.FetchAllAsync(device, cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            ImmutableInterlocked.Update(ref _returning, keys => keys.Remove(device.Peer));
+        }
     }
 
     public void Retry() => _consumers.Retry(patience: _host.Options.StuckAfter);

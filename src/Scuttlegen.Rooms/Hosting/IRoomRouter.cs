@@ -40,6 +40,9 @@ internal interface IRoomRouter<TState>
     /// <summary>Opens a room until its work is done.</summary>
     Task WakeAsync(string room, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="HostedRoom{TState}.FetchAllAsync"/>
+    Task FetchAllAsync(string room, Source device, CancellationToken cancellationToken);
+
     Task RetryAsync(string room, CancellationToken cancellationToken);
 
     Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken);

@@ -20,6 +20,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         {
             if (await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
             var visitor = await use.Room.Transport.AddAsync(connection, key, role == AccessRole.Writer, dropped).ConfigureAwait(false);
+            if (key is { } device) visitor.IsReturning = () => use.Room.IsReturning(device);
             return seat = new Seat(use, visitor, key);
         }
         finally
@@ -45,6 +46,12 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
 
     public async Task WakeAsync(string room, CancellationToken cancellationToken) =>
         (await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false)).Dispose();
+
+    public async Task FetchAllAsync(string room, Source device, CancellationToken cancellationToken)
+    {
+        using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);
+        await use.Room.FetchAllAsync(device, cancellationToken).ConfigureAwait(false);
+    }
 
     public async Task RetryAsync(string room, CancellationToken cancellationToken)
     {

@@ -24,6 +24,9 @@ internal interface IOpenRooms
 [SuppressMessage("Design", "CA1001", Justification = "A source of cancellation without a timer holds nothing to release.")]
 internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState> sessions) : IOpenRooms
 {
+    /// <summary>Ends the message of a full host. Only the message of an exception reaches other instances.</summary>
+    public const string Full = "open rooms are in use. Try again, or raise the host's limit.";
+
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5));
 
     // How much longer an idle room stays open if it has unfinished work.
@@ -204,7 +207,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         _slots.Values.Where(static slot => slot is { Users: 0, Closing: null, Room.MayGiveWay: true })
             .MinBy(static slot => (!slot.IsIdle, slot.WasVisited, slot.UsedAt)) is { } unused ? Close(unused)
         : _slots.Values.Select(static slot => slot.Closing).FirstOrDefault(static closing => closing is not null)
-            ?? throw new IOException($"All {_slots.Count} open rooms are in use. Try again, or raise the host's limit.");
+            ?? throw new IOException($"All {_slots.Count} {Full}");
 
     private void Release(Slot slot)
     {

@@ -73,9 +73,14 @@ internal sealed class RoomTransport : ITransport
 
         public Action Dropped => dropped;
 
+        /// <summary>Whether the device returns what a backup lacks. A reader may hold the only copy.</summary>
+        public Func<bool>? IsReturning { get; set; }
+
+        public bool MayGive => MayWrite || IsReturning?.Invoke() == true;
+
         public void OnFrame(ReadOnlySpan<byte> frame)
         {
-            if (MayWrite || OneWayFilter.Admits(frame, gives: true)) store.OnFrame(frame);
+            if (MayGive || OneWayFilter.Admits(frame, gives: true)) store.OnFrame(frame);
         }
 
         public void OnConnected() => store.OnConnected();
@@ -117,7 +122,7 @@ internal sealed class RoomTransport : ITransport
             var asks = GossipFrame.UseOf(frame.Span) == GossipFrameUse.Asks;
 
             // A device could claim the address of another one, to get its rejected updates.
-            return ForEachAsync(visitor => (asks && !visitor.MayWrite) || (room.ChecksKeys && visitor.Key != peer.Peer)
+            return ForEachAsync(visitor => (asks && !visitor.MayGive) || (room.ChecksKeys && visitor.Key != peer.Peer)
                 ? default
                 : visitor.Link.SendAsync(peer, frame, cancellationToken));
         }

@@ -67,6 +67,9 @@ internal static partial class RoomsLog
     [LoggerMessage(4121, LogLevel.Error, "A request for a file of the room '{Room}' has failed.")]
     public static partial void FileRequestFailed(this ILogger logger, Exception exception, string room);
 
+    [LoggerMessage(4130, LogLevel.Warning, "{Remote} has not returned all of the room '{Room}' yet, and tries again.")]
+    public static partial void RoomNotReturned(this ILogger logger, Exception exception, string room, string remote);
+
     [LoggerMessage(4151, LogLevel.Error, "The projection '{Name}' has failed. It is tried again.")]
     public static partial void TableNotWritten(this ILogger logger, Exception exception, string name);
 }

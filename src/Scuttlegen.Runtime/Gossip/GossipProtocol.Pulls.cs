@@ -38,6 +38,9 @@ internal sealed partial class GossipProtocol
 
     public long PullsStarted { get; private set; }
 
+    /// <summary>Whether the last pull has left out feeds that this peer will take later, such as those over a quota.</summary>
+    public bool HasLeftOutFeeds => _excluded.Any(source => !_intake.IsBlocked(source.Peer));
+
     /// <summary>
     /// How many updates this peer still lacks, as the last answer to a pull has reported. It is reset to 0 if a pull is given up.
     /// </summary>

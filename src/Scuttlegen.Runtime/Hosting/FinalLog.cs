@@ -79,6 +79,45 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
             : cursor.Next < chain.Start.Position ? Time.GetUtcNow() : null;
     });
 
+    /// <summary>Fetches all that a peer holds. Completes when that is durable here.</summary>
+    /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
+    public async Task FetchAllAsync(Source peer, CancellationToken cancellationToken)
+    {
+        var replica = driver.Use(static replica => replica);
+        var gossip = replica.Parts.Gossip;
+        var hasAll = false;
+        var nextPull = TimeSpan.Zero;
+        driver.Use(_ => Watch(true));
+        try
+        {
+            await driver.WatchAsync(_ => HasAllOrPulls() ? this : null, cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            driver.Use(_ => Watch(false));
+        }
+
+        await WaitUntilStoredAsync(cancellationToken).ConfigureAwait(false);
+
+        bool Watch(bool watches)
+        {
+            if (watches) gossip.CaughtUp += NoteCaughtUp;
+            else gossip.CaughtUp -= NoteCaughtUp;
+            return watches;
+        }
+
+        void NoteCaughtUp(Source with) => hasAll |= with == peer && !gossip.HasLeftOutFeeds;
+
+        bool HasAllOrPulls()
+        {
+            if (hasAll || gossip.IsPulling || replica.Context.Now < nextPull) return hasAll;
+            gossip.PlanPull(peer, replica.Context.Now);
+            nextPull = replica.Context.Now + driver.Options.Gossip.HeartbeatInterval;
+            Wake();
+            return false;
+        }
+    }
+
     /// <summary>Stores the leases, and releases the updates before them. Only one call may run at a time.</summary>
     public async Task SaveLeasesAsync()
     {
@@ -116,14 +155,8 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         var written = driver.Use(static replica => replica.Authority?.Confirmer.WrittenPosition);
         var found = await driver.WatchAsync(Read, cancellationToken).ConfigureAwait(false);
 
-        // Without an authority, the state shows updates before they are stored. The running turn may have begun before some of them.
-        for (var turns = HasAuthority ? 0 : 2; turns > 0; turns--)
-        {
-            var turn = driver.TakeTurnAsync();
-            driver.ThrowIfUnusable();
-            await turn.WaitAsync(cancellationToken).ConfigureAwait(false);
-        }
-
+        // Without an authority, the state shows updates before they are stored.
+        if (!HasAuthority) await WaitUntilStoredAsync(cancellationToken).ConfigureAwait(false);
         driver.ThrowIfUnusable();
         return found;
 
@@ -134,5 +167,18 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         bool IsBehind(Replica<TState> replica) =>
             replica is { Order: { } order, Authority.Confirmer: var confirmer, Parts.Timeline.Halt: null }
             && order.Shown.End.Position < written && (confirmer.HasUnread || !order.IsShown);
+    }
+
+    /// <summary>Waits for two turns, because the running one may have begun before some of the updates.</summary>
+    private async Task WaitUntilStoredAsync(CancellationToken cancellationToken)
+    {
+        for (var turns = 2; turns > 0; turns--)
+        {
+            var turn = driver.TakeTurnAsync();
+            driver.ThrowIfUnusable();
+            await turn.WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        driver.ThrowIfUnusable();
     }
 }

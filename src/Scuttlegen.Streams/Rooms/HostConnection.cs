@@ -45,6 +45,9 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     /// <summary>Raised under the lock with a room that is forbidden, or that the host cannot open now.</summary>
     public event Action<string, RoomMessageType>? RoomRefused;
 
+    /// <summary>Raised under the lock with the host's messages about a restore.</summary>
+    public event Action<RoomMessage>? RestoreHeard;
+
     /// <summary>Whether the key was proved on the present connection, and the host has not refused it.</summary>
     public bool IsConnected { get; private set; }
 
@@ -98,6 +101,15 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         }
     }
 
+    /// <summary>Sends a message, unless the connection with this <see cref="Ticket"/> has ended.</summary>
+    public void Send(RoomMessage message, string ticket)
+    {
+        lock (_gate)
+        {
+            if (_ticket == ticket) Send(message);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         lock (_gate) (_isDisposed, IsConnected) = (true, false);
@@ -121,6 +133,9 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                 case RoomMessageType.Opened:
                     seat?.Opened(content.Span);
                     break;
+                case RoomMessageType.Restored or RoomMessageType.Returned:
+                    RestoreHeard?.Invoke(new RoomMessage(type, room));
+                    break;
                 case RoomMessageType.Version when _watched.Contains(room):
                     VersionHeard?.Invoke(room, content.ToArray());
                     break;
@@ -134,8 +149,11 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                     seat?.Retry.Change(RetryForbidden, Timeout.InfiniteTimeSpan);
                     RoomRefused?.Invoke(room, type);
                     break;
+                case RoomMessageType.Unavailable when room.Length == 0:
+                    foreach (var each in _seats.Values) each.Unavailable(Encoding.UTF8.GetString(content.Span));
+                    break;
                 case RoomMessageType.Unavailable:
-                    seat?.Receiver?.OnDisconnected(Encoding.UTF8.GetString(content.Span));
+                    seat?.Unavailable(Encoding.UTF8.GetString(content.Span));
                     seat?.Retry.Change(RetryUnavailable, Timeout.InfiniteTimeSpan);
                     RoomRefused?.Invoke(room, type);
                     break;
@@ -193,6 +211,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         private readonly string _room;
         private readonly TaskCompletionSource<Genesis> _genesis = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private (ConnectionRefusal Refusal, string Reason)? _refused;
+        private long? _unavailableSince;
 
         public Seat(HostConnection connection, string room, Genesis? known)
         {
@@ -201,7 +220,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             Retry = connection._time.CreateTimer(_ => AskAgain(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         }
 
-        /// <summary>The room's genesis. Fails with an <see cref="UnauthorizedAccessException"/> if the host refuses first.</summary>
+        /// <summary>The room's genesis. Fails if the host refuses first, or cannot open the room.</summary>
         public Task<Genesis> Genesis => _genesis.Task;
 
         /// <summary>The room's store, once it has joined.</summary>
@@ -222,6 +241,15 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             _refused = (refusal, reason);
             if (!Genesis.IsCompleted) _genesis.SetException(new UnauthorizedAccessException($"The room '{_room}' is not open. {reason}"));
             Receiver?.OnRefused(refusal, reason);
+        }
+
+        /// <summary>A first opening has no status that could show the reason. So it fails, unless a retry helps.</summary>
+        public void Unavailable(string reason)
+        {
+            _unavailableSince ??= _connection._time.GetTimestamp();
+            if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailableSince.Value) > RetryUnavailable / 2)
+                _genesis.SetException(new TransportUnavailableException(reason));
+            Receiver?.OnDisconnected(reason);
         }
 
         public ValueTask<ITransportLink> JoinAsync(

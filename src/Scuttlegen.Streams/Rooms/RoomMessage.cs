@@ -37,6 +37,15 @@ internal enum RoomMessageType : uint
 
     /// <summary>The host cannot open the room now. The device tries again.</summary>
     Unavailable = 11,
+
+    /// <summary>The host was restored from a backup, and this device has not returned its rooms since.</summary>
+    Restored = 20,
+
+    /// <summary>The device asks the host to fetch all that it holds of an open room. The content is its source, then the genesis.</summary>
+    Return = 21,
+
+    /// <summary>The host has stored all of a room, or cannot take it. Without a room, the device has returned all its rooms.</summary>
+    Returned = 22,
 }
 
 /// <summary>
@@ -57,6 +66,9 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     public const int ChallengeSize = 32;
 
     private const int MaxBytes = 2048, MaxNameLength = 64;
+
+    /// <summary>How long one attempt to return a room may take. The next attempt goes on where it has ended.</summary>
+    public static TimeSpan ReturnTimeout { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The store whose frames are these messages.</summary>
     public static StoreId Store { get; } = StoreId.Create("scuttlegen rooms 1", "");

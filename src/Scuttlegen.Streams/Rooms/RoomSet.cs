@@ -26,6 +26,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     private readonly HostConnection _connection;
     private readonly AttachmentClient _files;
     private readonly BackgroundSync<TStore> _background;
+    private readonly RoomReturn<TStore> _return;
     private readonly ConcurrentDictionary<string, DeviceRoom<TStore>> _rooms = [];
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
@@ -68,6 +69,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         _files = new AttachmentClient(host.Address, accessToken, options.ConfigureWebSocket, time) { GetTicket = () => _connection.Ticket };
         _logger = loggers.CreateLogger("Scuttlegen.Rooms");
         _background = new BackgroundSync<TStore>(_connection, () => _rooms.Values, time, _logger);
+        _return = new RoomReturn<TStore>(_connection, () => _rooms.Values, time, _logger);
     }
 
     /// <summary>Raised on any thread after a room has closed, also after a sync in the background.</summary>
@@ -80,6 +82,9 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     /// <exception cref="UnauthorizedAccessException">
     /// The room is new to this device, and the host refuses: the user is signed out or may not enter, or there is no such room. For a room
     /// that the device knows, the store's sync status says so.
+    /// </exception>
+    /// <exception cref="TransportUnavailableException">
+    /// The room is new to this device, and the host has failed to open it for some seconds. The message says why. Try again later.
     /// </exception>
     /// <exception cref="InvalidOperationException">64 rooms are open already.</exception>
     /// <exception cref="IOException">The storage cannot be opened.</exception>
@@ -194,7 +199,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         }
 
         await _connection.StartAsync().ConfigureAwait(false);
-        _syncing = _background.RunAsync(_stop.Token);
+        _syncing = Task.WhenAll(_background.RunAsync(_stop.Token), _return.RunAsync(_stop.Token));
         return records;
     }
 

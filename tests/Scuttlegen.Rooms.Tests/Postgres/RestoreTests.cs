@@ -45,6 +45,7 @@ public sealed class RestoreTests : IAsyncLifetime
         var next = harbour.Store.DecideAsync(new Found("dust"));
         await _company.HealthSaysAsync("harbour: The authority confirms nothing");
         await Waiting.UntilAsync(async () => (await _company.Host.ReadAsync("harbour", Soon)).Findings.Count == 2);
+        await Waiting.UntilAsync(async () => await _company.Host.ListReturnsAsync(Soon) is [{ User: "ann", HasReturned: true }]);
         Assert.Equal((false, 1), (next.IsCompleted, _company.Log.Count(LogLevel.Warning, "The database was restored")));
         await _company.Host.ResumeAsync(Soon);
         Assert.Null(await next);

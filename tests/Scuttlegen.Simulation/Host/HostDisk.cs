@@ -41,7 +41,7 @@ internal sealed class HostDisk : IDisposable
     {
         var copy = new HostDisk();
         _tables.BackupDatabase(copy._tables);
-        await RoomList.NoteRestoredAsync(copy._tables);
+        await RestoreList.NoteRestoredAsync(copy._tables, hasReportTables: true);
         foreach (var room in _logs.Keys) copy._logs[room] = new(LogOf(room) with { IsCopy = true });
         return copy;
     }

@@ -1,0 +1,43 @@
+namespace Scuttlegen.Rooms;
+
+/// <summary>Takes back the rooms of one connected device after a restore. Its session makes one call at a time.</summary>
+internal sealed class SessionReturn<TState>(HostParts<TState> host, IRoomRouter<TState> router, Session<TState> session, long restore)
+{
+    private readonly SortedSet<string> _refused = new(StringComparer.Ordinal);
+    private readonly List<Task> _fetching = [];
+
+    /// <summary>Begins to fetch a room that the device has entered. The session goes on meanwhile.</summary>
+    public void Begin(RoomMessage request, Genesis genesis, CancellationToken stop)
+    {
+        var content = request.Content.Span;
+        _fetching.RemoveAll(static fetch => fetch.IsCompleted);
+        if (content.Length < Source.Size || !content[Source.Size..].SequenceEqual(genesis.Bytes.Span)) Refuse(request.Room);
+        else if (new Source(content[..Source.Size]) is var source && source.Peer == session.Key && _fetching.Count < RoomMessage.MaxOpen)
+            _fetching.Add(FetchAsync(request.Room, source, stop));
+    }
+
+    /// <summary>Notes a room that the host cannot take, for the operator.</summary>
+    public void Refuse(string room)
+    {
+        if (_refused.Count < RoomMessage.MaxWatched) _refused.Add(room);
+        session.Send(RoomMessageType.Returned, room, default);
+    }
+
+    public Task FinishAsync() => host.Restores.NoteReturnedAsync(session.Key, restore, _refused);
+
+    /// <summary>Never fails. Without an answer, the device asks again.</summary>
+    private async Task FetchAsync(string room, Source source, CancellationToken stop)
+    {
+        using var timeout = new CancellationTokenSource(RoomMessage.ReturnTimeout, host.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
+        try
+        {
+            await router.FetchAllAsync(room, source, either.Token).ConfigureAwait(false);
+            session.Send(RoomMessageType.Returned, room, default);
+        }
+        catch (Exception failure)
+        {
+            if (!stop.IsCancellationRequested) host.Logger.RoomNotReturned(failure, room, session.Remote);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Streams;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// After a restore of the host, keeps each room of this device open until the host has fetched all of it. The host asks on each connection
+/// until that is done, so the device stores nothing about it.
+/// </summary>
+internal sealed class RoomReturn<TStore>
+    where TStore : class, IGossipStore
+{
+    private const int MostRoomsAtOnce = 4;
+
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
+
+    private readonly HostConnection _connection;
+    private readonly Func<IEnumerable<DeviceRoom<TStore>>> _listRooms;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly ConcurrentDictionary<string, TaskCompletionSource<bool>> _answers = [];
+
+    // The ticket of the last connection on which the host has asked.
+    private readonly Channel<string> _asked =
+        Channel.CreateBounded<string>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+
+    public RoomReturn(HostConnection connection, Func<IEnumerable<DeviceRoom<TStore>>> listRooms, TimeProvider time, ILogger logger)
+    {
+        _connection = connection;
+        _listRooms = listRooms;
+        _time = time;
+        _logger = logger;
+        connection.Connected += () =>
+        {
+            foreach (var room in _answers.Keys.Order(StringComparer.Ordinal)) Answer(room, isReturned: false);
+        };
+        connection.RoomRefused += (room, type) =>
+        {
+            if (type == RoomMessageType.Unavailable) Answer(room, isReturned: false);
+        };
+        connection.RestoreHeard += message =>
+        {
+            if (message.Type == RoomMessageType.Returned) Answer(message.Room, isReturned: true);
+            else if (connection.Ticket is { } ticket) _asked.Writer.TryWrite(ticket);
+        };
+    }
+
+    /// <summary>Runs until it is stopped. Never fails.</summary>
+    public async Task RunAsync(CancellationToken stop)
+    {
+        using var stopping = stop.Register(() => _asked.Writer.TryComplete());
+        await foreach (var ticket in _asked.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
+        {
+            var left = new ConcurrentQueue<DeviceRoom<TStore>>(
+                _listRooms().Where(static room => room.Record is not null).OrderBy(static room => room.Name, StringComparer.Ordinal));
+            await Task.WhenAll(Enumerable.Range(0, MostRoomsAtOnce).Select(_ => ReturnAsync(left, ticket, stop))).ConfigureAwait(false);
+            if (left.IsEmpty) _connection.Send(new RoomMessage(RoomMessageType.Returned), ticket);
+        }
+    }
+
+    private void Answer(string room, bool isReturned) => _answers.GetValueOrDefault(room)?.TrySetResult(isReturned);
+
+    private async Task ReturnAsync(ConcurrentQueue<DeviceRoom<TStore>> left, string ticket, CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested && _connection.Ticket == ticket && left.TryDequeue(out var room))
+        {
+            if (await TryReturnAsync(room, ticket, stop).ConfigureAwait(false)) continue;
+            await Task.Delay(RetryAfter, _time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            left.Enqueue(room);
+        }
+    }
+
+    private async Task<bool> TryReturnAsync(DeviceRoom<TStore> room, string ticket, CancellationToken stop)
+    {
+        var answer = _answers[room.Name] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            var lease = await room.LeaseAsync(stop).ConfigureAwait(false);
+            await using var closing = lease.ConfigureAwait(false);
+            byte[] content = [.. new byte[Source.Size], .. room.Record!.Genesis.Bytes.Span];
+            lease.Store.Source.CopyTo(content);
+            _connection.Send(new RoomMessage(RoomMessageType.Return, room.Name, content), ticket);
+            return await answer.Task.WaitAsync(RoomMessage.ReturnTimeout, _time, stop).ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            // Opening a store runs the application's code, which may throw anything.
+            if (!stop.IsCancellationRequested && failure is not TimeoutException) _logger.RoomNotSynced(failure, room.Name);
+            return false;
+        }
+        finally
+        {
+            _answers.TryRemove(room.Name, out _);
+        }
+    }
+}

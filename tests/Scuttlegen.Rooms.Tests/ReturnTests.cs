@@ -1,0 +1,85 @@
+using static Scuttlegen.Rooms.Tests.Company;
+
+namespace Scuttlegen.Rooms.Tests;
+
+/// <summary>Devices return their rooms to a host that was restored from a backup.</summary>
+public sealed class ReturnTests : IAsyncDisposable
+{
+    private readonly Company _company = new();
+
+    public ValueTask DisposeAsync() => _company.DisposeAsync();
+
+    [Theory]
+    [InlineData(AccessRole.Writer, false)]
+    [InlineData(AccessRole.Reader, false)]
+    [InlineData(AccessRole.Reader, true)]
+    public async Task The_operator_sees_when_a_closed_room_is_back(AccessRole role, bool isCut)
+    {
+        _company.Access[("ann", "mill")] = () => new RoomAccess(role, "ann");
+        await _company.StartAsync("mill");
+        await VisitAsync("bob-phone", "mill");
+        Assert.Empty(await _company.Host.ListReturnsAsync(Soon));
+        await BackUpAsync();
+        await Task.WhenAll(Enumerable.Range(0, 100).Select(_ => _company.Host.DispatchAsync("mill", new Found(new('x', 20_000)), Soon)));
+        if (isCut) await _company.Host.CutAsync("mill", new CutOptions { OlderThan = TimeSpan.Zero }, Soon);
+        await _company.Host.CreateAsync("later", Soon);
+        await VisitAsync("ann-laptop", "mill", "later");
+        await RestoreAsync();
+
+        await using var ann = _company.Device("ann-laptop");
+        await ann.FollowAsync(["mill"], Soon);
+        var returns = await WhenReturnedAsync();
+        Assert.Equal(["ann True later", "bob False "], returns.Order(StringComparer.Ordinal));
+        await ann.DisposeAsync();
+        await _company.Host.ResumeAsync(Soon);
+        Assert.Equal(100, (await _company.Host.ReadAsync("mill", Soon)).Findings.Count);
+    }
+
+    [Fact]
+    public async Task A_reader_that_connects_after_the_host_was_resumed_still_returns_its_rooms()
+    {
+        _company.Access[("ann", "mill")] = () => new RoomAccess(AccessRole.Reader, "ann");
+        await _company.StartAsync("mill");
+        await VisitAsync("ann-laptop", "mill");
+        await BackUpAsync();
+        await _company.Host.DispatchAsync("mill", new Found("rust"), Soon);
+        await VisitAsync("ann-laptop", "mill");
+        await RestoreAsync();
+        await _company.Host.ResumeAsync(Soon);
+        await Waiting.UntilAsync(() => !_company.Host.Parts.Restores.AwaitsDevices);
+
+        await using var ann = _company.Device("ann-laptop");
+        await ann.ListAsync(Soon);
+        await WhenReturnedAsync();
+        await Waiting.UntilAsync(async () => (await _company.Host.ReadAsync("mill", Soon)).Findings.Count == 1);
+    }
+
+    private async Task<IEnumerable<string>> WhenReturnedAsync()
+    {
+        await Waiting.UntilAsync(async () => (await _company.Host.ListReturnsAsync(Soon)).Any(static device => device.HasReturned));
+        return (await _company.Host.ListReturnsAsync(Soon))
+            .Select(static device => $"{device.User} {device.HasReturned} {string.Join(' ', device.RefusedRooms)}");
+    }
+
+    private async Task VisitAsync(string name, params string[] rooms)
+    {
+        await using var device = _company.Device(name);
+        foreach (var room in rooms) await (await device.OpenAsync(room, Soon)).Store.Sync.WhenUpToDateAsync(Soon);
+    }
+
+    private async Task BackUpAsync()
+    {
+        await _company.StopAsync();
+        _company.Copy("sites", "backup");
+        await _company.StartAsync();
+    }
+
+    private async Task RestoreAsync()
+    {
+        await _company.StopAsync();
+        Directory.Delete(Path.Combine(_company.Folder, "sites"), recursive: true);
+        _company.Copy("backup", "sites");
+        await File.WriteAllTextAsync(Path.Combine(_company.Folder, "sites", "restored"), "", Soon);
+        await _company.StartAsync();
+    }
+}
