@@ -20,6 +20,10 @@ internal static class Corpora
         new("snapshots", [.. Conversation.All.SelectMany(static conversation => conversation.Snapshots)], ReadSnapshot),
         new("probes of states", [.. Conversation.All.SelectMany(static conversation => conversation.StateProbes)], static bytes => StateProbe.Read(bytes)),
         new("fragments", [new FragmentMessage(7, 1, 2, new byte[20]).ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFragment),
+        new(
+            "deltas",
+            [BinaryDelta.Create(new byte[99], [1, .. new byte[98], 2], 99)!],
+            static bytes => BinaryDelta.Apply(new byte[99], bytes, new byte[100])),
         new("values", Values.Encoded, Values.Read),
         .. CrdtCorpora.All,
         .. OrderCorpora.All,

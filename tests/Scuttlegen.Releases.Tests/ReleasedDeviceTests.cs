@@ -81,6 +81,24 @@ public sealed class ReleasedDeviceTests
         await UntilAsync(async () => (string)await device.GetPhaseAsync(Site.PlainRoom) == nameof(Sync.SyncPhase.LockedOut));
     }
 
+    [Fact]
+    public async Task A_released_device_follows_a_host_with_checkpoints_and_the_host_can_be_rolled_back()
+    {
+        await using var peers = new SitePeers(database: null) { HasCheckpoints = true };
+        foreach (var version in new[] { null, "0.3.0", null })
+        {
+            var host = await peers.StartHostAsync(version);
+            dynamic[] devices = [peers.OpenDevice("0.3.0"), peers.OpenDevice(null, "ben", 3)];
+            foreach (var device in devices) await device.RunAsync("work");
+            string[] expected = [.. (string[])await host.DescribeAsync(), "harbour has a cut: True", "mill has a cut: True"];
+            foreach (var device in devices)
+            {
+                await UntilAsync(async () => !expected.Except((string[])await device.DescribeAsync()).Any());
+                await device.RunAsync("sync");
+            }
+        }
+    }
+
     private static async Task UntilAsync(Func<Task<bool>> condition)
     {
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));

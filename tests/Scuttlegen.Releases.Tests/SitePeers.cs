@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Builder;
 using ReleaseProgram;
 
 namespace Scuttlegen.Releases.Tests;
@@ -21,6 +22,9 @@ internal sealed class SitePeers(string? database) : IAsyncDisposable
     /// <summary>The calls of effects, by all hosts so far.</summary>
     public ConcurrentQueue<(string Call, string Key, bool HasFailed)> Calls { get; } = [];
 
+    /// <summary>Whether hosts of this version make a checkpoint after every few updates.</summary>
+    public bool HasCheckpoints { get; init; }
+
     /// <summary>Stops all that runs, and starts a host.</summary>
     /// <param name="version">Its release.</param>
     /// <param name="failing">A call that always fails on this host.</param>
@@ -29,6 +33,7 @@ internal sealed class SitePeers(string? database) : IAsyncDisposable
         await StopAsync();
         var host = Create<SiteHost>(version, Folder, database);
         host.Handle = (Func<string, string, CancellationToken, Task>)Handle;
+        if (HasCheckpoints && host is SiteHost ours) ours.ConfigureBuilder = UseCheckpoints;
         await host.StartAsync();
         _address = host.Address;
         return host;
@@ -60,6 +65,14 @@ internal sealed class SitePeers(string? database) : IAsyncDisposable
     {
         await StopAsync();
         Directory.Delete(Folder, recursive: true);
+    }
+
+    // The source of the host is frozen, and has no way to set options.
+    private static void UseCheckpoints(WebApplicationBuilder builder)
+    {
+        var settings = builder.Services.Single(static service => service.ServiceType.Name == "RoomSettings`1").ImplementationInstance!;
+        settings.GetType().GetProperty("Options")!.SetValue(settings, new Rooms.RoomHostOptions { Checkpoints = true });
+        settings.GetType().GetProperty("CheckpointBytes")!.SetValue(settings, 500);
     }
 
     private async Task StopAsync()

@@ -59,6 +59,9 @@ internal sealed class Lab(int seed, bool isSigned = false)
 
     public void Heal() => _cut.Clear();
 
+    /// <summary>Lets time pass in which no peer takes a turn.</summary>
+    public void Skip(TimeSpan time) => Now += time;
+
     /// <summary>Runs the network for some seconds. The frames of one step arrive at its end, in random order.</summary>
     public void Run(double seconds)
     {
