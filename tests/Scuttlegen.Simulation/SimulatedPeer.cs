@@ -242,12 +242,14 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         };
         var saver = _states is null ? null : new StateSaver<Board>(replica, _states, Fingerprint.Of(Table), NullLogger.Instance);
         saver?.FewestUpdates = random.Next(1, 12);
-        saver?.ResumeAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult();
+        saver?.KeepsPacked = saver.FewestUpdates % 2 == 0;
         if (Disk.Cut is { } cut) replica.LoadCut(cut);
+        saver?.ResumeAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult();
         foreach (var proof in Disk.Proofs) replica.LoadProof(proof);
-        var batches = saver?.ReadNewBatches(CancellationToken.None)?.ToBlockingEnumerable()
-            ?? (replica.Cut is null ? Disk.Batches : Disk.BatchesAfterCut);
-        foreach (var batch in batches) replica.Load(batch);
+        IEnumerable<StoredBatch> all = replica.Cut is null ? Disk.Batches : Disk.BatchesAfterCut;
+        var later = saver?.ReadNewBatches(CancellationToken.None)
+            ?? saver?.ReadPackedAsync(all.ToAsyncEnumerable, static () => default).AsTask().GetAwaiter().GetResult();
+        foreach (var batch in later?.ToBlockingEnumerable() ?? all) replica.Load(batch);
         replica.Loaded();
         if (_states is { HasState: true })
             _world.See(replica.Parts.Timeline.SavedCount > 0 ? "an opening from a saved state" : "a saved state that does not fit");

@@ -38,6 +38,9 @@ internal interface IUpdateOrder<TState>
 
     /// <summary>Takes all that has changed since the last call. All of this peer's own updates must be in its feed.</summary>
     LogChange<TState> TakeChange();
+
+    /// <summary>Reads the loaded feeds in steps, before the first change. Enumerate the result to its end.</summary>
+    IEnumerable<Wire.WorkStep> Load();
 }
 
 /// <summary>An update that a saved state contains.</summary>

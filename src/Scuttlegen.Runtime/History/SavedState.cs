@@ -100,7 +100,8 @@ internal sealed record SavedState<TState>(
         ReadOnlySpan<byte> bytes,
         ReplayTable<TState> table,
         ChainHash build,
-        [NotNullWhen(true)] out SavedState<TState>? saved)
+        [NotNullWhen(true)] out SavedState<TState>? saved,
+        ulong? loadedCut = null)
     {
         saved = null;
         if (bytes.Length < SHA256.HashSizeInBytes) return false;
@@ -116,6 +117,7 @@ internal sealed record SavedState<TState>(
         var unknown = ImmutableArray.CreateBuilder<(Source, string)>(reader.ReadArrayHeader());
         while (unknown.Count < unknown.Capacity) unknown.Add((reader.ReadSource(), reader.ReadString()));
         var (cut, count) = (reader.ReadHash64(), (int)reader.ReadUInt32());
+        if (cut != (loadedCut ?? cut)) return false;
 
         // The other code may have had no authority. Then the state follows here.
         if (table.HasAuthority && (count == 0 || content[reader.Position] >> 5 != CborMajorType.ByteString)) return false;

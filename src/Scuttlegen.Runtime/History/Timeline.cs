@@ -174,6 +174,7 @@ internal sealed partial class Timeline<TState>
     {
         foreach (var share in _saved is { IsOutdated: true } outdated && Fits(outdated) ? Refold(outdated) : []) yield return share;
         var (saved, folded) = (_saved, TakeFolded());
+        foreach (var _ in Order?.Load() ?? []) yield return 0;
         var change = TakeChange();
         if (Order is null) _log.ChangeLoaded(change.Removed, change.Incoming);
         if (folded is not null) _log.Resume(folded, saved!.State);

@@ -23,10 +23,12 @@ internal sealed class ConfirmationReader(ConfirmationChain chain, RoomEncryption
     public void Skip(Feed feed, ulong sequence) => _next[feed] = feed.FirstBatchAfter(sequence);
 
     /// <summary>Reads the new batches of a feed.</summary>
-    public void Read(Feed feed)
+    /// <returns>Whether more than <paramref name="most"/> were new, so that some are left.</returns>
+    public bool Read(Feed feed, int most = int.MaxValue)
     {
-        for (var i = _next.GetValueOrDefault(feed); i < feed.BatchCount; i++) Read(feed.Source, feed[i]);
-        _next[feed] = feed.BatchCount;
+        var next = _next.GetValueOrDefault(feed);
+        for (; next < feed.BatchCount && most > 0; most--) Read(feed.Source, feed[next++]);
+        return (_next[feed] = Math.Min(next, feed.BatchCount)) < feed.BatchCount;
     }
 
     /// <summary>Reads the new batches that a fork has cut off a feed. A fork must not take confirmations back.</summary>

@@ -208,9 +208,16 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
             Extend();
         }
 
-        while (_mustRebuild) ReadAll();
+        if (_mustRebuild) _ = ReadInSteps().Count();
         Pending.Advance(_own.Feed, NoteReady);
         _hasUnread = false;
+    }
+
+    public IEnumerable<WorkStep> Load()
+    {
+        foreach (var step in ReadInSteps()) yield return step;
+        foreach (var step in Pending.SkipDecided()) yield return step;
+        Read();
     }
 
     public LogChange<TState> TakeChange()
@@ -287,8 +294,16 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         return (chain, decided, pending, reader);
     }
 
+    private IEnumerable<WorkStep> ReadInSteps()
+    {
+        while (_mustRebuild)
+        {
+            foreach (var step in ReadAll()) yield return step;
+        }
+    }
+
     /// <summary>Builds the chain and the pending updates from all feeds.</summary>
-    private void ReadAll()
+    private IEnumerable<WorkStep> ReadAll()
     {
         var covered = _saved?.Covered ?? _start.Covered;
         (Chain, Decided, Pending, _reader) = CreateReaders(covered.End);
@@ -310,7 +325,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
             _timeline.Decoder.Truncate(i, last: 0);
             Pending.Note(feed);
             if (!IsAuthority(feed.Source.Peer)) continue;
-            _reader.Read(feed);
+            while (_reader.Read(feed, BatchSection.BatchesPerStep)) yield return default;
             _reader.ReadEvidence(feed.Source, _feeds.Evidence);
         }
 
@@ -326,7 +341,11 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         // A chain from the start has no rival, because it is the best of all. One from a saved state may have.
         var joined = Chain.Extend(out var mayHaveRival);
         if (mayHaveRival && _saved is not null) Rebuild();
-        else Apply(joined);
+        foreach (var some in _mustRebuild ? [] : joined.Chunk(BatchSection.BatchesPerStep))
+        {
+            Apply([.. some]);
+            yield return default;
+        }
         _lost = _taken is var (former, view) ? Math.Max(Chain.CountLost(former, view.End), _view.CountLost(view)) : 0;
     }
 

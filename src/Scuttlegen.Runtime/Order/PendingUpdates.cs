@@ -68,6 +68,20 @@ internal sealed class PendingUpdates<TState>(
     /// <summary>Notes that a feed is decided up to the end of a batch, so that it is read from there on.</summary>
     public void Skip(Feed feed, ulong sequence) => _cursors[feed] = new Cursor(feed, sequence);
 
+    /// <summary>Reads each feed up to its first undecided update, in steps.</summary>
+    public IEnumerable<WorkStep> SkipDecided()
+    {
+        foreach (var feed in _unfinished.ToArray())
+        {
+            for (var cursor = CursorOf(feed); cursor.Waiting.Count == 0 && cursor.NextBatch < feed.BatchCount;)
+            {
+                cursor.Ready = cursor.Read;
+                ReadBatch(feed, cursor);
+                if (cursor.NextBatch % BatchSection.BatchesPerStep == 0) yield return default;
+            }
+        }
+    }
+
     /// <summary>Reads new batches, and finds the updates that are ready now.</summary>
     /// <param name="own">This peer's feed. Its updates do not wait for others, because the history already shows them.</param>
     /// <param name="becameReady">Gets each such update.</param>

@@ -10,9 +10,14 @@ namespace Scuttlegen;
 /// </summary>
 internal sealed class StateSaver<TState> : Module
 {
-    // When the store is closed, the state is saved only if there are at least this many new updates. Applying fewer updates again takes
-    // almost no time.
-    private const int FewestUpdatesWhenClosing = 1000;
+    // An idle or closing store saves its state only after so many new updates. Applying fewer again takes almost no time.
+    private static readonly int FewestUpdatesAtRest = OperatingSystem.IsBrowser() ? 250 : 1000;
+
+    // An opening decodes the snapshot and the saved state. Applying one update takes as long as decoding so many bytes.
+    private const int BytesPerUpdate = 2048;
+
+    // A tab or a phone is rarely closed in good order. So the state is also saved once the history has rested for so long.
+    private static readonly TimeSpan IdleAfter = TimeSpan.FromSeconds(2);
 
     private readonly Replica<TState> _replica;
     private readonly ISavedStates _storage;
@@ -32,6 +37,9 @@ internal sealed class StateSaver<TState> : Module
     // The state that was read at the opening contains all batches up to this place in the stored log. Null if the place is not known.
     private long? _savedEnd;
 
+    // The number of updates in the last turn, and when a rest that began then is long enough.
+    private (int Count, TimeSpan IdleAt) _rest;
+
     /// <summary>Adds the module to a replica that has not loaded anything yet.</summary>
     /// <param name="replica">The peer.</param>
     /// <param name="storage">Keeps the saved state.</param>
@@ -47,10 +55,21 @@ internal sealed class StateSaver<TState> : Module
     }
 
     /// <summary>
-    /// While the store runs, the state is saved only if there are at least this many new updates. If the process ends without closing the
+    /// While the store is busy, the state is saved only after this many new updates. If the process ends without closing the
     /// store, the next opening applies the updates since the last save again.
     /// </summary>
-    public int FewestUpdates { get; set; } = 64 * 1024;
+    public int FewestUpdates { get; set; } = OperatingSystem.IsBrowser() ? 4 * 1024 : 64 * 1024;
+
+    /// <summary>Whether <see cref="ReadPackedAsync"/> may save time at the cost of memory.</summary>
+    public bool KeepsPacked { get; set; } = OperatingSystem.IsBrowser();
+
+    public override TimeSpan Deadline =>
+        _replica.Context.Now < _rest.IdleAt && IsWorthSaving && Unsaved < FewestUpdates ? _rest.IdleAt : TimeSpan.MaxValue;
+
+    private int Unsaved => Timeline.Count - (_hasFailed ? 0 : Timeline.SavedCount);
+
+    private bool IsWorthSaving =>
+        Unsaved >= FewestUpdatesAtRest && Timeline.Count >= (Timeline.Cut?.Record.Length ?? 0) / BytesPerUpdate;
 
     private Timeline<TState> Timeline => _replica.Parts.Timeline;
 
@@ -63,14 +82,14 @@ internal sealed class StateSaver<TState> : Module
         return BuildHash.Of(replica.Table) is { } build ? new StateSaver<TState>(replica, states, build, logger) : null;
     }
 
-    /// <summary>Lets the history begin with the saved state, if there is one. Call this before loading the log.</summary>
+    /// <summary>Lets the history begin with the saved state, if there is one. Call this before loading the batches.</summary>
     public async ValueTask ResumeAsync(CancellationToken cancellationToken)
     {
         try
         {
             var stored = await _storage.ReadStateAsync(cancellationToken).ConfigureAwait(false);
             var bytes = _replica.Context.Encryption.DecryptSaved(stored);
-            if (!SavedState<TState>.TryRead(bytes.Span, _replica.Table, _build, out var saved)) return;
+            if (!SavedState<TState>.TryRead(bytes.Span, _replica.Table, _build, out var saved, _replica.Cut?.Hash.Prefix)) return;
             if (_replica.Order?.MayResume(saved) == false) return;
             Timeline.Resume(saved);
             if (_lookup is not null) _savedEnd = await _lookup.FindEndAsync(stored, cancellationToken).ConfigureAwait(false);
@@ -94,12 +113,31 @@ internal sealed class StateSaver<TState> : Module
             ? _lookup.ReadAfterAsync(end, cancellationToken)
             : null;
 
+    /// <summary>Does the same as <see cref="ReadNewBatches"/> for a storage that can only read all batches.</summary>
+    public async ValueTask<IAsyncEnumerable<StoredBatch>?> ReadPackedAsync(Func<IAsyncEnumerable<StoredBatch>> read, Func<ValueTask> pause)
+    {
+        if (!KeepsPacked || Timeline.Saved is not { IsOutdated: false } saved) return null;
+
+        var packed = new PackedLog(saved.Feeds);
+        var later = new List<StoredBatch>();
+        await foreach (var batch in read().ConfigureAwait(false))
+        {
+            if (!packed.TryAdd(batch)) later.Add(batch);
+            await pause().ConfigureAwait(false);
+        }
+
+        var isResumed = packed.IsComplete
+            && _replica.Parts.Intake.TryResume(saved.Feeds, saved.UnknownKinds, new StoredBatches(packed.Read));
+        return isResumed ? later.ToAsyncEnumerable() : null;
+    }
+
     /// <summary>Begins to save the state if enough updates are new. A store that closes does not wait for the end of a pause.</summary>
     public override void TurnStored(TimeSpan now)
     {
         var isClosing = _replica.Context.IsClosing;
-        var unsaved = Timeline.Count - (_hasFailed ? 0 : Timeline.SavedCount);
-        if (_isOff || unsaved < (isClosing ? FewestUpdatesWhenClosing : FewestUpdates)) return;
+        if (_rest.Count != Timeline.Count) _rest = (Timeline.Count, now + IdleAfter);
+        var isDue = Unsaved >= FewestUpdates || (IsWorthSaving && (isClosing || now >= _rest.IdleAt));
+        if (_isOff || !isDue) return;
         if (!(isClosing ? !_lane.IsRunning : _lane.MayStart()) || !_replica.MaySave || Timeline.Save() is not { } state) return;
 
         // If the feeds hold every stored batch, note where the stored log ends, so that the next opening can skip the batches up to there.

@@ -78,7 +78,6 @@ public sealed class OpenStore<TState>
             var hosting = StoreHosting<TState>.Of(options);
             var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
             var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryAddTo(replica, storage, logger);
-            if (saver is not null) await saver.ResumeAsync(cancellationToken).ConfigureAwait(false);
             await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
             var restores = new RestoreDetector(storage, signer, logger);
             var reason = await restores.FindReasonForNewSourceAsync(self, replica.LastOwnSequence, cancellationToken).ConfigureAwait(false);
@@ -254,6 +253,7 @@ public sealed class OpenStore<TState>
             }
 
             await LoadCutAsync(replica, storage as ICutStorage, options, logger, cancellationToken).ConfigureAwait(false);
+            if (saver is not null) await saver.ResumeAsync(cancellationToken).ConfigureAwait(false);
             foreach (var proof in await storage.ReadProofsAsync(cancellationToken).ConfigureAwait(false)) replica.LoadProof(proof);
             await LoadBatchesAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
         }
@@ -324,11 +324,14 @@ public sealed class OpenStore<TState>
     {
         // Skip the batches that the saved state contains, if possible, or else those that the cut covers. If the room key of the snapshot
         // is missing, replica.Cut is null, so the covered batches are loaded too.
-        var batches = saver?.ReadNewBatches(cancellationToken)
-            ?? (replica.Cut is not null && storage is ICutStorage cuts
-                ? cuts.ReadAfterCutAsync(cancellationToken)
-                : storage.ReadAsync(cancellationToken));
+        IAsyncEnumerable<StoredBatch> ReadAll() => replica.Cut is not null && storage is ICutStorage cuts
+            ? cuts.ReadAfterCutAsync(cancellationToken)
+            : storage.ReadAsync(cancellationToken);
+
         var pauses = new BrowserPauses(options.TimeProvider);
+        var batches = saver?.ReadNewBatches(cancellationToken)
+            ?? (saver is null ? null : await saver.ReadPackedAsync(ReadAll, pauses.PauseIfDueAsync).ConfigureAwait(false))
+            ?? ReadAll();
         await foreach (var batch in batches.ConfigureAwait(false))
         {
             replica.Load(batch);

@@ -44,6 +44,11 @@ public sealed class SyncStatus
     /// <exception cref="IOException">Old pending updates had to be read from the storage, and that has failed.</exception>
     public ImmutableArray<Update> Pending => _pending.Updates;
 
+    /// <summary>
+    /// How much of a snapshot has arrived, from 0 to 1 in steps of a hundredth; <see langword="null"/> unless one is on its way.
+    /// </summary>
+    public double? Progress { get; internal init; }
+
     /// <summary>The number of updates in <see cref="Pending"/>.</summary>
     public int PendingCount => _pending.Count;
 
@@ -69,5 +74,6 @@ public sealed class SyncStatus
     internal bool IsLike(SyncStatus? other) => other is not null
         && (Phase, Detail, HasSynced, _pending) == (other.Phase, other.Detail, other.HasSynced, other._pending)
         && (Cause, PendingFiles, FileRefusal) == (other.Cause, other.PendingFiles, other.FileRefusal)
+        && Progress == other.Progress
         && Rejected == other.Rejected;
 }

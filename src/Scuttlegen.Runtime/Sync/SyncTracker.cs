@@ -192,6 +192,7 @@ internal sealed class SyncTracker<TState> : Module
                 _ => SyncCause.None,
             },
             PendingFiles = files,
+            Progress = phase == SyncPhase.CatchingUp && _replica.Snapshots.Download is { } fetch ? Math.Round(fetch.Progress, 2) : null,
             FileRefusal = refusal,
         };
         return _status = status.IsLike(_status) && status.LastContact == _status!.LastContact ? _status : status;

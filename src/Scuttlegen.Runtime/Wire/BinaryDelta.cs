@@ -16,7 +16,7 @@ internal static class BinaryDelta
     /// <returns>The delta; <see langword="null"/> if it would be longer than <paramref name="maxBytes"/>.</returns>
     public static byte[]? Create(ReadOnlySpan<byte> old, ReadOnlySpan<byte> target, int maxBytes)
     {
-        var blocks = new int[BitOperations.RoundUpToPowerOf2((uint)(old.Length / Block) + 1)];
+        var blocks = new int[BitOperations.RoundUpToPowerOf2((uint)(old.Length / Block * 2) + 1)];
         for (var offset = 0; offset + Block <= old.Length; offset += Block) blocks[SlotOf(old[offset..], blocks.Length)] = offset;
 
         using var buffer = new GrowingBuffer();

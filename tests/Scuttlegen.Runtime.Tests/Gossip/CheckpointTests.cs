@@ -151,7 +151,7 @@ public sealed class CheckpointTests
                 target.InsertRange(at, Draw(_random.Next(40)));
             }
 
-            var delta = BinaryDelta.Create(old, [.. target], maxBytes: 100 + (150 * (round % 10)));
+            var delta = BinaryDelta.Create(old, [.. target], maxBytes: 300 + (100 * (round % 10)));
             var result = new byte[target.Count];
             Assert.NotNull(delta);
             BinaryDelta.Apply(old, delta, result);
