@@ -18,8 +18,8 @@ internal sealed record Client(Action<double> Type, Func<int> CountKeys, Action<A
 
     public static Task<Client> ConnectAsync(string kind, string server, string room) => kind switch
     {
-        "relay" => ConnectToRelayAsync($"{server}/{room}"),
-        "host" => ConnectToHostAsync($"{server}/rooms", room),
+        "relay" or "floor" => ConnectToRelayAsync($"{server}/{room}"),
+        "host" or "checkpoints" => ConnectToHostAsync($"{server}/rooms", room),
         _ => ConnectToPeerAsync($"{server}/{room}"),
     };
 
@@ -66,8 +66,9 @@ internal sealed record Client(Action<double> Type, Func<int> CountKeys, Action<A
 
         async Task ReadAsync()
         {
-            while (await socket.ReceiveAsync(received.AsMemory(), default) is { Count: > 0 })
+            while (await socket.ReceiveAsync(received.AsMemory(), default) is { Count: > 0 and var count })
             {
+                if (count != RelayedBytes) continue;
                 observers?.Invoke(BitConverter.ToInt64(received));
                 Interlocked.Increment(ref keys);
             }

@@ -39,6 +39,7 @@ internal sealed class Contender : IDisposable
     /// <summary>Lets the clients type, and returns what a key has cost the server.</summary>
     public async Task<KeyCost> TypeAsync(Load load, int seconds)
     {
+        var allocated = await ReadAllocatedAsync();
         var (keys, before) = (seconds * 1000 / load.Interval, ReadThreads());
         var delays = (await AskAsync($"type {load.Typists} {load.Interval} {keys}")).Split(' ');
         var used = ReadThreads().Select(thread => thread.Value.Since(before.GetValueOrDefault(thread.Key))).ToLookup(use => use.Compiles);
@@ -47,6 +48,7 @@ internal sealed class Contender : IDisposable
             used[false].Sum(static use => use.Nanoseconds) / all / 1000,
             used[true].Sum(static use => use.Nanoseconds) / all / 1000,
             used[false].Sum(static use => use.Switches) / all,
+            (await ReadAllocatedAsync() - allocated) / all / 1000,
             double.Parse(delays[0], CultureInfo.InvariantCulture),
             double.Parse(delays[1], CultureInfo.InvariantCulture));
     }
@@ -86,6 +88,13 @@ internal sealed class Contender : IDisposable
         return threads;
     }
 
+    private async Task<long?> ReadAllocatedAsync()
+    {
+        if (Kind == "hocuspocus") return null;
+        await _server.StandardInput.WriteLineAsync();
+        return long.Parse(await ReadAsync(_server), CultureInfo.InvariantCulture);
+    }
+
     private async Task<string> AskAsync(string command)
     {
         await _typists.StandardInput.WriteLineAsync(command);
@@ -108,4 +117,5 @@ internal sealed record Load(int Rooms, int Peers, int Typists, int Interval);
 /// The server's microseconds and context switches for a key, and the milliseconds until another peer sees it. <c>Compiling</c> has the
 /// microseconds of the thread on which .NET optimizes code in the first minutes of a process. They are not part of the others.
 /// </summary>
-internal sealed record KeyCost(double Microseconds, double Compiling, double Switches, double MedianDelay, double SlowDelay);
+internal sealed record KeyCost(
+    double Microseconds, double Compiling, double Switches, double? Kilobytes, double MedianDelay, double SlowDelay);

@@ -10,7 +10,7 @@ internal static class FanoutFigures
 {
     private const int Seconds = 4, MostSecondsToSettle = 12;
 
-    private static readonly string[] Kinds = ["hocuspocus", "relay", "memory", "sqlite", "host"];
+    private static readonly string[] Kinds = ["hocuspocus", "relay", "floor", "memory", "sqlite", "host", "checkpoints"];
 
     // The clients share the machine with the server, and each checks each signature. So larger rooms have fewer typists. The rooms of a
     // load stay open, so the load with many rooms comes last.
@@ -39,18 +39,19 @@ internal static class FanoutFigures
         try
         {
             foreach (var contender in contenders) await MeasureAsync(contender, WarmUp, seconds: 6);
-            Console.WriteLine("| rooms | peers | keys/s | server | µs a key | compiling | context switches | seen after, ms | 95 % |");
-            Console.WriteLine("| ---: | ---: | ---: | --- | ---: | ---: | ---: | ---: | ---: |");
+            Console.WriteLine("| rooms | peers | keys/s | server | µs a key | compiling | context switches | KB | seen after, ms | 95 % |");
+            Console.WriteLine("| ---: | ---: | ---: | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
             foreach (var load in loads)
             {
                 // Each device that enters a host's room is an update for all others. With 1,000, the clients take minutes to check these.
-                foreach (var contender in contenders.Where(contender => chosen is not [] || (contender.Kind, load.Peers) != ("host", 1000)))
+                foreach (var contender in contenders.Where(contender =>
+                    chosen is not [] || (contender.Kind, load.Peers) is not ("host" or "checkpoints", 1000)))
                 {
                     var cost = await MeasureAsync(contender, load, Seconds);
                     Console.WriteLine(string.Create(
                         CultureInfo.InvariantCulture,
                         $"| {load.Rooms} | {load.Peers:N0} | {load.Rooms * load.Typists * 1000 / load.Interval} | {contender.Kind} "
-                        + $"| {cost.Microseconds:N0} | {cost.Compiling:N0} | {cost.Switches:N1} "
+                        + $"| {cost.Microseconds:N0} | {cost.Compiling:N0} | {cost.Switches:N1} | {cost.Kilobytes:N1} "
                         + $"| {cost.MedianDelay:N1} | {cost.SlowDelay:N1} |"));
                 }
             }
