@@ -24,6 +24,7 @@ internal static class Corpora
             "deltas",
             [BinaryDelta.Create(new byte[99], [1, .. new byte[98], 2], 99)!],
             static bytes => BinaryDelta.Apply(new byte[99], bytes, new byte[100])),
+        new("pages", [new Sync.PageMessage(Lab.SourceOf(1), 1, [FirstBatch]).ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFrame),
         new("values", Values.Encoded, Values.Read),
         .. CrdtCorpora.All,
         .. OrderCorpora.All,
@@ -31,6 +32,9 @@ internal static class Corpora
 
     // What is encrypted is read with its key, by a peer.
     private static IEnumerable<Lab.Disk> Disks => Conversation.All.Where(static conversation => !conversation.IsEncrypted).SelectMany(static conversation => conversation.Disks);
+
+    private static Batch FirstBatch =>
+        Disks.SelectMany(static disk => disk.Batches).Select(static batch => Batch.Read(batch.Header.Span, batch.Body.Span)).First();
 
     /// <summary>A frame, as the protocol reads it.</summary>
     private static void ReadFrame(byte[] bytes)
@@ -52,6 +56,8 @@ internal static class Corpora
             case MessageType.Proof: ProofMessage.Read(ref reader); break;
             case MessageType.Cut: CutMessage.Read(ref reader); break;
             case MessageType.ChunkRequest: ChunkRequest.Read(ref reader); break;
+            case MessageType.PageRequest: Sync.PageRequest.Read(ref reader); break;
+            case MessageType.Page: Sync.PageMessage.Read(ref reader); break;
             case MessageType.Chunks: ChunksMessage.Read(ref reader); break;
             case MessageType.Compare: CompareMessage.Read(ref reader); break;
             case MessageType.Differences: DifferencesMessage.Read(ref reader); break;

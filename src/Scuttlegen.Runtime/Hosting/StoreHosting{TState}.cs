@@ -40,8 +40,9 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
     /// <summary>Checks the loaded log. A new effect begins at the present position, which is stored before more is confirmed.</summary>
     public async Task BeginAsync(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger)
     {
-        if (driver.Use(static replica => replica) is { Order: { } order, Authority: { } authority })
+        if (driver.Use(static replica => replica) is { Order: { } order, Authority: { } authority } replica)
         {
+            if (ReadHistory is { } read) replica.Context.Modules.Add(new PageServer(replica.Context, replica.Parts.Feeds, read, logger));
             var end = order.Chain.End;
             if (KnownUpdates == long.MaxValue) authority.Pause.Restored("it was restored");
             else if ((long)end.Position < KnownUpdates)

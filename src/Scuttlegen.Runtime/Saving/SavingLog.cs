@@ -22,6 +22,9 @@ internal static partial class SavingLog
     [LoggerMessage(1191, LogLevel.Warning, "The stored snapshot cannot be read, so the store fetches it again: {Reason}")]
     public static partial void SnapshotNotRead(this ILogger logger, string reason);
 
+    [LoggerMessage(1192, LogLevel.Warning, "A device has asked for earlier updates, which cannot be read: {Reason}")]
+    public static partial void PageNotRead(this ILogger logger, string reason);
+
     [LoggerMessage(1150, LogLevel.Warning, "The confirmed state was not stored, so the next build may go unchecked: {Reason}")]
     public static partial void ConfirmedStateNotKept(this ILogger logger, string reason);
 

@@ -73,4 +73,15 @@ public abstract class StoreSync
     /// <exception cref="StoreFaultedException">The store stopped.</exception>
     /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
     public abstract Task ResumeAsync(CancellationToken cancellationToken = default);
+
+    /// <summary>
+    /// Reads the updates that the authority has decided, the newest first. Those before the last checkpoint come from the host, a page at a
+    /// time, and are not stored here. The list ends early where the host has erased or lost updates, or where a room key is missing.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the enumeration.</param>
+    /// <exception cref="InvalidOperationException">The store has no authority.</exception>
+    /// <exception cref="TransportUnavailableException">The next update is compacted, and no host with checkpoints answers.</exception>
+    /// <exception cref="StoreFaultedException">The store stopped.</exception>
+    /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
+    public abstract IAsyncEnumerable<DecidedUpdate> ReadHistoryAsync(CancellationToken cancellationToken = default);
 }

@@ -119,6 +119,13 @@ internal sealed class StoreSync<TState> : StoreSync
         }
     }
 
+    public override async IAsyncEnumerable<DecidedUpdate> ReadHistoryAsync(
+        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancellationToken = default)
+    {
+        var trail = _driver.Use(replica => new AuditTrail<TState>(_driver, replica));
+        await foreach (var decided in trail.ReadAsync(cancellationToken).ConfigureAwait(false)) yield return decided;
+    }
+
     public override Task ResumeAsync(CancellationToken cancellationToken = default) => _driver.ResumeAsync(cancellationToken).AsTask();
 
     /// <returns><see langword="false"/>, so that a wait goes on.</returns>

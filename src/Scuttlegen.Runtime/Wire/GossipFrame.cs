@@ -17,7 +17,7 @@ public static class GossipFrame
             reader.SkipValues(2);
             return reader.ReadUInt32() switch
             {
-                MessageType.Pull or MessageType.ChunkRequest or MessageType.Compare => GossipFrameUse.Asks,
+                MessageType.Pull or MessageType.ChunkRequest or MessageType.Compare or MessageType.PageRequest => GossipFrameUse.Asks,
                 MessageType.Greeting or MessageType.Presence => GossipFrameUse.Greets,
                 _ => GossipFrameUse.Tells,
             };

@@ -55,4 +55,10 @@ internal static class MessageType
 
     /// <summary>A piece of a frame that is too long for a medium (<see cref="FragmentMessage"/>). Peers of 0.1.0 ignore it.</summary>
     public const uint Fragment = 38;
+
+    /// <summary>Asks a host for confirmations from before its checkpoint.</summary>
+    public const uint PageRequest = 50;
+
+    /// <summary>Carries such confirmations.</summary>
+    public const uint Page = 52;
 }

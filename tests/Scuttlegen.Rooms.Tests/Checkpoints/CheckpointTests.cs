@@ -56,6 +56,38 @@ public sealed class CheckpointTests(PostgreSqlServer server) : IAsyncDisposable
         Assert.Empty(_company.Log.Warnings);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_reader_pages_through_the_history_before_the_checkpoint_until_it_is_erased(bool inPostgres)
+    {
+        if (inPostgres) _company.Database = await server.CreateDatabaseAsync();
+        Encrypt();
+        _company.Access[("rita", Room)] = static () => new RoomAccess(AccessRole.Reader, "rita");
+        await _company.StartAsync(Room);
+        var began = DateTimeOffset.UtcNow.AddSeconds(-1);
+        await using var ann = await VisitAsync("ann-laptop");
+        await ann.Store.DecideAsync(new Found("rust"));
+        await ann.Store.DecideAsync(new Closed());
+        await FillAsync(kilobytes: 150);
+        await ann.Store.DecideAsync(new Found("leak"));
+
+        await using var rita = await OpenAsync("rita-phone");
+        var history = await rita.Store.Sync.ReadHistoryAsync(Soon).ToListAsync(Soon);
+        var ofAnn = history.Where(decided => rita.Store.State.Access.PersonOf(decided.Update.Source.Peer).Name == "ann");
+        Assert.Equal([new Found("leak"), UnappliedReason.Guard, new Found("rust")], ofAnn.Select(Describe));
+        Assert.Equal(152, history.SelectMany(static decided => decided.Update.GetParts()).Count(static part => part.Action is Found));
+        Assert.All(history, decided => Assert.InRange(decided.DecidedAt, began, DateTimeOffset.UtcNow));
+
+        await _company.Host.CutAsync(Room, new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Soon);
+        await FollowsCheckpointAsync(rita.Store);
+        Assert.Empty(await rita.Store.Sync.ReadHistoryAsync(Soon).ToListAsync(Soon));
+        await _company.StopAsync();
+        await Assert.ThrowsAsync<TransportUnavailableException>(async () => await rita.Store.Sync.ReadHistoryAsync(Soon).CountAsync(Soon));
+
+        static object? Describe(DecidedUpdate decided) => decided.Rejection?.Reason ?? decided.Update.Action;
+    }
+
     [Fact]
     public async Task Rejected_text_reaches_neither_a_present_member_nor_a_later_one()
     {
@@ -225,7 +257,7 @@ public sealed class CheckpointTests(PostgreSqlServer server) : IAsyncDisposable
         await Waiting.UntilAsync(() => HostStore.History.InitialState.Findings.Count(static found => found.By == "") == _findings);
 
         static string TextOf(int number) =>
-            string.Concat(Enumerable.Range(8 * number, 8).Select(static i => Convert.ToHexString(SHA512.HashData(BitConverter.GetBytes(i)))));
+            Convert.ToHexString([.. Enumerable.Range(8 * number, 8).SelectMany(static i => SHA512.HashData(BitConverter.GetBytes(i)))]);
     }
 
     private Task FollowsCheckpointAsync(SiteStore store) =>

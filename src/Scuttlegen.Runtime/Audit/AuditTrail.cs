@@ -1,0 +1,99 @@
+using System.Runtime.CompilerServices;
+using Scuttlegen.Runtime;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Sync;
+
+/// <summary>
+/// One walk back along the chain of confirmations: through this peer's feeds, then through the host's pages. Each confirmation names the
+/// hash of the one before it, so pages need no signatures.
+/// </summary>
+internal sealed class AuditTrail<TState>
+{
+    private const int BatchesAtOnce = 256;
+
+    private readonly StoreDriver<TState> _driver;
+    private readonly RoomEncryption _encryption;
+    private readonly PageClient _pages;
+    private readonly ChainEnd _end;
+
+    // For each feed of the authority: the last sequence that was not read, and about its logical time.
+    private readonly Dictionary<Source, (ulong Sequence, ulong Time)> _unread = [];
+    private readonly Dictionary<UInt128, Confirmation> _read = [];
+
+    /// <summary>Needs the store's lock.</summary>
+    public AuditTrail(StoreDriver<TState> driver, Replica<TState> replica)
+    {
+        var order = replica.Order ?? throw new InvalidOperationException("The store has no authority. Read its History instead.");
+        _driver = driver;
+        _encryption = replica.Context.Encryption.ForAnotherThread();
+        _end = order.Shown.End;
+        if (!replica.Context.Modules.OfType<PageClient>().Any()) replica.Context.Modules.Add(new PageClient(replica.Context));
+        _pages = replica.Context.Modules.OfType<PageClient>().Single();
+
+        var feeds = replica.Parts.Feeds;
+        foreach (var feed in Enumerable.Range(0, feeds.Count).Select(i => feeds[i]).Where(feed => order.IsAuthority(feed.Source.Peer)))
+        {
+            if (feed.LastSequence > 0) _unread[feed.Source] = (feed.LastSequence, feed.LastTime);
+            Note(feed.Source, feeds.Evidence.Of(feed.Source).Select(static cutOff => cutOff.Batch));
+        }
+    }
+
+    public async IAsyncEnumerable<DecidedUpdate> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var decoder = UpdateDecoder<TState>.Quiet(_driver.Table, _encryption);
+        for (var (hash, position) = (_end.Hash, _end.Position); position > 0;)
+        {
+            while (!_read.ContainsKey(hash) && _unread.Count > 0) await ReadPageAsync(cancellationToken).ConfigureAwait(false);
+            if (!_read.Remove(hash, out var confirmation)) yield break;
+
+            foreach (var decision in Enumerable.Reverse(confirmation.ReadDecisions()))
+            {
+                var entry = decision.ToEntry(decoder, source: 0);
+                var (kind, action) = entry.Kind == LogEntry.NoKind ? default : (_driver.Table.NameOf(entry.Kind), entry.Action);
+                var update = new Update(decision.Stamp, decision.Sequence, ToDate(decision.WallClock), kind, action);
+                yield return new DecidedUpdate(update, ToDate(confirmation.WallClock), decision.Cause);
+            }
+            (hash, position) = (confirmation.Previous, confirmation.Position);
+        }
+    }
+
+    private static DateTimeOffset ToDate(long wallClock) => DateTimeOffset.FromUnixTimeMilliseconds(wallClock);
+
+    private static List<Batch>? ReadHeld(Replica<TState> replica, Source source, ulong last)
+    {
+        var feed = replica.Parts.Feeds.GetOrAdd(source);
+        var end = feed.FirstBatchAfter(last);
+        return end == 0 ? null : [.. Enumerable.Range(1, Math.Min(end, BatchesAtOnce)).Select(back => feed[end - back])];
+    }
+
+    private async Task ReadPageAsync(CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        _driver.ThrowIfUnusable();
+        var (source, (last, _)) = _unread.MaxBy(static feed => feed.Value.Time);
+        var batches = _driver.Use(replica => ReadHeld(replica, source, last))
+            ?? await FetchAsync(source, last, cancellationToken).ConfigureAwait(false);
+        Note(source, batches);
+        _unread.Remove(source);
+        if (batches is [.., { Header: { FirstSequence: > 1 } oldest }] && oldest.FirstSequence <= last)
+            _unread[source] = (oldest.FirstSequence - 1, oldest.BaseTime);
+    }
+
+    private async Task<List<Batch>> FetchAsync(Source source, ulong last, CancellationToken cancellationToken)
+    {
+        var fetch = _driver.Use(_ => _pages.Begin(source, last));
+        _ = _driver.TakeTurnAsync();
+        await _driver.WatchAsync(_ => fetch.HasEnded ? fetch : null, cancellationToken).ConfigureAwait(false);
+        return fetch.Batches ?? throw new TransportUnavailableException(
+            "The earlier updates are only on the host. It does not answer, or its option Checkpoints is off.");
+    }
+
+    private void Note(Source source, IEnumerable<Batch> batches)
+    {
+        var found = new ConfirmationChain(start: default);
+        var reader = new ConfirmationReader(found, _encryption);
+        foreach (var batch in batches) reader.Read(source, batch);
+        foreach (var confirmation in found.Loose) _read[confirmation.End.Hash] = confirmation;
+    }
+}
