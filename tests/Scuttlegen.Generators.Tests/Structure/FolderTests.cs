@@ -60,6 +60,11 @@ public sealed class FolderTests
             "Modules", "Order", "Ports", "Replica", "Wire",
         ],
         ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
+        ["Audit"] =
+        [
+            "Driver", "Encryption", "Events", "Feeds", "History", "Ids", "Jobs", "Modules", "Options", "Order", "Ports", "Replica",
+            "Saving", "Wire",
+        ],
         ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire"],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
