@@ -9,7 +9,7 @@ internal static class NamedFiles
     public static HashSet<Attachment> InState<TState>(ReplayTable<TState> table, TState state)
     {
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer);
+        var writer = new CborWriter(buffer) { IsState = true };
         var found = new HashSet<Attachment>();
         table.WriteState(state, ref writer);
         Attachment.FindAll(writer.Written, found);

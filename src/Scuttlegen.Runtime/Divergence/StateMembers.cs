@@ -12,7 +12,7 @@ internal static class StateMembers
         // Compare the hashes first, so that equal states are never in memory as bytes at the same time.
         if (StateHash.Of(table, one) == StateHash.Of(table, other)) return null;
         using GrowingBuffer oneBuffer = new(), otherBuffer = new();
-        CborWriter oneWriter = new(oneBuffer), otherWriter = new(otherBuffer);
+        CborWriter oneWriter = new(oneBuffer) { IsState = true }, otherWriter = new(otherBuffer) { IsState = true };
         table.WriteState(one, ref oneWriter);
         table.WriteState(other, ref otherWriter);
 

@@ -69,6 +69,7 @@ internal static class EventLog
         // The confirmed order.
         [typeof(ConfirmationsLost)] = (1081, LogLevel.Error),
         [typeof(AuthorityPaused)] = (1082, LogLevel.Error),
+        [typeof(PoisonUpdateRejected)] = (1083, LogLevel.Error),
     };
 
     /// <summary>The names of all events.</summary>

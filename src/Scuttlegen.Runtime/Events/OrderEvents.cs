@@ -21,3 +21,16 @@ public sealed record AuthorityPaused(string Reason) : StoreEvent
     /// <inheritdoc/>
     public override string Message => $"The authority confirms nothing. {Reason}";
 }
+
+/// <summary>
+/// This peer is the authority, and has rejected an update that ran out of memory or stack, or that killed the process twice. The store goes
+/// on. Bound the work of the reducer, or add a guard.
+/// </summary>
+/// <param name="Stamp">The stamp of the update. Its source names the author.</param>
+/// <param name="Kind">The kind of the update.</param>
+/// <param name="Detail">What the update has caused.</param>
+public sealed record PoisonUpdateRejected(Stamp Stamp, string? Kind, string Detail) : StoreEvent
+{
+    /// <inheritdoc/>
+    public override string Message => $"Update {Stamp:S} ({Kind}) of peer {Stamp.Source.Peer} was rejected: {Detail}";
+}

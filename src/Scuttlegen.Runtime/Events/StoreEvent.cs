@@ -331,8 +331,15 @@ public sealed record CommutationBroken(Stamp Stamp, string Kind, string Reducers
 /// <param name="Reason">The exception that the reducer threw, or the reason why the store was opened without replay.</param>
 public sealed record HistoryHalted(Exception Reason) : StoreEvent
 {
+    /// <summary>The update whose reducer or guard ran out of memory or stack, if one did. Its source names the author.</summary>
+    public Stamp? Stamp { get; init; }
+
+    /// <summary>The kind of that update.</summary>
+    public string? Kind { get; init; }
+
     /// <inheritdoc/>
-    public override string Message => Explain(Reason);
+    public override string Message =>
+        Explain(Reason) + (Stamp is { } stamp ? $" It halted at update {stamp:S} ({Kind}) of peer {stamp.Source.Peer}." : "");
 
     internal static string Explain(Exception reason) =>
         $"The history is halted, so the state no longer follows the log: {reason.Message} Updates are still stored and relayed. "

@@ -15,7 +15,8 @@ public sealed record StoreHealth
     public StoreFaultedException? Fault { get; init; }
 
     /// <summary>
-    /// Why the state no longer follows the log; <see langword="null"/> if it does. Only opening the store again can end this.
+    /// Why the state no longer follows the log; <see langword="null"/> if it does. Opening the store again can end this. With an
+    /// authority, a later snapshot can too.
     /// </summary>
     public HistoryHalted? Halt { get; init; }
 
@@ -50,6 +51,15 @@ public sealed record StoreHealth
     /// <summary>Why the authority is paused; <see langword="null"/> if this peer confirms, or is no authority.</summary>
     public AuthorityPaused? AuthorityPause { get; init; }
 
+    /// <summary>The last update that has exhausted or killed this authority; <see langword="null"/> if none since the opening.</summary>
+    public PoisonUpdateRejected? PoisonUpdate { get; init; }
+
+    /// <summary>
+    /// Why the last attempt to make a snapshot of the state has failed; <see langword="null"/> if it has not. Until one succeeds, the log
+    /// grows, and nothing can be erased.
+    /// </summary>
+    public string? CutFailure { get; init; }
+
     /// <summary>Why no other peer can be reached; <see langword="null"/> if the transport is connected, or if there is none.</summary>
     public TransportDisconnected? Disconnection { get; init; }
 
@@ -64,7 +74,7 @@ public sealed record StoreHealth
     /// <summary>Returns the health after an event.</summary>
     internal StoreHealth After(StoreEvent happened) => happened switch
     {
-        HistoryHalted halt => this with { Halt = halt },
+        PoisonUpdateRejected poison => this with { PoisonUpdate = poison },
         DivergenceDetected divergence => this with { Divergence = divergence },
         DivergenceTraced traced => this with { DivergenceCause = traced },
         TransportDisconnected disconnection => this with { Disconnection = disconnection },

@@ -48,7 +48,7 @@ internal static class GroupReplay
             state = current;
             return true;
         }
-        catch (Exception exception) when (!Exhaustion.IsCauseOf(exception))
+        catch (Exception exception) when (context.MaySkip(in entry, exception))
         {
             return threw?.Invoke(PartOf(in entry, group, i), exception) ?? true;
         }

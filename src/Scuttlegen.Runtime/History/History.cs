@@ -321,7 +321,7 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
 
     private ReplayContext NewContext() => Confirmed is null
         ? new(_store, _sources) { CutTime = Cut?.Record.Time ?? 0 }
-        : new(_store, _sources) { ConfirmedCount = ConfirmedCount, Places = Confirmed.Places };
+        : new(_store, _sources) { ConfirmedCount = ConfirmedCount, Places = Confirmed.Places, Predicts = true };
 
     private TState StateAfter(int count, LogView log, Checkpoint<TState>[] checkpoints)
     {

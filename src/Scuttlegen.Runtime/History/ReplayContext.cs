@@ -107,6 +107,20 @@ public sealed class ReplayContext
     /// <summary>The index in the history of the update that is being folded. Only places before it count.</summary>
     internal int Position { get; set; } = int.MaxValue;
 
+    /// <summary>Whether the updates after the confirmed ones are predictions, on which peers need not agree.</summary>
+    internal bool Predicts { get; set; }
+
+    /// <summary>The last update that ran out of memory or stack, and could not be skipped.</summary>
+    internal LogEntry? Exhausted { get; set; }
+
+    /// <summary>Whether a replay may skip an update that has thrown. If not, it becomes <see cref="Exhausted"/>.</summary>
+    internal bool MaySkip(in LogEntry entry, Exception thrown)
+    {
+        if (!Exhaustion.IsCauseOf(thrown) || (Predicts && (!IsConfirmed || entry.Sequence == 0))) return true;
+        Exhausted = entry;
+        return false;
+    }
+
     /// <summary>Finds the places that an update left when it was rejected, if that was before the update that is being folded.</summary>
     internal ImmutableArray<EditPlaces> FindPlaces(Source source, ulong sequence) => Places?.Find(source, sequence, Position) ?? [];
 

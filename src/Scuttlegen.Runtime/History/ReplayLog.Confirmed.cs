@@ -27,6 +27,13 @@ internal sealed partial class ReplayLog<TState>
 
     private ConfirmedLog<TState> NewConfirmed(ConfirmedStart<TState> start) => new(start, _order, new Dependencies(_table.Facts));
 
+    /// <summary>Whether a change brings another snapshot. It may cover the update that has exhausted this peer.</summary>
+    private bool MayRecover(ConfirmedChange<TState> change) =>
+        Exhaustion.IsCauseOf(Halt)
+        && change.Start is { } start
+        && start.Cut != Cut
+        && !change.Entries.Exists(static entry => entry.Cause?.Reason == UnappliedReason.Halted);
+
     /// <summary>Extends the confirmed part, exchanges the pending updates, and folds these into the new confirmed state.</summary>
     private IEnumerable<int> Confirm(ConfirmedChange<TState> confirmed, LogChange<TState> change)
     {
@@ -41,6 +48,7 @@ internal sealed partial class ReplayLog<TState>
 
         _log.Remove(entry => entry.Sequence == 0 || change.Removed!(entry));
         Load(change.Incoming);
+        if (MayRecover(confirmed)) Halt = null;
         if (confirmed.Start is { } start) (Confirmed, Cut) = (NewConfirmed(start), start.Cut);
         Confirmed = Confirmed!.Append(confirmed, local, firstPending: _log.Count > 0 ? _log.First.Time : ulong.MaxValue);
         Load([.. local]);

@@ -37,6 +37,8 @@ internal sealed partial class ReplayLog<TState>
     {
         if (_running is null) return false;
         _pace.Updates = updates;
+        _context.Predicts = Confirmed is not null;
+        _context.Exhausted = null;
         try
         {
             if (_running.MoveNext()) return true;
@@ -46,6 +48,8 @@ internal sealed partial class ReplayLog<TState>
             // Halt, and go on showing the state from before the change. Drop the checkpoints after the first changed update, which are no
             // longer valid. Keep the earlier ones: they are still needed to compute earlier states.
             Halt = exception;
+            HaltedAt = _context.Exhausted;
+            _context.Position = int.MaxValue;
             _state = _before!;
             _checkpoints.Truncate(_firstChanged);
         }

@@ -121,6 +121,9 @@ internal sealed partial class ReplayLog<TState>
     /// </summary>
     public Exception? Halt { get; private set; }
 
+    /// <summary>The update whose reducer or guard has just caused <see cref="Halt"/>, if one has.</summary>
+    public LogEntry? HaltedAt { get; private set; }
+
     /// <summary>How often the state went back to an earlier position, because an update was merged or removed there.</summary>
     public long Rewinds { get; private set; }
 
@@ -176,6 +179,7 @@ internal sealed partial class ReplayLog<TState>
     /// <exception cref="InsufficientExecutionStackException">A reducer recursed too deep; nothing changed.</exception>
     public void Append(in LogEntry entry)
     {
+        _context.Predicts = false;
         if (Halt is null) Fold(new ReadOnlySpan<LogEntry>(in entry));
         _log.Append(in entry);
         if (Halt is null && _log.Count >= _checkpoints.NextPosition(_log.Count)) _checkpoints.Add(_log.Count, _state, _log.Count);
@@ -251,6 +255,7 @@ internal sealed partial class ReplayLog<TState>
         catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
         {
             HaltBecause(exception);
+            HaltedAt = _context.Exhausted;
         }
 
         (_context.Places, _context.ConfirmedCount) = before;
@@ -374,7 +379,7 @@ internal sealed partial class ReplayLog<TState>
                 if (slices == KindFacts.AllSlices) table.Replay(entries[..end], ref position, ref state, context);
                 else table.ReplaySlices(entries[..end], ref position, ref state, context, slices);
             }
-            catch (Exception exception) when (!Exhaustion.IsCauseOf(exception))
+            catch (Exception exception) when (context.MaySkip(in entries[position], exception))
             {
                 if (threw?.Invoke(in entries[position], exception) == false) return false;
                 position++;

@@ -26,6 +26,9 @@ internal sealed class Rewrite<TState>(
 
     public ReplayLog<TState> Log => log;
 
+    /// <summary>Why the history was halted when it was copied, if it was. The change may end that.</summary>
+    public Exception? FormerHalt { get; } = log.Halt;
+
     public OwnRefusals Refusals => refusals;
 
     public HeldReports Reports => reports;

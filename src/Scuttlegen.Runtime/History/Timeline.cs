@@ -26,7 +26,6 @@ internal sealed partial class Timeline<TState>
     private readonly HashSet<(int Source, ulong Time)> _thrown = [];
     private ReplayLog<TState> _log;
     private OwnRefusals _refusals;
-    private bool _isHaltReported;
 
     /// <param name="table">The store's reducers.</param>
     /// <param name="store">Identifies the store and its room.</param>
@@ -91,6 +90,9 @@ internal sealed partial class Timeline<TState>
 
     /// <inheritdoc cref="ReplayLog{TState}.Halt"/>
     public Exception? Halt => _log.Halt;
+
+    /// <summary>The event that has reported <see cref="Halt"/>.</summary>
+    public HistoryHalted? ReportedHalt { get; private set; }
 
     /// <summary>
     /// The change that is being made on a copy, if any. Call <see cref="Rewrite{TState}.Advance"/> on any thread until it returns
@@ -234,7 +236,7 @@ internal sealed partial class Timeline<TState>
         }
 
         // If the present history or the copy is halted, the result is halted too, and goes on showing the present state.
-        if (_log.Halt is { } reason) rewrite.Log.HaltBecause(reason);
+        if (_log.Halt is { } reason && reason != rewrite.FormerHalt) rewrite.Log.HaltBecause(reason);
         if (rewrite.Log.Halt is not null) rewrite.Log.SetStateWhileHalted(_log.State);
         (_log, _refusals, Rewriting) = (rewrite.Log, rewrite.Refusals, null);
         rewrite.Reports.Release();
@@ -263,9 +265,12 @@ internal sealed partial class Timeline<TState>
     private void NoteChange()
     {
         Changes++;
-        if (_log.Halt is not { } reason || _isHaltReported) return;
-        _isHaltReported = true;
-        _output.Raise(new HistoryHalted(reason));
+        if (_log.Halt is null) ReportedHalt = null;
+        if (_log.Halt is not { } reason || reason == ReportedHalt?.Reason) return;
+        ReportedHalt = _log.HaltedAt is { } entry
+            ? new HistoryHalted(reason) { Stamp = new Stamp(entry.Time, _sources[entry.Source]), Kind = _table.NameOf(entry.Kind) }
+            : new HistoryHalted(reason);
+        _output.Raise(ReportedHalt);
     }
 
     /// <summary>

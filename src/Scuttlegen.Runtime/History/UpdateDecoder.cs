@@ -326,8 +326,14 @@ internal sealed class UpdateDecoder<TState>
         }
         catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
         {
-            _halt(exception);
+            if (isAccepted || !_table.HasAuthority) _halt(exception);
             cause = _causes.Of(UnappliedReason.Halted, kindName, thrown: exception);
+        }
+
+        if (cause?.Reason == UnappliedReason.Halted && !isAccepted && _table.HasAuthority)
+        {
+            var entry = new LogEntry(action: null, kind, stamp.Time, sequence, wallClock, sourceIndex);
+            (action, cause) = RetryPending(kindName, payload.ToArray(), stamp, entry);
         }
 
         if (_prefixes is not null && !isAccepted)
@@ -340,6 +346,25 @@ internal sealed class UpdateDecoder<TState>
         else if (_versions is not null && action is ActionGroup group) action = GroupCodec.Join(_table, group.Parts, _versions, version);
         else if (_versions is not null) kind = _versions.IndexOf(kind, version);
         return new LogEntry(cause ?? action, kind, stamp.Time, sequence, wallClock, sourceIndex);
+    }
+
+    /// <summary>
+    /// Decodes and verifies a pending update again, after memory or stack ran out. If the machine is to blame, the update counts as
+    /// unreadable, so that it waits.
+    /// </summary>
+    private (object? Action, UnappliedCause? Cause) RetryPending(string kindName, byte[] payload, Stamp stamp, LogEntry entry)
+    {
+        object? action = null;
+        UnappliedCause? cause = null;
+        if (Exhaustion.Retry(Decode) is not var (failure, isToBlame)) return (action, cause);
+        return (null, isToBlame ? UnappliedCause.Exhausts(kindName, failure) : _causes.Of(UnappliedReason.Halted, kindName, null, failure));
+
+        void Decode()
+        {
+            action = DecodeOrReport(kindName, entry.Kind, payload, stamp, out cause);
+            if (action is null) return;
+            cause = VerifyOrReport(new LogEntry(action, entry.Kind, entry.Time, entry.Sequence, entry.WallClock, entry.Source), stamp);
+        }
     }
 
     /// <summary>

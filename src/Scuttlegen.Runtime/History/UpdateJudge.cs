@@ -39,7 +39,7 @@ internal sealed class UpdateJudge<TState>
             if (_table.FindRefusingGuard(in entry, state, _context) is { } guard)
                 return new UnappliedCause(UnappliedReason.Guard, _table.NameOf(entry.Kind), guard);
         }
-        catch (Exception exception) when (!Exhaustion.IsCauseOf(exception))
+        catch (Exception exception) when (_context.MaySkip(in entry, exception))
         {
             return ToCause(in entry, exception);
         }

@@ -15,6 +15,9 @@ internal record StoreHosting
     /// <summary>Says why the devices of an open room are stalled. It is called under the store's lock, in each turn.</summary>
     public Func<SyncCause> FindCause { get; init; } = static () => SyncCause.None;
 
+    /// <summary>Whether the store was not closed last time; <see langword="null"/> if it has to keep a mark of its own for that.</summary>
+    public bool? WasInterrupted { get; init; }
+
     /// <summary>
     /// How many updates the store had decided when it was last open; <see cref="long.MaxValue"/> after a restore. The authority pauses if
     /// its log has fewer.

@@ -23,6 +23,9 @@ internal sealed class AuthorityPause<TState>(
     /// <summary>The event that has reported the present pause; <see langword="null"/> if there is none.</summary>
     public AuthorityPaused? Reported { get; private set; }
 
+    /// <summary>Why the last round has failed. That is reported as a pause, but does not keep the next round from trying.</summary>
+    public string? Failure { get; set; }
+
     /// <summary>Whether the next round has to write a confirmation, even an empty one, to end the doubts.</summary>
     public bool IsResuming { get; private set; }
 
@@ -65,12 +68,12 @@ internal sealed class AuthorityPause<TState>(
     }
 
     /// <summary>Notes that a confirmation was written.</summary>
-    public void Confirmed() => (IsResuming, _doubt, Reported) = (false, null, null);
+    public void Confirmed() => (IsResuming, _doubt, Failure, Reported) = (false, null, null, null);
 
     /// <summary>Raises an event if a pause has begun, or has another reason now.</summary>
     public void Report()
     {
-        var reason = FindReason();
+        var reason = FindReason() ?? Failure;
         if (reason == Reported?.Reason) return;
         Reported = reason is null ? null : new AuthorityPaused(reason);
         if (Reported is not null) context.Raise(Reported);

@@ -95,6 +95,8 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
 
     public OwnVerdicts OwnVerdicts { get; } = new();
 
+    public Predictions Predictions => field ??= new Predictions(_feeds, _own);
+
     /// <summary>The cut with which the log begins, and what it keeps of the order.</summary>
     public OrderStart<TState> Start => _start;
 
@@ -226,7 +228,8 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         var keepTheirIds = Pending.KeepTheirIds;
         var (confirmed, incoming) = (_confirmed, _incoming);
         (_confirmed, _incoming) = (null, []);
-        if (confirmed is null && (keepTheirIds || incoming.Count == 0)) return new LogChange<TState>(Removed: null, incoming);
+        if (confirmed is null && (keepTheirIds || incoming.Count == 0))
+            return new LogChange<TState>(Removed: null, Predictions.Filter(incoming));
 
         // Exchange all pending updates. Those that are dispatched from now on stay.
         var pending = keepTheirIds
@@ -235,7 +238,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         var (own, end) = (_own.Feed.Index, _own.Feed.LastSequence);
         var (view, lost, showVerdicts) = (_view, _lost, OwnVerdicts.Take());
         (_taken, _lost) = ((Chain, view), 0);
-        List<LogEntry> entries = [.. pending.Select(static update => update.Entry)];
+        var entries = Predictions.Filter([.. pending.Select(static update => update.Entry)]);
         return new LogChange<TState>(entry => entry.Source != own || entry.Sequence <= end, entries)
         {
             Confirmed = confirmed ?? new ConfirmedChange<TState>(Start: null),

@@ -26,15 +26,23 @@ internal sealed class Confirmer<TState>(
 {
     private const int MostUpdatesInTurn = 64, MostUpdatesInRound = 4096, MostBytesInRound = 1024 * 1024;
 
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
+
     private readonly JobLane _lane = context.Jobs.AddLane();
 
     // The result of the last round, and the cut with which the log began then. It saves waiting until the history shows that round.
     private (Tip<TState> Tip, SignedCut? Cut)? _last;
     private Round<TState>? _finished;
+    private TimeSpan? _retryAt;
 
     // The least term: the time of opening or resuming. The term itself is chosen when the first round begins.
     private ulong _since;
     private ulong? _term;
+
+    /// <summary>Set after an unclean exit.</summary>
+    public IProbation? Probation { get; set; }
+
+    public RoundJudge<TState> Judge => judge;
 
     /// <summary>Whether a confirmation was written that the order has not read yet.</summary>
     public bool HasUnread { get; private set; }
@@ -45,7 +53,8 @@ internal sealed class Confirmer<TState>(
     /// <summary>Whether the confirmed state names another root owner. This peer then has to cut the whole log.</summary>
     public bool MustHandOver => order.Authority == own.Feed.Source.Peer && FindTip() is { } tip && judge.IsHandedOver(tip.State);
 
-    public override TimeSpan Deadline => HasUnread || _finished is not null || FindWork() is not null ? context.Now : TimeSpan.MaxValue;
+    public override TimeSpan Deadline =>
+        HasUnread || _finished is not null || FindWork() is not null ? context.Now : _retryAt ?? TimeSpan.MaxValue;
 
     public override bool IsConverging => HasUnread || _finished is not null || _lane.IsRunning || FindWork() is not null;
 
@@ -59,6 +68,8 @@ internal sealed class Confirmer<TState>(
         if (own.IsStoringConfirmation) return false;
         var round = _finished;
         (HasUnread, _finished) = (false, null);
+        if (context.Now >= _retryAt) _retryAt = null;
+        if (order.Pending.Ready.Count == 0) pause.Failure = null;
         pause.Report();
 
         // The chain may have changed while a job decided. Its updates are still pending then.
@@ -66,6 +77,7 @@ internal sealed class Confirmer<TState>(
         if (round is null) return false;
         foreach (var payload in round.Payloads) own.WriteConfirmation(payload, wallClock());
         (_last, HasUnread) = ((round.Tip, order.Start.Cut), true);
+        foreach (var happened in round.Events) context.Raise(happened);
         pause.Confirmed();
         return true;
     }
@@ -79,9 +91,20 @@ internal sealed class Confirmer<TState>(
         var updates = PendingOrder.Arrange(order.Pending, feeds, order.Decided)
             .TakeWhile((update, index) => index < MostUpdatesInRound && (bytes += update.Payload?.Length ?? 0) < MostBytesInRound)
             .ToList();
+        if (Probation is { IsOn: true } probation && updates is [var first, ..])
+        {
+            if (probation.CrashesOf(first.Key) < IProbation.CrashesToReject)
+            {
+                _lane.Start(DecideSingly(probation, tip, term, updates));
+                return null;
+            }
+
+            updates = [first with { IsFatal = true }];
+        }
+
         if (updates.Count > MostUpdatesInTurn)
         {
-            _lane.Start(new Job<Round<TState>>(_ => new(judge.Decide(tip, term, updates)), round => _finished = round, Halt));
+            _lane.Start(new Job<Round<TState>>(_ => new(judge.Decide(tip, term, updates)), round => _finished = round, Postpone));
             return null;
         }
 
@@ -91,15 +114,36 @@ internal sealed class Confirmer<TState>(
         }
         catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
         {
-            Halt(exception);
+            Postpone(exception);
             return null;
+        }
+    }
+
+    /// <summary>A round on probation. An update during which the process has died gets a round of its own.</summary>
+    private Job<Round<TState>> DecideSingly(IProbation probation, Tip<TState> tip, ulong term, List<PendingUpdate> updates)
+    {
+        var unsuspected = updates.Take(MostUpdatesInTurn).TakeWhile(update => probation.CrashesOf(update.Key) == 0).Count();
+        var round = new Round<TState>(tip.End.Hash, Payloads: [], tip, Events: []);
+        return new Job<Round<TState>>(DecideAsync, decided => _finished = decided, Postpone) { WritesToStorage = true };
+
+        async ValueTask<Round<TState>> DecideAsync(IJobContext job)
+        {
+            await probation.JudgeAsync(updates[..Math.Max(unsuspected, 1)], Decide, job.CancellationToken).ConfigureAwait(false);
+            return round;
+        }
+
+        bool Decide(PendingUpdate update)
+        {
+            var next = judge.Decide(round.Tip, term, [update]);
+            round = new Round<TState>(round.From, [.. round.Payloads, .. next.Payloads], next.Tip, [.. round.Events, .. next.Events]);
+            return !judge.IsHandedOver(next.Tip.State);
         }
     }
 
     /// <summary>The tip from which a round can begin now; <see langword="null"/> if none can.</summary>
     private Tip<TState>? FindWork() =>
         (order.Pending.Ready.Count > 0 || pause.IsResuming) && !_lane.IsRunning && !context.IsClosing && !pause.HoldsBack
-        && FindTip() is { } tip && !judge.IsHandedOver(tip.State)
+        && _retryAt is null && FindTip() is { } tip && !judge.IsHandedOver(tip.State)
             ? tip
             : null;
 
@@ -108,10 +152,13 @@ internal sealed class Confirmer<TState>(
         : order.IsShown ? new Tip<TState>(order.Chain.End, timeline.Confirmed!.State, timeline.Confirmed.Places)
         : null;
 
-    /// <summary>Running out of memory or stack says nothing about an update, so it must not reject one.</summary>
-    private void Halt(Exception failure)
+    /// <summary>A lack of memory or a failed note says nothing about an update, so it must not reject one.</summary>
+    private void Postpone(Exception failure)
     {
-        if (!Exhaustion.IsCauseOf(failure)) System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(failure);
-        timeline.HaltBecause(failure);
+        if (!Exhaustion.IsCauseOf(failure) && failure is not IOException)
+            System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(failure);
+        _retryAt = context.Now + RetryAfter;
+        pause.Failure = $"{failure.Message} It keeps trying.";
+        pause.Report();
     }
 }

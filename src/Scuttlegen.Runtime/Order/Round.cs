@@ -12,7 +12,8 @@ internal sealed record Tip<TState>(ChainEnd End, TState State, RejectedPlaces Pl
 /// <param name="From">The hash of the confirmation that they follow.</param>
 /// <param name="Payloads">The confirmations to write.</param>
 /// <param name="Tip">The end of the chain after them.</param>
-internal sealed record Round<TState>(UInt128 From, List<byte[]> Payloads, Tip<TState> Tip);
+/// <param name="Events">The events to raise when they are written.</param>
+internal sealed record Round<TState>(UInt128 From, List<byte[]> Payloads, Tip<TState> Tip, StoreEvent[] Events);
 
 /// <summary>Runs the guards and reducers of pending updates on the confirmed state, and so accepts or rejects each.</summary>
 /// <param name="table">The store's guards and reducers.</param>
@@ -24,10 +25,14 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
 {
     private const string CannotHandOver = "only a cut can pass the right to confirm to a new owner, and this store's log cannot be cut.";
 
+    /// <summary>Replaces the measurement of free memory, for tests.</summary>
+    public Func<bool>? HasMemory { get; set; }
+
     /// <summary>Whether a state names another root owner, so that this peer has to stop confirming.</summary>
     public bool IsHandedOver(TState state) => self is not null && table.OwnerIn(state) is { } owner && owner != self;
 
     /// <summary>Decides updates in the given order. Stops after one that makes another peer the root owner.</summary>
+    /// <exception cref="InsufficientMemoryException">The machine is short of memory.</exception>
     public Round<TState> Decide(Tip<TState> from, ulong term, List<PendingUpdate> updates)
     {
         var (end, state, places) = from;
@@ -38,7 +43,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         foreach (var update in updates)
         {
             var (entry, before) = (update.Entry, state);
-            var cause = FindUnfit(update, latestVersion) ?? judge.Fold(in entry, ref state);
+            var cause = FindUnfit(update, latestVersion) ?? Fold(judge, update, ref state);
             if (cause is null && !canHandOver && IsHandedOver(state)) (cause, state) = (Rejects(update, CannotHandOver), before);
             var stamp = new Stamp(entry.Time, sources[entry.Source]);
             var decision = new Decision(update.Key, stamp, entry.Sequence, entry.WallClock, update.Header.Version);
@@ -51,12 +56,47 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         }
 
         var payloads = ConfirmationWriter.Write(ref end, term, CollectionsMarshal.AsSpan(decisions));
-        return new Round<TState>(from.End.Hash, payloads, new Tip<TState>(end, state, places));
+        var events = decisions.Where(static decision => decision.Cause?.IsPoison == true)
+            .Select(static decision => new PoisonUpdateRejected(decision.Stamp, decision.Cause!.Kind, decision.Cause.Detail!));
+        return new Round<TState>(from.End.Hash, payloads, new Tip<TState>(end, state, places), [.. events]);
+    }
+
+    private UnappliedCause? Fold(UpdateJudge<TState> judge, PendingUpdate update, ref TState state)
+    {
+        var before = state;
+        try
+        {
+            return judge.Fold(update.Entry, ref state);
+        }
+        catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
+        {
+            // A catch block still runs on top of the frames that threw, so try again after it.
+        }
+
+        (var cause, state) = FoldAgain(judge, update, before);
+        return cause;
+    }
+
+    private (UnappliedCause? Cause, TState State) FoldAgain(UpdateJudge<TState> judge, PendingUpdate update, TState before)
+    {
+        (UnappliedCause?, TState) result = default;
+        if (Exhaustion.Retry(Attempt, HasMemory) is not var (failure, isToBlame)) return result;
+        if (isToBlame) return (UnappliedCause.Exhausts(update.Kind, failure), before);
+        var stamp = new Stamp(update.Entry.Time, sources[update.Entry.Source]);
+        throw new InsufficientMemoryException(
+            $"The machine has too little free memory to judge update {stamp:S} ({update.Kind}) of peer {stamp.Source.Peer}.", failure);
+
+        void Attempt()
+        {
+            var state = before;
+            result = (judge.Fold(update.Entry, ref state), state);
+        }
     }
 
     /// <summary>Says why an update cannot be accepted in any state. Only a forged payload is too large for a confirmation.</summary>
     private static UnappliedCause? FindUnfit(PendingUpdate update, int latestVersion) =>
-        update.Header.Version > latestVersion
+        update.IsFatal ? UnappliedCause.Kills(update.Kind)
+        : update.Header.Version > latestVersion
             ? Rejects(update, $"it does not know version {update.Header.Version} of the application, which wrote it.")
         : update.Payload?.Length > WireLimits.MaxPayloadBytes ? Rejects(update, $"it has more than {WireLimits.MaxPayloadBytes} bytes.")
         : null;

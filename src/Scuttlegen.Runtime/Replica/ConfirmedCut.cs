@@ -49,7 +49,7 @@ internal sealed class ConfirmedCut(
         ForgetKnown(rejections, feeds, forgetUntil);
         var (end, terms, time) = (before.End, before.Terms, 0UL);
         var last = KeepFrom ?? ulong.MaxValue;
-        foreach (var confirmation in ReadChain(feeds, encryption).TakeWhile(next => next.WallClock < date && next.End.Position <= last))
+        foreach (var confirmation in TakeOld(ReadChain(feeds, encryption), date, now).TakeWhile(next => next.End.Position <= last))
         {
             (end, terms) = (confirmation.End, terms.After(end, confirmation));
             foreach (var (index, decision) in confirmation.ReadDecisions().Index())
@@ -63,6 +63,16 @@ internal sealed class ConfirmedCut(
         var extents = feeds.ToDictionary(static feed => feed.Source, feed => new Extent(decided, end, authority, encryption).Of(feed));
         var covered = CoverFeeds(store, feeds, decided, extents, now, forgetUntil);
         return (covered, new CoveredOrder(end, terms, [.. rejections]), covered.Select(static part => part.Time).Append(time).Max());
+    }
+
+    /// <summary>
+    /// The confirmations before the first one that is too young. A date in the future is wrong, so such a confirmation is as old as the
+    /// next one.
+    /// </summary>
+    private static IEnumerable<Confirmation> TakeOld(List<Confirmation> chain, long date, long now)
+    {
+        var candidates = chain.TakeWhile(next => next.WallClock < date || next.WallClock > now).ToList();
+        return candidates.Take(candidates.FindLastIndex(next => next.WallClock < date) + 1);
     }
 
     /// <summary>

@@ -37,6 +37,9 @@ internal sealed class CutMaker<TState>(
     /// <summary>Says why this peer, the authority, is paused. A cut would make the state in doubt permanent on all peers.</summary>
     public required Func<string?> FindPause { get; init; }
 
+    /// <inheritdoc cref="StoreHealth.CutFailure"/>
+    public string? Failure { get; private set; }
+
     private CutChain? Current => cuts.Current?.Chain;
 
     private bool HasCheckpoints => context.Options.Hosting?.Checkpoints is not null;
@@ -62,7 +65,7 @@ internal sealed class CutMaker<TState>(
         CutOptions options, long now, ulong written, Func<bool>? areVerdictsShown = null, CancellationToken cancellationToken = default)
     {
         if (Draft() is not { } draft || parts.Own.Outbox.DurableCount < written || areVerdictsShown?.Invoke() == false) return null;
-        var attempt = new CutAttempt();
+        var attempt = new CutAttempt(failure => Failure = failure?.Message);
         context.Jobs.Add(Write(draft, options, now, Finish(attempt, cuts.Current, options, now, cancellationToken), attempt.End));
         return attempt;
     }
@@ -263,7 +266,8 @@ internal sealed class CutMaker<TState>(
 }
 
 /// <summary>An attempt to cut the log (<see cref="CutMaker{TState}.TryBegin"/>). Guarded by the store's lock.</summary>
-internal sealed class CutAttempt
+/// <param name="ended">Gets the failure, or <see langword="null"/>.</param>
+internal sealed class CutAttempt(Action<Exception?> ended)
 {
     private Exception? _failure;
 
@@ -278,7 +282,11 @@ internal sealed class CutAttempt
     /// <summary>Whether the log was cut while the snapshot was written. The snapshot does not continue that cut, so begin again.</summary>
     public bool IsOvertaken { get; set; }
 
-    public void End(Exception? failure = null) => (HasEnded, _failure) = (true, failure);
+    public void End(Exception? failure = null)
+    {
+        (HasEnded, _failure) = (true, failure);
+        ended(failure);
+    }
 
     public void ThrowIfFailed()
     {

@@ -196,6 +196,8 @@ internal sealed partial class Replica<TState>
     /// <summary>Returns the health with the problems filled in that keep this peer from following the others.</summary>
     public StoreHealth AddTo(StoreHealth health) => health with
     {
+        Halt = _timeline.ReportedHalt,
+        CutFailure = CutMaker.Failure,
         MissingCut = MissingCut,
         UnreadableCut = Cuts.Unreadable?.Event,
         UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.UpgradeNeeded ?? Order?.Shown.Unreadable

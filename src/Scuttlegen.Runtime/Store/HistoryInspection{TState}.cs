@@ -114,7 +114,7 @@ internal sealed class HistoryInspection<TState>(History<TState> history) : Histo
     private EncodedValue EncodeState(TState state)
     {
         using var buffer = new GrowingBuffer { Objects = [] };
-        var writer = new CborWriter(buffer);
+        var writer = new CborWriter(buffer) { IsState = true };
         _table.WriteState(state, ref writer);
         return ToValue(writer.Written, buffer) with { LocalSlices = _table.GetLocalSlices(state) };
     }

@@ -78,6 +78,7 @@ public sealed class OpenStore<TState>
             var hosting = StoreHosting<TState>.Of(options);
             var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
             var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryAddTo(replica, storage, logger);
+            await Probation.AddToAsync(replica, storage, logger, cancellationToken).ConfigureAwait(false);
             await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
             var restores = new RestoreDetector(storage, signer, logger);
             var reason = await restores.FindReasonForNewSourceAsync(self, replica.LastOwnSequence, cancellationToken).ConfigureAwait(false);
@@ -250,6 +251,9 @@ public sealed class OpenStore<TState>
                 logger.ReplayCrashed(reason.Message);
                 mayReplay = options.ReplayAfterCrash(crashes);
                 if (!mayReplay) replica.HaltBecause(reason);
+
+                // A user may well end one opening. After two, a pending update is the likely cause.
+                if (crashes > 1) replica.Order?.Predictions.SkipsStored = true;
             }
 
             await LoadCutAsync(replica, storage as ICutStorage, options, logger, cancellationToken).ConfigureAwait(false);

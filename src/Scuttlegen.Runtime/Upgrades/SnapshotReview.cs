@@ -28,7 +28,7 @@ internal sealed class SnapshotReview<TState>(History<TState> history, CutChain? 
 
         // The same build computes the same state, and a later version knows better than this one.
         var isOfLaterVersion = isPartial || _table.MinimumVersionIn(state) > _table.LatestVersion;
-        if (_table.IsKeeper || isOfLaterVersion || chain.Record.Fingerprint == Fingerprint.Of(_table)) return null;
+        if (_table.IsKeeper || history.IsHalted || isOfLaterVersion || chain.Record.Fingerprint == Fingerprint.Of(_table)) return null;
         try
         {
             return Compare(chain.Record, snapshot, state, decided) is { } reason ? Suspect(reason) : null;

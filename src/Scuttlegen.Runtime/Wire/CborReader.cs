@@ -174,7 +174,22 @@ public ref partial struct CborReader
     public string ReadString()
     {
         var start = _position;
+        if (IsCompact && !IsAtEnd && _buffer[start] >> 5 == CborMajorType.ByteString) return ReadIllFormedString();
         return Decode(Take(ReadHead(CborMajorType.TextString), start), start);
+    }
+
+    /// <summary>Reads a text with a lone surrogate (<see cref="CborWriter.IsState"/>).</summary>
+    private string ReadIllFormedString()
+    {
+        var start = _position;
+        var bytes = ReadBytes();
+        var text = new char[bytes.Length / 2];
+        for (var i = 0; i < text.Length; i++) text[i] = (char)BinaryPrimitives.ReadUInt16LittleEndian(bytes[(2 * i)..]);
+
+        // Encoding.Unicode replaces lone surrogates.
+        return bytes.Length % 2 == 0 && !Encoding.Unicode.GetChars(bytes.ToArray()).SequenceEqual(text)
+            ? new string(text)
+            : throw new WireFormatException(WireFormatError.InvalidText, start, "Expected a text string, but found a byte string");
     }
 
     /// <summary>

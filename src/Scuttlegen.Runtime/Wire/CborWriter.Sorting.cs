@@ -52,11 +52,11 @@ public ref partial struct CborWriter
     }
 
     /// <returns><see langword="null"/> if two keys have the same bytes. Their values decide the order then.</returns>
-    private static KeyValuePair<TKey, TValue>[]? TrySortByKey<TKey, TValue>(
+    private readonly KeyValuePair<TKey, TValue>[]? TrySortByKey<TKey, TValue>(
         IReadOnlyCollection<KeyValuePair<TKey, TValue>> map, PartWriter<TKey> writeKey)
     {
         using var buffer = new GrowingBuffer();
-        var keys = new CborWriter(buffer);
+        var keys = new CborWriter(buffer) { IsState = IsState || IsCompact };
         var (entries, places) = (map.ToArray(), new (int Start, int Length)[map.Count]);
         for (var i = 0; i < entries.Length; i++)
         {

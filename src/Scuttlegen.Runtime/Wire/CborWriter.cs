@@ -59,6 +59,12 @@ public ref partial struct CborWriter
         }
     }
 
+    /// <summary>
+    /// Whether the value is a store's state, as it always is with <see cref="IsCompact"/>. A reducer may cut a text in the middle of a
+    /// surrogate pair. Such a text has no UTF-8 form, so it is written as a byte string of UTF-16LE.
+    /// </summary>
+    internal bool IsState { readonly get; init; }
+
     /// <summary>The present size of the buffer, in bytes.</summary>
     internal readonly int Capacity => _buffer.Length;
 
@@ -117,7 +123,7 @@ public ref partial struct CborWriter
 
     /// <summary>Writes a text string as UTF-8.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="value"/> is <see langword="null"/>.</exception>
-    /// <exception cref="WireFormatException">The string holds a lone surrogate.</exception>
+    /// <exception cref="WireFormatException">The string holds a lone surrogate, and is not part of a store's state.</exception>
     public void WriteString(string value)
     {
         ArgumentNullException.ThrowIfNull(value);
@@ -125,7 +131,7 @@ public ref partial struct CborWriter
     }
 
     /// <summary>Writes a text string as UTF-8.</summary>
-    /// <exception cref="WireFormatException">The string holds a lone surrogate.</exception>
+    /// <exception cref="WireFormatException">The string holds a lone surrogate, and is not part of a store's state.</exception>
     public void WriteString(scoped ReadOnlySpan<char> value)
     {
         // Most strings are ASCII, with one byte for each character. So first write the string as ASCII. If that fails, go back and write it
@@ -141,8 +147,18 @@ public ref partial struct CborWriter
 
         _position = start;
         var length = Encoding.UTF8.GetByteCount(value);
+        if (_growing is not null) _ = Rest(sizeof(uint) + 1 + length);
+        start = _position;
         WriteHead(CborMajorType.TextString, (uint)length);
         var status = Utf8.FromUtf16(value, Rest(length), out var read, out written, replaceInvalidSequences: false);
+        if (status == OperationStatus.InvalidData && (IsCompact || IsState))
+        {
+            _position = start;
+            WriteHead(CborMajorType.ByteString, 2 * (uint)value.Length);
+            foreach (var unit in value) BinaryPrimitives.WriteUInt16LittleEndian(Take(2), unit);
+            return;
+        }
+
         if (status != OperationStatus.Done) ThrowCannotEncode(status, read);
         _position += written;
     }

@@ -1,0 +1,150 @@
+using System.Collections.Immutable;
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Gossip;
+using Scuttlegen.Storage;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Sync;
+
+/// <inheritdoc cref="IProbation"/>
+/// <remarks>
+/// The note is the CBOR sequence <c>end of the probation, source, batch, sequence, …</c>. It names an update once for each attempt to judge
+/// it that has not ended.
+/// </remarks>
+internal sealed partial class Probation(ModuleContext context, IKeyValueStorage storage, ILogger logger) : Module, IProbation
+{
+    private const string NoteKey = "order/probation", OpenKey = "order/open";
+    private const int MostAttempts = 64;
+
+    // The fatal update may not have been stored. Its author needs time to connect and to send it again.
+    private static readonly TimeSpan Duration = TimeSpan.FromMinutes(10);
+
+    private volatile ImmutableList<Origin> _crashed = [];
+    private long _endsAt;
+    private TimeSpan _leftAtOpening;
+    private bool _isMarkedOpen;
+
+    public bool IsOn => context.Now < _leftAtOpening;
+
+    /// <summary>Puts an authority on probation if it was not closed last time. Call this method before the log is loaded.</summary>
+    public static async ValueTask AddToAsync<TState>(
+        Replica<TState> replica, IFeedStorage storage, ILogger logger, CancellationToken cancellationToken)
+    {
+        // Without a transport, Dispatch has tried each update before it was stored.
+        if (replica.Authority is not { } authority || replica.HasNoTransport || storage is not IKeyValueStorage values) return;
+        var probation = new Probation(replica.Context, values, logger);
+        replica.Context.Modules.Add(probation);
+        try
+        {
+            await probation.OpenAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is IOException or InvalidDataException)
+        {
+            LogNotNoted(logger, failure.Message);
+        }
+
+        if (!probation.IsOn) return;
+        authority.Confirmer.Probation = probation;
+        replica.Order!.Predictions.SkipsStored = true;
+        replica.Order.Predictions.SkipsOthers = () => probation.IsOn;
+    }
+
+    public int CrashesOf(Origin update) => _crashed.Count(crashed => crashed == update);
+
+    public async Task JudgeAsync(List<PendingUpdate> updates, Func<PendingUpdate, bool> judge, CancellationToken cancellationToken)
+    {
+        var gate = ProbationGate.Of(context.Options.TimeProvider);
+        using var entered = await gate.EnterAsync(isAlone: CrashesOf(updates[0].Key) > 0).ConfigureAwait(false);
+        try
+        {
+            foreach (var update in updates)
+            {
+                await WriteAsync(_crashed.Add(update.Key), cancellationToken).ConfigureAwait(false);
+                _crashed = _crashed.Remove(update.Key);
+                if (!judge(update)) break;
+            }
+        }
+        finally
+        {
+            await WriteAsync(_crashed, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    public override void TurnStored(TimeSpan now)
+    {
+        if (!context.IsClosing || !_isMarkedOpen) return;
+        _isMarkedOpen = false;
+        context.Jobs.Add(
+            new Job<bool>(DeleteAsync, static _ => { }, failure => LogNotNoted(logger, failure.Message)) { WritesToStorage = true });
+
+        async ValueTask<bool> DeleteAsync(IJobContext job)
+        {
+            await storage.DeleteValueAsync(OpenKey, job.CancellationToken).ConfigureAwait(false);
+            return true;
+        }
+    }
+
+    [LoggerMessage(1153, LogLevel.Information, "The authority was not closed last time. For a while, it judges one update at a time.")]
+    private static partial void LogInterrupted(ILogger logger);
+
+    [LoggerMessage(1154, LogLevel.Warning, "The process has died while it judged update {Sequence} of {Source}.")]
+    private static partial void LogSuspect(ILogger logger, ulong sequence, Source source);
+
+    [LoggerMessage(1155, LogLevel.Warning, "The authority cannot keep its notes about crashes: {Reason}")]
+    private static partial void LogNotNoted(ILogger logger, string reason);
+
+    private async ValueTask OpenAsync(CancellationToken cancellationToken)
+    {
+        var now = context.Options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
+        var latestEnd = now + (long)Duration.TotalMilliseconds;
+        var note = await storage.ReadValueAsync(NoteKey, cancellationToken).ConfigureAwait(false);
+        if (note is not null) Read(note);
+        if (context.Options.Hosting?.WasInterrupted ?? await MarkOpenAsync(cancellationToken).ConfigureAwait(false))
+        {
+            LogInterrupted(logger);
+            if (_crashed is [.., var last]) LogSuspect(logger, last.Sequence, last.Source);
+            _endsAt = latestEnd;
+            await WriteAsync(_crashed, cancellationToken).ConfigureAwait(false);
+        }
+
+        if (_endsAt > now && _endsAt <= latestEnd) _leftAtOpening = TimeSpan.FromMilliseconds(_endsAt - now);
+        else if (note is not null) await storage.DeleteValueAsync(NoteKey, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <returns>Whether the mark of the last opening was still there.</returns>
+    private async ValueTask<bool> MarkOpenAsync(CancellationToken cancellationToken)
+    {
+        _isMarkedOpen = true;
+        if (await storage.ReadValueAsync(OpenKey, cancellationToken).ConfigureAwait(false) is not null) return true;
+        await storage.WriteValueAsync(OpenKey, new byte[1], cancellationToken).ConfigureAwait(false);
+        return false;
+    }
+
+    private void Read(byte[] note)
+    {
+        try
+        {
+            var reader = new CborReader(note);
+            _endsAt = reader.ReadInt64();
+            while (!reader.IsAtEnd) _crashed = _crashed.Add(new Origin(reader.ReadSource(), reader.ReadHash64(), reader.ReadUInt64()));
+        }
+        catch (WireFormatException damaged)
+        {
+            LogNotNoted(logger, damaged.Message);
+        }
+    }
+
+    private ValueTask WriteAsync(ImmutableList<Origin> attempts, CancellationToken cancellationToken)
+    {
+        var writer = new CborWriter(new byte[FieldSize.UInt64 + (attempts.Count * (FieldSize.Source + (2 * FieldSize.UInt64)))]);
+        writer.WriteInt64(_endsAt);
+        foreach (var update in attempts.TakeLast(MostAttempts))
+        {
+            writer.WriteSource(update.Source);
+            writer.WriteHash64(update.Batch);
+            writer.WriteUInt64(update.Sequence);
+        }
+
+        return storage.WriteValueAsync(NoteKey, writer.Written.ToArray(), cancellationToken);
+    }
+}
