@@ -106,6 +106,8 @@ public sealed class AttachmentStore
         await _uploader.DismissRefusedAsync().ConfigureAwait(false);
     }
 
+    internal Task WhenLoadedAsync(CancellationToken cancellationToken) => _uploader.Loaded.WaitAsync(cancellationToken);
+
     private Task WhenReadyAsync(CancellationToken cancellationToken)
     {
         _throwIfClosed();

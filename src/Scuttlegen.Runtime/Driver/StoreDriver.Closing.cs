@@ -7,16 +7,31 @@ namespace Scuttlegen;
 /// </content>
 internal sealed partial class StoreDriver<TState>
 {
+    // Closing no longer waits for members that have fetched nothing for so long.
+    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(2);
+
+    // Whether the next turn is the last one. Closing may first serve other peers.
+    private volatile bool _isLeaving;
+
     private async Task CloseAsync()
     {
-        using (_gate.Enter()) _isClosing = true;
-        _connection.StopReceiving();
+        using (_gate.Enter())
+        {
+            _isClosing = true;
+            if (_fault is null) _turns.BeginFarewell();
+            _isLeaving = _turns.FarewellProgress is null;
+        }
+
         using var timeout = new CancellationTokenSource(Options.CloseTimeout, _time);
 
         // After the timeout, the driver gives up storing and sending.
         await using var abandon = timeout.Token
             .UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), _abandoned)
             .ConfigureAwait(false);
+
+        if (!_isLeaving) await AwaitAsync(ServeMembersAsync()).ConfigureAwait(false);
+        _isLeaving = true;
+        _connection.StopReceiving();
 
         // Signers and admissions are the application's code, so cancelling them may throw or never return.
         await AwaitAsync(_jobs.CancelAsync()).ConfigureAwait(false);
@@ -61,6 +76,23 @@ internal sealed partial class StoreDriver<TState>
         Task StepAsync(Func<ValueTask> step) => ClosingStep.RunAsync(step, _logger, _abandoned.Token);
 
         Task ReleaseAsync(Func<ValueTask> dispose) => ClosingStep.RunAsync(dispose, _logger, CancellationToken.None);
+    }
+
+    /// <summary>Lets the turns go on while members fetch what they lack. Leaves half of the time limit for the rest of closing.</summary>
+    private async Task ServeMembersAsync()
+    {
+        // Use the system's clock. Nobody advances the clock of a test while it disposes of a store.
+        var timeout = Options.CloseTimeout;
+        using var limit = new CancellationTokenSource(timeout == Timeout.InfiniteTimeSpan ? timeout : timeout / 2);
+        using var silence = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, _abandoned.Token);
+        (long, TimeSpan?)? last = null;
+        for (var next = TakeTurnAsync(); !silence.IsCancellationRequested && _fault is null; next = NextProgress)
+        {
+            if (Use(_ => _turns.FarewellProgress) is not { } progress) return;
+            if (progress != last) silence.CancelAfter(LongestSilence);
+            last = progress;
+            await next.WaitAsync(silence.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
     /// <summary>

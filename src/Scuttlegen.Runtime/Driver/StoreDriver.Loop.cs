@@ -10,7 +10,7 @@ internal sealed partial class StoreDriver<TState>
             for (var isLast = false; !isLast && _fault is null;)
             {
                 await _wakeup.WaitAsync().ConfigureAwait(false);
-                isLast = _isClosing;
+                isLast = _isLeaving;
                 await TurnAsync(isLast).ConfigureAwait(false);
             }
 
@@ -32,7 +32,7 @@ internal sealed partial class StoreDriver<TState>
             if (_fault is not null) return;
             output = _turns.End(_sender.IsBusy, isLast);
             _replica.GetEvents().InsertRange(0, output.Events);
-            _replayer.Begin();
+            if (isLast || !_isClosing) _replayer.Begin();
             PublishMerged();
             (_framesProcessed, _storingSince) = (_framesReceived, _time.GetTimestamp());
         }

@@ -107,6 +107,14 @@ internal sealed class Feed
     /// <summary>The chain hash before the batch at an index.</summary>
     public ChainHash HashBefore(int batch) => _batches.HashBefore(batch);
 
+    /// <summary>How many batches end at or before a logical time.</summary>
+    public int CountBatchesUntil(ulong time)
+    {
+        var count = BatchCount;
+        while (count > 0 && this[count - 1].Header.LastTime > time) count--;
+        return count;
+    }
+
     /// <inheritdoc cref="BatchList.FirstAfter"/>
     public int FirstBatchAfter(ulong sequence) => _batches.FirstAfter(sequence);
 

@@ -37,7 +37,7 @@ internal sealed partial class FeedIntake
 
     /// <summary>Adopts a fork proof that this peer found itself, and queues it to be sent to all peers.</summary>
     /// <returns>Whether the proof was new and is kept now.</returns>
-    private bool AdoptFound(ForkProof proof, string detail)
+    public bool AdoptFound(ForkProof proof, string detail)
     {
         _forks.Report(proof.Source, Self, detail);
         if (!Adopt(proof)) return false;

@@ -74,7 +74,9 @@ internal sealed partial class FeedIntake
         get;
         set
         {
-            if ((field = value) is { } authority) _blocked.Remove(authority);
+            if ((field = value) is not { } authority) return;
+            _blocked.Remove(authority);
+            _feeds.TimeKeeper = authority;
         }
     }
 

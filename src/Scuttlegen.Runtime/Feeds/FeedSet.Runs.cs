@@ -143,9 +143,10 @@ internal sealed partial class FeedSet
         var judged = JudgeHeaders(source, batches, waiting, isStored: false);
 
         // Check the signature unless the headers are refused. A fault in the signature overrides the verdict on the headers.
-        return judged.Outcome != BatchOutcome.Refused && FindFaultInSignature(source, batches, waiting) is { } fault
-            ? new JudgedRun(fault, Batches: [])
-            : new JudgedRun(judged, batches);
+        if (judged.Outcome != BatchOutcome.Refused && FindFaultInSignature(source, batches, waiting) is { } fault)
+            return new JudgedRun(fault, Batches: []);
+        if (judged.Outcome == BatchOutcome.NotYet) NoteNotYet(source, run[^1].Header.LastTime);
+        return new JudgedRun(judged, batches);
     }
 
     /// <summary>
@@ -185,7 +186,7 @@ internal sealed partial class FeedSet
             // beyond the end of a frozen feed. Once a batch has got the verdict NotYet, skip all later ones too.
             var isNext = run[i].Before == end && header.LastSequence <= (feed?.FrozenAt ?? ulong.MaxValue);
             if (!isNext || verdict.Outcome == BatchOutcome.NotYet) continue;
-            verdict = JudgeNew(header, time, lastTime, isStored);
+            verdict = JudgeNew(header, time, lastTime, isStored || source.Peer == TimeKeeper);
             if (verdict.Outcome == BatchOutcome.Refused) return verdict;
             (end, time, lastTime) = (run[i].After, header.LastTime, Math.Max(lastTime, header.LastTime));
         }
@@ -249,7 +250,7 @@ internal sealed partial class FeedSet
     {
         if (header.BaseTime <= time)
             return new Verdict(BatchOutcome.Refused, $"logical time {header.BaseTime} does not follow {time}");
-        if (!isStored && _timeLimit.FindFault(header.LastTime, lastTime, _cutTime) is { } why) return new Verdict(BatchOutcome.NotYet, why);
+        if (!isStored && FindFaultInTime(header.LastTime, lastTime) is { } why) return new Verdict(BatchOutcome.NotYet, why);
         return header.HasUnknownCriticalExtension ? Verdict.TooNew : new Verdict(BatchOutcome.Accepted);
     }
 

@@ -104,7 +104,7 @@ internal sealed partial class FeedSet
     /// <summary>Whether a batch has to wait because its logical time is too far ahead.</summary>
     /// <param name="time">The logical time of the batch.</param>
     /// <param name="lastTime">The latest time that this peer knows.</param>
-    public bool IsTooFarAhead(ulong time, ulong lastTime) => _timeLimit.FindFault(time, lastTime, _cutTime) is not null;
+    public bool IsTooFarAhead(ulong time, ulong lastTime) => FindFaultInTime(time, lastTime) is not null;
 
     /// <summary>Raises <see cref="LastTime"/> to the time of a stored batch that cannot enter its feed yet.</summary>
     public void NoteTime(ulong time) => LastTime = Math.Max(LastTime, time);

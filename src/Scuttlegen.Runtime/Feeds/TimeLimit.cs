@@ -28,11 +28,16 @@ internal sealed class TimeLimit(ulong maxLead)
     /// </param>
     public string? FindFault(ulong time, ulong lastTime, ulong cutTime)
     {
-        var start = Math.Max(FollowsLog ? lastTime : cutTime, Clock?.Invoke() ?? 0);
+        var start = StartOf(lastTime, cutTime);
         if (time <= start || time - start <= maxLead) return null;
         var cause = Clock is null
             ? $"Its author may have a build with {nameof(StoreOptions.LogicalTimePerSecond)} or OrdersByClock, which this one lacks"
             : "The clock of its author or of this peer may be wrong";
         return $"logical time {time} is more than {maxLead} ({nameof(StoreOptions.MaxClockLead)}) ahead of {start}. {cause}";
     }
+
+    /// <summary>The latest time in which <see cref="FindFault"/> finds none.</summary>
+    public ulong Latest(ulong lastTime, ulong cutTime) => ulong.CreateSaturating((UInt128)StartOf(lastTime, cutTime) + maxLead);
+
+    private ulong StartOf(ulong lastTime, ulong cutTime) => Math.Max(FollowsLog ? lastTime : cutTime, Clock?.Invoke() ?? 0);
 }

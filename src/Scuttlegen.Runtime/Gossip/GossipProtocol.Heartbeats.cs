@@ -25,6 +25,8 @@ internal sealed partial class GossipProtocol
     /// <summary>By how much this peer stretches the waits between its heartbeats and its routine pulls.</summary>
     private int Slowness => Members.Asked?.Intervals ?? IntervalsPerHeartbeat;
 
+    public void SendHeartbeatNow() => SendHeartbeat(Slowness);
+
     /// <summary>
     /// Ends a heartbeat interval: removes members that have been silent for too long, and sends a heartbeat if it is this peer's turn.
     /// </summary>

@@ -280,6 +280,9 @@ internal sealed partial class GossipProtocol
     /// </summary>
     public void PlanPull(Source? from, TimeSpan now) => Plan(new PlannedPull(from, now + Jitter(_options.PullJitter)));
 
+    /// <summary>Pulls from a peer at once. No other pull may be under way.</summary>
+    public void PullNow(Source from, TimeSpan now) => StartPull(from, PullScope.Everything, now);
+
     /// <summary>
     /// Plans a pull. Only one is planned at a time: the one that is more certain to be needed. If both were planned because of a digest,
     /// the one that is due first is kept. If this peer reaches only neighbours, it asks the peer of the dropped pull afterwards.

@@ -58,6 +58,9 @@ internal sealed record ConfirmedChange<TState>(ConfirmedStart<TState>? Start)
     /// <summary>The places that rejected updates leave, by their indices in <see cref="Entries"/>.</summary>
     public Dictionary<int, (Source Source, ImmutableArray<EditPlaces> Edits)> Places { get; } = [];
 
+    /// <summary>Set if this peer's logical time has gone back. Later local actions move to just before this time.</summary>
+    public ulong? LatestLocalTime { get; set; }
+
     /// <summary>The index of the first accepted update that this build cannot read, if there is one.</summary>
     public int? FirstUnreadable { get; set; }
 }

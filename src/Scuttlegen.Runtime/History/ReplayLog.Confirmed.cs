@@ -27,6 +27,9 @@ internal sealed partial class ReplayLog<TState>
 
     private ConfirmedLog<TState> NewConfirmed(ConfirmedStart<TState> start) => new(start, _order, new Dependencies(_table.Facts));
 
+    private static Queue<LogEntry> MoveBefore(ulong latest, Queue<LogEntry> local) => new(local.Select((entry, index) => new LogEntry(
+        entry.Action, entry.Kind, Math.Min(entry.Time, latest - (uint)(local.Count - index)), sequence: 0, entry.WallClock, entry.Source)));
+
     /// <summary>Whether a change brings another snapshot. It may cover the update that has exhausted this peer.</summary>
     private bool MayRecover(ConfirmedChange<TState> change) =>
         Exhaustion.IsCauseOf(Halt)
@@ -44,6 +47,7 @@ internal sealed partial class ReplayLog<TState>
             var held = confirmed.Start is null ? _log.View() : Confirmed!.View().Then(_log.View());
             var entries = held.Stretches.SelectMany(static stretch => MemoryMarshal.ToEnumerable(stretch));
             local = new(entries.Where(static entry => entry.Sequence == 0));
+            if (confirmed.LatestLocalTime is { } latest) local = MoveBefore(latest, local);
         }
 
         _log.Remove(entry => entry.Sequence == 0 || change.Removed!(entry));

@@ -69,4 +69,13 @@ internal sealed class Member(Source source)
     /// for which this peer wanted evidence. The member's heartbeats cause another pull for evidence only if one of the two has changed.
     /// </summary>
     public (ulong Theirs, ulong Wanted)? EvidenceTaken { get; set; }
+
+    /// <summary>Whether a confirmed update has exhausted the member, so that it needs a later snapshot.</summary>
+    public bool IsHalted { get; set; }
+
+    /// <summary>Whether its last heartbeat showed a digest that this peer has had since the heartbeat before.</summary>
+    public bool IsInStep { get; set; }
+
+    /// <summary>How often this peer's digest had changed at the member's last heartbeat.</summary>
+    public long? OwnChanges { get; set; }
 }

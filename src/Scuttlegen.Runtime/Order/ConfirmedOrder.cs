@@ -93,6 +93,9 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     /// <summary>Set on the authority.</summary>
     public Waits? Waits { get; }
 
+    /// <inheritdoc cref="ConfirmedChange{TState}.LatestLocalTime"/>
+    public ulong? LatestLocalTime { get; set; }
+
     public OwnVerdicts OwnVerdicts { get; } = new();
 
     public Predictions Predictions => field ??= new Predictions(_feeds, _own);
@@ -227,7 +230,8 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         if (_mustRebuild) Read();
         var keepTheirIds = Pending.KeepTheirIds;
         var (confirmed, incoming) = (_confirmed, _incoming);
-        (_confirmed, _incoming) = (null, []);
+        confirmed?.LatestLocalTime = LatestLocalTime;
+        (_confirmed, _incoming, LatestLocalTime) = (null, [], null);
         if (confirmed is null && (keepTheirIds || incoming.Count == 0))
             return new LogChange<TState>(Removed: null, Predictions.Filter(incoming));
 

@@ -159,6 +159,9 @@ internal sealed class PendingUpdates<TState>(
         var sequence = update.Entry.Sequence;
         if (IsUnreadable(update) && WaitsForUpgrade(feed, sequence, isOwn)) return true;
         if (isOwn) return false;
+
+        // This peer took the update while its clock was wrong. Its author has to stamp it again.
+        if (update.Entry.Time > feeds.LastTime) return true;
         if (HasBegun() && !MayConfirm(feed.Source.Peer)) return true;
         if (cursor.HasCauses) return false;
         cursor.HasCauses = HasCauses(update.Header) || waits?.HasEnded(feed, sequence, Waits.ForCauses) == true;

@@ -1,6 +1,6 @@
 namespace Scuttlegen.Sync;
 
-/// <summary>Why a store is stalled or offline, for a page to put into its own words. Later versions may add causes.</summary>
+/// <summary>Why a store is stalled, offline or limited, for a page to put into its own words. Later versions may add causes.</summary>
 public enum SyncCause
 {
     // Heartbeats carry these numbers, so they never change.
@@ -17,7 +17,7 @@ public enum SyncCause
     /// <summary>The server cannot serve the room, for example because its disk is full or its database is down.</summary>
     ServerFailure = 3,
 
-    /// <summary>The room has reached the size that its server allows.</summary>
+    /// <summary>The room has reached the size that its server allows. The store may be up to date nevertheless.</summary>
     RoomFull = 4,
 
     /// <summary>The clocks of this device and of the other side differ by many hours. Ask the user to check the date.</summary>

@@ -75,6 +75,20 @@ internal sealed class OwnFeed : IConfirmingFeed
     /// <summary>The updates that are not durable yet.</summary>
     public Outbox Outbox { get; }
 
+    /// <summary>The latest logical time that this peer knows.</summary>
+    public ulong LastTime => Math.Max(_lastLocalTime, Math.Max(_feeds.LastTime, Outbox.LastTime));
+
+    /// <inheritdoc cref="LogicalTime.At"/>
+    public ulong TimeAt(long wallClock) => _byClock?.At(wallClock) ?? 0;
+
+    /// <summary>Goes on from an earlier logical time, or from the last one of the feeds. The outbox must be empty.</summary>
+    /// <returns>The latest time that a local action may keep.</returns>
+    public ulong TurnBackTo(ulong time)
+    {
+        Outbox.Resume(Feed);
+        return _lastLocalTime = Math.Max(time, _feeds.LastTime + 1);
+    }
+
     /// <summary>
     /// The logical time of the next update. It is later than all logical times that this peer knows. If this peer uses its clock, it is
     /// also at least the time that <see cref="LogicalTime"/> derives from the clock.
@@ -83,7 +97,7 @@ internal sealed class OwnFeed : IConfirmingFeed
     /// <exception cref="OverflowException">The logical clock is exhausted.</exception>
     public ulong NextTime(long wallClock)
     {
-        var last = Math.Max(_lastLocalTime, Math.Max(_feeds.LastTime, Outbox.LastTime));
+        var last = LastTime;
         if (last >= ulong.MaxValue - 1) throw new OverflowException("The logical clock is exhausted: no later update can be stamped.");
         return _byClock is null || (HasNoTransport && !_byClock.OrdersByClock) ? last + 1 : Math.Max(last + 1, _byClock.At(wallClock));
     }

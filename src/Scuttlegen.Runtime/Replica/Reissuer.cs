@@ -22,6 +22,9 @@ internal sealed class Reissuer<TState>(
     // The batches that ReportLeftBehind has reported, by the first 8 bytes of the chain hash after them.
     private readonly HashSet<ulong> _leftBehind = [];
 
+    /// <summary>The clock, if updates that are too far ahead keep their ids under new stamps and dates.</summary>
+    public Func<long>? WallClock { get; init; }
+
     /// <summary>Whether there may be updates to write again.</summary>
     public bool IsDue { get; private set; }
 
@@ -113,7 +116,11 @@ internal sealed class Reissuer<TState>(
             if (updates.Payload.Length > (kind == Confirmation.Kind ? Confirmation.MaxPayloadBytes : WireLimits.MaxPayloadBytes)) continue;
             if (own.Outbox.IsFull) return;
             var former = header.Place?.After(i) ?? new FormerPlace(source, updates.Sequence, updates.Time);
-            var time = own.NextTime(updates.WallClock);
+            var isRestamped = WallClock is not null && feeds.IsTooFarAhead(former.Time, own.LastTime);
+            var wallClock = isRestamped ? Math.Clamp(WallClock!(), 0, updates.WallClock) : updates.WallClock;
+            var time = own.NextTime(wallClock);
+            var formerStamp = former.Stamp;
+            if (isRestamped) former = former with { Time = time };
 
             // The update keeps its former place if keepsPlace is set, or if it is itself a re-issue that kept a place (header.Place). Its
             // new logical time must then be later than the former one, so raise it if necessary: after a restore from a backup, this peer
@@ -122,13 +129,13 @@ internal sealed class Reissuer<TState>(
             FormerPlace? place = (keepsPlace || header.Place is not null) && !feeds.IsTooFarAhead(former.Time, time) ? former : null;
             if (place is not null) time = Math.Max(time, former.Time + 1);
             var stamp = new Stamp(time, own.Source);
-            own.Outbox.Reissue(origin, place, header.Version, kind, stamp.Time, updates.WallClock, updates.Payload);
+            own.Outbox.Reissue(origin, place, header.Version, kind, stamp.Time, wallClock, updates.Payload);
             timeline.Stage(
                 timeline.Decoder.DecodeUpdate(
-                    kind, updates.Payload, stamp, own.Outbox.LastSequence, updates.WallClock, own.Index, header.Version),
+                    kind, updates.Payload, stamp, own.Outbox.LastSequence, wallClock, own.Index, header.Version),
                 now);
             timeline.Reissues.Add(origin, new Reissue(stamp, own.Index, own.Outbox.LastSequence, place));
-            if (kind != Confirmation.Kind) stamps.Add(new RestampedUpdate(former.Stamp, place?.Stamp ?? stamp));
+            if (kind != Confirmation.Kind) stamps.Add(new RestampedUpdate(formerStamp, place?.Stamp ?? stamp));
         }
     }
 

@@ -50,6 +50,10 @@ internal sealed partial class Replica<TState>
 
     public SnapshotTransfer Snapshots { get; }
 
+    public Conditions<TState> Conditions { get; }
+
+    public Farewell Farewell { get; }
+
     /// <inheritdoc cref="ModuleContext.MaxFrameBytes"/>
     public int MaxFrameBytes
     {

@@ -91,7 +91,10 @@ internal sealed partial class Replica<TState>
         _minimumVersion = new MinimumVersionWatch<TState>(table, Output);
         _timeline.Decoder.LaterVersionSeen = _minimumVersion.Note;
         _actions = new OwnActions<TState>(table, store, _own, _timeline);
-        _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output);
+        _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output)
+        {
+            WallClock = table.HasAuthority && table.OrdersByClock ? ReadWallClock : null,
+        };
         _admissions = new Admissions<TState>(Context, table, _timeline.Decoder, Answer);
         var forks = new ForkReports(Output);
         _intake = new FeedIntake(
@@ -121,6 +124,9 @@ internal sealed partial class Replica<TState>
         };
         Context.Modules.AddRange([_gossip, _rules, Snapshots, StateHashes, tracer, Cuts]);
         Authority = CreateAuthority(sources);
+        Conditions = new Conditions<TState>(this);
+        Farewell = new Farewell(Context, _gossip, _feeds, () => Snapshots.IsConverging || Cuts.IsConverging);
+        Context.Modules.AddRange([Conditions, Farewell]);
         Checkpoints = CreateCheckpoints();
 
         bool IsKnown(string kind) => _timeline.Decoder.TryGetKind(kind, out _) || (table.HasAuthority && kind == Confirmation.Kind);
@@ -166,7 +172,11 @@ internal sealed partial class Replica<TState>
     {
         Context.IsConnected = true;
         _gossip.Connected(now);
-        if (_own.Connected() is { } firstToSend) _gossip.BroadcastBatches(_own.Feed, firstToSend);
+        if (_own.Connected() is not { } firstToSend) return;
+
+        // A peer may close as soon as it has these updates. It serves this one only if it has heard of it by then.
+        if (ReachesEveryPeer) _gossip.SendHeartbeatNow();
+        _gossip.BroadcastBatches(_own.Feed, firstToSend);
     }
 
     public void Disconnected()
@@ -243,6 +253,7 @@ internal sealed partial class Replica<TState>
         if (Rewriting is null && !_timeline.WillBeginWithCut) BeginWithNextCut();
         if (Output.Cut is not null) Context.Modules.ForEach(static module => module.CutBegun());
         LoadAfterClosedGaps();
+        TakeBackWrongStamps();
 
         // If a fork has cut off updates of this peer, write them again, but not while a pull awaits its answer. The answer may show that
         // another process of this peer has done so already.

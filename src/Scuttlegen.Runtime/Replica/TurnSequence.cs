@@ -24,6 +24,15 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
     /// <summary>Whether the last turn has held back batches because the network was busy.</summary>
     public bool WasNetworkBusy => replica.IsNetworkBusy;
 
+    /// <summary>
+    /// Changes whenever a member fetches after <see cref="BeginFarewell"/>; <see langword="null"/> if the last turn need not wait.
+    /// </summary>
+    public (long Pulls, TimeSpan? Chunks)? FarewellProgress =>
+        replica.Farewell.IsServing ? (replica.Farewell.PullsServed, replica.Snapshots.LastPartSent) : null;
+
+    /// <inheritdoc cref="Gossip.Farewell.Begin"/>
+    public void BeginFarewell() => replica.Farewell.Begin();
+
     /// <summary>Returns what the replica has produced while it was loaded, such as a new source. Store it before the first turn.</summary>
     public TurnOutput TakeOpeningOutput() => replica.TakeOutput();
 

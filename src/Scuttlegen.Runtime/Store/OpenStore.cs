@@ -116,8 +116,9 @@ public sealed class OpenStore<TState>
             await driver.StartAsync(StartServices(driver, sync, transport, logger).Prepend(attachments), cancellationToken)
                 .ConfigureAwait(false);
 
-            // Go on with the uploads of earlier sessions.
-            if (options.AttachmentServer is not null && storage is IKeyValueStorage) _ = attachments.Store;
+            // Go on with the uploads of earlier sessions. The first status has to count them.
+            if (options.AttachmentServer is not null && storage is IKeyValueStorage)
+                await attachments.Store.WhenLoadedAsync(cancellationToken).ConfigureAwait(false);
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
             return new OpenStore<TState>(driver, sync, presence, attachments);
         }

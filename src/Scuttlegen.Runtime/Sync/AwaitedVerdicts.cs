@@ -17,6 +17,9 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
     // The stamps for which callers wait, with their verdicts once these are known.
     private readonly Dictionary<Stamp, Waiter> _waiters = [];
 
+    // The verdicts that the order cannot find under the stamps that Dispatch returned, because the updates were written again.
+    private readonly Dictionary<Stamp, UnappliedCause?> _restamped = [];
+
     // Each change of this peer's source. The updates after the time were not durable then, and have moved to the new source.
     private readonly List<(Source From, ulong After, Source To)> _moves = [];
     private (Source Source, ulong Time) _durable;
@@ -122,6 +125,7 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
             return true;
         }
 
+        if (_restamped.TryGetValue(stamp, out cause)) return true;
         NoteMove();
         foreach (var (from, after, to) in _moves)
         {
@@ -152,6 +156,7 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
         {
             // If the update was written again after a fork, the verdict may name another stamp than the caller knows.
             if (_waiters.TryGetValue(verdict.Update.Stamp, out var waiter)) waiter.Verdict = verdict;
+            if (!_order.TryGetVerdict(verdict.Update.Stamp, out _)) _restamped[verdict.Update.Stamp] = verdict.Rejection?.Decision.Cause;
             if (verdict.Rejection is { } rejection) Add(verdict.Update, rejection.Decision);
             else if (!_rejections.IsCovered(verdict.Update.Stamp, verdict.Update.Sequence)) _rejections.Remove(verdict.Update.Stamp);
         }

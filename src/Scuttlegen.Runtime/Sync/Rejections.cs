@@ -75,7 +75,8 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
         if (Known.ContainsKey(update.Stamp)) return;
         List(update, cause);
         var payload = Codec.Encode(update);
-        var content = new CborWriter(new byte[payload.Length + (4 * 3 * MaxTextLength) + 64]);
+        using var buffer = new GrowingBuffer();
+        var content = new CborWriter(buffer);
         content.WriteArrayHeader(ContentFields);
         content.WriteInt64(update.Timestamp.ToUnixTimeMilliseconds());
         WriteText(ref content, update.Kind);
@@ -110,7 +111,7 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
         var value = new CborWriter(new byte[FieldSize.Small + FieldSize.UInt64]);
         value.WriteArrayHeader(1);
         value.WriteUInt64(known.Sequence);
-        return writer.Put(Prefix + stamp, value.Written.ToArray());
+        return writer.Put(Prefix + stamp, value.Written.ToArray(), isUrgent: true);
     }
 
     /// <summary>Whether a cut has taken an update out of the history.</summary>

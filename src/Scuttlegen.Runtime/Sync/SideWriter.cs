@@ -13,6 +13,9 @@ namespace Scuttlegen.Sync;
 /// <param name="logger">Gets a message for each failure.</param>
 internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storage, ILogger logger) : Module
 {
+    // An urgent value waits for the running job.
+    private const int WritesPerJob = 32;
+
     private readonly JobLane _lane = context.Jobs.AddLane(backsOff: true);
     private readonly Dictionary<string, Write> _unwritten = new(StringComparer.Ordinal);
     private long _given;
@@ -24,11 +27,12 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
     /// <param name="isCopy">
     /// Whether the value is the copy of an update. It does not replace a value that another tab of a browser has written.
     /// </param>
+    /// <param name="isUrgent">Whether a caller waits for the value. It is then written before the others.</param>
     /// <returns>Says whether the value is durable. Throws an <see cref="IOException"/> if writing has failed since this call.</returns>
-    public Func<bool> Put(string key, byte[]? value, bool isCopy = false)
+    public Func<bool> Put(string key, byte[]? value, bool isCopy = false, bool isUrgent = false)
     {
         if (storage is null) return static () => true;
-        _unwritten[key] = new Write(++_given, key, value, isCopy && !_unwritten.ContainsKey(key));
+        _unwritten[key] = new Write(++_given, key, value, isCopy && !_unwritten.ContainsKey(key), isUrgent);
         var earlier = _failure;
         return () => !_unwritten.ContainsKey(key)
             || (_failure == earlier ? false : throw new IOException($"The sync status was not stored: {_failure!.Message}", _failure));
@@ -44,7 +48,7 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
     public override void TurnStored(TimeSpan now)
     {
         if (_unwritten.Count == 0 || !_lane.MayWrite()) return;
-        Write[] writes = [.. _unwritten.Values.OrderBy(static write => write.Number)];
+        Write[] writes = [.. _unwritten.Values.OrderBy(static write => (!write.IsUrgent, write.Number)).Take(WritesPerJob)];
         _lane.Start(new Job<Write[]>(job => WriteAsync(writes, job.CancellationToken), Written, Failed) { WritesToStorage = true });
     }
 
@@ -74,5 +78,5 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
         logger.StatusNotStored(failure.Message);
     }
 
-    private sealed record Write(long Number, string Key, byte[]? Value, bool IsCopy);
+    private sealed record Write(long Number, string Key, byte[]? Value, bool IsCopy, bool IsUrgent);
 }

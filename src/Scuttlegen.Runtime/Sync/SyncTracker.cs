@@ -189,6 +189,7 @@ internal sealed class SyncTracker<TState> : Module
                 (SyncPhase.Stalled, _) => stall!.Cause,
                 (SyncPhase.Offline, ConnectionRefusal.ServerFull) => SyncCause.ServerFull,
                 (SyncPhase.Offline, ConnectionRefusal.ServerFailure) => SyncCause.ServerFailure,
+                (SyncPhase.UpToDate, _) => _replica.Conditions.OfServer?.Cause ?? SyncCause.None,
                 _ => SyncCause.None,
             },
             PendingFiles = files,
@@ -210,7 +211,9 @@ internal sealed class SyncTracker<TState> : Module
         var hasCaughtUp = Contact.Update();
         Verdicts?.Update(Contact.IsReached || IsAuthority);
         if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))
-            _hasSynced = FindNeedOfUpgrade(_replica) is null && FindObstacle() is null;
+            _hasSynced = FindNeedOfUpgrade(_replica) is null
+                && FindObstacle() is null
+                && _replica.Conditions.LastOfServer?.Cause != SyncCause.ServerPaused;
     }
 
     private (SyncPhase Phase, string Detail) ChoosePhase(StoreHealth health, bool isOpen, Stall? stall)
@@ -261,12 +264,32 @@ internal sealed class SyncTracker<TState> : Module
                 return new(SyncCause.MissingRoomKey, $"Updates are encrypted with the room key {key}, which this peer does not hold.");
         }
 
-        return null;
+        return IsClockBehind() ? new(SyncCause.Clock, "Updates of others are far ahead of this device's clock. Check its date.") : null;
     }
+
+    /// <summary>Whether this peer refuses the times of updates, and no other peer does the same.</summary>
+    private bool IsClockBehind()
+    {
+        var (feeds, _, _, _, gossip) = _replica.Parts;
+        var context = _replica.Context;
+        return _replica.Table.OrdersByClock
+            && feeds.TimeKeeper is null
+            && feeds.SourcesTooFarAhead.Any(MayWrite)
+            && context.Members.All.All(member => !Contact.Counts(member.Source) || gossip.HasNews(member.DigestHash ?? 0, context.Now));
+    }
+
+    /// <summary>Whether pending updates have stamps that the other side does not accept yet.</summary>
+    private bool AreStampsAhead() =>
+        _replica.Table.OrdersByClock
+        && _pending.GetPending().Count > 0
+        && _replica.OwnFeedsAfter(_replica.Conditions.OfServer?.TimeLimit ?? _replica.Parts.Feeds.LatestAcceptedTime).Any();
 
     /// <summary>Says why new updates are not decided.</summary>
     private Stall? FindDelay(StoreHealth health) =>
         health.AuthorityPause is { } pause ? new(SyncCause.ServerPaused, pause.Message)
+        : _replica.Conditions.OfServer?.Cause is { } cause and not (SyncCause.None or SyncCause.RoomFull)
+            ? new(cause, cause == SyncCause.ServerPaused ? "The server is paused, and may lack updates." : "The server cannot decide now.")
+        : AreStampsAhead() ? new(SyncCause.Clock, "Pending updates are dated far ahead of the other side's clock. Check the date.")
         : Verdicts?.IsOverdue == true ? new(SyncCause.NoVerdict, AwaitedVerdicts<TState>.OverdueDetail)
         : null;
 

@@ -8,10 +8,16 @@ internal sealed class NoteChain
 {
     private (object Note, NoteChain Link)? _next;
 
+    /// <summary>Whether the note before this link belongs to an inverse that was rejected.</summary>
+    public bool IsVoid { get; set; }
+
     /// <summary>The notes that were appended after this link.</summary>
-    public IEnumerable<object> Later()
+    public IEnumerable<object> Later() => Following().Where(static next => !next.Link.IsVoid).Select(static next => next.Note);
+
+    /// <summary>The later links, each with the note before it.</summary>
+    public IEnumerable<(object Note, NoteChain Link)> Following()
     {
-        for (var link = this; link._next is { } next; link = next.Link) yield return next.Note;
+        for (var link = this; link._next is { } next; link = next.Link) yield return next;
     }
 
     /// <summary>Appends a note to this link, which must be the last one. Returns the new last link.</summary>

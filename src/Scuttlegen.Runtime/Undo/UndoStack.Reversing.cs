@@ -25,23 +25,30 @@ public sealed partial class UndoStack<TState>
     private UnappliedCause? Reverse(List<Step> from, List<Step> to)
     {
         _latest = null;
+        _driver.Use(_ =>
+        {
+            FollowVerdicts();
+            return true;
+        });
         if (FindStepThatCounts(from) is not { } step) return null;
         var (inverses, isReversible) = (new Step(), true);
         try
         {
             while (step.Count > 0)
             {
-                var (notes, left) = (new List<object>(), 0);
+                var (notes, left, lastLink) = (new List<object>(), 0, _notes);
                 DispatchAndRecord(_ => PrepareInverse(step, notes, out left), notes, inverse =>
                 {
+                    var removal = new Removal(from, step, step[^1], left, step[^1].Actions[left..]);
                     Shorten(step, left);
                     if (inverse is null) return;
+                    AwaitVerdict(removal with { Inverse = inverse.Stamp, Notes = [.. lastLink.Following().Select(next => next.Link)] });
                     if (inverses.Count == 0) Push(to, inverses);
                     inverses.Add(inverse);
 
                     // The other list must not skip an action that has no inverse.
                     isReversible &= inverse.Actions.TrueForAll(recorded => _inverses.Has(recorded.Action));
-                    if (!isReversible) to.Clear();
+                    if (!isReversible) Discard(to);
                 });
             }
 
@@ -68,6 +75,8 @@ public sealed partial class UndoStack<TState>
             var verdicts = history is null ? [] : RecordedUpdate<TState>.Judge(history, step);
             var isLeft = _driver.Use(replica =>
             {
+                foreach (var update in step.Where(update => !verdicts.GetValueOrDefault(update.Stamp, true) && !IsDecided(update.Stamp)))
+                    AwaitVerdict(new Removal(steps, step, update, update.Actions.Count, Actions: []));
                 step.RemoveAll(update =>
                     update.Stamp.Source != replica.Self || !verdicts.GetValueOrDefault(update.Stamp, MayCount(update)));
                 if (step.Count == 0) steps.Remove(step);

@@ -226,23 +226,30 @@ public sealed partial class UndoStack<TState>
         if (!joins || _latest is null) Push(_undo, _latest = []);
         _latest.Add(update);
         (_isLatestInScope, _latestJoinableSince) = (_openScopes > 0, isJoinable ? time.GetTimestamp() : null);
-        _redo.Clear();
+        FollowVerdicts();
+        Discard(_redo);
     }
 
     private static void Push(List<Step> steps, Step step)
     {
-        if (steps.Count == MaxSteps) steps.RemoveAt(0);
+        while (steps.Count >= MaxSteps) steps.RemoveAt(0);
         steps.Add(step);
     }
 
-    private bool HasStep(List<Step> steps) => steps.FindLastIndex(step => step.Exists(MayCount)) >= 0;
+    private bool HasStep(List<Step> steps) =>
+        steps.FindLastIndex(step => step.Exists(MayCount)) >= 0
+        || _removals.Exists(gone => gone.Steps == steps && !gone.Step.IsDiscarded && WasWrong(gone) && MayCount(gone.Update));
 
     /// <summary>Whether an update still has its ids, and is not known to be rejected. Needs the store's lock.</summary>
     private bool MayCount(RecordedUpdate<TState> update) =>
         update.Stamp.Source == _replica.Self && !_rejections.Known.ContainsKey(update.Stamp);
 
     /// <summary>The updates that one undo reverses, in their order.</summary>
-    private sealed class Step : List<RecordedUpdate<TState>>;
+    private sealed class Step : List<RecordedUpdate<TState>>
+    {
+        /// <summary>Whether its list was cleared, so that it must not come back.</summary>
+        public bool IsDiscarded { get; set; }
+    }
 
     private sealed class Scope(Action end) : IDisposable
     {

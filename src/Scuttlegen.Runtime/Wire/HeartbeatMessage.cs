@@ -5,7 +5,7 @@ namespace Scuttlegen.Wire;
 /// <para>
 /// On the wire, the message is the CBOR array <c>[digest hash, fingerprint, state hash or null, name or null, session, evidence hash,
 /// signature or null, key or null, missing keys hash, rules or null, build or null, version of the build or null, keeps history,
-/// intervals, asked intervals or 0, confirmed digest]</c>.
+/// intervals, asked intervals or 0, confirmed digest or null, condition]</c>.
 /// </para>
 /// <para>
 /// Only the first four fields are required. Older peers leave out the fields that they do not know. A field can be left out only together
@@ -51,6 +51,7 @@ namespace Scuttlegen.Wire;
 /// <param name="ConfirmedDigest">
 /// From a host that sends only confirmations, and from its devices: the digest without the decided batches of devices.
 /// </param>
+/// <param name="Condition">How the sender is doing, if there is anything to say.</param>
 internal readonly record struct HeartbeatMessage(
     ulong DigestHash,
     ChainHash Fingerprint,
@@ -66,7 +67,8 @@ internal readonly record struct HeartbeatMessage(
     bool KeepsHistory = false,
     uint? Intervals = null,
     uint? AskedIntervals = null,
-    ulong? ConfirmedDigest = null)
+    ulong? ConfirmedDigest = null,
+    PeerCondition? Condition = null)
 {
     /// <summary>The largest length of the name of a peer or build, and of the version of a build, in characters.</summary>
     public const int MaxNameLength = 64;
@@ -91,35 +93,37 @@ internal readonly record struct HeartbeatMessage(
         var keepsHistory = optionalFields > 8 && reader.ReadBoolean();
         uint? intervals = optionalFields > 9 ? reader.ReadUInt32() : null;
         uint? askedIntervals = optionalFields > 10 ? reader.ReadUInt32() : null;
-        ulong? confirmedDigest = optionalFields > 11 ? reader.ReadHash64() : null;
-        reader.SkipValues(Math.Max(0, optionalFields - 12));
+        ulong? confirmedDigest = optionalFields > 11 && !reader.TryReadNull() ? reader.ReadHash64() : null;
+        var condition = optionalFields > 12 && !reader.TryReadNull() ? PeerCondition.Read(ref reader) : null;
+        reader.SkipValues(Math.Max(0, optionalFields - 13));
         return new HeartbeatMessage(digestHash, fingerprint, stateHash, name, session, evidenceHash, signature, key, missingKeysHash, rules)
         {
             Build = build is null ? null : new ApplicationBuild(build, version),
             KeepsHistory = keepsHistory,
             Intervals = intervals,
-            AskedIntervals = askedIntervals == 0 && confirmedDigest is not null ? null : askedIntervals,
+            AskedIntervals = askedIntervals == 0 && optionalFields > 11 ? null : askedIntervals,
             ConfirmedDigest = confirmedDigest,
+            Condition = condition,
         };
     }
 
     public byte[] ToFrame(StoreId store, Source sender)
     {
         // The peer's name, the build's name and the build's version each take at most 3 bytes per character. The other fields, except the
-        // signature, fit into 160 bytes.
-        var buffer = new byte[Frame.MaxHeadBytes + 160 + (3 * 3 * MaxNameLength) + Signature.Length];
+        // signature, fit into 192 bytes.
+        var buffer = new byte[Frame.MaxHeadBytes + 192 + (3 * 3 * MaxNameLength) + Signature.Length];
         var writer = new CborWriter(buffer);
         Frame.WriteHead(ref writer, store, sender, MessageType.Heartbeat);
 
         // Each flag says whether to write a group of fields. If a later group is written, all earlier ones must be written, too. Without a
         // session, only the required fields are written.
-        var hasAsked = AskedIntervals is not null || ConfirmedDigest is not null;
+        var hasAsked = AskedIntervals is not null || ConfirmedDigest is not null || Condition is not null;
         var hasIntervals = Intervals is not null || hasAsked;
         var hasHistory = KeepsHistory || hasIntervals;
         var hasRules = hasHistory || Rules is not null || Build is not null;
         var hasKeys = hasRules || Key is not null || MissingKeysHash != 0;
-        var optionalFields =
-            ConfirmedDigest is not null ? 12 : hasAsked ? 11 : hasIntervals ? 10 : hasHistory ? 9 : hasRules ? 8 : hasKeys ? 5 : 3;
+        var optionalFields = Condition is not null ? 13
+            : ConfirmedDigest is not null ? 12 : hasAsked ? 11 : hasIntervals ? 10 : hasHistory ? 9 : hasRules ? 8 : hasKeys ? 5 : 3;
         writer.WriteArrayHeader(Session is null ? RequiredFields : RequiredFields + optionalFields);
         writer.WriteHash64(DigestHash);
         writer.WriteHash(Fingerprint);
@@ -138,6 +142,8 @@ internal readonly record struct HeartbeatMessage(
             if (hasIntervals) writer.WriteUInt32(Intervals ?? 1);
             if (hasAsked) writer.WriteUInt32(AskedIntervals ?? 0);
             if (ConfirmedDigest is { } confirmed) writer.WriteHash64(confirmed);
+            else if (Condition is not null) writer.WriteNull();
+            Condition?.Write(ref writer);
         }
 
         return writer.Written.ToArray();

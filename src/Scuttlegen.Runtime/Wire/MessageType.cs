@@ -56,6 +56,9 @@ internal static class MessageType
     /// <summary>A piece of a frame that is too long for a medium (<see cref="FragmentMessage"/>). Peers of 0.1.0 ignore it.</summary>
     public const uint Fragment = 38;
 
+    /// <summary>A <see cref="FarewellMessage"/>.</summary>
+    public const uint Farewell = 40;
+
     /// <summary>Asks a host for confirmations from before its checkpoint.</summary>
     public const uint PageRequest = 50;
 

@@ -1,0 +1,39 @@
+namespace Scuttlegen;
+
+/// <content>Which logical times the feeds accept.</content>
+internal sealed partial class FeedSet
+{
+    // Devices count on from the authority's last time, whatever their clocks say. This lead is ten seconds, or a million updates.
+    private const ulong LeadAfterTimeKeeper = 1 << 20;
+    private const int MostRefusedRemembered = 64;
+
+    private readonly Dictionary<Source, ulong> _refusedTimes = [];
+
+    /// <summary>The peer whose times are always accepted: the authority.</summary>
+    public PeerId? TimeKeeper { get; set; }
+
+    /// <summary>The latest time that a batch of any other peer may have now.</summary>
+    public ulong LatestAcceptedTime => Math.Max(_timeLimit.Latest(LastTime, _cutTime), LatestAfterTimeKeeper);
+
+    /// <summary>The sources of batches that were too far ahead, and still are.</summary>
+    public IEnumerable<Source> SourcesTooFarAhead => _refusedTimes.Count == 0
+        ? []
+        : _refusedTimes.Where(item => Proofs.Of(item.Key) is null && IsTooFarAhead(item.Value, LastTime)).Select(static item => item.Key);
+
+    private ulong LatestAfterTimeKeeper => _timeLimit.FollowsLog || TimeKeeper is null
+        ? 0
+        : _feeds.Max(feed => feed.Source.Peer == TimeKeeper ? feed.LastTime : 0) + LeadAfterTimeKeeper;
+
+    /// <summary>Lowers <see cref="LastTime"/>, so that new updates do not follow batches that the authority will not accept.</summary>
+    public void ForgetTimesAfter(ulong time) => LastTime = Math.Max(
+        _cutTime, _feeds.Max(feed => feed.CountBatchesUntil(time) is > 0 and var count ? feed[count - 1].Header.LastTime : 0));
+
+    private string? FindFaultInTime(ulong time, ulong lastTime) =>
+        _timeLimit.FindFault(time, lastTime, _cutTime) is { } fault && time > LatestAfterTimeKeeper ? fault : null;
+
+    private void NoteNotYet(Source source, ulong time)
+    {
+        if (_refusedTimes.Count == MostRefusedRemembered) _refusedTimes.Clear();
+        _refusedTimes[source] = time;
+    }
+}
