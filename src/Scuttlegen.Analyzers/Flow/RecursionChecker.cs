@@ -12,7 +12,11 @@ internal sealed class RecursionChecker(MemberRun run, SummaryBuilder output)
 {
     public void NoteRecursion(Callee callee, Binding binding)
     {
-        if (run.IsRecursive(callee) && !IsBounded(binding.Written))
+        if (!run.IsRecursive(callee) || IsBounded(binding.Written))
+            return;
+        if (binding.Written.Any(argument => KeyChase.IsIn(argument, run.Member)))
+            output.Report(EffectCategory.Recursion, callee.Symbol, binding.Operation.Syntax);
+        else
             NoteDescent(callee.Symbol, binding.Arguments.Add(binding.Receiver), binding.Operation.Syntax);
     }
 

@@ -10,7 +10,11 @@ namespace Scuttlegen.Rooms;
 /// <param name="Updates">The most updates that it had at a closing.</param>
 /// <param name="Resumes">Whether the operator has resumed all rooms since it was last open.</param>
 /// <param name="Epoch">The number of this opening. Only the last opening of a room can write.</param>
-internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, long Due, long Updates, bool Resumes, long Epoch);
+internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, long Due, long Updates, bool Resumes, long Epoch)
+{
+    /// <summary>Whether it was not closed after its last opening.</summary>
+    public bool WasInterrupted { get; init; }
+}
 
 /// <summary>A room that may have unfinished work.</summary>
 /// <param name="Name">Its name.</param>
@@ -26,6 +30,9 @@ internal sealed class RoomList(Database database, string build)
 {
     /// <summary>Names this instance as the <em>holder</em> of its open rooms; empty if it is the only one.</summary>
     public string Instance { get; set; } = "";
+
+    // The version that a room gets at its opening begins with this. Closing replaces it, so it shows a crash without another write.
+    private static ReadOnlySpan<byte> OpeningMark => "open"u8;
 
     public static KeyNotFoundException NotFound(string name) => new($"There is no room '{name}'. Create it with CreateAsync.");
 
@@ -57,6 +64,10 @@ internal sealed class RoomList(Database database, string build)
     public async Task<ListedRoom> BeginOpeningAsync(string name)
     {
         var version = (await database.FindVersionAsync(name).ConfigureAwait(false))!;
+        if (IsOfOpening(version)) version = NewVersion();
+        var marks = await database.QueryAsync("SELECT version FROM room WHERE name = @0", static row => IsOfOpening((byte[])row[0]), name)
+            .ConfigureAwait(false);
+        byte[] opening = [.. OpeningMark, .. NewVersion().AsSpan(OpeningMark.Length)];
         var rooms = await database.QueryAsync(
             """
             UPDATE room SET due = due + 1, epoch = epoch + 1, version = @1, holder = @2 WHERE name = @0
@@ -65,9 +76,9 @@ internal sealed class RoomList(Database database, string build)
             row => new ListedRoom(
                 name, Genesis.FromBytes((byte[])row[0]), version, row.GetInt64(1), row.GetInt64(2), row.GetBoolean(3), row.GetInt64(4)),
             name,
-            NewVersion(),
+            opening,
             Instance).ConfigureAwait(false);
-        return rooms[0];
+        return rooms[0] with { WasInterrupted = marks[0] };
     }
 
     /// <summary>
@@ -113,4 +124,6 @@ internal sealed class RoomList(Database database, string build)
         await connection.ExecuteAsync("UPDATE host SET build = @0 WHERE build <> @0", build).ConfigureAwait(false) > 0 && build.Length > 0
             ? await connection.ExecuteAsync("UPDATE room SET due = due + 1").ConfigureAwait(false)
             : 0);
+
+    private static bool IsOfOpening(byte[] version) => version.AsSpan().StartsWith(OpeningMark);
 }

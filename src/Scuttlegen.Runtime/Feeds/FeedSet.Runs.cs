@@ -245,12 +245,12 @@ internal sealed partial class FeedSet
     /// <param name="header">The header of the batch.</param>
     /// <param name="time">The logical time that the batch has to follow.</param>
     /// <param name="lastTime">The latest logical time that this peer knows.</param>
-    /// <param name="isStored">Whether the batch comes from the storage.</param>
-    private Verdict JudgeNew(BatchHeader header, ulong time, ulong lastTime, bool isStored)
+    /// <param name="mayLead">Whether the batch may be far ahead, because it comes from the storage or the authority.</param>
+    private Verdict JudgeNew(BatchHeader header, ulong time, ulong lastTime, bool mayLead)
     {
         if (header.BaseTime <= time)
             return new Verdict(BatchOutcome.Refused, $"logical time {header.BaseTime} does not follow {time}");
-        if (!isStored && FindFaultInTime(header.LastTime, lastTime) is { } why) return new Verdict(BatchOutcome.NotYet, why);
+        if (!mayLead && FindFaultInTime(header.LastTime, lastTime) is { } why) return new Verdict(BatchOutcome.NotYet, why);
         return header.HasUnknownCriticalExtension ? Verdict.TooNew : new Verdict(BatchOutcome.Accepted);
     }
 

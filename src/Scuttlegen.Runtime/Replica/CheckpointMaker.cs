@@ -66,6 +66,9 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
         var feeds = replica.Parts.Feeds;
         var bytes = feeds.SourcesOf(replica.Self.Peer).Sum(source => feeds.GetOrAdd(source).Bytes);
         var tail = policy.Measure(bytes, end - first, replica.Cut?.Record.Length ?? 0) * (last - first) / (end - first);
+
+        // A device that a confirmed update has exhausted can go on only from a later snapshot.
+        if (replica.Members.All.Any(static member => member.IsHalted)) tail = Math.Max(tail, 1);
         return tail >= (now - replica.Snapshots.LastPartSent < policy.Pause ? LongestTail : 1);
     }
 

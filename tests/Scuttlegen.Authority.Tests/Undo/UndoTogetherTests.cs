@@ -46,6 +46,39 @@ public sealed class UndoTogetherTests
         Assert.Equal((2, "note"), (server.State.Balance, server.State.Shown));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public async Task Steps_come_back_if_their_undo_or_redo_is_rejected(int steps)
+    {
+        await using var server = await OpenAsync(Room.Server, hasAuthority: true);
+        await using var ann = await OpenAsync(Ann, hasAuthority: true);
+        var undo = ann.NewStack();
+        undo.Type(0, 0, "The report.");
+        undo.Type(11, 0, " Oops");
+        undo.Type(4, 9, "");
+
+        await RejectAsync(undo.Undo);
+        Assert.Equal(("The ops", true, false), (ann.State.Shown, undo.CanUndo, undo.CanRedo));
+        Assert.Equal(["The report. Oops", "The report.", ""], Thrice(undo.Undo));
+
+        await RejectAsync(undo.Redo);
+        Assert.Equal(["The report.", "The report. Oops", "The ops"], Thrice(undo.Redo));
+
+        string[] Thrice(Func<UnappliedCause?> reverse) => [.. Enumerable.Range(0, 3).Select(_ => reverse()?.Message ?? ann.State.Shown)];
+
+        async Task RejectAsync(Func<UnappliedCause?> reverse)
+        {
+            await ann.StoreSync.WhenUpToDateAsync(Cancel);
+            _room[Ann].Disconnect();
+            await server.DispatchAsync([new Locked(true)], Cancel);
+            for (var i = 0; i < steps; i++) Assert.Null(reverse());
+            var unlocked = ann.Dispatch([new Locked(false)]);
+            _room[Ann].Reconnect();
+            await ann.StoreSync.WhenConfirmedAsync(unlocked, Cancel);
+        }
+    }
+
     [Fact]
     public async Task A_withdrawal_that_a_late_update_refuses_is_dropped_before_the_sync_status_knows_it()
     {

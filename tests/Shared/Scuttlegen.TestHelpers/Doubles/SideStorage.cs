@@ -20,8 +20,14 @@ internal sealed class SideStorage(PeerId? peer = null) : IFeedStorage, ICutStora
     /// <summary>Called before batches are appended.</summary>
     public Func<Task>? Appending { get; set; }
 
-    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default) =>
-        Write().WriteValueAsync(key, value, cancellationToken);
+    /// <summary>Called before a value is written.</summary>
+    public Func<Task>? Writing { get; set; }
+
+    public async ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)
+    {
+        if (Writing is { } writing) await writing();
+        await Write().WriteValueAsync(key, value, cancellationToken);
+    }
 
     public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default) =>
         Write().DeleteValueAsync(key, cancellationToken);

@@ -1,0 +1,87 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Effects;
+
+namespace Scuttlegen.Analyzers.Flow;
+
+/// <summary>
+/// Recognises a recursive call that follows links by id: it looks its key up in a collection, and passes the result on as the next key.
+/// Ids are plain values, so the flow of objects does not show this descent. Such links can also form a cycle.
+/// </summary>
+internal static class KeyChase
+{
+    public static bool IsIn(IArgumentOperation argument, ISymbol caller)
+    {
+        if (argument.Parameter?.OriginalDefinition is not { } next || IsCollection(next.Type)) return false;
+        var isDirect = SymbolEqualityComparer.Default.Equals(next.ContainingSymbol, caller.OriginalDefinition);
+        return OriginsOf(argument.Value).SelectMany(KeysOf).SelectMany(OriginsOf).OfType<IParameterReferenceOperation>()
+            .Any(key => isDirect
+                ? SymbolEqualityComparer.Default.Equals(key.Parameter, next)
+                : SymbolEqualityComparer.Default.Equals(key.Parameter.Type, next.Type));
+    }
+
+    /// <summary>The keys or predicates with which an operation reads a collection. A static table does not grow with the log.</summary>
+    private static IEnumerable<IOperation> KeysOf(IOperation operation) =>
+        operation is IInvocationOperation { Instance: not null } or IInvocationOperation { TargetMethod.IsExtensionMethod: true }
+            or IPropertyReferenceOperation { Property.IsIndexer: true } or IArrayElementReferenceOperation
+        && operation.ChildOperations.FirstOrDefault() is { } first
+        && MemberUse.Strip(first is IArgumentOperation given ? given.Value : first) is { } receiver
+        && receiver is not IMemberReferenceOperation { Instance: null }
+        && IsCollection(receiver.Type)
+            ? operation.ChildOperations.Skip(1)
+            : [];
+
+    /// <summary>The operations from which a value is computed, also through variables. Conditions only choose among values.</summary>
+    private static HashSet<IOperation> OriginsOf(IOperation value)
+    {
+        var body = value;
+        while (body.Parent is not null) body = body.Parent;
+        var found = new HashSet<IOperation>();
+        for (var open = new Stack<IOperation>([value]); open.Count > 0;)
+        {
+            var operation = open.Pop();
+            if (!found.Add(operation)) continue;
+            var sources = operation switch
+            {
+                ILocalReferenceOperation { Local: var local } => body.Descendants().Select(other => SourceOf(local, other)),
+                IParameterReferenceOperation { Parameter: var given } => body.Descendants().Select(other => SourceOf(given, other)),
+                IConditionalOperation choice => [choice.WhenTrue, choice.WhenFalse],
+                _ => operation.ChildOperations,
+            };
+            foreach (var source in sources.OfType<IOperation>()) open.Push(source);
+        }
+
+        return found;
+    }
+
+    /// <summary>The value that an operation gives to a variable, if it does.</summary>
+    private static IOperation? SourceOf(ISymbol variable, IOperation operation)
+    {
+        return operation switch
+        {
+            IVariableDeclaratorOperation declarator when Is(declarator.Symbol) => declarator.Initializer,
+            IAssignmentOperation assignment when Names(assignment.Target) => assignment.Value,
+            IArgumentOperation { Parameter.RefKind: RefKind.Out } argument when Names(argument) => argument.Parent,
+            IForEachLoopOperation loop when loop.Locals.Any(Is) => loop.Collection,
+            IIsPatternOperation test when Names(test.Pattern) => test.Value,
+            ISwitchExpressionOperation choice when choice.Arms.Any(arm => arm.Locals.Any(Is)) => choice.Value,
+            IAnonymousFunctionOperation { Parent.Parent.Parent: IInvocationOperation call } lambda when lambda.Symbol.Parameters.Any(Is) =>
+                call.ChildOperations.First(),
+            _ => null,
+        };
+
+        bool Is(ISymbol? symbol) => SymbolEqualityComparer.Default.Equals(symbol, variable);
+
+        bool Names(IOperation target) => target switch
+        {
+            ILocalReferenceOperation reference => Is(reference.Local),
+            IDeclarationPatternOperation pattern => Is(pattern.DeclaredSymbol),
+            IRecursivePatternOperation pattern when Is(pattern.DeclaredSymbol) => true,
+            IMemberReferenceOperation or IArrayElementReferenceOperation => false,
+            _ => target.ChildOperations.Any(Names),
+        };
+    }
+
+    private static bool IsCollection(ITypeSymbol? type) => type is { SpecialType: not SpecialType.System_String }
+        && type.AllInterfaces.Any(static implemented => implemented.SpecialType == SpecialType.System_Collections_IEnumerable);
+}

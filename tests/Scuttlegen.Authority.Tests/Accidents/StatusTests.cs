@@ -1,0 +1,45 @@
+using Scuttlegen.Sync;
+using Scuttlegen.Tests;
+
+namespace Scuttlegen.Authority.Tests.Accidents;
+
+public sealed class StatusTests
+{
+    private readonly Room _room = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_paused_server_gives_no_first_sync()
+    {
+        await using var server = await DriveStore.OpenAsync(_room.Join(Room.Server), Cancel);
+        server.Driver.Use(static replica =>
+        {
+            replica.Authority!.Pause.Restored("its file was lost");
+            return true;
+        });
+        await using var ann = await DriveStore.OpenAsync(_room.Join(2), Cancel);
+
+        await Eventually.Holds(() => ann.Sync.Status is { Phase: SyncPhase.Stalled, Cause: SyncCause.ServerPaused });
+        Assert.False(ann.Sync.Status.HasSynced);
+
+        await server.Sync.ResumeAsync(Cancel);
+        await Eventually.Holds(() => ann.Sync.Status is { Phase: SyncPhase.UpToDate, Cause: SyncCause.None, HasSynced: true });
+    }
+
+    [Fact]
+    public async Task A_dismissal_does_not_wait_for_the_copies_of_other_rejections()
+    {
+        var disk = new TaskCompletionSource();
+        var storage = new SideStorage(Room.Peer(2));
+        storage.Writing = () => storage.Writes < 200 ? disk.Task : Task.FromException(new IOException("The disk is full."));
+        await using var ann = await DriveStore.OpenAsync(_room.Join(2, storage), Cancel);
+        for (var i = 0; i < 500; i++) ann.Dispatch(new Previewed("short"));
+        await using var server = await DriveStore.OpenAsync(_room.Join(Room.Server), Cancel);
+        await Eventually.Holds(() => ann.Sync.Status.Rejected.Length == 500);
+
+        var dismissed = ann.Sync.Status.Rejected[^1].DismissAsync(Cancel);
+        disk.SetResult();
+        await dismissed;
+    }
+}
