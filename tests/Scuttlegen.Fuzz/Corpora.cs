@@ -62,6 +62,7 @@ internal static class Corpora
             case MessageType.Compare: CompareMessage.Read(ref reader); break;
             case MessageType.Differences: DifferencesMessage.Read(ref reader); break;
             case MessageType.StateProbe: StateProbeMessage.Read(ref reader); break;
+            case MessageType.Farewell: FarewellMessage.Read(ref reader); break;
             case MessageType.Presence: PresenceMessage.Read(ref reader); break;
             default: reader.SkipValue(); break;
         }

@@ -232,7 +232,15 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     public Replica<Board> Load(Random random, Func<ulong> newIncarnation)
     {
         var replica = new Replica<Board>(
-            Table, Store, Disk.Self, Options, random, newIncarnation, IsSigned ? new TestSigner(Disk.Self.Peer) : null, cipher: Cipher)
+            Table,
+            Store,
+            Disk.Self,
+            Options,
+            random,
+            newIncarnation,
+            IsSigned ? new TestSigner(Disk.Self.Peer) : null,
+            cipher: Cipher,
+            wallClock: Table.OrdersByClock ? () => WallClock : null)
         {
             MaxFrameBytes = MaxFrameBytes,
             ReachesEveryPeer = ReachesEveryPeer,
@@ -240,6 +248,9 @@ internal sealed partial class SimulatedPeer : INetworkPeer
             DriverReplays = true,
             WallClock = () => Math.Max(0, WallClock),
         };
+        Sync.Probation.AddToAsync(replica, NotesCrashes ? Disk.Values : null, NullLogger.Instance, default)
+            .AsTask().GetAwaiter().GetResult();
+        if (replica.Authority?.Confirmer.Probation is not null) _world.See("an authority on probation");
         var saver = _states is null ? null : new StateSaver<Board>(replica, _states, Fingerprint.Of(Table), NullLogger.Instance);
         saver?.FewestUpdates = random.Next(1, 12);
         saver?.KeepsPacked = saver.FewestUpdates % 2 == 0;
@@ -256,6 +267,12 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         if (replica.Parts.Timeline.Confirmed?.Folded is { SavedCount: 0 }) _world.See("a confirmed state folded again after an upgrade");
         return replica;
     }
+
+    /// <summary>Whether it goes on probation after a crash, if it is the authority.</summary>
+    public bool NotesCrashes { get; init; }
+
+    /// <summary>Sets the wall clock to a date that stores accept which order by the clock.</summary>
+    public void CorrectClock() => JumpClocks(TimeSpan.FromDays(2000) - _wallClockLead, TimeSpan.Zero);
 
     /// <summary>Notes that a key was added to its cipher while it runs.</summary>
     public void NoteKeyAdded()

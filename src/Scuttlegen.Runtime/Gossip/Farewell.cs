@@ -25,6 +25,7 @@ internal sealed class Farewell : Module
     // The closing peers to pull from, with their digests, and the one that is being asked.
     private readonly Dictionary<Source, ulong> _leaving = [];
     private (Source Peer, ulong DigestBefore)? _asked;
+    private bool _wasBusy;
 
     public Farewell(ModuleContext context, GossipProtocol gossip, FeedSet feeds, Func<bool> isFetchingSnapshot)
     {
@@ -35,6 +36,8 @@ internal sealed class Farewell : Module
         context.Messages.Add(MessageType.Farewell, FarewellMessage.Read, Receive);
         gossip.Answering += (_, arrival) => PullsServed += _awaited.Contains(arrival.Sender!.Value) ? 1 : 0;
     }
+
+    public override TimeSpan Deadline => _leaving.Count > 0 && !_wasBusy ? _context.Now : TimeSpan.MaxValue;
 
     /// <summary>Whether closing should go on serving.</summary>
     public bool IsServing => _awaited.Count > 0 && _context.IsConnected;
@@ -75,12 +78,18 @@ internal sealed class Farewell : Module
         _leaving.Remove(member.Source);
     }
 
-    public override void TurnStored(TimeSpan now) => NoteDigest();
+    public override void TurnStored(TimeSpan now)
+    {
+        NoteDigest();
+
+        // Within a turn, a snapshot may be neither on its way nor being decoded.
+        _wasBusy = _gossip.IsPulling || _isFetchingSnapshot();
+    }
 
     public override void Tick(TimeSpan now)
     {
         if (_leaving.Count == 0) return;
-        var isBusy = _gossip.IsPulling || _isFetchingSnapshot();
+        var isBusy = _wasBusy || _gossip.IsPulling;
         foreach (var (peer, digest) in _leaving)
         {
             // Pull until that brings nothing: the first pull may bring only a snapshot.

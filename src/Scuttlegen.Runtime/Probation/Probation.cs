@@ -28,11 +28,11 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
 
     /// <summary>Puts an authority on probation if it was not closed last time. Call this method before the log is loaded.</summary>
     public static async ValueTask AddToAsync<TState>(
-        Replica<TState> replica, IFeedStorage storage, ILogger logger, CancellationToken cancellationToken)
+        Replica<TState> replica, IKeyValueStorage? storage, ILogger logger, CancellationToken cancellationToken)
     {
         // Without a transport, Dispatch has tried each update before it was stored.
-        if (replica.Authority is not { } authority || replica.HasNoTransport || storage is not IKeyValueStorage values) return;
-        var probation = new Probation(replica.Context, values, logger);
+        if (replica.Authority is not { } authority || replica.HasNoTransport || storage is null) return;
+        var probation = new Probation(replica.Context, storage, logger);
         replica.Context.Modules.Add(probation);
         try
         {

@@ -78,7 +78,7 @@ public sealed class OpenStore<TState>
             var hosting = StoreHosting<TState>.Of(options);
             var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
             var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryAddTo(replica, storage, logger);
-            await Probation.AddToAsync(replica, storage, logger, cancellationToken).ConfigureAwait(false);
+            await Probation.AddToAsync(replica, storage as IKeyValueStorage, logger, cancellationToken).ConfigureAwait(false);
             await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
             var restores = new RestoreDetector(storage, signer, logger);
             var reason = await restores.FindReasonForNewSourceAsync(self, replica.LastOwnSequence, cancellationToken).ConfigureAwait(false);

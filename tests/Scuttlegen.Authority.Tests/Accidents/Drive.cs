@@ -38,6 +38,7 @@ internal static class Machine
 {
     private static readonly AsyncLocal<Action?> Current = new();
 
+    [Deterministic]
     public static void Strain() => Current.Value?.Invoke();
 
     public static async Task<DriveStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, Action strain)
@@ -73,7 +74,6 @@ public static class DriveRules
     [Reducer]
     public static Trail Browse(Trail trail, Browsed action) => new(trail.Folders + action.Folder);
 
-#pragma warning disable // These two depend on the machine on purpose.
     [Reducer]
     public static Drive Strain(Drive drive, Strained action)
     {
@@ -82,12 +82,11 @@ public static class DriveRules
     }
 
     [Verifier]
-    public static bool Verify(Strained action)
+    public static bool Verify(Strained action, Update update)
     {
         if (action.InVerifier) Machine.Strain();
         return true;
     }
-#pragma warning restore
 
     private static string PathOf(ImmutableDictionary<string, string> parents, string folder)
     {

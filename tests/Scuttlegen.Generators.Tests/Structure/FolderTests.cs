@@ -43,6 +43,7 @@ public sealed class FolderTests
             "Options", "Order", "Output", "Ports", "Signing", "SnapshotTransfer", "Upgrades", "Wire",
         ],
         ["Saving"] = ["Divergence", "Feeds", "Generated", "History", "Jobs", "Modules", "Order", "Output", "Ports", "Replica", "Wire"],
+        ["Probation"] = ["Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire"],
         ["Telemetry"] = ["Events"],
         ["Driver"] =
         [
@@ -75,7 +76,7 @@ public sealed class FolderTests
         ["Store"] =
         [
             "Actions", "Archives", "Attachments", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload",
-            "Ids", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Telemetry", "Wire",
+            "Ids", "Options", "Output", "Ports", "Presence", "Probation", "Replica", "Saving", "Sync", "Telemetry", "Wire",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Wire"],
     };

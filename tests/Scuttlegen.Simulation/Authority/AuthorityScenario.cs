@@ -24,6 +24,7 @@ internal sealed class AuthorityScenario : IScenario
     private readonly RoomKeys? _keys;
     private readonly bool _isSigned, _withCuts;
     private readonly StoreHosting? _hosting;
+    private readonly bool _notesCrashes;
     private long _dispatched;
 
     /// <param name="seed">Determines everything that happens.</param>
@@ -38,15 +39,19 @@ internal sealed class AuthorityScenario : IScenario
             AuthorityCopies = seed % 4 >= 2,
             Forgets = _withCuts && seed % 4 < 2 && _world.Chance(0.5),
         };
-        (_verdicts, _newest) = (new Verdicts(_world, _allowed), new DeskTable(BoardVersion.Newest, _owners));
+        _verdicts = new Verdicts(_world, _allowed);
+        _newest = new DeskTable(BoardVersion.Newest, _owners) { UsesClock = seed % 8 == 5 };
+        _notesCrashes = seed % 3 == 1;
         if (_world.Chance(0.25)) _keys = new RoomKeys(_world, _peers);
-        var hasRelay = _world.Chance(0.25);
+
+        // A device takes back wrong stamps only when it hears the authority itself.
+        var hasRelay = _world.Chance(0.25) && !_newest.UsesClock;
         _network = new FaultyNetwork(_world)
         {
             Loss = _world.Random.NextDouble() * 0.3,
             Duplication = _world.Random.NextDouble() * 0.1,
             MaxDelayMilliseconds = _world.UpTo(500),
-            Topology = hasRelay ? Topology.Star : _world.Chance(0.7) ? Topology.All : Topology.Line,
+            Topology = hasRelay ? Topology.Star : _world.Chance(0.7) || _newest.UsesClock ? Topology.All : Topology.Line,
         };
         _allowed.Handovers = _isSigned && _withCuts && !_allowed.AuthorityCopies && _world.Chance(0.6);
         _owners.AddRange(Enumerable.Range(0, _allowed.Handovers ? 2 : 1).Select(_ => DrawPeer()));
@@ -60,7 +65,7 @@ internal sealed class AuthorityScenario : IScenario
         }
 
         if (hasRelay) AddRelay();
-        var old = DrawOldVersion();
+        var old = _newest.UsesClock ? _newest : DrawOldVersion();
         foreach (var owner in _owners) _servers.Add(AddPeer(NewDisk(owner), _world.Chance(0.5) ? old : _newest));
         for (var i = _world.Random.Next(2, 4); i > 0; i--) _devices.Add(AddPeer(NewDisk(DrawPeer()), _world.Chance(0.5) ? old : _newest));
         _world.Trace($"signed {_isSigned}, cuts {_withCuts}, forgets {_allowed.Forgets}, keys {_keys is not null}, {_network.Topology}");
@@ -76,6 +81,8 @@ internal sealed class AuthorityScenario : IScenario
     {
         foreach (var peer in _peers) peer.Start();
         ScheduleWork();
+        if (_newest.UsesClock) Sometimes(3, () => JumpClock(Pick(_devices), Pick([-2, 31])));
+        if (_newest.UsesClock) Sometimes(3, () => Pick(_devices).CorrectClock());
         Sometimes(_world.Random.Next(12), MakeFault);
         Sometimes(_world.Random.Next(8), () => _watches[Pick(_peers)].CheckHistory());
         Sometimes(_world.Random.Next(8), () => _peers.ForEach(peer => _watches[peer].Resume()));
@@ -142,9 +149,11 @@ internal sealed class AuthorityScenario : IScenario
             ReachesEveryPeer = _network.Topology == Topology.All,
             HasCopies = _allowed.Copies,
             IsSigned = _isSigned,
+            NotesCrashes = _notesCrashes,
             MaxDiskMilliseconds = _world.Chance(0.4) ? _world.Random.Next(20, 400) : 5,
             MaxResultMilliseconds = 200,
         };
+        if (table.OrdersByClock) peer.CorrectClock();
         _peers.Add(peer);
         _watches.Add(peer, new PeerWatch(_world, peer, _verdicts, _allowed));
         _keys?.Begin(peer);
@@ -248,7 +257,7 @@ internal sealed class AuthorityScenario : IScenario
         var server = Pick(_servers);
         if (server.Table != _newest) return;
         server.Crash();
-        server.Table = new DeskTable(BoardVersion.Newest with { HasMistake = true }, _owners);
+        server.Table = new DeskTable(BoardVersion.Newest with { HasMistake = true }, _owners) { UsesClock = _newest.UsesClock };
         server.Start();
         if (_watches[server].HasStoredState())
         {
@@ -304,6 +313,7 @@ internal sealed class AuthorityScenario : IScenario
         {
             (peer.IsDiskFull, peer.MaxDiskMilliseconds, peer.MaxResultMilliseconds, peer.MaxStepMilliseconds) = (false, 5, 50, 5);
             peer.Plug();
+            if (_newest.UsesClock) peer.CorrectClock();
             Upgrade(peer);
             if (!peer.Options.IsAuthority || _servers.Contains(peer)) continue;
 

@@ -50,6 +50,7 @@ public class AuthorityTests
             "a round that runs as a job",
             "a snapshot fetched",
             "a torn tail",
+            "an authority on probation",
             "an authority resumed",
             "an authority upgraded",
             "an old client that stops",
@@ -61,10 +62,12 @@ public class AuthorityTests
             "an unnoticed copy of a server",
             "an unreadable update rejected",
             "an update confirmed under another stamp",
+            "an update that exhausts the authority",
             "changed reducers",
             "confirmations lost",
             "replays beside the history",
             "several actions as one",
+            "stamps taken back",
         ];
         Assert.Empty(expected.Except(Outcome.Value.Seen));
     }

@@ -22,6 +22,9 @@ internal sealed record Desk(ulong Trail, int Stock, ImmutableSortedDictionary<st
         _ => true,
     };
 
+    /// <summary>Whether the reducer runs out of stack. Its author's state may have allowed the action.</summary>
+    public bool IsExhaustedBy(BoardAction action) => action.Kind == BoardKind.Added && Stock % 3 == 0;
+
     /// <summary>Reduces an action of any kind but <see cref="BoardKind.Failed"/>.</summary>
     /// <param name="action">The action.</param>
     /// <param name="id">Its id.</param>

@@ -13,6 +13,10 @@ internal class DeskTable(BoardVersion version, IReadOnlyList<PeerId> servers, bo
 {
     public override bool HasAuthority => hasAuthority;
 
+    public bool UsesClock { get; init; }
+
+    public override bool OrdersByClock => UsesClock;
+
     public override string Contract => $"desk: {Version}, {hasAuthority}";
 
     public override ImmutableArray<string> LocalKinds => ["Viewed"];
@@ -43,6 +47,8 @@ internal class DeskTable(BoardVersion version, IReadOnlyList<PeerId> servers, bo
                 Desk = entry.Action switch
                 {
                     BoardAction { Kind: BoardKind.Failed } => throw new InvalidOperationException("This reducer always throws."),
+                    BoardAction action when hasAuthority && !IsConfirmed(context) && desk.IsExhaustedBy(action) =>
+                        throw new InsufficientExecutionStackException(),
                     BoardAction action => desk.Reduce(action, id, time, VersionOf(in entry), FindAnchor),
                     _ => desk with { Views = desk.Views + 1 },
                 },

@@ -59,9 +59,16 @@ internal sealed class PeerWatch
             causes = [.. pending.Where(static update => update is { Sequence: > 0, Action: not null }).Select(NumberOf)];
         }
 
-        if (_peer.Dispatch(actions) is not { } update) return;
-        _verdicts.Add(update, causes);
-        if (Order is not null) _awaited.Add(update.Action.Number);
+        try
+        {
+            if (_peer.Dispatch(actions) is not { } update) return;
+            _verdicts.Add(update, causes);
+            if (Order is not null) _awaited.Add(update.Action.Number);
+        }
+        catch (ActionRefusedException refused) when (refused.InnerException is InsufficientExecutionStackException)
+        {
+            _world.See("an action that exhausts its author");
+        }
     }
 
     public void DispatchLocal()
@@ -155,6 +162,8 @@ internal sealed class PeerWatch
     {
         CheckHistory();
         Require(!_peer.Events.Exists(static happened => happened is DivergenceDetected or HistoryHalted), $"diverges or halts");
+        if (_peer.Events.OfType<IncarnationChanged>().Any(static changed => changed.Reason.Contains("clock", StringComparison.Ordinal)))
+            _world.See("stamps taken back");
         if (Order is not { } order) return;
         Require(_allowed.Copies || !_peer.Events.Exists(static happened => happened is IncarnationChanged), $"has changed its source");
         Require(order.OwnVerdicts.Awaited.Count == 0, $"still awaits {order.OwnVerdicts.Awaited.Count} verdicts");

@@ -69,7 +69,7 @@ internal sealed class Verdicts
     {
         foreach (var (part, action) in verdict.Update.Actions.Index())
         {
-            if (action.Kind == BoardKind.Failed || !state.Allows(action, version)) return null;
+            if (action.Kind == BoardKind.Failed || !state.Allows(action, version) || state.IsExhaustedBy(action)) return null;
             var id = new ActionId(verdict.Stamp.Source, verdict.Sequence, part);
             var rules = Math.Min(verdict.Update.Version, version.Number);
             state = state.Reduce(action, id, verdict.Stamp.Time, rules, anchors.GetValueOrDefault);
@@ -137,7 +137,9 @@ internal sealed class Verdicts
             _allowed.MissingCauses || _dispatched[number].Causes.All(link.ByNumber.ContainsKey), $"{writer} decides {number} too early.");
         var isFree = sequence > link.LastSequences.GetValueOrDefault(stamp.Source);
         var (state, anchors) = (link.State, link.Anchors);
-        if (reason is null or UnappliedReason.Guard or UnappliedReason.Exception)
+        var isPoison = reason == UnappliedReason.Authority && isFree && verdict.IsReadableBy(version);
+        if (isPoison) _world.See("an update that exhausts the authority");
+        if (isPoison || reason is null or UnappliedReason.Guard or UnappliedReason.Exception)
         {
             BrokenRule.Unless(isFree, $"{writer} gives {number} a sequence that does not ascend.");
             var after = Fold(state, verdict, anchors, version);
