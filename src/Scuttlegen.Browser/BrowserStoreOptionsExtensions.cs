@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Browser;
 
@@ -12,9 +13,8 @@ public static class BrowserStoreOptionsExtensions
     /// </summary>
     /// <remarks>
     /// <para>
-    /// Each tab writes under a source of its own, and so needs a database of its own: the first tab uses <paramref name="name"/>, others
-    /// use <c>name#tab-2</c>, <c>name#tab-3</c> and so on. When a tab closes or crashes, the next one takes its database. All tabs
-    /// share one more database, <c>name#tab-all</c>, for the values of <see cref="Storage.IKeyValueStorage"/>.
+    /// All tabs share the log. Each writes under a source of its own, and shows and sends the updates of all. The databases in which
+    /// versions up to 0.3.0 kept each tab move in at the first opening. Tabs of those versions then stop, and need a reload.
     /// </para>
     /// <para>
     /// Opening the store throws an <see cref="IndexedDbException"/> if the browser does not let the page keep data. It also asks for
@@ -27,21 +27,24 @@ public static class BrowserStoreOptionsExtensions
     /// <exception cref="PlatformNotSupportedException">This is not a page in a browser.</exception>
     public static StoreOptions UseIndexedDb(this StoreOptions options, string name)
     {
-        ArgumentNullException.ThrowIfNull(options);
+        CheckDatabase(name);
+        return UseLog(options, name, "", movedFrom: name);
+    }
+
+    /// <summary>Keeps the store in an IndexedDB database that it shares with other stores, such as all rooms of a user.</summary>
+    /// <inheritdoc cref="UseIndexedDb(StoreOptions, string)" path="/exception"/>
+    /// <param name="options">The store's options.</param>
+    /// <param name="database">The name of the database. It is created if it is missing.</param>
+    /// <param name="name">The name of the store in the database. Each store and each room needs one of its own.</param>
+    /// <param name="movedFrom">
+    /// The name of the database that this store had for itself before, if any. Opening moves its content in, and deletes it.
+    /// </param>
+    public static StoreOptions UseIndexedDb(this StoreOptions options, string database, string name, string? movedFrom = null)
+    {
+        CheckDatabase(database);
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
-        if (name.Contains(IndexedDbLog.TabMark, StringComparison.Ordinal))
-        {
-            throw new ArgumentException(
-                $"Names with '{IndexedDbLog.TabMark}' are for the databases of further tabs. Choose another one.", nameof(name));
-        }
-
-        if (!OperatingSystem.IsBrowser())
-        {
-            throw new PlatformNotSupportedException(
-                "UseIndexedDb works only in a page in a browser. Elsewhere, use UseSqlite of the package Scuttlegen.Sqlite.");
-        }
-
-        return options with { StorageFactory = o => new IndexedDbStorage(name, o.LoggerFactory.CreateLogger<IndexedDbStorage>()) };
+        if (movedFrom is not null) CheckDatabase(movedFrom);
+        return UseLog(options, database, name, movedFrom);
     }
 
     /// <summary>
@@ -79,5 +82,27 @@ public static class BrowserStoreOptionsExtensions
     {
         ArgumentNullException.ThrowIfNull(keys);
         return options.UseRoomCipher(_ => new BrowserRoomCipher(keys));
+    }
+
+    private static void CheckDatabase(string name, [CallerArgumentExpression(nameof(name))] string? paramName = null)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name, paramName);
+        if (name.Contains("#tab-", StringComparison.Ordinal))
+            throw new ArgumentException("Names with '#tab-' are for the databases of further tabs. Choose another one.", paramName);
+    }
+
+    private static StoreOptions UseLog(StoreOptions options, string database, string name, string? movedFrom)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        if (!OperatingSystem.IsBrowser())
+        {
+            throw new PlatformNotSupportedException(
+                "UseIndexedDb works only in a page in a browser. Elsewhere, use UseSqlite of the package Scuttlegen.Sqlite.");
+        }
+
+        return options with
+        {
+            StorageFactory = o => new IndexedDbStorage(database, name, movedFrom, o.LoggerFactory.CreateLogger<IndexedDbStorage>()),
+        };
     }
 }

@@ -5,12 +5,6 @@ namespace Scuttlegen.Browser;
 /// <summary>Says what is wrong with a database, and what to do.</summary>
 internal static class IndexedDbErrors
 {
-    public static IndexedDbException OtherStore(string database, StoreId held, StoreId store) => new(
-        IndexedDbError.OtherStore,
-        database,
-        $"The database '{database}' holds the log of store {held}, so store {store} cannot use it. Each store and each room needs a name "
-        + "of its own in UseIndexedDb.");
-
     public static IndexedDbException OpenAlready(string database) => new(
         IndexedDbError.InUse, database, $"This storage has the database '{database}' open already. Each store needs a storage of its own.");
 
@@ -46,6 +40,10 @@ internal static class IndexedDbErrors
     {
         return error.Message.Split(':', 2)[0] switch
         {
+            "DamagedError" => Damaged(database, error),
+            "OtherStoreError" => Create(
+                IndexedDbError.OtherStore,
+                "it holds the log of another store under this name. Each store and each room needs a name of its own in UseIndexedDb"),
             "QuotaExceededError" => Create(
                 IndexedDbError.Full, "the browser has no room left for this site. Delete data of this site, or free some disk space"),
             "VersionError" => Create(

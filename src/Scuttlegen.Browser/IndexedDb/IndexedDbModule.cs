@@ -11,51 +11,76 @@ internal static partial class IndexedDbModule
     public static Task LoadAsync(CancellationToken cancellationToken) =>
         JSHost.ImportAsync(Name, "../_content/Scuttlegen.Browser/indexedDb.js", cancellationToken);
 
-    [JSImport("lock", Name)]
-    public static partial Task<JSObject?> LockAsync(string name);
-
-    [JSImport("unlock", Name)]
-    public static partial void Unlock(JSObject held);
-
     [JSImport("open", Name)]
-    public static partial Task<JSObject> OpenAsync(string name, int version);
+    public static partial Task<JSObject> OpenAsync(
+        string database,
+        string name,
+        string? movedFrom,
+        string store,
+        string newSource,
+        [JSMarshalAs<JSType.Function>] Action onAppended);
 
     /// <summary>Asks the browser not to evict the data of this site. Completes when the browser or the user has answered.</summary>
     [JSImport("persist", Name)]
     public static partial Task<bool> PersistAsync();
 
-    /// <summary>Returns the names of all databases of this site, one in each line.</summary>
-    [JSImport("list", Name)]
-    public static partial Task<string> ListAsync();
+    [JSImport("nextPage", Name)]
+    public static partial byte[] NextPage(JSObject list);
 
     [JSImport("close", Name)]
-    public static partial void Close(JSObject log);
+    public static partial Task CloseAsync(JSObject log);
 
-    [JSImport("get", Name)]
-    public static partial Task<JSObject> GetAsync(JSObject log, string name);
+    [JSImport("listOpenSources", Name)]
+    public static partial Task<string> ListOpenSourcesAsync(JSObject log);
 
-    [JSImport("put", Name)]
-    public static partial Task PutAsync(JSObject log, string name, byte[] bytes, bool isStrict);
+    [JSImport("beginReplay", Name)]
+    public static partial Task<int> BeginReplayAsync(JSObject log);
 
-    [JSImport("remove", Name)]
-    public static partial Task RemoveAsync(JSObject log, string name);
+    [JSImport("endReplay", Name)]
+    public static partial Task EndReplayAsync(JSObject log);
 
-    /// <summary>Returns the names of the values that begin with a prefix, in order, one in each line.</summary>
-    [JSImport("listNames", Name)]
-    public static partial Task<string> ListNamesAsync(JSObject log, string prefix);
+    [JSImport("record", Name)]
+    public static partial Task RecordAsync(JSObject log, string self, string proofs);
 
-    [JSImport("deleteIfOrphaned", Name)]
-    public static partial Task DeleteIfOrphanedAsync(string shared, string name, string tabMark);
+    [JSImport("readProofs", Name)]
+    public static partial Task<string> ReadProofsAsync(JSObject log);
+
+    [JSImport("read", Name)]
+    public static partial Task<JSObject> ReadAsync(JSObject log, bool withCovered);
+
+    [JSImport("readNew", Name)]
+    public static partial Task<JSObject> ReadNewAsync(JSObject log);
 
     [JSImport("append", Name)]
     public static partial Task AppendAsync(JSObject log, byte[] bytes);
 
-    [JSImport("read", Name)]
-    public static partial Task<JSObject> ReadAsync(JSObject log, int after, int count);
+    [JSImport("readCut", Name)]
+    public static partial Task<JSObject> ReadCutAsync(JSObject log);
 
-    [JSImport("cut", Name)]
-    public static partial Task CutAsync(JSObject log, byte[] cut, byte[] changed);
+    [JSImport("writeCut", Name)]
+    public static partial Task WriteCutAsync(JSObject log, byte[] bytes, string forgotten);
+
+    [JSImport("readState", Name)]
+    public static partial Task<JSObject> ReadStateAsync(JSObject log);
+
+    [JSImport("writeState", Name)]
+    public static partial Task WriteStateAsync(JSObject log, byte[] bytes);
+
+    [JSImport("get", Name)]
+    public static partial Task<JSObject> GetAsync(JSObject log, string key);
+
+    [JSImport("put", Name)]
+    public static partial Task PutAsync(JSObject log, string key, byte[] bytes);
+
+    [JSImport("remove", Name)]
+    public static partial Task RemoveAsync(JSObject log, string key);
+
+    [JSImport("listKeys", Name)]
+    public static partial Task<string> ListKeysAsync(JSObject log, string prefix);
+
+    [JSImport("getAll", Name)]
+    public static partial Task<JSObject> GetAllAsync(JSObject log, string prefix);
 
     [JSImport("getOrAddText", Name)]
-    public static partial Task<string> GetOrAddTextAsync(string database, int version, string name, string text);
+    public static partial Task<string> GetOrAddTextAsync(string database, string name, string text);
 }

@@ -1,176 +1,172 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices.JavaScript;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Storage;
-using Scuttlegen.Wire;
 
 namespace Scuttlegen.Browser;
 
-/// <summary>Keeps a store's feeds in IndexedDB. Each tab has a database of its own, and all tabs share one for values.</summary>
-/// <param name="name">The name of the first tab's database.</param>
+/// <summary>Keeps a store's feeds in IndexedDB, in a log that all tabs share. The transactions are in <c>indexedDb.js</c>.</summary>
+/// <param name="database">The name of the database.</param>
+/// <param name="name">The name of the log in it; empty if the store has the database for itself.</param>
+/// <param name="movedFrom">The database whose content moves in, if any.</param>
 /// <param name="logger">Is told if the browser may evict the database.</param>
-internal sealed class IndexedDbStorage(string name, ILogger logger) : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage
+internal sealed class IndexedDbStorage(string database, string name, string? movedFrom, ILogger logger)
+    : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage, ISharedStorage
 {
-    // The names of the values in a database.
-    private const string ReplaysName = "replays";
-    private const string StateName = "state";
+    // A database may hold a thousand rooms, and one warning is enough.
+    private static readonly HashSet<string> AskedToPersist = [];
 
-    private IndexedDbLog? _log;
-    private SharedValues? _values;
-    private StoredIdentity? _identity;
+    private JSObject? _log;
 
-    private IndexedDbLog Log => _log ?? throw NotOpen();
+    public event EventHandler? Appended;
 
-    private SharedValues Values => _values ?? throw NotOpen();
+    private JSObject Log => _log ?? throw new InvalidOperationException($"The database '{database}' is not open.");
 
     public async ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default)
     {
-        if (_log is not null) throw IndexedDbErrors.OpenAlready(_log.Name);
+        if (_log is not null) throw IndexedDbErrors.OpenAlready(database);
         await IndexedDbModule.LoadAsync(cancellationToken).ConfigureAwait(false);
-        await SharedValues.DeleteIfOrphanedAsync(name).ConfigureAwait(false);
-        var log = await IndexedDbLog.OpenAsync(name, cancellationToken).ConfigureAwait(false);
-        try
-        {
-            _identity = await StoredIdentity.ReadAsync(log).ConfigureAwait(false);
-            if (_identity is null)
-            {
-                _identity = new StoredIdentity(store, Source.NewIncarnation(PeerId.NewRandom()), []);
-                await _identity.WriteAsync(log).ConfigureAwait(false);
-            }
+        var id = new byte[StoreId.Size];
+        store.CopyTo(id);
+        var source = ToHex(Source.NewIncarnation(PeerId.NewRandom()));
+        var opening = IndexedDbModule.OpenAsync(
+            database, name, movedFrom, Convert.ToHexStringLower(id), source, () => Appended?.Invoke(this, EventArgs.Empty));
+        _log = await Try(opening).ConfigureAwait(false);
 
-            if (_identity.Store != store) throw IndexedDbErrors.OtherStore(log.Name, _identity.Store, store);
-            _values = await SharedValues.OpenAsync(name, store).ConfigureAwait(false);
-            _log = log;
-
-            // The browser may ask the user, so the store does not wait for the answer.
-            _ = AskForPersistenceAsync();
-            return _identity.Self;
-        }
-        catch
-        {
-            log.Dispose();
-            throw;
-        }
+        // The browser may ask the user, so the store does not wait for the answer.
+        if (AskedToPersist.Add(database)) _ = AskForPersistenceAsync();
+        return ToSource(_log.GetPropertyAsString("self")!);
     }
 
-    public async ValueTask<int> BeginReplayAsync(CancellationToken cancellationToken = default)
+    public ValueTask<int> BeginReplayAsync(CancellationToken cancellationToken = default) => Try(IndexedDbModule.BeginReplayAsync(Log));
+
+    public ValueTask EndReplayAsync(CancellationToken cancellationToken = default) => Try(IndexedDbModule.EndReplayAsync(Log));
+
+    public IAsyncEnumerable<StoredBatch> ReadAsync(CancellationToken cancellationToken = default) =>
+        ReadPagesAsync(() => IndexedDbModule.ReadAsync(Log, withCovered: true), cancellationToken);
+
+    public IAsyncEnumerable<StoredBatch> ReadAfterCutAsync(CancellationToken cancellationToken = default) =>
+        ReadPagesAsync(() => IndexedDbModule.ReadAsync(Log, withCovered: false), cancellationToken);
+
+    public IAsyncEnumerable<StoredBatch> ReadNewAsync(CancellationToken cancellationToken = default) =>
+        ReadPagesAsync(() => IndexedDbModule.ReadNewAsync(Log), cancellationToken);
+
+    public async ValueTask<IReadOnlyList<Source>> ListOpenSourcesAsync(CancellationToken cancellationToken = default) =>
+        Array.ConvertAll(ToLines(await Try(IndexedDbModule.ListOpenSourcesAsync(Log)).ConfigureAwait(false)), ToSource);
+
+    public async ValueTask<IReadOnlyList<StoredProof>> ReadProofsAsync(CancellationToken cancellationToken = default) => Array.ConvertAll(
+        ToLines(await Try(IndexedDbModule.ReadProofsAsync(Log)).ConfigureAwait(false)),
+        static line => new StoredProof(ToSource(line.Split(' ')[0]), Convert.FromHexString(line.Split(' ')[1])));
+
+    public ValueTask RecordAsync(Source self, IReadOnlyList<StoredProof> proofs, CancellationToken cancellationToken = default)
     {
-        // The store is about to read the log. If this fails, it logs that, and opens all the same.
-        await ClosedTabs.CopyMissingAsync(name, Log, _identity!, cancellationToken).ConfigureAwait(false);
-        var before = await Log.GetAsync(ReplaysName).ConfigureAwait(false) is [var count] ? count : 0;
-        await Log.PutAsync(ReplaysName, [(byte)Math.Min(before + 1, byte.MaxValue)], isDurable: false).ConfigureAwait(false);
-        return before;
+        var lines = proofs.Select(static proof => $"{ToHex(proof.Source)} {Convert.ToHexStringLower(proof.Record.Span)}");
+        return Try(IndexedDbModule.RecordAsync(Log, ToHex(self), string.Join('\n', lines)));
     }
 
-    public async ValueTask EndReplayAsync(CancellationToken cancellationToken = default) =>
-        await Log.PutAsync(ReplaysName, [0], isDurable: false).ConfigureAwait(false);
+    public ValueTask AppendAsync(IReadOnlyList<StoredBatch> batches, CancellationToken cancellationToken = default) =>
+        batches.Count == 0 ? default : Try(IndexedDbModule.AppendAsync(Log, BatchRecord.Write(batches)));
 
-    public async IAsyncEnumerable<StoredBatch> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
-    {
-        await foreach (var record in Log.ReadAsync().ConfigureAwait(false))
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            foreach (var batch in BatchRecord.Read(record.Bytes)) yield return batch;
-        }
-    }
+    public async ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default) =>
+        await ReadBytesAsync(IndexedDbModule.ReadCutAsync(Log)).ConfigureAwait(false) is { } bytes ? CutRecord.Read(bytes) : null;
 
-    public ValueTask<IReadOnlyList<StoredProof>> ReadProofsAsync(CancellationToken cancellationToken = default) =>
-        ValueTask.FromResult(_identity!.Proofs);
-
-    public async ValueTask RecordAsync(Source self, IReadOnlyList<StoredProof> proofs, CancellationToken cancellationToken = default)
-    {
-        var identity = _identity!.With(self, proofs);
-        await identity.WriteAsync(Log).ConfigureAwait(false);
-        _identity = identity;
-    }
-
-    public async ValueTask AppendAsync(IReadOnlyList<StoredBatch> batches, CancellationToken cancellationToken = default)
-    {
-        if (batches.Count > 0) await Log.AppendAsync(BatchRecord.Write(batches)).ConfigureAwait(false);
-    }
-
-    public async ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default)
-    {
-        try
-        {
-            return await Log.GetAsync(CutRecord.Name).ConfigureAwait(false) is { } bytes ? CutRecord.Read(bytes) : null;
-        }
-        catch (WireFormatException malformed)
-        {
-            throw IndexedDbErrors.Damaged(Log.Name, malformed);
-        }
-    }
-
-    public async IAsyncEnumerable<StoredBatch> ReadAfterCutAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
-    {
-        var cut = await ReadCutAsync(cancellationToken).ConfigureAwait(false);
-        var covered = (cut is { IsLost: false } ? cut.Covered : []).ToDictionary(static part => part.Source);
-        await foreach (var batch in ReadAsync(cancellationToken).ConfigureAwait(false))
-        {
-            if (!covered.TryGetValue(batch.Source, out var part) || !part.Covers(BatchRecord.RangeOf(batch).Last)) yield return batch;
-        }
-    }
-
-    public async ValueTask WriteCutAsync(
+    public ValueTask WriteCutAsync(
         StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default)
     {
-        List<LogRecord> changed = [];
-        if (forgotten.Count > 0)
-        {
-            await foreach (var record in Log.ReadAsync().ConfigureAwait(false))
-            {
-                var batches = BatchRecord.Read(record.Bytes).ToList();
-                var removed = batches.RemoveAll(
-                    batch => forgotten.TryGetValue(batch.Source, out var last) && BatchRecord.RangeOf(batch).Last <= last);
-                if (removed > 0) changed.Add(record with { Bytes = BatchRecord.Write(batches) });
-            }
-        }
-
-        await Log.CutAsync(CutRecord.Write(cut), changed).ConfigureAwait(false);
+        var lines = forgotten.Select(static feed => $"{ToHex(feed.Key)} {feed.Value}");
+        return Try(IndexedDbModule.WriteCutAsync(Log, CutRecord.Write(cut), string.Join('\n', lines)));
     }
 
     public async ValueTask<ReadOnlyMemory<byte>> ReadStateAsync(CancellationToken cancellationToken = default) =>
-        await Log.GetAsync(StateName).ConfigureAwait(false);
+        await ReadBytesAsync(IndexedDbModule.ReadStateAsync(Log)).ConfigureAwait(false);
 
-    public async ValueTask WriteStateAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken = default) =>
-        await Log.PutAsync(StateName, state.ToArray(), isDurable: false).ConfigureAwait(false);
+    public ValueTask WriteStateAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken = default) =>
+        Try(IndexedDbModule.WriteStateAsync(Log, state.ToArray()));
 
-    public async ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
+    public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
     {
         IKeyValueStorage.CheckKey(key);
-        return await Values.ReadAsync(key).ConfigureAwait(false);
+        return ReadBytesAsync(IndexedDbModule.GetAsync(Log, key));
     }
 
-    public async ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)
+    public async ValueTask<IReadOnlyDictionary<string, byte[]>> ReadValuesAsync(
+        string prefix, CancellationToken cancellationToken = default)
+    {
+        if (prefix is not "") IKeyValueStorage.CheckKey(prefix);
+        using var all = await Try(IndexedDbModule.GetAllAsync(Log, prefix)).ConfigureAwait(false);
+        var lengths = all.GetPropertyAsByteArray("lengths")!;
+        var rest = all.GetPropertyAsByteArray("bytes").AsSpan();
+        var values = new Dictionary<string, byte[]>();
+        foreach (var key in ToLines(all.GetPropertyAsString("keys")!))
+        {
+            var length = BitConverter.ToInt32(lengths, values.Count * sizeof(int));
+            values.Add(key, rest[..length].ToArray());
+            rest = rest[length..];
+        }
+
+        return values;
+    }
+
+    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)
     {
         IKeyValueStorage.CheckKey(key);
         IKeyValueStorage.CheckValue(value);
-        await Values.WriteAsync(key, value.ToArray()).ConfigureAwait(false);
+        return Try(IndexedDbModule.PutAsync(Log, key, value.ToArray()));
     }
 
-    public async ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default)
+    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default)
     {
         IKeyValueStorage.CheckKey(key);
-        await Values.DeleteAsync(key).ConfigureAwait(false);
+        return Try(IndexedDbModule.RemoveAsync(Log, key));
     }
 
     public async ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default)
     {
         if (prefix is not "") IKeyValueStorage.CheckKey(prefix);
-        return await Values.ListAsync(prefix).ConfigureAwait(false);
+        return ToLines(await Try(IndexedDbModule.ListKeysAsync(Log, prefix)).ConfigureAwait(false));
     }
 
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
-        _values?.Dispose();
-        _log?.Dispose();
-        (_values, _log) = (null, null);
-        return ValueTask.CompletedTask;
+        using var log = _log;
+        _log = null;
+        if (log is not null) await Try(IndexedDbModule.CloseAsync(log)).ConfigureAwait(false);
     }
 
-    private InvalidOperationException NotOpen() => new($"The database '{name}' is not open.");
+    private static string[] ToLines(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    private static Source ToSource(string hex) => new(Convert.FromHexString(hex));
+
+    private static string ToHex(Source source)
+    {
+        Span<byte> bytes = stackalloc byte[Source.Size];
+        source.CopyTo(bytes);
+        return Convert.ToHexStringLower(bytes);
+    }
+
+    private ValueTask Try(Task call) => new(IndexedDbErrors.Try(database, call));
+
+    private ValueTask<T> Try<T>(Task<T> call) => new(IndexedDbErrors.Try(database, call));
+
+    private async ValueTask<byte[]?> ReadBytesAsync(Task<JSObject> call)
+    {
+        using var result = await Try(call).ConfigureAwait(false);
+        return result.GetPropertyAsByteArray("bytes");
+    }
+
+    private async IAsyncEnumerable<StoredBatch> ReadPagesAsync(
+        Func<Task<JSObject>> read, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        using var list = await Try(read()).ConfigureAwait(false);
+        while (IndexedDbModule.NextPage(list) is { Length: > 0 } page)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            foreach (var batch in BatchRecord.Read(page)) yield return batch;
+        }
+    }
 
     private async Task AskForPersistenceAsync()
     {
-        if (!await IndexedDbModule.PersistAsync().ConfigureAwait(false)) logger.StorageNotPersistent(name);
+        if (!await IndexedDbModule.PersistAsync().ConfigureAwait(false)) logger.StorageNotPersistent(database);
     }
 }

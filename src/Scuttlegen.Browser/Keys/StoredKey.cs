@@ -11,7 +11,7 @@ internal static class StoredKey
         await IndexedDbModule.LoadAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            return await IndexedDbModule.GetOrAddTextAsync(database, IndexedDbLog.FormatVersion, "key", created).ConfigureAwait(false);
+            return await IndexedDbModule.GetOrAddTextAsync(database, "key", created).ConfigureAwait(false);
         }
         catch (JSException error)
         {

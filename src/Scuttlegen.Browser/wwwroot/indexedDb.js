@@ -1,218 +1,214 @@
-// Keeps the log of one tab in an IndexedDB database, and the values that all tabs share in another one of the same layout.
-// Errors reach .NET as "name: message".
+// The storage of one store in one tab. All tabs share the log, and each writes under the source of a slot that it has locked.
 
-const LOG = 'log';       // what each append wrote, under ascending numbers
-const VALUES = 'values'; // everything else, by name
-const ID = 'database';   // the value that tells a database from an earlier one of its name; missing if version 0.2.0 or older created it
+import { DATA, VALUES, announce, attach, checkBrowser, completed, detach, transact, using } from './database.js';
+import { moveIn } from './moving.js';
+import { BatchSet, covers, hash, join, peerOf, readCovered, split, total } from './records.js';
+import { add, inLog, isBetterCut, putCut, putHead, readRecords, valueKey, valueRange } from './storedLog.js';
 
-const completed = request => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
+// How many bytes of batches .NET gets at a time.
+const PAGE_BYTES = 256 * 1024;
+
+const lockName = (log, slot) => `scuttlegen ${JSON.stringify([log.connection.name, log.name, slot])}`;
+
+// Returns the function that releases the lock, or null if another tab holds it. The browser releases it when the tab closes or crashes.
+const tryLock = name => new Promise((resolve, reject) => {
+  const released = navigator.locks.request(name, { ifAvailable: true }, held =>
+    held ? new Promise(release => resolve(() => (release(), released))) : resolve(null));
+  released.catch(reject);
 });
 
-// Completes when the changes are durable.
-const committed = transaction => new Promise((resolve, reject) => {
-  transaction.oncomplete = () => resolve();
-  transaction.onabort = () => reject(transaction.error ?? new DOMException('The browser aborted the transaction.', 'AbortError'));
-});
+// Calls that change what this tab knows of the log take turns.
+const inTurn = (log, work) => log.turn = log.turn.then(work, work);
 
-const blockedError = () => new DOMException('Another tab keeps the database open.', 'BlockedError');
+export async function open(database, name, movedFrom, store, newSource, onAppended) {
+  checkBrowser();
 
-// Milliseconds before each further attempt, if the connection to a database is lost.
-const retryDelays = [0, 250, 1000];
-
-// A lost connection ends running transactions with the first two errors, and refuses new ones with the third.
-const isConnectionLost = error => ['UnknownError', 'AbortError', 'InvalidStateError'].includes(error.name);
-
-// Runs 'work' in a transaction, and returns its result when the transaction is committed. Browsers may drop the connection, as WebKit does
-// for tabs in the background. Then the database is opened again, and 'work' is repeated. The lost transaction may have been committed, so
-// doing 'work' twice must be harmless.
-async function transact(log, stores, mode, durability, work) {
-  for (let attempt = 0; ; attempt++) {
-    if (log.ended) throw new DOMException('The database was closed.', log.ended);
-    const connecting = log.connecting ??= connect(log);
-    try {
-      const transaction = (await connecting).transaction(stores, mode, { durability });
-      const [result] = await Promise.all([work(transaction, attempt > 0), committed(transaction)]);
-      return result;
-    } catch (error) {
-      if (log.ended) continue;
-      if (!isConnectionLost(error)) throw error;
-      if (log.connecting === connecting) disconnect(log);
-      if (attempt === retryDelays.length) throw new DOMException(error.message, 'LostError');
-      await new Promise(resolve => setTimeout(resolve, retryDelays[attempt]));
-    }
-  }
-}
-
-// A new database must not take the place of a deleted one: the store would append to a log that lacks its beginning.
-async function connect(log) {
-  const database = await openDatabase(log);
+  // 'foreign' has the batches of other tabs that this tab's store has not appended yet, and 'unread' those that it has not been given.
+  const log = { name, store, onAppended, slot: 0, foreign: new BatchSet(), unread: [], turn: Promise.resolve() };
+  log.connection = attach(database, log);
   try {
-    const id = await completed(database.transaction(VALUES).objectStore(VALUES).get(ID)) ?? '';
-    if ((log.id ??= id) !== id) throw new DOMException('The database was deleted.', log.ended = 'RemovedError');
-    return database;
+    while (!(log.unlock = await tryLock(lockName(log, log.slot)))) log.slot++;
+    if (movedFrom) await moveIn(log, movedFrom);
+
+    // One transaction reads all that the store opens with, so that a cut of another tab cannot come between.
+    log.opening = await inLog(log, 'strict', (data, head) => {
+      head.peer ??= peerOf(newSource);
+      if (!head.sources[log.slot]?.startsWith(head.peer)) {
+        head.sources[log.slot] = head.peer + newSource.slice(head.peer.length);
+        putHead(data, log, head);
+      }
+      return readStart(data, log, head);
+    });
+    const { head } = log.opening;
+    return Object.assign(log, { self: head.sources[log.slot], end: head.end, cut: head.cut, generation: total(head.forgotten) });
   } catch (error) {
-    database.close();
+    await close(log);
     throw error;
   }
 }
 
-function openDatabase(log) {
-  return new Promise((resolve, reject) => {
-    const request = indexedDB.open(log.name, log.version);
-    request.onupgradeneeded = () => {
-      request.result.createObjectStore(LOG, { autoIncrement: true });
-      request.result.createObjectStore(VALUES).add(crypto.getRandomValues(new Uint32Array(4)).join('-'), ID);
-    };
-    request.onerror = () => reject(request.error);
+export async function close(log) {
+  detach(log.connection, log);
+  await log.unlock?.();
+}
 
-    // Another tab does not close its connection. The request stays open, so close the database if it succeeds after all.
-    let isGivenUp = false;
-    request.onblocked = () => {
-      isGivenUp = true;
-      reject(blockedError());
-    };
-    request.onsuccess = () => {
-      const database = request.result;
-      if (isGivenUp) return database.close();
+async function readStart(data, log, head) {
+  const [cut, state, records] = await Promise.all(
+    [completed(data.get([log.name, 'cut'])), completed(data.get([log.name, 'state'])), readRecords(data, log, false)]);
+  return { head, cut, state, records };
+}
 
-      // A newer version of this library, or somebody who deletes the database, waits for this.
-      database.onversionchange = ({ newVersion }) => {
-        log.ended = newVersion === null ? 'RemovedError' : 'ReplacedError';
-        database.close();
-      };
-      resolve(database);
-    };
+const start = log => log.opening ?? inLog(log, 'read', (data, head) => readStart(data, log, head));
+
+export async function listOpenSources(log) {
+  const sources = await inLog(log, 'read', (_, head) => head.sources);
+  const held = new Set((await navigator.locks.query()).held.map(lock => lock.name));
+  return sources.filter((_, slot) => held.has(lockName(log, slot))).join('\n');
+}
+
+export async function beginReplay(log) {
+  let before;
+  await inLog(log, 'relaxed', (data, head) => {
+    before ??= head.replays[log.slot] ?? 0;
+    head.replays[log.slot] = before + 1;
+    putHead(data, log, head);
+  });
+  return before;
+}
+
+export function endReplay(log) {
+  log.opening = null;
+  return inLog(log, 'relaxed', (data, head) => {
+    head.replays[log.slot] = 0;
+    putHead(data, log, head);
   });
 }
 
-function disconnect(log) {
-  // If connecting failed, there is nothing to close, and the transaction that waited for it has the error.
-  log.connecting?.then(database => database.close(), () => {});
-  log.connecting = null;
+// Each line of 'proofs' has a source and its proof.
+export async function record(log, self, proofs) {
+  await inLog(log, 'strict', (data, head) => {
+    head.sources[log.slot] = self;
+    head.peer = peerOf(self);
+    Object.assign(head.proofs, readPairs(proofs, String));
+    putHead(data, log, head);
+  });
+  if (proofs) log.opening = null;
 }
 
-function checkBrowser() {
-  if (!globalThis.indexedDB) throw new DOMException('', 'MissingError');
-  if (!globalThis.isSecureContext) throw new DOMException('', 'InsecureError');
+const readPairs = (lines, read) =>
+  Object.fromEntries(lines.split('\n').filter(Boolean).map(line => line.split(' ')).map(([key, value]) => [key, read(value)]));
+
+export const readProofs = async log => Object.entries((await start(log)).head.proofs).map(pair => pair.join(' ')).join('\n');
+
+// Returns a list for 'nextPage'.
+export async function read(log, withCovered) {
+  const { head, records } = withCovered && (!log.opening || log.opening.cut)
+    ? await inLog(log, 'read', async (data, head) => ({ head, records: await readRecords(data, log, true) }))
+    : await start(log);
+  const batches = records.flatMap(record => split(record.bytes));
+  return { batches: batches.filter(batch => withCovered || !covers(head.covered, batch)), next: 0 };
 }
 
-// Returns null if another tab holds the lock. The browser releases the lock when the tab closes or crashes.
-export async function lock(name) {
-  checkBrowser();
-  return new Promise((resolve, reject) => {
-    const request = navigator.locks.request(`scuttlegen ${name}`, { ifAvailable: true }, held => {
-      if (held) return new Promise(release => resolve({ release }));
-      resolve(null);
-    });
-    request.catch(reject);
+export function nextPage(list) {
+  const first = list.next;
+  for (let size = 0; list.next < list.batches.length && size < PAGE_BYTES;) size += list.batches[list.next++].bytes.length;
+  return join(list.batches.slice(first, list.next));
+}
+
+async function catchUp(data, log, head) {
+  if (head.end === log.end) return;
+  for (const batch of (await readRecords(data, log, true, log.end)).flatMap(record => split(record.bytes))) {
+    if (log.foreign.add(batch)) log.unread.push(batch);
+  }
+  log.end = head.end;
+}
+
+// Returns a list for 'nextPage'.
+export const readNew = log => inTurn(log, async () => {
+  await inLog(log, 'read', (data, head) => catchUp(data, log, head));
+  return { batches: log.unread.splice(0).filter(batch => log.foreign.has(batch)), next: 0 };
+});
+
+// If the transaction is repeated although it was committed, its batches look like those of another tab. So they are not stored twice.
+export const append = (log, bytes) => inTurn(log, async () => {
+  const batches = split(bytes);
+  log.opening = null;
+  const end = await inLog(log, 'strict', async (data, head) => {
+    await catchUp(data, log, head);
+
+    // A tab that has missed an erasure must not bring the erased batches back.
+    const erased = log.generation < total(head.forgotten) ? head.forgotten : {};
+    if (add(data, log, head, batches.filter(batch => !log.foreign.has(batch) && !covers(erased, batch)))) putHead(data, log, head);
+    return head.end;
+  });
+  for (const batch of batches) log.foreign.delete(batch);
+  if (end > log.end) announce(log);
+  log.end = end;
+  if (log.unread.length > 0) log.onAppended();
+});
+
+export async function readCut(log) {
+  const { head, cut } = await start(log);
+  if (head.cut && (!cut || await hash(cut) !== head.cut)) throw new DOMException('The checksum of its cut does not fit.', 'DamagedError');
+  return { bytes: cut ?? null };
+}
+
+// Each line of 'forgotten' has a source and a sequence.
+export const writeCut = (log, bytes, forgotten) => inTurn(log, async () => {
+  const cut = { bytes, hash: await hash(bytes), ...readCovered(bytes), forgotten: readPairs(forgotten, Number) };
+  log.opening = null;
+  await inLog(log, 'strict', async (data, head) => {
+    // Another tab may have stored this cut, or a later one.
+    if (head.cut !== log.cut && !isBetterCut(cut, head)) return;
+    await putCut(data, log, head, cut);
+    putHead(data, log, head);
+  });
+  log.cut = cut.hash;
+  log.generation = total(cut.forgotten);
+
+  // The cut may close a gap before batches that the store could not take.
+  log.unread = log.foreign.keep(batch => !covers(cut.covered, batch));
+  log.onAppended();
+});
+
+export const readState = async log => ({ bytes: (await start(log)).state ?? null });
+
+export function writeState(log, bytes) {
+  const { generation } = log;
+  log.opening = null;
+  return inLog(log, 'relaxed', (data, head) => {
+    if (generation >= total(head.forgotten)) data.put(bytes, [log.name, 'state']);
   });
 }
 
-export const unlock = held => held.release();
+const reading = (log, read) => transact(log.connection, DATA, 'readonly', 'default', transaction => read(transaction.objectStore(DATA)));
 
-export async function open(name, version) {
-  const log = { name, version, ended: null };
-  await (log.connecting = connect(log));
-  return log;
-}
+const readKeys = async (data, range) => (await completed(data.getAllKeys(range))).map(key => key[2]).join('\n');
+
+export const get = (log, key) => reading(log, async data => ({ bytes: await completed(data.get(valueKey(log, key))) ?? null }));
+
+export const put = (log, key, bytes) => inLog(log, 'strict', data => void data.put(bytes, valueKey(log, key)));
+
+export const remove = (log, key) => inLog(log, 'strict', data => void data.delete(valueKey(log, key)));
+
+export const listKeys = (log, prefix) => reading(log, data => readKeys(data, valueRange(log, prefix)));
+
+// The values come as one array, because each call from .NET costs time.
+export const getAll = (log, prefix) => reading(log, async data => {
+  const range = valueRange(log, prefix);
+  const [keys, values] = await Promise.all([readKeys(data, range), completed(data.getAll(range))]);
+  const lengths = new Uint8Array(Int32Array.from(values, value => value.length).buffer);
+  return { keys, lengths, bytes: join(values.map(bytes => ({ bytes }))) };
+});
 
 // Asks the browser not to evict the data of this site, once for each page. Firefox asks the user, who may never answer.
 let persisting;
 export const persist = () => persisting ??= navigator.storage?.persist?.().catch(() => false) ?? Promise.resolve(false);
 
-// Older browsers cannot list databases.
-export const list = async () => (await indexedDB.databases?.() ?? []).map(database => database.name).join('\n');
-
-// Deletes the database 'shared' if no log of the store is left. Without the lock, a second tab could delete the database that the first one
-// has just created anew. A browser that cannot list databases deletes nothing.
-export async function deleteIfOrphaned(shared, name, tabMark) {
-  checkBrowser();
-  const isOrphaned = async () => {
-    const ofStore = (await list()).split('\n').filter(other => other.split(tabMark)[0] === name);
-    return ofStore.length === 1 && ofStore[0] === shared;
-  };
-  if (!await isOrphaned()) return;
-  await navigator.locks.request(`scuttlegen ${shared} deletion`, async () => {
-    if (!await isOrphaned()) return;
-    const request = indexedDB.deleteDatabase(shared);
-    const blocked = new Promise((_, reject) => request.onblocked = () => reject(blockedError()));
-    await Promise.race([completed(request), blocked]);
-  });
-}
-
-export function close(log) {
-  log.ended = 'ClosedError';
-  disconnect(log);
-}
-
-export const get = (log, name) => transact(log, VALUES, 'readonly', 'default', async transaction =>
-  ({ bytes: await completed(transaction.objectStore(VALUES).get(name)) ?? null }));
-
-export const put = (log, name, bytes, isStrict) => transact(log, VALUES, 'readwrite', isStrict ? 'strict' : 'relaxed', transaction => {
-  transaction.objectStore(VALUES).put(bytes, name);
-});
-
-export const remove = (log, name) => transact(log, VALUES, 'readwrite', 'strict', transaction => {
-  transaction.objectStore(VALUES).delete(name);
-});
-
-// Names are printable ASCII, so character 127 follows all that they can have.
-export const listNames = (log, prefix) => transact(log, VALUES, 'readonly', 'default', async transaction =>
-  (await completed(transaction.objectStore(VALUES).getAllKeys(IDBKeyRange.bound(prefix, `${prefix}\x7f`)))).join('\n'));
-
-// Adds one record.
-export const append = (log, bytes) => transact(log, LOG, 'readwrite', 'strict', async (transaction, isRepeated) => {
-  const records = transaction.objectStore(LOG);
-  const last = isRepeated ? (await completed(records.openCursor(null, 'prev')))?.value : null;
-  if (!last || indexedDB.cmp(last, bytes) !== 0) records.add(bytes);
-});
-
-// Reads up to 'count' records after the one with the number 'after'. They come as one array, because each call from .NET costs time.
-// Before each record are its number and its length, 4 bytes each.
-export async function read(log, after, count) {
-  const range = IDBKeyRange.lowerBound(after, true);
-  const [numbers, values] = await transact(log, LOG, 'readonly', 'default', transaction => {
-    const records = transaction.objectStore(LOG);
-    return Promise.all([completed(records.getAllKeys(range, count)), completed(records.getAll(range, count))]);
-  });
-  const bytes = new Uint8Array(values.reduce((sum, value) => sum + 8 + value.length, 0));
-  const heads = new DataView(bytes.buffer);
-  let end = 0;
-  values.forEach((value, i) => {
-    heads.setUint32(end, numbers[i], true);
-    heads.setUint32(end + 4, value.length, true);
-    bytes.set(value, end + 8);
-    end += 8 + value.length;
-  });
-  return { bytes };
-}
-
-// Replaces the cut, deletes the saved state, and replaces records, all or none. The records have the form that 'read' returns. An empty
-// one is deleted.
-export const cut = (log, bytes, changed) => transact(log, [LOG, VALUES], 'readwrite', 'strict', transaction => {
-  transaction.objectStore(VALUES).put(bytes, 'cut');
-  transaction.objectStore(VALUES).delete('state');
-  const records = transaction.objectStore(LOG), heads = new DataView(changed.buffer, changed.byteOffset, changed.length);
-  for (let start = 0; start < changed.length;) {
-    const number = heads.getUint32(start, true), end = start + 8 + heads.getUint32(start + 4, true);
-    if (end === start + 8) records.delete(number);
-    else records.put(changed.slice(start + 8, end), number);
-    start = end;
-  }
-});
-
 // Reads a text from a database of its own. Writes 'text' if there is none.
-export async function getOrAddText(database, version, name, text) {
-  const log = await open(database, version);
-  try {
-    return await transact(log, VALUES, 'readwrite', 'strict', async transaction => {
-      const values = transaction.objectStore(VALUES), found = await completed(values.get(name));
-      if (found === undefined) values.add(text, name);
-      return found ?? text;
-    });
-  } finally {
-    close(log);
-  }
-}
+export const getOrAddText = (database, name, text) => using(database, undefined, connection =>
+  transact(connection, VALUES, 'readwrite', 'strict', async transaction => {
+    const values = transaction.objectStore(VALUES), found = await completed(values.get(name));
+    if (found === undefined) values.add(text, name);
+    return found ?? text;
+  }));

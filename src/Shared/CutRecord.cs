@@ -1,14 +1,11 @@
 using System.Collections.Immutable;
 using Scuttlegen.Wire;
 
-namespace Scuttlegen.Browser;
+namespace Scuttlegen.Storage;
 
 /// <summary>A cut as bytes: the CBOR array <c>[record, snapshot, [[source, sequence, time, chain hash, has branches]…]]</c>.</summary>
 internal static class CutRecord
 {
-    /// <summary>The name of the value in a database.</summary>
-    public const string Name = "cut";
-
     private const int PartFields = 5;
 
     // The longest form of a number, and of the head of an array or byte string.
@@ -36,12 +33,13 @@ internal static class CutRecord
     }
 
     /// <exception cref="WireFormatException">The bytes are not a cut.</exception>
-    public static StoredCut Read(ReadOnlySpan<byte> bytes)
+    public static StoredCut Read(ReadOnlyMemory<byte> bytes)
     {
-        var reader = new CborReader(bytes);
+        var reader = new CborReader(bytes.Span);
         reader.ReadArrayHeader(3);
         var record = reader.ReadBytes().ToArray();
-        var snapshot = reader.ReadBytes().ToArray();
+        var length = reader.ReadBytes().Length;
+        var snapshot = bytes.Slice(reader.Position - length, length);
         var covered = new CoveredPart[reader.ReadArrayHeader()];
         foreach (ref var part in covered.AsSpan())
         {

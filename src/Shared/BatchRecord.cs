@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using Scuttlegen.Wire;
 
-namespace Scuttlegen.Browser;
+namespace Scuttlegen.Storage;
 
 /// <summary>
 /// The batches of one append as bytes. Each begins with its source, the chain hash before it and the lengths of its header, body and

@@ -1,0 +1,164 @@
+// Connections to IndexedDB databases, and their transactions. Errors reach .NET as "name: message".
+
+export const VERSION = 2;
+export const DATA = 'data';     // the logs of stores, since format 2
+export const LOG = 'log';       // the log of one tab in format 1
+export const VALUES = 'values'; // the values of format 1, a signing key, and the id
+export const ID = 'database';   // tells a database from an earlier one of its name; missing if version 0.2.0 or older created it
+
+// A tab that makes way for a new format first completes its transactions.
+const BLOCKED_MILLISECONDS = 5000;
+
+export const completed = request => new Promise((resolve, reject) => {
+  request.onsuccess = () => resolve(request.result);
+  request.onerror = () => reject(request.error);
+});
+
+// Completes when the changes are durable.
+const committed = transaction => new Promise((resolve, reject) => {
+  transaction.oncomplete = () => resolve();
+  transaction.onabort = () => reject(transaction.error ?? new DOMException('The browser aborted the transaction.', 'AbortError'));
+});
+
+const blockedError = () => new DOMException('Another tab keeps the database open.', 'BlockedError');
+
+// Milliseconds before each further attempt, if the connection to a database is lost.
+const retryDelays = [0, 250, 1000];
+
+// A lost connection ends running transactions with the first two errors, and refuses new ones with the third.
+const isConnectionLost = error => ['UnknownError', 'AbortError', 'InvalidStateError'].includes(error.name);
+
+// Runs 'work' in a transaction, and returns its result when the transaction is committed. Browsers may drop the connection, as WebKit does
+// for tabs in the background. Then the database is opened again, and 'work' is repeated. The lost transaction may have been committed, so
+// doing 'work' twice must be harmless.
+export async function transact(connection, stores, mode, durability, work) {
+  for (let attempt = 0; ; attempt++) {
+    if (connection.ended) throw new DOMException('The database was closed.', connection.ended);
+    const connecting = connection.connecting ??= connect(connection);
+    try {
+      const transaction = (await connecting).transaction(stores, mode, { durability });
+      const [result] = await Promise.all([run(work, transaction), committed(transaction)]);
+      return result;
+    } catch (error) {
+      if (connection.ended) continue;
+      if (!isConnectionLost(error)) throw error;
+      if (connection.connecting === connecting) disconnect(connection);
+      if (attempt === retryDelays.length) throw new DOMException(error.message, 'LostError');
+      await new Promise(resolve => setTimeout(resolve, retryDelays[attempt]));
+    }
+  }
+}
+
+// Without this, the browser would commit what 'work' has written before it threw.
+async function run(work, transaction) {
+  try {
+    return await work(transaction);
+  } catch (error) {
+    try {
+      transaction.abort();
+    } catch {
+      // The browser has ended the transaction already, and knows why.
+      throw transaction.error ?? error;
+    }
+    throw error;
+  }
+}
+
+// A new database must not take the place of a deleted one: the store would append to a log that lacks its beginning.
+async function connect(connection) {
+  const database = await openDatabase(connection);
+  try {
+    const id = await completed(database.transaction(VALUES).objectStore(VALUES).get(ID)) ?? '';
+    if ((connection.id ??= id) !== id) throw new DOMException('The database was deleted.', connection.ended = 'RemovedError');
+    return database;
+  } catch (error) {
+    database.close();
+    throw error;
+  }
+}
+
+function openDatabase(connection) {
+  return new Promise((resolve, reject) => {
+    const request = indexedDB.open(connection.name, connection.version);
+    request.onupgradeneeded = ({ oldVersion, newVersion }) => {
+      if (newVersion === VERSION) request.result.createObjectStore(DATA);
+      if (oldVersion > 0) return;
+      request.result.createObjectStore(LOG, { autoIncrement: true });
+      request.result.createObjectStore(VALUES).add(crypto.getRandomValues(new Uint32Array(4)).join('-'), ID);
+    };
+    request.onerror = () => reject(request.error);
+
+    // Another tab does not close its connection. The request stays open, so close the database if it succeeds after all.
+    let isGivenUp = false;
+    request.onblocked = () => setTimeout(() => {
+      isGivenUp = true;
+      reject(blockedError());
+    }, BLOCKED_MILLISECONDS);
+    request.onsuccess = () => {
+      const database = request.result;
+      if (isGivenUp) return database.close();
+
+      // A newer version of this library, or somebody who deletes the database, waits for this.
+      database.onversionchange = ({ newVersion }) => {
+        connection.ended = newVersion === null ? 'RemovedError' : 'ReplacedError';
+        database.close();
+      };
+      resolve(database);
+    };
+  });
+}
+
+function disconnect(connection) {
+  // If connecting failed, there is nothing to close, and the transaction that waited for it has the error.
+  connection.connecting?.then(database => database.close(), () => {});
+  connection.connecting = null;
+}
+
+export function checkBrowser() {
+  if (!globalThis.indexedDB) throw new DOMException('', 'MissingError');
+  if (!globalThis.isSecureContext) throw new DOMException('', 'InsecureError');
+}
+
+// Without a version, the database keeps its format.
+export async function using(name, version, use) {
+  const connection = { name, version };
+  try {
+    return await use(connection);
+  } finally {
+    disconnect(connection);
+  }
+}
+
+// All logs of a database share one connection, and one channel to other tabs.
+const shared = new Map();
+
+export function attach(name, log) {
+  let connection = shared.get(name);
+  if (!connection || connection.ended) {
+    connection = { name, version: VERSION, logs: new Set(), channel: new BroadcastChannel(`scuttlegen database ${name}`) };
+    connection.channel.onmessage = ({ data }) => notify(connection, data);
+    shared.set(name, connection);
+  }
+  connection.logs.add(log);
+  return connection;
+}
+
+export function detach(connection, log) {
+  connection.logs.delete(log);
+  if (connection.logs.size > 0) return;
+  connection.ended = 'ClosedError';
+  connection.channel.close();
+  disconnect(connection);
+}
+
+// Tells the other users of a log, in all tabs, that it has grown.
+export function announce(log) {
+  if (!log.connection.ended) log.connection.channel.postMessage(log.name);
+  notify(log.connection, log.name, log);
+}
+
+function notify(connection, name, writer) {
+  for (const log of connection.logs) {
+    if (log.name === name && log !== writer) log.onAppended();
+  }
+}
