@@ -160,7 +160,7 @@ internal sealed class BatchTable
     /// <exception cref="FeedStorageException">The file is damaged there, or cannot be read.</exception>
     public List<StoredProof> ReadProofs() => _proofs.ReadAll();
 
-    private void InTransaction(Action write)
+    public void InTransaction(Action write)
     {
         _begin.Run();
         try
@@ -242,25 +242,40 @@ internal sealed class BatchTable
     private PassedRows FindPassed(StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten)
     {
         var covered = (cut.IsLost ? [] : cut.Covered).ToDictionary(static part => part.Source);
+        var former = _cuts.Head?.Covered ?? [];
+
+        // Cuts may be frequent. So the rows that the last one covered are read again only if this one may change them.
+        var keepsCovered = forgotten.Count == 0 && former.All(part => covered.GetValueOrDefault(part.Source).Covers(part.Sequence));
         var passed = new PassedRows();
         var row = 0L;
-        using var select = new Statement(_file.Database, _file.Path, "SELECT id, source, header FROM batch ORDER BY id");
-        while (select.Step())
+        using var select = new Statement(
+            _file.Database, _file.Path, "SELECT id, source, header FROM batch WHERE id > ?1 AND id < ?2 ORDER BY id");
+        foreach (var range in _cuts.Passed.Ranges.Where(range => keepsCovered || range.AreForgotten))
         {
-            var next = select.GetInt64(0);
-            if (_cuts.Passed.NextAfter(row, passesCovered: false).Before != next - 1
-                || !_sources.TryGet(select.GetInt64(1), out var source))
-                throw SqliteErrors.Damaged(_file.Path, $"batch {next} follows batch {row}, or is by a source that is not in it");
-            passed.Add(row + 1, next - 1, areForgotten: true);
-            row = next;
-            var (first, count) = RangeOf(select.GetBlob(2));
-            var last = first + Math.Max(count, 1) - 1;
-            if (forgotten.TryGetValue(source, out var end) && last <= end) passed.Add(row, row, areForgotten: true);
-            else if (covered.GetValueOrDefault(source).Covers(last)) passed.Add(row, row, areForgotten: false);
+            ReadBefore(range.First);
+            if (row != range.First - 1) throw SqliteErrors.Damaged(_file.Path, $"batch {row + 1} is missing");
+            passed.Add(range.First, row = range.Last, range.AreForgotten);
         }
 
-        passed.Add(row + 1, _cuts.Passed.LastForgotten, areForgotten: true);
+        ReadBefore(long.MaxValue);
         return passed;
+
+        void ReadBefore(long limit)
+        {
+            for (select.Bind(1, row).Bind(2, limit); select.Step();)
+            {
+                var next = select.GetInt64(0);
+                if (row != next - 1 || !_sources.TryGet(select.GetInt64(1), out var source))
+                    throw SqliteErrors.Damaged(_file.Path, $"batch {next} follows batch {row}, or is by a source that is not in it");
+                row = next;
+                var (first, count) = RangeOf(select.GetBlob(2));
+                var last = first + Math.Max(count, 1) - 1;
+                if (forgotten.TryGetValue(source, out var end) && last <= end) passed.Add(row, row, areForgotten: true);
+                else if (covered.GetValueOrDefault(source).Covers(last)) passed.Add(row, row, areForgotten: false);
+            }
+
+            select.Reset();
+        }
     }
 
     private long ReadEnd()

@@ -12,7 +12,7 @@ internal sealed class KeyValueTable(LogFile file)
     private const string Schema =
         "CREATE TABLE IF NOT EXISTS key_value (key TEXT NOT NULL UNIQUE, checksum INTEGER NOT NULL, value BLOB NOT NULL) STRICT";
 
-    private bool Exists => file.Query("SELECT count(*) FROM sqlite_schema WHERE name = 'key_value'", static row => row.GetInt64(0)) > 0;
+    public bool Exists => file.Query("SELECT count(*) FROM sqlite_schema WHERE name = 'key_value'", static row => row.GetInt64(0)) > 0;
 
     /// <summary>Passes a key's value to a function. The bytes are valid only during that call.</summary>
     /// <returns>The function's result; the default if the key has no value.</returns>
@@ -34,6 +34,14 @@ internal sealed class KeyValueTable(LogFile file)
         using var select = Prepare("SELECT key FROM key_value WHERE key >= ?1 AND key < ?1 || char(127) ORDER BY key");
         for (select.BindText(1, prefix); select.Step();) keys.Add(select.GetText(0));
         return keys;
+    }
+
+    /// <summary>Finds the last key with a prefix, if there is one.</summary>
+    public string? FindLast(string prefix)
+    {
+        if (!Exists) return null;
+        using var select = Prepare("SELECT key FROM key_value WHERE key >= ?1 AND key < ?1 || char(127) ORDER BY key DESC LIMIT 1");
+        return select.BindText(1, prefix).Step() ? select.GetText(0) : null;
     }
 
     /// <exception cref="FeedStorageException">The value could not be made durable.</exception>

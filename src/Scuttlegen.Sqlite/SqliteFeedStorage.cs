@@ -288,13 +288,13 @@ public sealed partial class SqliteFeedStorage : IFeedStorage, ICutStorage, ICopy
         }
     }
 
-    private void Use(Action<BatchTable> write) => Use(table =>
+    internal void Use(Action<BatchTable> write) => Use(table =>
     {
         write(table);
         return true;
     });
 
-    private T Use<T>(Func<BatchTable, T> use)
+    internal T Use<T>(Func<BatchTable, T> use)
     {
         lock (_gate)
         {

@@ -24,6 +24,25 @@ public static class SqliteStoreOptionsExtensions
         return options with { StorageFactory = _ => new SqliteFeedStorage(full) };
     }
 
+    /// <summary>Keeps the store in a SQLite file that it shares with other stores of this process, such as all rooms of a user.</summary>
+    /// <param name="options">The store's options.</param>
+    /// <param name="path">The file, which is created if it is missing. Its folder must exist when the store opens.</param>
+    /// <param name="name">The name of the store in the file. Each store and each room needs one of its own.</param>
+    /// <param name="movedFrom">
+    /// The path of the file that this store had for itself before, if any. Opening moves its content in, and deletes it.
+    /// </param>
+    /// <exception cref="ArgumentException">The name is empty, a path is not that of a file, or both paths are the same.</exception>
+    /// <exception cref="PlatformNotSupportedException">This is a page in a browser.</exception>
+    public static StoreOptions UseSqlite(this StoreOptions options, string path, string name, string? movedFrom = null)
+    {
+        options = options.UseSqlite(path);
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        var full = Path.GetFullPath(path);
+        var former = movedFrom is null ? null : new SqliteFeedStorage(movedFrom).Path;
+        if (former == full) throw new ArgumentException($"A log cannot move into its own file '{path}'.", nameof(movedFrom));
+        return options with { StorageFactory = _ => new NamedLog(full, name, former) };
+    }
+
     /// <summary>
     /// Keeps the store in a log that the caller holds too, to back it up while the store is open
     /// (<see cref="SqliteFeedStorage.BackupAsync"/>). The store opens and disposes it.

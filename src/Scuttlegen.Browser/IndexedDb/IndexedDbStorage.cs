@@ -68,13 +68,13 @@ internal sealed class IndexedDbStorage(string database, string name, string? mov
         batches.Count == 0 ? default : Try(IndexedDbModule.AppendAsync(Log, BatchRecord.Write(batches)));
 
     public async ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default) =>
-        await ReadBytesAsync(IndexedDbModule.ReadCutAsync(Log)).ConfigureAwait(false) is { } bytes ? CutRecord.Read(bytes) : null;
+        await ReadBytesAsync(IndexedDbModule.ReadCutAsync(Log)).ConfigureAwait(false) is { } bytes ? StoredCutBytes.Read(bytes) : null;
 
     public ValueTask WriteCutAsync(
         StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default)
     {
         var lines = forgotten.Select(static feed => $"{ToHex(feed.Key)} {feed.Value}");
-        return Try(IndexedDbModule.WriteCutAsync(Log, CutRecord.Write(cut), string.Join('\n', lines)));
+        return Try(IndexedDbModule.WriteCutAsync(Log, StoredCutBytes.Write(cut), string.Join('\n', lines)));
     }
 
     public async ValueTask<ReadOnlyMemory<byte>> ReadStateAsync(CancellationToken cancellationToken = default) =>

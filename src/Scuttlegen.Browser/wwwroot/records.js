@@ -1,4 +1,4 @@
-// Reads as much of the stored bytes as a transaction needs. BatchRecord.cs and CutRecord.cs write them.
+// Reads as much of the stored bytes as a transaction needs. BatchRecord.cs and StoredCutBytes.cs write them.
 
 const SOURCE_BYTES = 40, LENGTHS_AT = SOURCE_BYTES + 8, HEAD_BYTES = LENGTHS_AT + 12;
 

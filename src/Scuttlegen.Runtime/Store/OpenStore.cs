@@ -113,7 +113,7 @@ public sealed class OpenStore<TState>
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
             var presence = new StorePresence<TState>(driver, PresenceModule.AddTo(replica));
             var attachments = new StoreAttachments<TState>(driver, sync, storage, logger);
-            await driver.StartAsync(StartServices(driver, sync, transport, logger).Prepend(attachments), cancellationToken)
+            await driver.StartAsync(StartServices(driver, sync, attachments, storage, transport, logger), cancellationToken)
                 .ConfigureAwait(false);
 
             // Go on with the uploads of earlier sessions. The first status has to count them.
@@ -145,8 +145,15 @@ public sealed class OpenStore<TState>
 
     /// <summary>The optional features that have loops or timers. Each begins when it is enumerated.</summary>
     private static IEnumerable<IStoreService> StartServices(
-        StoreDriver<TState> driver, StoreSync<TState> sync, ITransport? transport, ILogger logger)
+        StoreDriver<TState> driver,
+        StoreSync<TState> sync,
+        StoreAttachments<TState> attachments,
+        IFeedStorage storage,
+        ITransport? transport,
+        ILogger logger)
     {
+        yield return attachments;
+        if (storage is ISharedStorage shared) yield return new SharedLogReader<TState>(driver, shared, attachments.Reload);
         if ((transport as IArchiveTransport)?.OpenArchive(driver.StoreId) is { } archive)
         {
             var archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider);

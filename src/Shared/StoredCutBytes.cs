@@ -4,7 +4,7 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Storage;
 
 /// <summary>A cut as bytes: the CBOR array <c>[record, snapshot, [[source, sequence, time, chain hash, has branches]…]]</c>.</summary>
-internal static class CutRecord
+internal static class StoredCutBytes
 {
     private const int PartFields = 5;
 
