@@ -48,20 +48,25 @@ public sealed class ReleasedRoomsTests(Chromium chromium) : IDisposable
     }
 
     /// <summary>Starts the host, and opens the page that it serves.</summary>
-    private static async Task<IPage> StartAsync(SiteHost host, IBrowserContext user)
+    internal static async Task<IPage> StartAsync(SiteHost host, IBrowserContext user)
     {
         var assets = typeof(ReleasedRoomsTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
             .Single(static attribute => attribute.Key == "ReleasePageAssets").Value;
         host.ConfigureBuilder = builder => builder.WebHost.UseSetting(WebHostDefaults.StaticWebAssetsKey, assets).UseStaticWebAssets();
-        host.ConfigureApplication = static site => site.UseStaticFiles(new StaticFileOptions { ServeUnknownFileTypes = true });
+        host.ConfigureApplication += static site => site.UseStaticFiles(new StaticFileOptions { ServeUnknownFileTypes = true });
         await host.StartAsync();
+        return await OpenTabAsync(host, user);
+    }
+
+    internal static async Task<IPage> OpenTabAsync(SiteHost host, IBrowserContext user)
+    {
         var page = await user.NewPageAsync();
         await page.GotoAsync($"{host.Origin}index.html");
         await page.EvaluateAsync("() => Blazor.start()");
         return page;
     }
 
-    private static Task<string[]> RunAsync(IPage page, SiteHost host, string? step) => page.EvaluateAsync<string[]>(
+    internal static Task<string[]> RunAsync(IPage page, SiteHost host, string? step) => page.EvaluateAsync<string[]>(
         "all => DotNet.invokeMethodAsync('ReleasePage', 'RunAsync', ...all)",
         new object?[] { host.Address, Convert.ToHexString(Identities.SeedOf(101)), host.Time is PastClock, step });
 

@@ -35,14 +35,13 @@ public sealed class StorageTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task Tabs_share_values_until_the_logs_of_all_tabs_are_deleted()
+    public async Task Tabs_share_values_until_the_database_is_deleted()
     {
         await using var server = await PageServer.StartAsync(chromium.Page);
         await using var user = await chromium.NewUserAsync();
         Assert.Equal("[] [x] []", await BoardTab.CheckAsync(user, server, "values"));
-        await DeleteAsync("check", "check#tab-3");
         Assert.Equal("[x] [x,xx] []", await BoardTab.CheckAsync(user, server, "values"));
-        await DeleteAsync("check", "check#tab-2", "check#tab-3");
+        await DeleteAsync("check");
         Assert.Equal("[] [x] []", await BoardTab.CheckAsync(user, server, "values"));
 
         Task DeleteAsync(params string[] databases) => user.Pages[0].EvaluateAsync(
@@ -136,7 +135,8 @@ public sealed class StorageTests(Chromium chromium)
         await tab.AddAsync("salt");
         Assert.Equal(4, await tab.Page.EvaluateAsync<int>("""
             () => new Promise(resolve => indexedDB.open('board').onsuccess = ({ target }) =>
-              target.result.transaction('log').objectStore('log').count().onsuccess = ({ target }) => resolve(target.result))
+              target.result.transaction('data').objectStore('data').getAllKeys().onsuccess = ({ target }) =>
+                resolve(target.result.filter(key => key[1] === 'tail').length))
             """));
 
         await tab.Page.EvaluateAsync("""

@@ -27,7 +27,7 @@ public sealed class TabTests(Chromium chromium)
         await using var user = await chromium.NewUserAsync();
         var first = await BoardTab.OpenAsync(user, server, "?tabs");
 
-        // This tab does not gossip, so only its database holds the card.
+        // This tab does not gossip, so only the database holds the card.
         var crashing = await BoardTab.OpenAsync(user, server);
         await crashing.AddAsync("bread");
         await crashing.CrashAsync();
@@ -84,6 +84,14 @@ public sealed class TabTests(Chromium chromium)
 
         var next = await BoardTab.OpenAsync(user, server, offline);
         await next.ShowsAsync("milk", "bread", "eggs");
+    }
+
+    [Fact]
+    public async Task A_tab_that_has_missed_an_erasure_stores_nothing_erased_and_nothing_twice()
+    {
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await chromium.NewUserAsync();
+        Assert.Equal("all 345, tail 45, cut 3, state 0", await BoardTab.CheckAsync(user, server, "stale-tab"));
     }
 
     [Fact]

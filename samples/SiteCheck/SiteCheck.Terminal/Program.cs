@@ -17,7 +17,8 @@ command.SetAction(async line =>
     var (name, address) = (line.GetRequiredValue(user), line.GetRequiredValue(server).TrimEnd('/'));
     var home = Directory.CreateDirectory(Path.Combine(line.GetRequiredValue(folder), name)).FullName;
     await using var sites = new RoomSet<SiteStore>(
-        SiteStore.OpenAsync, $"{address}/sites", (room, o) => o.UseEd25519($"{home}/device.key").UseSqlite($"{home}/{room}.db"),
+        SiteStore.OpenAsync, $"{address}/sites",
+        (room, o) => o.UseEd25519($"{home}/device.key").UseSqlite($"{home}/sites.sqlite", room, movedFrom: $"{home}/{room}.db"),
         accessToken: cancellation => SignInAsync(new Uri($"{address}/demo/token/{name}"), cancellation));
     try
     {

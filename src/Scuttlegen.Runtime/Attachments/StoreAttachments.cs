@@ -37,6 +37,9 @@ internal sealed class StoreAttachments<TState> : IStoreService
 
     public AttachmentStore Store => _store.Value;
 
+    /// <inheritdoc cref="Uploader.Reload"/>
+    public void Reload() => _uploader?.Reload();
+
     public void ConnectionChanged(bool isConnected) => _uploader?.ConnectionChanged(isConnected);
 
     public ValueTask FinishAsync(CancellationToken cancellationToken) => _uploader?.FinishAsync(cancellationToken) ?? default;

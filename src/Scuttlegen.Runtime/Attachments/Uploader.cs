@@ -28,6 +28,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
     private (ImmutableArray<RejectedUpdate> Updates, HashSet<Attachment> Files) _rejected = ([], []);
     private (int Count, string? Refusal) _pending;
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private bool _isStale;
     private Task _loading = Task.CompletedTask, _running = Task.CompletedTask;
 
     /// <summary>How many files are pending, and why the host refuses one.</summary>
@@ -54,6 +55,13 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
         if (!Attachment.MayBeIn(payload)) return;
         lock (_gate) Attachment.FindAll(payload, _named);
         Count();
+        _wakeup.Set();
+    }
+
+    /// <summary>Looks for the files that other tabs have added. Those tabs may close before they have uploaded them.</summary>
+    public void Reload()
+    {
+        Volatile.Write(ref _isStale, true);
         _wakeup.Set();
     }
 
@@ -129,6 +137,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
             var pause = LongestPause;
             try
             {
+                if (Interlocked.Exchange(ref _isStale, false)) isLoaded = false;
                 if (!isLoaded) await LoadAsync(stop).ConfigureAwait(false);
                 isLoaded = true;
                 loaded.TrySetResult();

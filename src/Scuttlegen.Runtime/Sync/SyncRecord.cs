@@ -3,8 +3,7 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Sync;
 
 /// <summary>
-/// What the status remembers of one log. It is stored under the log's source, because the tabs of a browser have a log each, but share the
-/// side store.
+/// What the status remembers of one log. It is stored under the log's source, because the tabs of a browser share the side store.
 /// </summary>
 /// <remarks>
 /// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …]]</c>. Later versions may append fields.
@@ -18,9 +17,11 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
     /// <summary>The most marks in one record, which has to fit a value of the side store.</summary>
     public const int MaxMarks = 8192;
 
+    public const string Prefix = "sync/log/";
+
     private const int Fields = 4, MarkItems = 3, MarkBytes = FieldSize.Source + FieldSize.UInt64 + FieldSize.PeerId;
 
-    public static string KeyOf(Source source) => $"sync/log/{source}";
+    public static string KeyOf(Source source) => Prefix + source;
 
     /// <exception cref="WireFormatException">The bytes are not such a record.</exception>
     public static SyncRecord Read(ReadOnlySpan<byte> bytes)

@@ -111,9 +111,18 @@ internal sealed class SyncTracker<TState> : Module
                 async prefix => keys = await _storage.ListKeysAsync(prefix, cancellationToken).ConfigureAwait(false)).ConfigureAwait(false);
             foreach (var key in keys) await TryReadAsync(key, value => Rejections.Load(key, value)).ConfigureAwait(false);
             await TryReadAsync(SyncRecord.KeyOf(stored), value => Resume(SyncRecord.Read(value))).ConfigureAwait(false);
+            if (!_hasSynced && _storage is ISharedStorage)
+                await TryAsync(SyncRecord.Prefix, ResumeFromOtherTabAsync).ConfigureAwait(false);
         }
 
         _written = Unwritten with { Source = stored };
+
+        async Task ResumeFromOtherTabAsync(string prefix)
+        {
+            var values = await _storage.ReadValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
+            var synced = values.Values.Select(static value => SyncRecord.Read(value)).Where(static record => record.HasSynced);
+            if (synced.MaxBy(static record => record.LastContact) is { } last) Resume(last with { Progress = null });
+        }
 
         Task TryReadAsync(string key, Action<byte[]> use) => TryAsync(key, async _ =>
         {

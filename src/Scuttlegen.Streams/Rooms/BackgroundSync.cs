@@ -10,13 +10,13 @@ namespace Scuttlegen.Rooms;
 internal sealed class BackgroundSync<TStore>
     where TStore : class, IGossipStore
 {
-    private const int MostRoomsAtOnce = 4;
+    private const int MostRoomsAtOnce = 8;
 
     // How long a room may make no progress, and how long it is left alone then.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10), Rest = TimeSpan.FromMinutes(1);
 
     private readonly HostConnection _connection;
-    private readonly Func<IEnumerable<DeviceRoom<TStore>>> _listRooms;
+    private readonly DeviceRooms<TStore> _rooms;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<string, byte[]> _versions = [];
@@ -25,53 +25,102 @@ internal sealed class BackgroundSync<TStore>
     private readonly Channel<bool> _news =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
-    public BackgroundSync(HostConnection connection, Func<IEnumerable<DeviceRoom<TStore>>> listRooms, TimeProvider time, ILogger logger)
+    // The rooms that may have become due. Looking at all rooms after each event would take quadratic time.
+    private readonly ConcurrentQueue<string> _changed = [];
+    private bool _hasConnected, _hasTicked, _mustLoad;
+
+    public BackgroundSync(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
-        (_connection, _listRooms, _time, _logger) = (connection, listRooms, time, logger);
+        (_connection, _rooms, _time, _logger) = (connection, rooms, time, logger);
         connection.Connected += () =>
         {
             _versions.Clear();
             _failures.Clear();
+            Volatile.Write(ref _hasConnected, true);
             Wake();
         };
         connection.RoomRefused += (room, type) => _onRefusal.GetValueOrDefault(room)?.Invoke(type);
         connection.VersionHeard += (room, version) =>
         {
             _versions[room] = version;
-            Wake();
+            Check(room);
         };
     }
 
-    public void Wake() => _news.Writer.TryWrite(true);
+    /// <summary>Syncs a room soon, if that is due.</summary>
+    public void Check(string room)
+    {
+        _changed.Enqueue(room);
+        Wake();
+    }
 
     /// <summary>Runs until it is stopped. Never fails.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        using var timer = _time.CreateTimer(_ => Wake(), null, Patience, Patience);
-        var running = new Dictionary<DeviceRoom<TStore>, Task>();
+        using var timer = _time.CreateTimer(Tick, null, Patience, Patience);
+        var running = new Dictionary<string, Task>();
+
+        // Unsent work goes first, and rooms that have failed go last.
+        SortedSet<string>[] waiting = [new(StringComparer.Ordinal), new(StringComparer.Ordinal), new(StringComparer.Ordinal)];
         using var stopping = stop.Register(() => _news.Writer.TryComplete());
         await foreach (var news in _news.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
-            foreach (var ended in running.Where(static room => room.Value.IsCompleted).ToList()) running.Remove(ended.Key);
-            var due = _listRooms().Where(room => IsDue(room) && !running.ContainsKey(room))
-                .OrderBy(room => _failures.GetValueOrDefault(room.Name).At)
-                .ThenBy(static room => room.Name, StringComparer.Ordinal);
-            foreach (var room in due)
+            await FindWorkAsync(retries: waiting[2].Count == 0).ConfigureAwait(false);
+            while (_changed.TryDequeue(out var name))
             {
-                if (running.Count == MostRoomsAtOnce) break;
-                running[room] = SyncAsync(room, stop);
-                running[room].ConfigureAwait(false).GetAwaiter().OnCompleted(Wake);
+                if (running.TryGetValue(name, out var sync) && sync.IsCompleted) running.Remove(name);
+                if (IsDue(_rooms[name])) waiting[_failures.ContainsKey(name) ? 2 : _rooms[name].MayHaveUnsentWork ? 0 : 1].Add(name);
+            }
+
+            foreach (var names in waiting)
+            {
+                while (!stop.IsCancellationRequested && running.Count < MostRoomsAtOnce && names.Min is { } name)
+                {
+                    names.Remove(name);
+                    if (running.ContainsKey(name) || !IsDue(_rooms[name])) continue;
+                    running[name] = SyncAsync(_rooms[name], stop);
+                    running[name].ConfigureAwait(false).GetAwaiter().OnCompleted(() => Check(name));
+                }
             }
         }
 
         await Task.WhenAll(running.Values).ConfigureAwait(false);
     }
 
+    private void Wake() => _news.Writer.TryWrite(true);
+
+    private void Tick(object? state)
+    {
+        Volatile.Write(ref _hasTicked, true);
+        Wake();
+    }
+
+    /// <summary>Looks for the work of earlier sessions after each connect, and for that of other tabs also from time to time.</summary>
+    private async Task FindWorkAsync(bool retries)
+    {
+        var isNew = Interlocked.Exchange(ref _hasConnected, false);
+        if (!(Interlocked.Exchange(ref _hasTicked, false) || isNew) || !_connection.IsConnected) return;
+        _mustLoad |= isNew;
+        try
+        {
+            foreach (var name in await _rooms.LoadMarksAsync(alsoOfOpenTabs: _mustLoad).ConfigureAwait(false)) _changed.Enqueue(name);
+            foreach (var name in retries ? _failures.Keys : []) _changed.Enqueue(name);
+            if (!_mustLoad) return;
+            await _rooms.LoadAsync(all: false).ConfigureAwait(false);
+            foreach (var room in _rooms.Loaded) _changed.Enqueue(room.Name);
+            _mustLoad = false;
+        }
+        catch (Exception failure)
+        {
+            _logger.RoomNotSynced(failure, RoomIndex.Name);
+        }
+    }
+
     private bool IsDue(DeviceRoom<TStore> room)
     {
         if (!_connection.IsConnected || room.Store is not null) return false;
         if (_failures.TryGetValue(room.Name, out var failed) && _time.GetElapsedTime(failed.At) < failed.Pause) return false;
-        return room.Record is { Pending: not 0 }
+        return room.MayHaveUnsentWork
             || (_versions.TryGetValue(room.Name, out var version) && !version.AsSpan().SequenceEqual(room.Record?.Version));
     }
 
@@ -94,6 +143,9 @@ internal sealed class BackgroundSync<TStore>
         };
         try
         {
+            // Another tab may have caught up already.
+            await room.LoadAsync().ConfigureAwait(false);
+            if (!IsDue(room)) return;
             var lease = await room.LeaseAsync(either.Token).ConfigureAwait(false);
             await using (lease.ConfigureAwait(false))
             {

@@ -19,6 +19,24 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
         return new RoomRecord(Genesis.FromBytes(reader.ReadBytes()), reader.ReadBytes().ToArray(), reader.ReadInt32(), reader.ReadInt32());
     }
 
+    /// <summary>Whether a record has no pending work. This is much cheaper than <see cref="Read"/>.</summary>
+    public static bool IsSettled(ReadOnlySpan<byte> bytes)
+    {
+        try
+        {
+            var reader = new CborReader(bytes);
+            reader.ReadArrayHeader(4);
+            reader.ReadBytes();
+            reader.ReadBytes();
+            return reader.ReadInt32() == 0;
+        }
+        catch (WireFormatException)
+        {
+            // Reading the record then reports the damage.
+            return false;
+        }
+    }
+
     public byte[] ToBytes()
     {
         var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + 32]);

@@ -17,7 +17,7 @@ internal sealed class RoomReturn<TStore>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
 
     private readonly HostConnection _connection;
-    private readonly Func<IEnumerable<DeviceRoom<TStore>>> _listRooms;
+    private readonly DeviceRooms<TStore> _rooms;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<string, TaskCompletionSource<bool>> _answers = [];
@@ -26,10 +26,10 @@ internal sealed class RoomReturn<TStore>
     private readonly Channel<string> _asked =
         Channel.CreateBounded<string>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
 
-    public RoomReturn(HostConnection connection, Func<IEnumerable<DeviceRoom<TStore>>> listRooms, TimeProvider time, ILogger logger)
+    public RoomReturn(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
         _connection = connection;
-        _listRooms = listRooms;
+        _rooms = rooms;
         _time = time;
         _logger = logger;
         connection.Connected += () =>
@@ -53,8 +53,19 @@ internal sealed class RoomReturn<TStore>
         using var stopping = stop.Register(() => _asked.Writer.TryComplete());
         await foreach (var ticket in _asked.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
+            try
+            {
+                await _rooms.LoadAsync(all: true).ConfigureAwait(false);
+            }
+            catch (Exception failure)
+            {
+                // The host asks again on the next connection.
+                _logger.RoomNotSynced(failure, RoomIndex.Name);
+                continue;
+            }
+
             var left = new ConcurrentQueue<DeviceRoom<TStore>>(
-                _listRooms().Where(static room => room.Record is not null).OrderBy(static room => room.Name, StringComparer.Ordinal));
+                _rooms.Loaded.Where(static room => room.Record is not null).OrderBy(static room => room.Name, StringComparer.Ordinal));
             await Task.WhenAll(Enumerable.Range(0, MostRoomsAtOnce).Select(_ => ReturnAsync(left, ticket, stop))).ConfigureAwait(false);
             if (left.IsEmpty) _connection.Send(new RoomMessage(RoomMessageType.Returned), ticket);
         }

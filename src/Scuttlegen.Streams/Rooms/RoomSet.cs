@@ -1,10 +1,7 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using Scuttlegen.Storage;
 using Scuttlegen.Streams;
 using Scuttlegen.Sync;
-using Scuttlegen.Wire;
 
 namespace Scuttlegen.Rooms;
 
@@ -16,9 +13,6 @@ namespace Scuttlegen.Rooms;
 public sealed class RoomSet<TStore> : IAsyncDisposable
     where TStore : class, IGossipStore
 {
-    // No room can have this name.
-    private const string IndexName = "_rooms";
-
     private readonly Func<Func<StoreOptions, StoreOptions>, CancellationToken, ValueTask<TStore>> _open;
     private readonly Func<string, StoreOptions, StoreOptions> _configure;
     private readonly StoreOptions _indexOptions;
@@ -27,10 +21,10 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     private readonly AttachmentClient _files;
     private readonly BackgroundSync<TStore> _background;
     private readonly RoomReturn<TStore> _return;
-    private readonly ConcurrentDictionary<string, DeviceRoom<TStore>> _rooms = [];
+    private readonly DeviceRooms<TStore> _rooms;
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
-    private Task<IKeyValueStorage>? _starting;
+    private Task? _starting;
     private Task _syncing = Task.CompletedTask;
     private Task? _disposing;
 
@@ -57,7 +51,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(open);
         ArgumentNullException.ThrowIfNull(address);
         ArgumentNullException.ThrowIfNull(configure);
-        (_open, _configure, _indexOptions) = (open, configure, configure(IndexName, new StoreOptions()));
+        (_open, _configure, _indexOptions) = (open, configure, configure(RoomIndex.Name, new StoreOptions()));
         var host = new WebSocketEndPoint(TcpAddress.ParseWebSocket(address, nameof(address))) { AccessTokenProvider = accessToken };
         var (time, loggers) = (_indexOptions.TimeProvider, _indexOptions.LoggerFactory);
         var options = new StreamTransportOptions { Dial = [host], Referrals = false, TimeProvider = time, LoggerFactory = loggers };
@@ -68,8 +62,9 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         _connection = new HostConnection(options, host.Address.IdnHost, signer);
         _files = new AttachmentClient(host.Address, accessToken, options.ConfigureWebSocket, time) { GetTicket = () => _connection.Ticket };
         _logger = loggers.CreateLogger("Scuttlegen.Rooms");
-        _background = new BackgroundSync<TStore>(_connection, () => _rooms.Values, time, _logger);
-        _return = new RoomReturn<TStore>(_connection, () => _rooms.Values, time, _logger);
+        _rooms = new DeviceRooms<TStore>(Create);
+        _background = new BackgroundSync<TStore>(_connection, _rooms, time, _logger);
+        _return = new RoomReturn<TStore>(_connection, _rooms, time, _logger);
     }
 
     /// <summary>Raised on any thread after a room has closed, also after a sync in the background.</summary>
@@ -91,7 +86,9 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     public async Task<RoomLease<TStore>> OpenAsync(string room, CancellationToken cancellationToken = default)
     {
         RoomMessage.CheckName(room);
-        var found = Find(room, await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false));
+        await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+        var found = _rooms[room];
+        await found.LoadAsync().ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
         var isNew = found.Record is null;
         var lease = await found.LeaseAsync(either.Token).ConfigureAwait(false);
@@ -123,8 +120,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         if (names.Count > RoomMessage.MaxWatched)
             throw new ArgumentException($"A device can follow {RoomMessage.MaxWatched} rooms, not {names.Count}.", nameof(rooms));
         foreach (var name in names) RoomMessage.CheckName(name);
-        var records = await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
-        foreach (var name in names) Find(name, records);
+        await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
         _connection.Watch(names);
     }
 
@@ -136,11 +132,13 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     public async Task<ImmutableArray<(string Room, int Pending, int Rejected)>> ListAsync(CancellationToken cancellationToken = default)
     {
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+        await _rooms.LoadMarksAsync(alsoOfOpenTabs: false).ConfigureAwait(false);
+        await _rooms.LoadAsync(all: true).ConfigureAwait(false);
         var list = ImmutableArray.CreateBuilder<(string, int, int)>();
-        foreach (var room in _rooms.Values.OrderBy(static room => room.Name, StringComparer.Ordinal))
+        foreach (var room in _rooms.Loaded.OrderBy(static room => room.Name, StringComparer.Ordinal))
         {
             // After a crash, only the log knows the numbers.
-            if (room is { Store: null, Record.Pending: RoomRecord.Unknown })
+            if (room is { Store: null, IsUncounted: true, Record: not null })
                 await (await room.LeaseAsync(cancellationToken).ConfigureAwait(false)).DisposeAsync().ConfigureAwait(false);
             if (room.Store?.Sync.Status is { } status)
                 list.Add((room.Name, status.PendingCount + status.PendingFiles, status.Rejected.Length));
@@ -169,7 +167,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         await ended.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    private Task<IKeyValueStorage> StartAsync()
+    private Task StartAsync()
     {
         lock (_gate)
         {
@@ -178,50 +176,27 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         }
     }
 
-    private async Task<IKeyValueStorage> LoadAsync()
+    private async Task LoadAsync()
     {
-        var storage = _indexOptions.StorageFactory(_indexOptions);
-        var records = storage as IKeyValueStorage
-            ?? throw new InvalidOperationException($"The storage of a room set must implement {nameof(IKeyValueStorage)}.");
-        await storage.OpenAsync(RoomMessage.Store).ConfigureAwait(false);
+        _rooms.Index = await RoomIndex.OpenAsync(_indexOptions).ConfigureAwait(false);
         try
         {
-            foreach (var key in await records.ListKeysAsync(DeviceRoom<TStore>.KeyPrefix).ConfigureAwait(false))
-            {
-                var name = key[DeviceRoom<TStore>.KeyPrefix.Length..];
-                _rooms[name] = Create(name, records, Read(name, await records.ReadValueAsync(key).ConfigureAwait(false)));
-            }
+            await _rooms.LoadMarksAsync(alsoOfOpenTabs: false).ConfigureAwait(false);
         }
         catch
         {
-            await storage.DisposeAsync().ConfigureAwait(false);
+            await _rooms.Index.DisposeAsync().ConfigureAwait(false);
             throw;
         }
 
         await _connection.StartAsync().ConfigureAwait(false);
         _syncing = Task.WhenAll(_background.RunAsync(_stop.Token), _return.RunAsync(_stop.Token));
-        return records;
     }
 
-    private static RoomRecord Read(string name, byte[]? bytes)
+    private DeviceRoom<TStore> Create(string name, RoomIndex index)
     {
-        try
-        {
-            return RoomRecord.Read(bytes);
-        }
-        catch (WireFormatException damaged)
-        {
-            throw new InvalidDataException(
-                $"The record of the room '{name}' is damaged. Delete the storage '{IndexName}', and open each room once online.", damaged);
-        }
-    }
-
-    private DeviceRoom<TStore> Find(string name, IKeyValueStorage records) => _rooms.GetOrAdd(name, _ => Create(name, records, null));
-
-    private DeviceRoom<TStore> Create(string name, IKeyValueStorage records, RoomRecord? record)
-    {
-        var room = new DeviceRoom<TStore>(name, _connection, records, Open) { Record = record };
-        room.Closed += _background.Wake;
+        var room = new DeviceRoom<TStore>(name, _connection, index, Open);
+        room.Closed += () => _background.Check(name);
 
         // A handler may open the room again, so it must not run while the room closes.
         room.Closed += () => Task.Run(RaiseRoomClosed);
@@ -263,14 +238,13 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         try
         {
             await _syncing.ConfigureAwait(false);
-            await Task.WhenAll(_rooms.Values.Select(static room => room.EndAsync())).ConfigureAwait(false);
+            await Task.WhenAll(_rooms.Loaded.Select(static room => room.EndAsync())).ConfigureAwait(false);
         }
         finally
         {
             await _connection.DisposeAsync().ConfigureAwait(false);
             _files.Dispose();
-            if (_starting is { IsCompletedSuccessfully: true })
-                await ((IFeedStorage)await _starting.ConfigureAwait(false)).DisposeAsync().ConfigureAwait(false);
+            if (_starting is { IsCompletedSuccessfully: true }) await _rooms.Index.DisposeAsync().ConfigureAwait(false);
         }
     }
 }

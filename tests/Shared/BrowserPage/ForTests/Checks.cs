@@ -16,6 +16,7 @@ internal static class Checks
         "transport" => CheckTransportAsync(),
         "signatures" => JudgeSignaturesAsync(read),
         "storage" => CheckStorageAsync(),
+        "stale-tab" => CheckStaleTabAsync(),
         "values" => CheckValuesAsync(),
         "ice-servers" => JudgeIceServersAsync(read),
         "key" => CheckKeyAsync(),
@@ -76,12 +77,13 @@ internal static class Checks
     }
 
     /// <summary>
-    /// Opens three storages under one name, as three tabs would. The third holds another store. Says which keys the first finds, and which
-    /// ones the others find after the first has added one.
+    /// Opens three storages in one database, as three tabs would. The third holds another store. Says which keys the first finds, and
+    /// which ones the others find after the first has added one.
     /// </summary>
     private static async Task<string> CheckValuesAsync()
     {
-        await using IFeedStorage first = CreateStorage("check"), second = CreateStorage("check"), third = CreateStorage("check");
+        await using IFeedStorage first = CreateStorage("check"), second = CreateStorage("check");
+        await using var third = CreateShared("other");
         await first.OpenAsync(StoreId.Create("Check", ""));
         await second.OpenAsync(StoreId.Create("Check", ""));
         await third.OpenAsync(StoreId.Create("Check", "other room"));
@@ -90,6 +92,41 @@ internal static class Checks
         return $"[{found}] [{await ListAsync(second)}] [{await ListAsync(third)}]";
 
         static async Task<string> ListAsync(IFeedStorage storage) => string.Join(',', await ((IKeyValueStorage)storage).ListKeysAsync(""));
+    }
+
+    private static IFeedStorage CreateShared(string name)
+    {
+        var options = new StoreOptions().UseIndexedDb("check", name);
+        return options.StorageFactory(options);
+    }
+
+    /// <summary>A tab that has missed an erasing cut writes an erased batch, an earlier cut and its state. Says what is stored.</summary>
+    private static async Task<string> CheckStaleTabAsync()
+    {
+        await using IFeedStorage fresh = CreateShared("room"), stale = CreateShared("room"), next = CreateShared("room");
+        var store = StoreId.Create("Check", "");
+        var author = await fresh.OpenAsync(store);
+        await stale.OpenAsync(store);
+        await fresh.AppendAsync([Batch(1), Batch(2), Batch(3), Batch(4)]);
+        await ((ICutStorage)fresh).WriteCutAsync(Cut(3), new Dictionary<Source, ulong> { [author] = 2 });
+        await stale.AppendAsync([Batch(1), Batch(2), Batch(3), Batch(4), Batch(5)]);
+        await ((ICutStorage)stale).WriteCutAsync(Cut(1), new Dictionary<Source, ulong>());
+        await ((ISavedStates)stale).WriteStateAsync(new byte[9]);
+        await next.OpenAsync(store);
+        var cuts = (ICutStorage)next;
+        return $"all {await ListAsync(next.ReadAsync())}, tail {await ListAsync(cuts.ReadAfterCutAsync())}, "
+            + $"cut {(await cuts.ReadCutAsync())!.Covered[0].Sequence}, state {(await ((ISavedStates)next).ReadStateAsync()).Length}";
+
+        StoredBatch Batch(byte sequence) => new(author, sequence, new byte[] { 0x82, sequence, 1 }, default, default);
+
+        StoredCut Cut(byte end) => new(new[] { end }, new[] { end }, [new CoveredPart(author, end, end, new byte[32], false)]);
+
+        static async Task<string> ListAsync(IAsyncEnumerable<StoredBatch> batches)
+        {
+            var text = "";
+            await foreach (var batch in batches) text += batch.ChainBefore;
+            return text;
+        }
     }
 
     private static IFeedStorage CreateStorage(string name)

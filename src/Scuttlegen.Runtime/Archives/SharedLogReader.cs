@@ -51,7 +51,11 @@ internal sealed class SharedLogReader<TState> : IStoreService
         catch (Exception failure)
         {
             // A store that went on would call itself up to date, without the work of other tabs.
-            _driver.Stop(failure);
+            _driver.Use(_ =>
+            {
+                if (_driver.IsUsable) _driver.Fault(failure);
+                return true;
+            });
         }
     }
 
@@ -65,8 +69,10 @@ internal sealed class SharedLogReader<TState> : IStoreService
             if (!runs.Remove(stored.Source, out var run) || run.Batches[^1].Header.LastSequence + 1 != batch.Header.FirstSequence)
                 run = (stored.ChainBefore, []);
             run.Batches.Add(batch);
-            if (stored.Signature.IsEmpty && _driver.Options.SignerFactory is not null) runs[stored.Source] = run;
-            else yield return LiveMessage.ToFrame(_driver.StoreId, self, new BatchSection(stored.Source, run.ChainBefore, [.. run.Batches]));
+            if (stored.Signature.IsEmpty && _driver.Options.SignerFactory is not null)
+                runs[stored.Source] = run;
+            else
+                yield return LiveMessage.ToFrame(_driver.StoreId, self, new BatchSection(stored.Source, run.ChainBefore, [.. run.Batches]));
         }
     }
 }

@@ -1,0 +1,93 @@
+using System.Security.Cryptography;
+using Scuttlegen.Storage;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>The storage in which a device keeps a <see cref="RoomRecord"/> for each room.</summary>
+/// <remarks>
+/// Tabs share the records, and one may overwrite the count of another. So a tab also marks each room in which it may have unsent work,
+/// with the key <c>unsent/SOURCE/SESSION/ROOM</c>. Only that tab deletes its mark, until it has ended.
+/// </remarks>
+internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDisposable
+{
+    /// <summary>The name of the storage. No room can have it.</summary>
+    public const string Name = "_rooms";
+
+    private const string Records = "rooms/", Marks = "unsent/";
+
+    // A later tab may get the same source.
+    private readonly string _ownMarks = $"{Marks}{self}/{RandomNumberGenerator.GetHexString(16)}/";
+    private long _clock;
+
+    /// <summary>Whether other tabs may use the storage at the same time.</summary>
+    public bool IsShared => values is ISharedStorage;
+
+    public static async Task<RoomIndex> OpenAsync(StoreOptions options)
+    {
+        var storage = options.StorageFactory(options);
+        var values = storage as IKeyValueStorage
+            ?? throw new InvalidOperationException($"The storage of a room set must implement {nameof(IKeyValueStorage)}.");
+        return new RoomIndex(values, await storage.OpenAsync(RoomMessage.Store).ConfigureAwait(false));
+    }
+
+    /// <summary>Returns a number that grows with each call. It tells which of two copies of a record is newer.</summary>
+    public long Tick() => Interlocked.Increment(ref _clock);
+
+    /// <exception cref="InvalidDataException">The record is damaged.</exception>
+    public async Task<RoomRecord?> ReadAsync(string room) =>
+        await values.ReadValueAsync(Records + room).ConfigureAwait(false) is { } bytes ? Read(room, bytes) : null;
+
+    /// <summary>Reads the records with pending work, and those of the wanted rooms.</summary>
+    /// <exception cref="InvalidDataException">A record is damaged.</exception>
+    public async Task<List<(string Room, RoomRecord Record)>> ReadAsync(Func<string, bool> isWanted)
+    {
+        List<(string, RoomRecord)> records = [];
+        foreach (var (key, bytes) in await values.ReadValuesAsync(Records).ConfigureAwait(false))
+        {
+            var room = key[Records.Length..];
+            if (isWanted(room) || !RoomRecord.IsSettled(bytes)) records.Add((room, Read(room, bytes)));
+        }
+
+        return records;
+    }
+
+    public ValueTask WriteAsync(string room, RoomRecord record) => values.WriteValueAsync(Records + room, record.ToBytes());
+
+    /// <summary>Marks a room, in place of the marks of tabs that have ended.</summary>
+    public async Task MarkAsync(string room, IEnumerable<string> replaced)
+    {
+        await values.WriteValueAsync(_ownMarks + room, default).ConfigureAwait(false);
+        foreach (var key in replaced) await values.DeleteValueAsync(key).ConfigureAwait(false);
+    }
+
+    public ValueTask UnmarkAsync(string room) => values.DeleteValueAsync(_ownMarks + room);
+
+    /// <summary>Lists the marks of other tabs.</summary>
+    public async Task<List<(string Room, string Key, bool HasEnded)>> ListMarksAsync()
+    {
+        if (values is not ISharedStorage shared) return [];
+        var all = await values.ListKeysAsync(Marks).ConfigureAwait(false);
+        var keys = all.Where(key => !key.StartsWith(_ownMarks, StringComparison.Ordinal)).ToList();
+        if (keys.Count == 0) return [];
+        var sources = await shared.ListOpenSourcesAsync().ConfigureAwait(false);
+        var open = sources.Where(source => source != self).Select(static source => $"{Marks}{source}/").ToList();
+        return keys.ConvertAll(key =>
+            (key[(key.LastIndexOf('/') + 1)..], key, !open.Exists(tab => key.StartsWith(tab, StringComparison.Ordinal))));
+    }
+
+    public ValueTask DisposeAsync() => ((IFeedStorage)values).DisposeAsync();
+
+    private static RoomRecord Read(string room, byte[] bytes)
+    {
+        try
+        {
+            return RoomRecord.Read(bytes);
+        }
+        catch (WireFormatException damaged)
+        {
+            throw new InvalidDataException(
+                $"The record of the room '{room}' is damaged. Give '{Name}' a new storage, and open each room once online.", damaged);
+        }
+    }
+}

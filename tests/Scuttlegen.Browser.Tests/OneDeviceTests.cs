@@ -1,0 +1,124 @@
+using System.IO.Compression;
+using Microsoft.Playwright;
+using ReleaseProgram;
+
+namespace Scuttlegen.Browser.Tests;
+
+/// <summary>All tabs and rooms of a user share one database.</summary>
+public sealed class OneDeviceTests(Chromium chromium) : IAsyncLifetime
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("scuttlegen-one-device-").FullName;
+    private SiteHost _host = null!;
+    private IBrowserContext _user = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        _host = new SiteHost(_folder, database: null);
+        _user = await chromium.NewUserAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_user is not null) await _user.DisposeAsync();
+        await _host.DisposeAsync();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Theory]
+    [InlineData("Describe")]
+    [InlineData("List")]
+    public async Task Updates_and_files_of_a_closed_tab_are_sent_by_a_tab_with_the_rooms_open_or_closed(string firstCall)
+    {
+        var earlier = await BeginAsync(await ReleasedRoomsTests.StartAsync(_host, _user));
+        await CallAsync<object>(earlier, "Step", "work");
+        _host.IsReachable = false;
+        var staying = await OpenTabAsync();
+        Assert.Equal("Rust, Mould; synced: True", await CallAsync<string>(staying, "Peek", "harbour"));
+        await earlier.CloseAsync();
+        await CallAsync<object>(staying, firstCall);
+        var closing = await OpenTabAsync();
+        await CallAsync<object>(closing, "Step", "leave pending");
+
+        await closing.CloseAsync();
+
+        _host.IsReachable = true;
+        await Waiting.UntilAsync(() => Site.Rooms.All(room => _host.ReadRows(room).Contains("Pending")), static () => "no rows");
+        await staying.EvaluateAsync("""
+            async () => {
+              while (!(await DotNet.invokeMethodAsync('ReleasePage', 'List')).every(line => line.includes(' 0 pending')))
+                await new Promise(resolve => setTimeout(resolve, 100));
+            }
+            """).WaitAsync(TimeSpan.FromMinutes(2), TestContext.Current.CancellationToken);
+        await AssertHostHasAsync(await CallAsync<string[]>(staying, "Describe"));
+        Assert.Equal(2, await CountDatabasesAsync(staying));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Released_databases_move_in_although_the_move_is_interrupted_many_times(bool wereOpenedByThisVersion)
+    {
+        ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Released", "0.3.0", "rooms-indexeddb.zip"), _folder);
+        _host.IsReachable = false;
+        var tab = await ReleasedRoomsTests.StartAsync(_host, _user);
+        await tab.EvaluateAsync(ReleasedDatabaseTests.WriteAll, File.ReadAllText(Path.Combine(_folder, "databases.json"))
+            .Replace("\"name\":\"harbour\"", "\"name\":\"harbour#tab-2\"", StringComparison.Ordinal));
+
+        // An old tab has this connection, and makes way as version 0.3.0 does.
+        await tab.EvaluateAsync("""
+            () => new Promise(resolve => indexedDB.open('mill', 1).onsuccess = ({ target: { result } }) => {
+              result.onversionchange = ({ newVersion }) => (window.stoppedBy = newVersion, result.close());
+              resolve();
+            })
+            """);
+        if (wereOpenedByThisVersion) await ReleasedRoomsTests.RunAsync(tab, _host, step: null);
+        var interruptions = await (await BeginAsync(tab)).EvaluateAsync<int>("""
+            async () => {
+              const transaction = IDBDatabase.prototype.transaction;
+              let left, interruptions = 0;
+              IDBDatabase.prototype.transaction = function (stores, mode, options) {
+                if (mode === 'readwrite' && left-- === 0) throw new DOMException('', 'QuotaExceededError');
+                return transaction.call(this, stores, mode, options);
+              };
+              for (const name of ['_rooms', 'harbour']) {
+                for (let limit = 0; limit < 40 && (await indexedDB.databases()).some(found => found.name.startsWith(name)); limit++) {
+                  left = limit;
+                  await DotNet.invokeMethodAsync('ReleasePage', 'Peek', 'harbour').catch(() => interruptions++);
+                }
+              }
+              IDBDatabase.prototype.transaction = transaction;
+              return interruptions;
+            }
+            """);
+        Assert.InRange(interruptions, 6, 40);
+        var offline = await CallAsync<string[]>(tab, "Describe");
+        Assert.Equal(File.ReadAllLines(Path.Combine(_folder, "device.txt")), offline);
+        Assert.Equal((2, 2), (await CountDatabasesAsync(tab), await tab.EvaluateAsync<int>("() => stoppedBy")));
+
+        await _host.ResumeAsync();
+        _host.IsReachable = true;
+        await CallAsync<object>(tab, "Step", "sync");
+        await AssertHostHasAsync(offline);
+    }
+
+    internal static Task<T> CallAsync<T>(IPage tab, params object[] call) =>
+        tab.EvaluateAsync<T>("call => DotNet.invokeMethodAsync('ReleasePage', ...call)", call);
+
+    // One of them holds the key.
+    private static Task<int> CountDatabasesAsync(IPage tab) => tab.EvaluateAsync<int>("async () => (await indexedDB.databases()).length");
+
+    private async Task AssertHostHasAsync(string[] device)
+    {
+        var hosted = await _host.DescribeAsync();
+        Assert.Empty(hosted.Except(device));
+        Assert.Equal(4, hosted.Count(static line => line.Contains(" photo: ", StringComparison.Ordinal)));
+    }
+
+    private async Task<IPage> OpenTabAsync() => await BeginAsync(await ReleasedRoomsTests.OpenTabAsync(_host, _user));
+
+    private async Task<IPage> BeginAsync(IPage tab)
+    {
+        await CallAsync<object>(tab, "Begin", _host.Address, Convert.ToHexString(Identities.SeedOf(101)), true);
+        return tab;
+    }
+}
