@@ -34,7 +34,7 @@ internal sealed class Device(Company company, string user, string site) : IAsync
         var home = Directory.CreateDirectory(Path.Combine(Folder, user)).FullName;
         Sites = new(
             SiteStore.OpenAsync, $"{(online ? company.Address : company.Nowhere)}/sites",
-            (room, o) => o.UseEd25519($"{home}/device.key").UseSqlite($"{home}/{room}.db"),
+            (room, o) => o.UseEd25519($"{home}/device.key").UseSqlite($"{home}/sites.sqlite", room),
             accessToken: _ => online ? company.TokenAsync(user) : Task.FromResult<string?>(null));
         _lease = await Sites.OpenAsync(site).WaitAsync(Wait.Patience);
     }

@@ -58,7 +58,7 @@ public sealed class ServerTests : IDisposable
         return new RoomSet<ShoppingStore>(
             ShoppingStore.OpenAsync,
             $"{address}lists",
-            (room, o) => o.UseEd25519($"{_folder.FullName}/{name}.key").UseSqlite($"{_folder.FullName}/{name}.{room}.db"),
+            (room, o) => o.UseEd25519($"{_folder.FullName}/{name}.key").UseSqlite($"{_folder.FullName}/{name}.db", room),
             configureConnection: o => o with { ConfigureWebSocket = socket => socket.Cookies = cookies });
     }
 
