@@ -42,6 +42,7 @@ public sealed class SyncIndicator<TState> : LiveComponent<TState>
         if (status.PendingFiles is > 0 and var files) builder.AddContent(8, $", {files} {(files == 1 ? "file" : "files")} to send");
         if (status.FileRefusal is not null) builder.AddContent(9, ", upload refused");
         if (status.Rejected.Length > 0) builder.AddContent(10, $", {status.Rejected.Length} rejected");
+        if (status.Progress is { } share) builder.AddContent(11, $", {share:P0}");
         builder.CloseElement();
     }
 

@@ -34,12 +34,16 @@ public sealed class PackageContentTests(Packages packages)
 
     private static readonly string[] BrowserAssets =
     [
+        "staticwebassets/database.js",
         "staticwebassets/indexedDb.js",
         "staticwebassets/inspector.js",
         "staticwebassets/libsodium.js",
         "staticwebassets/libsodium.license.txt",
         "staticwebassets/libsodium.wasm",
+        "staticwebassets/moving.js",
+        "staticwebassets/records.js",
         "staticwebassets/sodium.js",
+        "staticwebassets/storedLog.js",
         "staticwebassets/tabs.js",
         "staticwebassets/webRtc.js",
     ];

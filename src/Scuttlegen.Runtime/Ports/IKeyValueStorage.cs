@@ -72,19 +72,6 @@ public interface IKeyValueStorage
     /// <exception cref="IOException">The keys cannot be read.</exception>
     ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default);
 
-    /// <summary>Reads all values whose keys begin with a prefix. The default reads them one by one.</summary>
-    /// <inheritdoc cref="ListKeysAsync" path="/param|/exception"/>
-    async ValueTask<IReadOnlyDictionary<string, byte[]>> ReadValuesAsync(string prefix, CancellationToken cancellationToken = default)
-    {
-        var values = new Dictionary<string, byte[]>();
-        foreach (var key in await ListKeysAsync(prefix, cancellationToken).ConfigureAwait(false))
-        {
-            if (await ReadValueAsync(key, cancellationToken).ConfigureAwait(false) is { } value) values.Add(key, value);
-        }
-
-        return values;
-    }
-
     /// <summary>Checks a key, or a prefix that is not empty. For implementations.</summary>
     /// <param name="key">The key.</param>
     /// <param name="paramName">The name of the caller's parameter.</param>

@@ -20,6 +20,10 @@ public interface ISharedStorage
     /// <exception cref="IOException">The batches cannot be read. The store stops.</exception>
     IAsyncEnumerable<StoredBatch> ReadNewAsync(CancellationToken cancellationToken = default);
 
+    /// <summary>Reads the local values whose keys begin with a prefix, in one step. All stores share these values.</summary>
+    /// <inheritdoc cref="IKeyValueStorage.ListKeysAsync" path="/param|/exception"/>
+    ValueTask<IReadOnlyDictionary<string, byte[]>> ReadValuesAsync(string prefix, CancellationToken cancellationToken = default);
+
     /// <summary>Lists the sources of the stores that have the log open now, including this one.</summary>
     /// <exception cref="IOException">The storage cannot be read.</exception>
     ValueTask<IReadOnlyList<Source>> ListOpenSourcesAsync(CancellationToken cancellationToken = default);

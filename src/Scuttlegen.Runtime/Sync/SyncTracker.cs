@@ -119,7 +119,7 @@ internal sealed class SyncTracker<TState> : Module
 
         async Task ResumeFromOtherTabAsync(string prefix)
         {
-            var values = await _storage.ReadValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
+            var values = await ((ISharedStorage)_storage).ReadValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
             var synced = values.Values.Select(static value => SyncRecord.Read(value)).Where(static record => record.HasSynced);
             if (synced.MaxBy(static record => record.LastContact) is { } last) Resume(last with { Progress = null });
         }

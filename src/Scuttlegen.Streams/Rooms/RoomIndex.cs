@@ -43,7 +43,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public async Task<List<(string Room, RoomRecord Record)>> ReadAsync(Func<string, bool> isWanted)
     {
         List<(string, RoomRecord)> records = [];
-        foreach (var (key, bytes) in await values.ReadValuesAsync(Records).ConfigureAwait(false))
+        foreach (var (key, bytes) in await ReadAllAsync().ConfigureAwait(false))
         {
             var room = key[Records.Length..];
             if (isWanted(room) || !RoomRecord.IsSettled(bytes)) records.Add((room, Read(room, bytes)));
@@ -77,6 +77,15 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     }
 
     public ValueTask DisposeAsync() => ((IFeedStorage)values).DisposeAsync();
+
+    private async Task<IReadOnlyDictionary<string, byte[]>> ReadAllAsync()
+    {
+        if (values is ISharedStorage shared) return await shared.ReadValuesAsync(Records).ConfigureAwait(false);
+        var all = new Dictionary<string, byte[]>();
+        foreach (var key in await values.ListKeysAsync(Records).ConfigureAwait(false))
+            all.Add(key, await values.ReadValueAsync(key).ConfigureAwait(false) ?? []);
+        return all;
+    }
 
     private static RoomRecord Read(string room, byte[] bytes)
     {

@@ -83,7 +83,14 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     /// </exception>
     /// <exception cref="InvalidOperationException">64 rooms are open already.</exception>
     /// <exception cref="IOException">The storage cannot be opened.</exception>
-    public async Task<RoomLease<TStore>> OpenAsync(string room, CancellationToken cancellationToken = default)
+    public Task<RoomLease<TStore>> OpenAsync(string room, CancellationToken cancellationToken = default) =>
+        OpenAsync(room, progress: null, cancellationToken);
+
+    /// <inheritdoc cref="OpenAsync(string, CancellationToken)" path="/summary|/exception"/>
+    /// <param name="room">The room's name.</param>
+    /// <param name="progress">Gets the <see cref="SyncStatus.Progress"/> of a first sync that fetches a snapshot.</param>
+    /// <param name="cancellationToken">Ends the wait for the host.</param>
+    public async Task<RoomLease<TStore>> OpenAsync(string room, IProgress<double>? progress, CancellationToken cancellationToken)
     {
         RoomMessage.CheckName(room);
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
@@ -95,7 +102,8 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         try
         {
             // Until then the state does not say that this device may write.
-            if (isNew || _connection.IsConnected) await WaitForFirstSyncAsync(lease.Store.Sync, either.Token).ConfigureAwait(false);
+            if (isNew || _connection.IsConnected)
+                await WaitForFirstSyncAsync(lease.Store.Sync, progress, either.Token).ConfigureAwait(false);
             return lease;
         }
         catch
@@ -156,12 +164,13 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     }
 
     /// <summary>Waits for the first sync, unless the status shows that it will not come soon.</summary>
-    private static async Task WaitForFirstSyncAsync(StoreSync sync, CancellationToken cancellationToken)
+    private static async Task WaitForFirstSyncAsync(StoreSync sync, IProgress<double>? progress, CancellationToken cancellationToken)
     {
         if (sync.Status.HasSynced) return;
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var watch = sync.Subscribe(status =>
         {
+            if (status.Progress is { } share) progress?.Report(share);
             if (status.HasSynced || status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp)) ended.TrySetResult();
         });
         await ended.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
