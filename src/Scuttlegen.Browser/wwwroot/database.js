@@ -25,8 +25,8 @@ const blockedError = () => new DOMException('Another tab keeps the database open
 // Milliseconds before each further attempt, if the connection to a database is lost.
 const retryDelays = [0, 250, 1000];
 
-// A lost connection ends running transactions with the first two errors, and refuses new ones with the third.
-const isConnectionLost = error => ['UnknownError', 'AbortError', 'InvalidStateError'].includes(error.name);
+// A lost connection ends running transactions with the first three errors, and refuses new ones with the last.
+const isConnectionLost = error => ['UnknownError', 'AbortError', 'TransactionInactiveError', 'InvalidStateError'].includes(error.name);
 
 // Runs 'work' in a transaction, and returns its result when the transaction is committed. Browsers may drop the connection, as WebKit does
 // for tabs in the background. Then the database is opened again, and 'work' is repeated. The lost transaction may have been committed, so

@@ -133,17 +133,20 @@ export const readNew = log => inTurn(log, async () => {
 export const append = (log, bytes) => inTurn(log, async () => {
   const batches = split(bytes);
   log.opening = null;
-  const end = await inLog(log, 'strict', async (data, head) => {
+  let hasAdded = false;
+  log.end = await inLog(log, 'strict', async (data, head) => {
     await catchUp(data, log, head);
 
     // A tab that has missed an erasure must not bring the erased batches back.
     const erased = log.generation < total(head.forgotten) ? head.forgotten : {};
-    if (add(data, log, head, batches.filter(batch => !log.foreign.has(batch) && !covers(erased, batch)))) putHead(data, log, head);
+    if (add(data, log, head, batches.filter(batch => !log.foreign.has(batch) && !covers(erased, batch)))) {
+      putHead(data, log, head);
+      hasAdded = true;
+    }
     return head.end;
   });
   for (const batch of batches) log.foreign.delete(batch);
-  if (end > log.end) announce(log);
-  log.end = end;
+  if (hasAdded) announce(log);
   if (log.unread.length > 0) log.onAppended();
 });
 

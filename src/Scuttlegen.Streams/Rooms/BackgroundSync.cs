@@ -149,8 +149,14 @@ internal sealed class BackgroundSync<TStore>
             var lease = await room.LeaseAsync(either.Token).ConfigureAwait(false);
             await using (lease.ConfigureAwait(false))
             {
-                using var watch = lease.Store.Sync.Subscribe(status =>
-                    stalled.CancelAfter(status.Phase is SyncPhase.CatchingUp or SyncPhase.UpToDate ? Timeout.InfiniteTimeSpan : Patience));
+                using var watch = lease.Store.Sync.Subscribe(status => stalled.CancelAfter(status.Phase switch
+                {
+                    SyncPhase.CatchingUp or SyncPhase.UpToDate => Timeout.InfiniteTimeSpan,
+
+                    // The room has caught up, and waits for something else, such as the end of a pause.
+                    SyncPhase.Stalled => Patience / 10,
+                    _ => Patience,
+                }));
                 await lease.Store.Sync.WhenUpToDateAsync(either.Token).ConfigureAwait(false);
 
                 // A refused file stays pending, and would open the room again at once.
