@@ -10,6 +10,7 @@ public sealed class FaultyCodecTests
 
     [Theory]
     [InlineData("is read differently", "would be different", null)]
+    [InlineData("loses its end...", "the codec of Badge", null)]
     [InlineData("cannot be read", "could not be read again", typeof(KeyNotFoundException))]
     [InlineData("has another type", "could not be read again", typeof(WireFormatException))]
     public async Task A_value_that_does_not_come_back_is_neither_cut_nor_exported(string text, string reason, Type? cause)
@@ -40,7 +41,7 @@ public sealed record Badge(string Text) : ICborCodec<Badge>
     public static void Write(ref CborWriter writer, Badge value)
     {
         if (value.Text == "has another type") writer.WriteBoolean(true);
-        else writer.WriteString(value.Text);
+        else writer.WriteString(value.Text.TrimEnd('.'));
     }
 
     public static Badge Read(ref CborReader reader) => reader.ReadString() switch

@@ -21,7 +21,9 @@ public static class CborCodec
         where T : ICborCodec<T>
     {
         writer.NoteForInspector(value);
+        var start = writer.ChecksCodecs ? writer.Length : 0;
         T.Write(ref writer, value);
+        if (writer.ChecksCodecs) writer.CheckCodec(value, start, T.Read);
     }
 
     /// <summary>Reads a value.</summary>

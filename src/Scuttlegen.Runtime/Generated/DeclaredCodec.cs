@@ -18,7 +18,9 @@ public static class DeclaredCodec
         where TCodec : ICborCodecFor<T>
     {
         writer.NoteForInspector(value);
+        var start = writer.ChecksCodecs ? writer.Length : 0;
         TCodec.Write(ref writer, value);
+        if (writer.ChecksCodecs) writer.CheckCodec(value, start, TCodec.Read);
     }
 
     /// <summary>Reads a value.</summary>

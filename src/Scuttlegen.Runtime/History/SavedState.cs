@@ -64,7 +64,7 @@ internal sealed record SavedState<TState>(
     public byte[] ToBytes(ReplayTable<TState> table, ChainHash build, out string? loss)
     {
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer) { IsCompact = true };
+        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true };
         writer.WriteString(Format);
         writer.WriteHash(build);
         writer.WriteStamp(Last);

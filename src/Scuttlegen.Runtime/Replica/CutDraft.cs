@@ -95,7 +95,7 @@ internal sealed record CutDraft<TState>(
     {
         if (table.StateVersion == 0) throw new CutRefusedException($"No snapshot was made: {NoVersion}");
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer) { IsCompact = true };
+        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true };
         Snapshot.WriteHead(ref writer, covered, order is null ? table.StateVersion : CoveredOrder.Marker);
         if (order is not null)
         {

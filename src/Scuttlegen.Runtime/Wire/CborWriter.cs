@@ -46,6 +46,9 @@ public ref partial struct CborWriter
     /// </summary>
     public bool IsCompact { readonly get; init; }
 
+    /// <summary>Whether the bytes will take the place of the value, so that each hand-written codec has to read its value back.</summary>
+    internal bool ChecksCodecs { readonly get; init; }
+
     /// <summary>The bytes written so far.</summary>
     public readonly ReadOnlySpan<byte> Written => _buffer[..Length];
 
