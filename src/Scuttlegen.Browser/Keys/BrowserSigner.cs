@@ -1,9 +1,12 @@
+using System.Security.Cryptography;
+using Scuttlegen.Encryption;
+
 namespace Scuttlegen.Browser;
 
 /// <summary>
 /// Ed25519 of libsodium. The package contains one fixed build of it, which accepts exactly the signatures that other peers accept.
 /// </summary>
-internal sealed class BrowserSigner(BrowserKey key) : ISigner
+internal sealed class BrowserSigner(BrowserKey key) : ISigner, IAsyncHasher
 {
     private const int Size = 64;
 
@@ -20,6 +23,9 @@ internal sealed class BrowserSigner(BrowserKey key) : ISigner
         author.CopyTo(publicKey);
         return Sodium.Verify(signature, message, publicKey);
     }
+
+    public async Task<byte[]> Sha256Async(byte[] bytes) =>
+        await Sodium.Sha256Async(bytes).ConfigureAwait(false) is { } hash ? Convert.FromBase64String(hash) : SHA256.HashData(bytes);
 
     // The key belongs to the caller, and other stores may use it.
     public void Dispose()

@@ -32,6 +32,10 @@ internal static partial class Sodium
         ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> data, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> key, Span<byte> plaintext) =>
         DecryptCore(View(ciphertext), View(data), View(nonce), View(key), plaintext);
 
+    /// <summary>Returns the hash in base 64; <see langword="null"/> if the page is no secure context.</summary>
+    [JSImport("sha256", Name)]
+    public static partial Task<string?> Sha256Async(byte[] bytes);
+
     // Only writable spans can be passed to JavaScript. sodium.js does not change the inputs.
     private static Span<byte> View(ReadOnlySpan<byte> bytes) =>
         MemoryMarshal.CreateSpan(ref MemoryMarshal.GetReference(bytes), bytes.Length);

@@ -54,3 +54,7 @@ export const encrypt = (plaintext, data, nonce, key, ciphertext) => run([plainte
 export const decrypt = (ciphertext, data, nonce, key, plaintext) => run([ciphertext, data, nonce, key], plaintext,
   (cipher, associated, nonce, key, plain) => sodium._crypto_aead_xchacha20poly1305_ietf_decrypt(
     plain, 0, 0, cipher, ciphertext.length, 0, associated, data.length, 0, nonce, key));
+
+// This build of libsodium lacks SHA-256. The browser has it only in a secure context. A promise cannot bring bytes to .NET.
+export const sha256 = async bytes =>
+  crypto.subtle ? btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', bytes)))) : null;

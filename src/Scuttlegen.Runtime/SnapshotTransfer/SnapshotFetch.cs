@@ -58,14 +58,15 @@ internal sealed class SnapshotFetch(CutChain chain, PatchOffer? patch = null)
     /// <summary>Adds the next chunk, if it has the expected length and hash. Returns whether it was added.</summary>
     /// <param name="next">The hash of the chunk after it, as its sender says; <see langword="null"/> for the last one.</param>
     /// <param name="chunk">The chunk.</param>
-    public bool TryAdd(ChainHash? next, ReadOnlySpan<byte> chunk)
+    /// <param name="hash">The hash of both, if this peer has computed it already.</param>
+    public bool TryAdd(ChainHash? next, ReadOnlySpan<byte> chunk, ChainHash? hash = null)
     {
         // Check the chunk's length, and that the last chunk, and no other, lacks a next hash. The hash alone is not enough: it is computed
         // over the next hash followed by the chunk's bytes, so a sender could pass the next hash off as a part of the chunk, or the
         // reverse.
         var missing = Length - _length;
         if (chunk.Length != Math.Min(SnapshotChunks.Size, missing) || next is null != (chunk.Length == missing)) return false;
-        if (SnapshotChunks.HashOf(next, chunk) != _hashes[^1]) return false;
+        if ((hash ?? SnapshotChunks.HashOf(next, chunk)) != _hashes[^1]) return false;
         if (_bytes.Length < _length + chunk.Length) Grow(CapacityFor(_length + chunk.Length));
         chunk.CopyTo(_bytes.AsSpan(_length));
         _length += chunk.Length;

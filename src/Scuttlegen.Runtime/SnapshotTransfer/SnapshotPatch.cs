@@ -1,3 +1,4 @@
+using Scuttlegen.Encryption;
 using Scuttlegen.Storage;
 using Scuttlegen.Wire;
 
@@ -29,7 +30,7 @@ internal static class SnapshotPatch
     /// <returns>The snapshot; <see langword="null"/> if a room key is missing, or the result has another hash than its record.</returns>
     /// <exception cref="WireFormatException">The patch is malformed.</exception>
     public static async ValueTask<byte[]?> ApplyAsync(
-        RoomEncryption encryption, HeldSnapshot old, CutRecord next, ReadOnlyMemory<byte> patch, IJobContext job)
+        RoomEncryption encryption, HeldSnapshot old, CutRecord next, ReadOnlyMemory<byte> patch, IAsyncHasher? hasher, IJobContext job)
     {
         var (nonceSize, tagSize) = next.Key is null ? (0, 0) : (IRoomCipher.NonceSize, IRoomCipher.TagSize);
         if (patch.Length < nonceSize || next.Length < nonceSize + tagSize) return null;
@@ -46,7 +47,7 @@ internal static class SnapshotPatch
         ChainHash? hash = null;
         for (var chunk = SnapshotChunks.CountOf(snapshot.Length) - 1; chunk >= 0; chunk--)
         {
-            hash = SnapshotChunks.HashOf(hash, SnapshotChunks.Of(snapshot, chunk).Span);
+            hash = await SnapshotChunks.HashAsync(hash, SnapshotChunks.Of(snapshot, chunk), hasher).ConfigureAwait(false);
             await job.PauseAsync().ConfigureAwait(false);
         }
         return hash == next.Root ? snapshot : null;

@@ -1,3 +1,4 @@
+using Scuttlegen.Encryption;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Gossip;
@@ -19,6 +20,7 @@ internal sealed class SnapshotTransfer : Module
     private readonly GossipProtocol _gossip;
     private readonly FeedSet _feeds;
     private readonly AnswerWindow _window;
+    private readonly JobLane _hashing;
 
     // If this store begins with the state of another store: the record of that first cut, which needs no signature. Otherwise null.
     private readonly CutRecord? _beginning;
@@ -34,6 +36,7 @@ internal sealed class SnapshotTransfer : Module
     {
         (_context, _gossip, _feeds, _beginning) = (context, gossip, feeds, CutRecord.Beginning(context.Store, context.Options.Genesis));
         _window = new AnswerWindow(context);
+        _hashing = context.Jobs.AddLane();
         context.Messages.Add(MessageType.Cut, CutMessage.ReadWithPatch, (offer, arrival) => ReceiveCut(offer.Chain, offer.Patch, arrival));
         context.Messages.Add(MessageType.ChunkRequest, ChunkRequest.Read, ReceiveChunkRequest);
         context.Messages.Add(MessageType.Chunks, ChunksMessage.Read, ReceiveChunks);
@@ -48,6 +51,9 @@ internal sealed class SnapshotTransfer : Module
 
     /// <summary>Whether this peer waits for a part of the snapshot of a better cut, or applies a patch.</summary>
     public override bool IsConverging => _fetch is { IsComplete: false, From: not null } or { IsComplete: true, Patch: not null };
+
+    /// <summary>Hashes chunks in a browser.</summary>
+    public IAsyncHasher? Hasher { get; init; }
 
     /// <summary>The whole snapshot that is on its way, if any.</summary>
     public SnapshotFetch? Download => _fetch is { IsComplete: false, Patch: null } ? _fetch : null;
@@ -222,11 +228,24 @@ internal sealed class SnapshotTransfer : Module
     private void ReceiveChunks(ChunksMessage message, Arrival arrival)
     {
         var (from, now) = arrival;
+        if (Hasher is null || _hashing.IsRunning || _fetch?.From != from)
+        {
+            AddChunks(message, hashes: null, from, now);
+            return;
+        }
+
+        _hashing.Start(new Job<ChainHash[]>(
+            _ => new(Task.WhenAll(message.Chunks.Select(chunk => SnapshotChunks.HashAsync(chunk.Next, chunk.Bytes, Hasher)))),
+            hashes => AddChunks(message, hashes, from, _context.Now)));
+    }
+
+    private void AddChunks(ChunksMessage message, ChainHash[]? hashes, Source from, TimeSpan now)
+    {
         if (_fetch is not { IsComplete: false } fetch || fetch.Root != message.Root) return;
         if (message.First != fetch.Count && (message.First != fetch.AskedFor || from != fetch.From)) return;
-        foreach (var (next, bytes) in message.Chunks.Skip(fetch.Count - (int)message.First))
+        foreach (var (index, (next, bytes)) in message.Chunks.Index().Skip(fetch.Count - (int)message.First))
         {
-            if (fetch.TryAdd(next, bytes.Span)) continue;
+            if (fetch.TryAdd(next, bytes.Span, hashes?[index])) continue;
             _context.Refusals.Add(
                 from,
                 Refusal.BadCut,
@@ -252,7 +271,7 @@ internal sealed class SnapshotTransfer : Module
     {
         var old = _cut!;
         _context.Jobs.Add(new Job<byte[]?>(
-            job => SnapshotPatch.ApplyAsync(_context.Encryption, old, fetch.Chain.Record, patch, job), Applied, Failed));
+            job => SnapshotPatch.ApplyAsync(_context.Encryption, old, fetch.Chain.Record, patch, Hasher, job), Applied, Failed));
 
         void Applied(byte[]? snapshot)
         {

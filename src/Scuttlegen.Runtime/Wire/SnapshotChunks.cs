@@ -49,6 +49,17 @@ internal static class SnapshotChunks
         return new ChainHash(hash);
     }
 
+    /// <summary>Does the same as <see cref="HashOf"/>, with the hasher of the platform if there is one.</summary>
+    public static async Task<ChainHash> HashAsync(ChainHash? next, ReadOnlyMemory<byte> chunk, Encryption.IAsyncHasher? hasher)
+    {
+        if (hasher is null) return HashOf(next, chunk.Span);
+
+        var input = new byte[(next is null ? 0 : ChainHash.Size) + chunk.Length];
+        next?.CopyTo(input);
+        chunk.CopyTo(input.AsMemory(^chunk.Length..));
+        return new ChainHash(await hasher.Sha256Async(input).ConfigureAwait(false));
+    }
+
     /// <summary>Reads the length of a snapshot.</summary>
     public static int ReadLength(ref CborReader reader)
     {

@@ -17,7 +17,7 @@ public sealed class CheckpointTests
 
     private readonly Random _random = new(1);
     private readonly List<Lab.Peer> _devices = [];
-    private Lab _lab = new(1, isSigned: true);
+    private Lab _lab = new(1, isSigned: true) { HashesInJobs = true };
 
     private Lab.Peer Host => field ??= _lab.Add(1, table: NewTable(), options: OfHost);
 

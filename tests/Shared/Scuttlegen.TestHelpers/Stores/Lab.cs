@@ -32,6 +32,9 @@ internal sealed class Lab(int seed, bool isSigned = false)
     /// <summary>Whether the peers compare their digests before each pull, although these are short.</summary>
     public bool ComparesAlways { get; init; }
 
+    /// <summary>Whether signed peers hash the chunks of snapshots as a browser does.</summary>
+    public bool HashesInJobs { get; init; }
+
     /// <summary>Called with every frame that is sent.</summary>
     public Action<byte[]>? Tap { get; init; }
 
@@ -122,11 +125,16 @@ internal sealed class Lab(int seed, bool isSigned = false)
     public static IEnumerable<long> Amounts(Replica<Ledger> replica) =>
         replica.GetHistory().Where(update => update.Action is not null).Select(update => ((Added)update.Action!).Amount);
 
-    private TestSigner? NewSigner(PeerId peer) => isSigned ? new TestSigner(peer) : null;
+    private TestSigner? NewSigner(PeerId peer) => !isSigned ? null : HashesInJobs ? new HashingSigner(peer) : new TestSigner(peer);
 
     private int NextSeed() => _random.Next();
 
     private ulong NextIncarnation() => (ulong)_random.NextInt64();
+
+    private sealed class HashingSigner(PeerId peer) : TestSigner(peer), Encryption.IAsyncHasher
+    {
+        public Task<byte[]> Sha256Async(byte[] bytes) => Task.FromResult(System.Security.Cryptography.SHA256.HashData(bytes));
+    }
 
     internal sealed class Disk(Source self)
     {
