@@ -37,7 +37,8 @@ public static class RoomsExtensions
             throw new InvalidOperationException($"AddRooms was called twice for '{typeof(TState).Name}'. Use the first builder.");
         var settings = new RoomSettings<TState>(
             async (options, token) => await open(options, token).ConfigureAwait(false), configure, TStore.CreateTable);
-        services.AddSingleton(provider => new HostParts<TState>(settings, provider));
+        services.AddSingleton(settings);
+        services.AddSingleton<HostParts<TState>>();
         services.AddSingleton<Sessions<TState>>().AddSingleton<OpenRooms<TState>>().AddSingleton<LocalRouter<TState>>();
         services.AddSingleton<IRoomRouter<TState>>(static provider => provider.GetRequiredService<LocalRouter<TState>>());
         services.AddSingleton<Sweeper<TState>>().AddSingleton<HostProgress<TState>>();

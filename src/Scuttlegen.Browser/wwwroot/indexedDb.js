@@ -40,7 +40,7 @@ export async function open(database, name, movedFrom, store, newSource, onAppend
       return readStart(data, log, head);
     });
     const { head } = log.opening;
-    return Object.assign(log, { self: head.sources[log.slot], end: head.end, cut: head.cut, generation: total(head.forgotten) });
+    return Object.assign(log, { self: head.sources[log.slot], end: head.end, cut: head.cut, forgotten: head.forgotten });
   } catch (error) {
     await close(log);
     throw error;
@@ -138,7 +138,7 @@ export const append = (log, bytes) => inTurn(log, async () => {
     await catchUp(data, log, head);
 
     // A tab that has missed an erasure must not bring the erased batches back.
-    const erased = log.generation < total(head.forgotten) ? head.forgotten : {};
+    const erased = total(log.forgotten) < total(head.forgotten) ? head.forgotten : {};
     if (add(data, log, head, batches.filter(batch => !log.foreign.has(batch) && !covers(erased, batch)))) {
       putHead(data, log, head);
       hasAdded = true;
@@ -156,9 +156,9 @@ export async function readCut(log) {
   return { bytes: cut ?? null };
 }
 
-// Each line of 'forgotten' has a source and a sequence.
+// Each line of 'forgotten' has a source and a sequence. It may be empty if the cut forgets nothing new.
 export const writeCut = (log, bytes, forgotten) => inTurn(log, async () => {
-  const cut = { bytes, hash: await hash(bytes), ...readCovered(bytes), forgotten: readPairs(forgotten, Number) };
+  const cut = { bytes, hash: await hash(bytes), ...readCovered(bytes), forgotten: forgotten ? readPairs(forgotten, Number) : log.forgotten };
   log.opening = null;
   await inLog(log, 'strict', async (data, head) => {
     // Another tab may have stored this cut, or a later one.
@@ -167,7 +167,7 @@ export const writeCut = (log, bytes, forgotten) => inTurn(log, async () => {
     putHead(data, log, head);
   });
   log.cut = cut.hash;
-  log.generation = total(cut.forgotten);
+  log.forgotten = cut.forgotten;
 
   // The cut may close a gap before batches that the store could not take.
   log.unread = log.foreign.keep(batch => !covers(cut.covered, batch));
@@ -177,7 +177,7 @@ export const writeCut = (log, bytes, forgotten) => inTurn(log, async () => {
 export const readState = async log => ({ bytes: (await start(log)).state ?? null });
 
 export function writeState(log, bytes) {
-  const { generation } = log;
+  const generation = total(log.forgotten);
   log.opening = null;
   return inLog(log, 'relaxed', (data, head) => {
     if (generation >= total(head.forgotten)) data.put(bytes, [log.name, 'state']);
