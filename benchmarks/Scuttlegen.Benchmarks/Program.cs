@@ -7,6 +7,7 @@ using BenchmarkDotNet.Running;
 using BenchmarkDotNet.Toolchains.InProcess.Emit;
 using Perfolizer.Horology;
 using Scuttlegen.Benchmarks;
+using Scuttlegen.Benchmarks.Accidents;
 using Scuttlegen.Benchmarks.Analyzers;
 using Scuttlegen.Benchmarks.Codec;
 using Scuttlegen.Benchmarks.Crdt;
@@ -31,6 +32,12 @@ if (args is ["waits"])
 if (args is ["fanout", .. var chosen])
 {
     await FanoutFigures.RunAsync(chosen);
+    return 0;
+}
+
+if (args is ["accidents", .. var accidents])
+{
+    await AccidentFigures.RunAsync(accidents);
     return 0;
 }
 

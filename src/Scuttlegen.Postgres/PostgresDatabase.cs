@@ -71,6 +71,24 @@ internal sealed class PostgresDatabase : Database
         }
     }
 
+    /// <summary>Reads on the calling thread, for a store that cannot wait in another way.</summary>
+    public List<T> Query<T>(string sql, Func<DbDataReader, T> read, object[] values)
+    {
+        try
+        {
+            using var connection = _source.OpenConnection();
+            using var command = Statements.Create(connection, sql, values);
+            using var reader = command.ExecuteReader();
+            var rows = new List<T>();
+            while (reader.Read()) rows.Add(read(reader));
+            return rows;
+        }
+        catch (Exception failure) when (failure is NpgsqlException or System.Net.Sockets.SocketException)
+        {
+            throw new IOException($"PostgreSQL has failed: {failure.Message}", failure);
+        }
+    }
+
     public override Task<T> InTransactionAsync<T>(object?[] subjects, Func<DbConnection, Task<T>> work) => UseAsync(async connection =>
     {
         var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);

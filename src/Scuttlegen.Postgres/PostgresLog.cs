@@ -8,15 +8,14 @@ namespace Scuttlegen.Rooms;
 /// The log of one opening of a room. Opening stores its epoch and then reads, and each write checks that epoch in its own transaction. So
 /// an earlier opening, in a process that was frozen or cut off, can write nothing that this one has not read.
 /// </summary>
-/// <remarks>It lacks <see cref="IBatchLookup"/>, whose reads would block a store's thread on the network.</remarks>
 /// <param name="database">The database.</param>
 /// <param name="room">The room's name.</param>
 /// <param name="epoch">The number of this opening.</param>
 /// <param name="lost">Called if this opening may no longer write.</param>
-internal sealed class PostgresLog(PostgresDatabase database, string room, long epoch, Action<Exception> lost)
+internal sealed partial class PostgresLog(PostgresDatabase database, string room, long epoch, Action<Exception> lost)
     : IFeedStorage, ICutStorage, ICopyAware, ISavedStates, IKeyValueStorage
 {
-    private const int BatchesPerRead = 1024;
+    private const int BatchesPerRead = 256;
 
     // The log, if this opening may write. The lock holds up the next opening until the transaction has ended.
     private const string Mine = "WITH mine AS (SELECT id FROM log WHERE id = @0 AND epoch = @1 AND room = @2 FOR KEY SHARE)";
@@ -56,6 +55,7 @@ internal sealed class PostgresLog(PostgresDatabase database, string room, long e
                 _id,
                 epoch).ConfigureAwait(false);
             _end = ends is [var end] ? end : throw Lose();
+            _end = Math.Max(_end, (await ReadNoteAsync().ConfigureAwait(false))?.End ?? 0);
             _isOpen = true;
             return self;
         }
@@ -72,10 +72,11 @@ internal sealed class PostgresLog(PostgresDatabase database, string room, long e
     public async ValueTask EndReplayAsync(CancellationToken cancellationToken = default) =>
         await SetReplaysAsync("0", cancellationToken).ConfigureAwait(false);
 
-    public IAsyncEnumerable<StoredBatch> ReadAsync(CancellationToken cancellationToken = default) => ReadAsync("true", cancellationToken);
+    public IAsyncEnumerable<StoredBatch> ReadAsync(CancellationToken cancellationToken = default) =>
+        ReadAsync(after: 0, "true", cancellationToken);
 
     public IAsyncEnumerable<StoredBatch> ReadAfterCutAsync(CancellationToken cancellationToken = default) =>
-        ReadAsync($"NOT {IsCovered}", cancellationToken);
+        ReadAsync(after: 0, $"NOT {IsCovered}", cancellationToken);
 
     public async ValueTask<IReadOnlyList<StoredProof>> ReadProofsAsync(CancellationToken cancellationToken = default) => await QueryAsync(
         "SELECT source, record FROM proof WHERE log = @0",
@@ -121,11 +122,13 @@ internal sealed class PostgresLog(PostgresDatabase database, string room, long e
                     """
                     DELETE FROM batch USING unnest(@1, @2) AS forgotten (source, sequence)
                     WHERE log = @0 AND batch.source = forgotten.source AND last_sequence <= forgotten.sequence;
-                    DELETE FROM saved_state WHERE log = @0
+                    DELETE FROM saved_state WHERE log = @0;
+                    INSERT INTO local_value VALUES (@0, '', int8send(@3)) ON CONFLICT (log, key) DO UPDATE SET bytes = excluded.bytes
                     """,
                     Id,
                     forgotten.Select(static feed => feed.Key.ToBytes()).ToArray(),
-                    forgotten.Select(static feed => long.CreateSaturating(feed.Value)).ToArray()).ConfigureAwait(false);
+                    forgotten.Select(static feed => long.CreateSaturating(feed.Value)).ToArray(),
+                    _end).ConfigureAwait(false);
             },
             cancellationToken).ConfigureAwait(false);
 
@@ -167,7 +170,7 @@ internal sealed class PostgresLog(PostgresDatabase database, string room, long e
     public async ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default)
     {
         if (prefix is not "") IKeyValueStorage.CheckKey(prefix);
-        const string Sql = "SELECT key FROM local_value WHERE log = @0 AND starts_with(key, @1) ORDER BY key";
+        const string Sql = "SELECT key FROM local_value WHERE log = @0 AND starts_with(key, @1) AND key <> '' ORDER BY key";
         return await QueryAsync(Sql, static row => row.GetString(0), [prefix], cancellationToken).ConfigureAwait(false);
     }
 
@@ -224,23 +227,24 @@ internal sealed class PostgresLog(PostgresDatabase database, string room, long e
     }
 
     /// <summary>Reads in pages, so that no connection is held while the store checks the batches.</summary>
-    private async IAsyncEnumerable<StoredBatch> ReadAsync(string condition, [EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<StoredBatch> ReadAsync(
+        long after, string condition, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var sql = $"""
             SELECT number, source, chain_before, header, body, signature FROM batch
             WHERE log = @0 AND number > @1 AND number <= @2 AND {condition} ORDER BY number LIMIT {BatchesPerRead}
             """;
-        for (var after = 0L; after < _end;)
+        while (after < _end)
         {
-            var page = await QueryAsync(sql, Read, [after, _end], cancellationToken).ConfigureAwait(false);
+            var page = await QueryAsync(sql, ReadRow, [after, _end], cancellationToken).ConfigureAwait(false);
             after = page.Count < BatchesPerRead ? long.MaxValue : page[^1].Number;
             foreach (var (_, batch) in page) yield return batch;
         }
-
-        static (long Number, StoredBatch Batch) Read(DbDataReader row) => (
-            row.GetInt64(0),
-            new(new Source((byte[])row[1]), unchecked((ulong)row.GetInt64(2)), (byte[])row[3], (byte[])row[4], (byte[])row[5]));
     }
+
+    private static (long Number, StoredBatch Batch) ReadRow(DbDataReader row) => (
+        row.GetInt64(0),
+        new(new Source((byte[])row[1]), unchecked((ulong)row.GetInt64(2)), (byte[])row[3], (byte[])row[4], (byte[])row[5]));
 
     private async Task<int> SetReplaysAsync(string value, CancellationToken cancellationToken) => await QueryAsync(
         $"UPDATE log SET replays = {value} WHERE id = @0 AND epoch = @1 RETURNING replays",

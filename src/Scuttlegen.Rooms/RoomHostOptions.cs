@@ -14,8 +14,8 @@ public sealed record RoomHostOptions
     public bool Checkpoints { get; init; }
 
     /// <summary>
-    /// How many rooms may be open. Each takes memory for its state and history, and in SQLite four file handles. Beyond the limit, the
-    /// longest idle one closes, or devices are told to try again. Default 1,000.
+    /// How many rooms may be open. Each takes memory for its state and latest updates, and in SQLite four file handles. Beyond the limit,
+    /// the longest idle one closes, or devices are told to try again. Default 1,000.
     /// </summary>
     public int MaxOpenRooms { get; init; } = 1000;
 
@@ -30,6 +30,26 @@ public sealed record RoomHostOptions
 
     /// <summary>How many rooms may write to one projection at a time, each over a connection to its database. Default 8.</summary>
     public int MaxProjectionWrites { get; init; } = 8;
+
+    /// <summary>
+    /// How many bytes of updates one person may write a second, on all devices and in all rooms of one instance. Each update counts 64
+    /// bytes more than it has. Two minutes' worth may come at once. Further updates stay pending on the device until their turn. There is
+    /// no limit between a restore and <see cref="RoomHost{TState}.ResumeAsync"/>. Default 256 KiB.
+    /// </summary>
+    public long BytesPerSecondPerPerson { get; init; } = 256 << 10;
+
+    /// <summary>
+    /// The size of a room's encoded state beyond which the room is full. It then rejects the updates of devices that make the state larger.
+    /// In memory, a state takes several times as much. The store needs an authority and a <c>StateVersion</c>. Default
+    /// <see langword="null"/> (no limit).
+    /// </summary>
+    public long? MaxStateBytes { get; init; }
+
+    /// <summary>
+    /// How many bytes may wait for all connections of one instance together. Beyond that, a device that is behind gets nothing until it
+    /// reads again, and then fetches what it lacks. Default 32 MiB.
+    /// </summary>
+    public long MaxUnsentBytes { get; init; } = 32 << 20;
 
     /// <summary>The length of one attachment, in bytes. Default 100 MiB.</summary>
     public long MaxFileBytes { get; init; } = 100L << 20;
@@ -75,6 +95,9 @@ public sealed record RoomHostOptions
         AtLeast(TimeSpan.Zero, IdleTimeout);
         AtLeast(TimeSpan.FromSeconds(1), StuckAfter);
         AtLeast(1, MaxProjectionWrites);
+        AtLeast(1, BytesPerSecondPerPerson);
+        AtLeast(1, MaxStateBytes ?? 1, nameof(MaxStateBytes));
+        AtLeast(1, MaxUnsentBytes);
         AtLeast(0, MaxFileBytes);
         AtLeast(0, MaxFileBytesPerPerson);
         AtLeast(0, MaxFileBytesPerRoom);

@@ -54,6 +54,22 @@ public sealed class ReturnTests : IAsyncDisposable
         await Waiting.UntilAsync(async () => (await _company.Host.ReadAsync("mill", Soon)).Findings.Count == 1);
     }
 
+    [Fact]
+    public async Task The_rate_spares_what_a_device_returns()
+    {
+        await _company.StartAsync("mill");
+        await BackUpAsync();
+        await using var ann = _company.Device("ann-laptop");
+        await using (var mill = await ann.OpenAsync("mill", Soon))
+        {
+            for (var i = 0; i < 4; i++) await mill.Store.DecideAsync(new Found(new('x', 20_000)));
+        }
+
+        _company.Configure = static (rooms, _) => rooms.Configure(static o => o with { BytesPerSecondPerPerson = 1 });
+        await RestoreAsync();
+        Assert.Equal(["ann True "], await WhenReturnedAsync());
+    }
+
     private async Task<IEnumerable<string>> WhenReturnedAsync()
     {
         await Waiting.UntilAsync(async () => (await _company.Host.ListReturnsAsync(Soon)).Any(static device => device.HasReturned));

@@ -25,6 +25,8 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
     {
         var room = context.GetRouteValue(Parameter) as string ?? "";
         var transport = new StreamTransport(new() { Referrals = false, TimeProvider = _parts.Time, LoggerFactory = _parts.Loggers });
+        var budgeted = _parts.Sending.Add(transport);
+        await using var releasing = budgeted.ConfigureAwait(false);
         await using var closing = transport.ConfigureAwait(false);
         var dropped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Decision? decision;
@@ -34,7 +36,7 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
             decision = RoomMessage.IsName(room) ? await AuthorizeAsync(context, room, admission.Ended).ConfigureAwait(false) : null;
             if (decision?.Access is not null && await host.Rooms.ExistsAsync(room).ConfigureAwait(false))
             {
-                seat = await host.Router.EnterAsync(room, key: null, decision, transport, () => dropped.TrySetResult(), admission.Ended)
+                seat = await host.Router.EnterAsync(room, key: null, decision, budgeted, () => dropped.TrySetResult(), admission.Ended)
                     .ConfigureAwait(false);
             }
         }

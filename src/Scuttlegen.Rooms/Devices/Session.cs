@@ -22,6 +22,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly SignedInUser _user;
     private readonly string _remote;
     private readonly StreamTransport _transport;
+    private readonly ITransport _budgeted;
     private readonly SessionRooms<TState> _rooms;
     private readonly byte[] _challenge = RandomNumberGenerator.GetBytes(RoomMessage.ChallengeSize);
     private readonly Channel<Func<Task>> _work = Channel.CreateBounded<Func<Task>>(MaxWaiting);
@@ -39,7 +40,8 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         var host = rooms.Parts;
         (_host, _sessions, _user, _remote) = (host, rooms.Sessions, user, remote);
         _transport = new StreamTransport(new() { Referrals = false, TimeProvider = host.Time, LoggerFactory = host.Loggers });
-        _rooms = new SessionRooms<TState>(host, rooms.Rooms, rooms.Router, this, user, _transport, _stop.Token);
+        _budgeted = host.Sending.Add(_transport);
+        _rooms = new SessionRooms<TState>(host, rooms.Rooms, rooms.Router, this, user, _budgeted, _stop.Token);
         _versions = host.Time.CreateTimer(_ => Add(SendVersionsAsync), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -124,6 +126,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         await _rooms.LeaveAllAsync().ConfigureAwait(false);
         _ended.TrySetResult();
         await _transport.DisposeAsync().ConfigureAwait(false);
+        await _budgeted.DisposeAsync().ConfigureAwait(false);
     }
 
     void ITransportReceiver.OnConnected() => Send(RoomMessageType.Challenge, "", _challenge);

@@ -1,5 +1,4 @@
 using System.Text;
-using Scuttlegen.Streams;
 
 namespace Scuttlegen.Rooms;
 
@@ -10,7 +9,7 @@ internal sealed class SessionRooms<TState>(
     IRoomRouter<TState> router,
     Session<TState> session,
     SignedInUser user,
-    StreamTransport transport,
+    ITransport transport,
     CancellationToken stop)
 {
     // A device may have lost all the rooms that it can name. Refusals of further names are delayed, which slows guessing.
@@ -90,7 +89,7 @@ internal sealed class SessionRooms<TState>(
 
     /// <summary>Names the kind of a failure. Its own message may hold paths and addresses.</summary>
     private static string Describe(Exception failure) =>
-        failure.Message.Contains(OpenRooms<TState>.Full, StringComparison.Ordinal) ? "It has too many rooms in use."
+        failure.Message.Contains(OpenRooms<TState>.Full, StringComparison.Ordinal) ? RoomMessage.HostIsFull
         : failure is IOException or StoreFaultedException ? "The room's storage is full, fails, or cannot be reached."
         : "The room has failed, and the host's log says why.";
 

@@ -47,7 +47,7 @@ internal static class Statements
         return bytes;
     }
 
-    private static DbCommand Create(DbConnection connection, string sql, object[] values)
+    public static DbCommand Create(DbConnection connection, string sql, object[] values)
     {
         var command = connection.CreateCommand();
 #pragma warning disable CA2100 // All statements are constants.

@@ -23,9 +23,14 @@ internal sealed class HostParts<TState> : IDisposable
             throw new InvalidOperationException(
                 "Checkpoints need a state with AccessControl, and HasAuthority = true and a StateVersion in [GossipStore].");
         }
+
+        if (settings.Options.MaxStateBytes is not null && settings.CreateTable() is not { HasAuthority: true, StateVersion: > 0 })
+            throw new InvalidOperationException("MaxStateBytes needs HasAuthority = true and a StateVersion in [GossipStore].");
         (Settings, _services, Time) = (settings, services, services.GetService<TimeProvider>() ?? TimeProvider.System);
         Loggers = services.GetRequiredService<ILoggerFactory>();
         Logger = Loggers.CreateLogger("Scuttlegen.Rooms");
+        Rates = new WriteRates(Options.BytesPerSecondPerPerson, Time);
+        Sending = new SendBudget(Options.MaxUnsentBytes);
         Consumers = new HostConsumers<TState>(settings, services, Logger);
         var options = Configure(new StoreOptions());
         _signer = options.SignerFactory?.Invoke(options)
@@ -71,6 +76,10 @@ internal sealed class HostParts<TState> : IDisposable
     public BacklogList Backlogs { get; }
 
     public RestoreList Restores { get; }
+
+    public WriteRates Rates { get; }
+
+    public SendBudget Sending { get; }
 
     /// <summary>The attachments; <see langword="null"/> if the host keeps none.</summary>
     public HostFiles? Files { get; }

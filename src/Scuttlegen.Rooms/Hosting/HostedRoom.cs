@@ -43,6 +43,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
     public required RoomTransport Transport { get; init; }
 
+    public required RoomLimits<TState> Limits { get; init; }
+
     public RoomProgress<TState> Progress { get; }
 
     /// <summary>Completes with the cause if the room has failed and must be closed.</summary>
@@ -79,8 +81,9 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         var members = new RoomMembers<TState>(host, name, () => log.Wake());
         var transport = new RoomTransport { ChecksKeys = host.Options.Checkpoints };
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
-        var room = new HostedRoom<TState>(host, listed, log, members, earlier) { Store = store, Transport = transport };
+        var limits = new RoomLimits<TState>(host);
+        var store = limits.Store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
+        var room = new HostedRoom<TState>(host, listed, log, members, earlier) { Store = store, Transport = transport, Limits = limits };
         try
         {
             await room.StartAsync(lost.Task, changed).ConfigureAwait(false);
@@ -99,6 +102,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             StorageFactory = _ => storage = host.Database.CreateLog(listed, cause => lost.TrySetException(cause)),
             Hosting = new StoreHosting<TState>(opened => log = opened)
             {
+                Limits = limits,
+                FindCause = limits.FindCause,
                 MayConfirm = members.MayConfirm,
                 Checkpoints = host.Settings.Checkpoints,
                 ReadHistory = host.Options.Checkpoints
@@ -228,6 +233,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             ?? (health.StoringFor >= _host.Options.StuckAfter ? "A write to its log does not end." : null)
             ?? (_projections.Count > 0 ? _log.Obstacle : null)
             ?? _log.CheckpointProblem
-            ?? _members.Problem;
+            ?? _members.Problem
+            ?? Limits.Problem;
     }
 }

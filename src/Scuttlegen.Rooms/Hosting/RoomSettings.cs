@@ -38,6 +38,9 @@ internal sealed record RoomSettings<TState>(
     public CheckpointPolicy? Checkpoints =>
         !Options.Checkpoints ? null : CheckpointBytes is { } bytes ? new() { LeastTailBytes = bytes, Pause = TimeSpan.Zero } : new();
 
+    /// <inheritdoc cref="IRoomLimits.MaxLoadedBytes"/>
+    public long MaxLoadedBytes { get; set; } = 1 << 20;
+
     /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
     public bool HasOwner => _access is not null;
 

@@ -27,6 +27,17 @@ internal sealed class BatchList(ChainHash start)
     /// <summary>The size of the batches, in bytes.</summary>
     public long Bytes => _segments.Sum(static segment => (long)(segment.Packed?.Bytes ?? segment.Stored!.Outline.Bytes));
 
+    /// <summary>The size of the last batches, as far as they are in memory.</summary>
+    public long LoadedBytes
+    {
+        get
+        {
+            var bytes = 0L;
+            for (var i = _segments.Count - 1; i >= 0 && _segments[i].Packed is { } packed; i--) bytes += packed.Bytes;
+            return bytes;
+        }
+    }
+
     /// <summary>The sequence of the last update; 0 if the list is empty.</summary>
     public ulong LastSequence { get; private set; }
 
@@ -86,6 +97,17 @@ internal sealed class BatchList(ChainHash start)
         _last = null;
         (LastSequence, LastTime, Head) = (outline.LastSequence, outline.LastTime, outline.After);
         Count += outline.Count;
+    }
+
+    /// <summary>Frees the memory of all batches. They must be durable.</summary>
+    public void Unload(Source source, StoredBatches storage)
+    {
+        var after = Head;
+        for (var i = _segments.Count - 1; i >= 0 && _segments[i].Packed is { } packed; i--)
+        {
+            _segments[i] = _segments[i] with { Packed = null, Stored = new StoredSegment(source, _segments[i].Describe(after), storage) };
+            after = packed.Before;
+        }
     }
 
     /// <summary>Describes all batches, so that a later opening can leave them in the storage.</summary>

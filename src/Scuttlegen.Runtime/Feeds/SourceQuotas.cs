@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using Scuttlegen.Hosting;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -20,6 +21,9 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
     /// <summary>The kinds of actions that the store does not know. Each comes with a source that has used it.</summary>
     public ImmutableArray<(Source Source, string Kind)> UnknownKinds =>
         [.. _unknownKinds.SelectMany(static item => item.Value.Select(kind => (item.Key, kind)))];
+
+    /// <summary>The limits of a host, whose rate counts for all devices and rooms of a person.</summary>
+    public IRoomLimits? Room { get; init; }
 
     private bool HasRates => quotas.UpdatesPerSecond is not null || quotas.BytesPerSecond is not null;
 
@@ -45,6 +49,9 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
 
         if (quotas.MaxPayloadBytes < WireLimits.MaxPayloadBytes && HasTooLargePayload(source, newBatches))
             return $"one of its actions has more than {quotas.MaxPayloadBytes} bytes ({nameof(Quotas)}.{nameof(Quotas.MaxPayloadBytes)})";
+
+        if (Room is not null && (wait = Room.FindWait(source.Peer)) > TimeSpan.Zero)
+            return "its person writes faster than the host allows (RoomHostOptions.BytesPerSecondPerPerson)";
 
         // A source has no rates to check until one of its batches is admitted. Its rate limiters are created only then, so that sources
         // whose batches never enter take no memory.
@@ -78,6 +85,7 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
             if (!isKnown(kind)) NoteUnknown(source, kind);
         }
 
+        if (now is not null) Room?.NoteWritten(source.Peer, batch.Header.Count, batch.Length);
         if (now is not { } when || !HasRates) return;
         ref var rate = ref RateOf(source, when);
         rate.Updates.Take(batch.Header.Count, when);

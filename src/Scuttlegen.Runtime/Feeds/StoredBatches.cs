@@ -9,7 +9,7 @@ namespace Scuttlegen;
 internal sealed class StoredBatches(Func<Source, ulong, ulong, IReadOnlyList<StoredBatch>> read)
 {
     /// <summary>The size of the cache, in bytes. The segment that was read last is kept even if it is larger than that.</summary>
-    public const long MaxBytes = 16 * 1024 * 1024;
+    public long MaxBytes { get; init; } = 16 * 1024 * 1024;
 
     // The kept segments, the oldest first.
     private readonly Queue<StoredSegment> _kept = [];

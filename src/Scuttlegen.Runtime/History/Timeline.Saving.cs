@@ -45,8 +45,7 @@ internal sealed partial class Timeline<TState>
         // Do not save if verifiers read the earlier updates of a feed: opening the store has to decode all updates for them anyway. Do not
         // save either if the effect of the updates may still change: more updates take effect when a missing key is added, and forks and
         // re-issues remove or move updates.
-        if (!_table.CanSaveStates
-            || _decoder.HasFeedReadingVerifiers
+        if (_decoder.HasFeedReadingVerifiers
             || _decoder.Locked.Count > 0
             || Reissues.Any
             || _feeds.Proofs.All.Any()

@@ -30,6 +30,9 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
                 + "Set HasAuthority = true in [GossipStore].");
         }
 
+        if (Limits is not null && storage is IBatchLookup lookup)
+            replica.Context.Modules.Add(new LogUnloader<TState>(replica, lookup, Limits.MaxLoadedBytes));
+
         // The answer must be that of the moment of deciding. A device may be removed while the authority is paused.
         replica.Order?.MayConfirm = author => replica.Authority?.Pause.FindReason() is null && MayConfirm(author);
         var leases = await Leases.ReadAsync(values, Effects, cancellationToken).ConfigureAwait(false);

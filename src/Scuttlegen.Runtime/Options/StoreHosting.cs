@@ -32,6 +32,9 @@ internal record StoreHosting
 
     /// <summary>The names of the effects. Each gets a lease on the log.</summary>
     public ImmutableArray<string> Effects { get; init; } = [];
+
+    /// <summary>Set if the store is one of many rooms, and must not take the resources of the others.</summary>
+    public IRoomLimits? Limits { get; init; }
 }
 
 /// <summary>Reads some of the last stored batches of a source up to a sequence, the newest first. Other calls may run meanwhile.</summary>

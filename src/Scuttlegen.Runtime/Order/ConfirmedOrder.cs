@@ -144,6 +144,13 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
 
     public void Rebuild() => (_mustRebuild, _saved) = (true, null);
 
+    /// <summary>Lets the next change build the history again, but only from the saved state on.</summary>
+    public void RebuildAfterSaved() => _mustRebuild = true;
+
+    /// <summary>Whether a saved state has to list a rejection. Nobody asks a room of a host for the verdicts of others.</summary>
+    public bool MustSave(Decision rejected) =>
+        _context.Options.Hosting?.Limits is null || !rejected.Places.IsEmpty || rejected.Stamp.Source.Peer == _context.Self.Peer;
+
     public void KeysAdded()
     {
         if (_reader.Locked.Count > 0 || _timeline.Decoder.Locked.Count > 0) Rebuild();
@@ -186,7 +193,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         {
             // A saved state does not list the keys of its updates, so it cannot tell whether a re-issue repeats one of them.
             if (change.Removed.Count > 0 || (_saved is not null && change.Entered?.Header.Origin is not null)) Rebuild();
-            if (_mustRebuild) return;
+            if (_mustRebuild) continue;
             _hasUnread = true;
             Pending.Note(change.Feed);
 
@@ -256,7 +263,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         };
     }
 
-    public byte[]? Save() => IsShown && Pending.IsEmpty && !AreEffectsBehind ? SavedOrder<TState>.Write(this, _feeds, _timeline) : null;
+    public byte[]? Save() => IsShown && Pending.IsEmpty ? SavedOrder<TState>.Write(this, _feeds, _timeline) : null;
 
     /// <summary>Returns the extension <c>seen</c> for this peer's next batch.</summary>
     public byte[]? TakeSeen() => _names.TakeSeen(Decided, peer => _table.MayWriteIn(_timeline.State, peer));

@@ -31,6 +31,8 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
     /// <summary>Whether a state names another root owner, so that this peer has to stop confirming.</summary>
     public bool IsHandedOver(TState state) => self is not null && table.OwnerIn(state) is { } owner && owner != self;
 
+    public StateLimit<TState>? Limit { get; init; }
+
     /// <summary>Decides updates in the given order. Stops after one that makes another peer the root owner.</summary>
     /// <exception cref="InsufficientMemoryException">The machine is short of memory.</exception>
     public Round<TState> Decide(Tip<TState> from, ulong term, List<PendingUpdate> updates)
@@ -40,12 +42,14 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         var judge = new UpdateJudge<TState>(table, context);
         var latestVersion = table.LatestVersion;
         var decisions = new List<Decision>(updates.Count);
+        Limit?.BeginRound();
         foreach (var update in updates)
         {
             var (entry, before) = (update.Entry, state);
             var cause = FindUnfit(update, latestVersion) ?? Fold(judge, update, ref state);
             if (cause is null && !canHandOver && IsHandedOver(state)) (cause, state) = (Rejects(update, CannotHandOver), before);
             var stamp = new Stamp(entry.Time, sources[entry.Source]);
+            if (cause is null && Limit?.Refuse(update, before, state) is { } full) (cause, state) = (Rejects(update, full), before);
             var decision = new Decision(update.Key, stamp, entry.Sequence, entry.WallClock, update.Header.Version);
             decisions.Add(cause is null
                 ? decision with { Kind = update.Kind, Payload = update.Payload }

@@ -58,7 +58,7 @@ internal sealed class SavedOrder<TState>
 
         // After a fork, two rejections may have one stamp. The snapshot lists both.
         var covered = order.Start.Covered;
-        var later = order.Shown.Rejections.Values.Where(rejection => rejection.Position >= covered.End.Position);
+        var later = order.Shown.Rejections.Values.Where(item => item.Position >= covered.End.Position && order.MustSave(item.Decision));
         var rejections = covered.Rejections.Select(static item => item.Rejection).Concat(later.OrderBy(static item => item.Position));
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);

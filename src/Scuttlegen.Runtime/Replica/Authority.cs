@@ -33,7 +33,10 @@ internal sealed class Authority<TState> : Module
     {
         (_context, _order, _cutMaker, _own, _wallClock) = (context, order, cutMaker, parts.Own, wallClock);
         var self = parts.Feeds.Signatures.AreRequired ? parts.Own.Source.Peer : (PeerId?)null;
-        var judge = new RoundJudge<TState>(table, context.Store, sources, self, canHandOver: cutMaker.FindLastingObstacle() is null);
+        var judge = new RoundJudge<TState>(table, context.Store, sources, self, canHandOver: cutMaker.FindLastingObstacle() is null)
+        {
+            Limit = context.Options.Hosting?.Limits is { MaxStateBytes: not null } limits ? new(table, limits, context.Self.Peer) : null,
+        };
         Pause = new AuthorityPause<TState>(context, order, parts.Own, () => cutMaker.FindMissingState() ?? _failure?.Reason, isFetching);
         Confirmer = new Confirmer<TState>(context, order, Pause, judge, parts.Feeds, parts.Own, parts.Timeline, wallClock);
         context.Modules.AddRange([Confirmer, this]);

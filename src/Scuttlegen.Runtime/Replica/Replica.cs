@@ -101,7 +101,7 @@ internal sealed partial class Replica<TState>
             store,
             self,
             _feeds,
-            new SourceQuotas(options.Quotas, IsKnown, _encryption),
+            new SourceQuotas(options.Quotas, IsKnown, _encryption) { Room = options.Hosting?.Limits },
             options.Gossip.ReconcileInterval,
             options.Blocked,
             _admissions.HasAny ? _admissions.MustDecide : null,
@@ -308,7 +308,10 @@ internal sealed partial class Replica<TState>
         if (Cut is { } cut) _own.Outbox.SetCut(cut.Hash.Prefix);
         Output.Self = _intake.Self = Self;
         var moved = _timeline.MoveUnstored(oldFeed, _own.Feed, _own.Outbox.Unstored());
-        Order?.Rebuild();
+
+        // Each room of a restored host changes its source, and must not read its whole log for that.
+        if (Authority is null) Order?.Rebuild();
+        else Order!.RebuildAfterSaved();
         _gossip.ChangeSource(Self);
         Output.Raise(new IncarnationChanged(oldFeed.Source, Self, reason, moved));
     }

@@ -40,6 +40,9 @@ internal sealed class StateSaver<TState> : Module
     // The number of updates in the last turn, and when a rest that began then is long enough.
     private (int Count, TimeSpan IdleAt) _rest;
 
+    // A state that waits for the end of the lane's pause.
+    private TakenState<TState>? _offered;
+
     /// <summary>Adds the module to a replica that has not loaded anything yet.</summary>
     /// <param name="replica">The peer.</param>
     /// <param name="storage">Keeps the saved state.</param>
@@ -131,20 +134,23 @@ internal sealed class StateSaver<TState> : Module
         return isResumed ? later.ToAsyncEnumerable() : null;
     }
 
+    /// <summary>Saves a state as soon as the pause after the last save is over, unless a later one comes first.</summary>
+    public void Offer(TakenState<TState> taken) => _offered = _isOff ? null : taken;
+
+    /// <summary>The offered state may hold data that the cut erases.</summary>
+    public override void CutBegun() => _offered = null;
+
     /// <summary>Begins to save the state if enough updates are new. A store that closes does not wait for the end of a pause.</summary>
     public override void TurnStored(TimeSpan now)
     {
         var isClosing = _replica.Context.IsClosing;
         if (_rest.Count != Timeline.Count) _rest = (Timeline.Count, now + IdleAfter);
         var isDue = Unsaved >= FewestUpdates || (IsWorthSaving && (isClosing || now >= _rest.IdleAt));
-        if (_isOff || !isDue) return;
-        if (!(isClosing ? !_lane.IsRunning : _lane.MayStart()) || !_replica.MaySave || Timeline.Save() is not { } state) return;
-
-        // If the feeds hold every stored batch, note where the stored log ends, so that the next opening can skip the batches up to there.
-        // No batch is being appended now, so the state then contains exactly these batches.
-        var intake = _replica.Parts.Intake;
-        var end = intake.HoldsAllStored ? _lookup?.End : null;
-        (state, _isOff) = (state with { UnknownKinds = intake.UnknownKinds }, isClosing);
+        isDue = isDue && _replica.Order?.AreEffectsBehind != true;
+        if (_isOff || (!isDue && _offered is null) || !(isClosing ? !_lane.IsRunning : _lane.MayStart())) return;
+        if (((isDue ? TakenState<TState>.Of(_replica, _lookup) : null) ?? _offered) is not var (state, end)) return;
+        _offered = null;
+        _isOff = isClosing;
         _lane.Start(new Job<string?>(job => SaveAsync(state, end, job.CancellationToken), Saved, Failed) { WritesToStorage = true });
     }
 

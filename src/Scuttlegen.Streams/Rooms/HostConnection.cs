@@ -249,7 +249,9 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             _unavailableSince ??= _connection._time.GetTimestamp();
             if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailableSince.Value) > RetryUnavailable / 2)
                 _genesis.SetException(new TransportUnavailableException(reason));
-            Receiver?.OnDisconnected(reason);
+            var isFull = reason.EndsWith(RoomMessage.HostIsFull, StringComparison.Ordinal);
+            _refused = (isFull ? ConnectionRefusal.ServerFull : ConnectionRefusal.ServerFailure, reason);
+            Receiver?.OnRefused(_refused.Value.Refusal, reason);
         }
 
         public ValueTask<ITransportLink> JoinAsync(

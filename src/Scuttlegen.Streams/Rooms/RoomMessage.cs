@@ -63,6 +63,9 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>How many rooms one connection may have open, and how many it may watch.</summary>
     public const int MaxOpen = 64, MaxWatched = 1024;
 
+    /// <summary>Ends the sentence of <see cref="RoomMessageType.Unavailable"/> if that is the cause.</summary>
+    public const string HostIsFull = "It has too many rooms in use.";
+
     public const int ChallengeSize = 32;
 
     private const int MaxBytes = 2048, MaxNameLength = 64;

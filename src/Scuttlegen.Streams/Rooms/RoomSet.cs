@@ -172,6 +172,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         {
             if (status.Progress is { } share) progress?.Report(share);
             if (status.HasSynced || status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp)) ended.TrySetResult();
+            if (status.Cause is SyncCause.ServerFull or SyncCause.ServerFailure) ended.TrySetResult();
         });
         await ended.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
     }

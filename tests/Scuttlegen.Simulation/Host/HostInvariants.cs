@@ -6,6 +6,8 @@ namespace Scuttlegen.Simulation.Host;
 /// <summary>Compares what host and devices say with the host's disk, and with what has reached the back office.</summary>
 internal sealed class HostInvariants(SimulatedProcess observer, BackOffice office, IReadOnlyList<SimulatedDevice> devices)
 {
+    public const int OrderInFullRoom = -1;
+
     // How long a device may take to notice that it lacks something, and a starting host to open its rooms.
     private static readonly TimeSpan DeviceGrace = TimeSpan.FromSeconds(45), StartGrace = TimeSpan.FromSeconds(5);
 
@@ -42,6 +44,7 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
             foreach (var order in state.Orders) _acceptedAt.TryAdd(order, World.Now);
             _rooms[room] = (log, state);
             RequireNone(state.Bills.Where((order, index) => state.Bills.IndexOf(order) < index), "Billed twice");
+            RequireNone(state.Orders.Intersect([OrderInFullRoom]), "Accepted in a full room");
         }
     }
 

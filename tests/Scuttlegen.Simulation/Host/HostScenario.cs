@@ -19,7 +19,7 @@ internal sealed class HostScenario : IDisposable
     private HostDisk _disk = null!;
     private HostDisk? _backup;
     private SimulatedHost? _host;
-    private bool _isOld, _mayHaveGaps;
+    private bool _isOld, _mayHaveGaps, _hasLooped;
     private int _orders;
 
     public HostScenario(World world)
@@ -50,6 +50,8 @@ internal sealed class HostScenario : IDisposable
         [
             (16, "an order", OrderAsync),
             (1, "a thousand updates", BrowseAsync),
+            (1, "a dispatch loop beside a device that stops reading", LoopAsync),
+            (1, "a room fills up", FillAsync),
             (5, "a device closes its rooms", () => Any(_devices).CloseAllAsync()),
             (1, "a device crashes", () => Any(_devices).StartAsync()),
             (2, "a device's network changes", () => Task.FromResult(Any(_devices).IsOnline = _world.Chance(0.5))),
@@ -118,6 +120,40 @@ internal sealed class HostScenario : IDisposable
         for (var count = 0; count < 1000; count++) store.Dispatch(new Browsed());
     }
 
+    private async Task LoopAsync()
+    {
+        if (_hasLooped) return;
+        _hasLooped = true;
+        var store = await _devices[0].OpenAsync(Rooms[0]);
+        await _devices[1].OpenAsync(Rooms[0]);
+        await PassAsync(4);
+        _devices[1].StopReading(until: _clock.WaitAsync(15));
+
+        // A little more than the rate allows at once.
+        for (var count = 0; count < 35; count++)
+        {
+            await store.DispatchAsync([new Pasted(new string('x', 5 * SimulatedHost.BytesPerSecond), IsKept: false)]);
+            await _clock.WaitAsync(0.3);
+            var unsent = _host!.CountUnsentBytes();
+            if (unsent >= SimulatedHost.MaxUnsentBytes) _world.See("a used-up budget");
+
+            // Each connection may go over the budget by one answer.
+            Assert.InRange(unsent, 0, 25 * SimulatedHost.MaxUnsentBytes);
+        }
+
+        await PassAsync(60);
+    }
+
+    /// <summary>One batch fills the room and empties it again, so that no order comes between.</summary>
+    private async Task FillAsync()
+    {
+        var store = await Any(_devices).OpenAsync(Rooms[0]);
+        var text = new string('x', SimulatedHost.MaxStateBytes);
+        store.Dispatch(new Pasted(text, IsKept: true));
+        store.Dispatch(new Noted(HostInvariants.OrderInFullRoom));
+        await store.DispatchAsync([new Pasted("", IsKept: true)]);
+    }
+
     private Task BreakServiceAsync()
     {
         var service = Any([BackOffice.Bill, BackOffice.Mail, BackOffice.Table, BackOffice.SignIn]);
@@ -179,9 +215,15 @@ internal sealed class HostScenario : IDisposable
         _mayHaveGaps = true;
         await MendAsync();
         await StartHostAsync();
-        await PassAsync(10);
-        await OpenEverythingAsync();
-        await _host!.ResumeAsync();
+        for (var end = _world.Now + TimeSpan.FromMinutes(2); (await _host!.ListReturnsAsync()).Any(static device => !device.HasReturned);)
+        {
+            Assert.True(_world.Now < end, "A device does not return its rooms.");
+            await PassAsync(2);
+        }
+
+        await _invariants.ReadAsync(_disk, Rooms);
+        Assert.Empty(_devices.SelectMany(static device => device.Confirmed).Except(Rooms.SelectMany(r => _invariants.StateOf(r).Orders)));
+        await _host.ResumeAsync();
     }
 
     private async Task OperateAsync(bool skipsActions)

@@ -18,12 +18,15 @@ internal sealed record LogContent(Source Self)
 
     public byte[] SavedState { get; init; } = [];
 
+    /// <summary>How many batches the saved state contains, if that was noted.</summary>
+    public long? SavedEnd { get; init; }
+
     public bool IsCopy { get; init; }
 }
 
 /// <summary>A process's access to a log. A write takes time before and after it is durable, and the process may die in both.</summary>
 internal sealed class LogFile(StrongBox<LogContent> file, Func<Task> work)
-    : IFeedStorage, ICutStorage, IKeyValueStorage, ISavedStates, ICopyAware
+    : IFeedStorage, ICutStorage, IKeyValueStorage, ISavedStates, ICopyAware, IBatchLookup
 {
     private LogContent Content => file.Value!;
 
@@ -70,11 +73,32 @@ internal sealed class LogFile(StrongBox<LogContent> file, Func<Task> work)
         WriteAsync(log => log with
         {
             Cut = cut,
+            SavedEnd = null,
             Batches = log.Batches.RemoveAll(batch => LastSequenceOf(batch) <= forgotten.GetValueOrDefault(batch.Source)),
         });
 
     public ValueTask WriteStateAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken) =>
-        WriteAsync(log => log with { SavedState = state.ToArray() });
+        WriteAsync(log => log with { SavedState = state.ToArray(), SavedEnd = null });
+
+    // Places are used again after a cut, which also removes the note.
+    public long End => Content.Batches.Count;
+
+    public ValueTask NoteEndAsync(ReadOnlyMemory<byte> state, long end, CancellationToken cancellationToken) =>
+        WriteAsync(log => log with { SavedEnd = end });
+
+    public ValueTask<long?> FindEndAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken) => new(Content.SavedEnd);
+
+    public IAsyncEnumerable<StoredBatch> ReadAfterAsync(long end, CancellationToken cancellationToken) =>
+        ReadAsync(cancellationToken).Skip((int)end);
+
+    public IReadOnlyList<StoredBatch> Read(Source source, ulong firstSequence, ulong lastSequence) =>
+    [
+        .. from batch in Content.Batches
+           let first = BatchHeader.ReadFirstSequence(batch.Header.Span)
+           where batch.Source == source && first >= firstSequence && first <= lastSequence
+           orderby first
+           select batch,
+    ];
 
     public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken) =>
         WriteAsync(log => log with { Values = log.Values.SetItem(key, value.ToArray()) });

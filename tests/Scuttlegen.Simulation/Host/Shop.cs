@@ -17,14 +17,18 @@ public sealed partial record Billed(int Order);
 [GossipAction("browsed")]
 public sealed partial record Browsed;
 
-public sealed record Shop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills)
+/// <summary>Takes space in the log. With <paramref name="IsKept"/>, it also replaces the text in the state.</summary>
+[GossipAction("pasted")]
+public sealed partial record Pasted(string Text, bool IsKept);
+
+public sealed record Shop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills, string Text = "")
 {
     public static Shop Initial { get; } = new(AccessControl.Initial, [], []);
 
     public static bool Accepts(int order) => order % 7 != 0;
 }
 
-public sealed record OldShop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills)
+public sealed record OldShop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills, string Text = "")
 {
     public static OldShop Initial { get; } = new(AccessControl.Initial, [], []);
 }
@@ -46,6 +50,9 @@ public sealed partial class ShopStore
 
     [Reducer]
     public static Shop Browse(Shop shop, Browsed action) => shop;
+
+    [Reducer]
+    public static Shop Paste(Shop shop, Pasted action) => action.IsKept ? shop with { Text = action.Text } : shop;
 }
 
 /// <summary>The build to which the host is rolled back. It cannot read <see cref="Ordered"/>.</summary>
@@ -63,4 +70,7 @@ public sealed partial class OldShopStore
 
     [Reducer]
     public static OldShop Browse(OldShop shop, Browsed action) => shop;
+
+    [Reducer]
+    public static OldShop Paste(OldShop shop, Pasted action) => action.IsKept ? shop with { Text = action.Text } : shop;
 }

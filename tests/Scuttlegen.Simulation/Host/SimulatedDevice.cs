@@ -17,7 +17,7 @@ internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHo
     private readonly SortedDictionary<string, RoomLease<ShopStore>> _leases = new(StringComparer.Ordinal);
     private SimulatedProcess? _process;
     private RoomSet<ShopStore> _rooms = null!;
-    private Stream[] _connection = [];
+    private MemoryDuplex[] _connection = [];
 
     public string Name => name;
 
@@ -33,7 +33,12 @@ internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHo
 
     public IEnumerable<(string Room, ShopStore Store)> OpenRooms => _leases.Select(static lease => (lease.Key, lease.Value.Store));
 
+    /// <summary>The orders that were confirmed in rooms that it has closed.</summary>
+    public HashSet<int> Confirmed { get; } = [];
+
     public void Disconnect() => Array.ForEach(_connection, static end => end.Dispose());
+
+    public void StopReading(Task until) => _connection.FirstOrDefault()?.Pause = until;
 
     /// <summary>Starts the application. If it is running, it crashes first.</summary>
     public async Task StartAsync()
@@ -65,8 +70,10 @@ internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHo
     public async Task CloseAllAsync()
     {
         var leases = _leases.Values.ToList();
+        var confirmed = leases.SelectMany(static lease => lease.Store.ConfirmedState.Orders).ToList();
         _leases.Clear();
         foreach (var lease in leases) await lease.DisposeAsync();
+        Confirmed.UnionWith(confirmed);
     }
 
     private StrongBox<LogContent> FileOf(string room) =>

@@ -13,6 +13,8 @@ internal abstract class SimulatedHost(SimulatedProcess process)
 {
     public const string Name = "shop.example";
 
+    public const int MaxStateBytes = 10_000, MaxUnsentBytes = 20_000, BytesPerSecond = 4000;
+
     public static readonly TimeSpan StuckAfter = TimeSpan.FromSeconds(30);
 
     public SimulatedProcess Process => process;
@@ -47,6 +49,9 @@ internal abstract class SimulatedHost(SimulatedProcess process)
         {
             builder.Settings.OpenDatabase = _ => Task.FromResult(disk.OpenIn(process));
             builder.Configure(static o => o with { StuckAfter = StuckAfter, IdleTimeout = TimeSpan.FromSeconds(5) });
+            builder.Configure(static o =>
+                o with { MaxStateBytes = MaxStateBytes, MaxUnsentBytes = MaxUnsentBytes, BytesPerSecondPerPerson = BytesPerSecond });
+            if (world.Chance(0.7)) builder.Settings.MaxLoadedBytes = world.Random.Next(1, 3000);
             builder.Authorize(async (_, _, _) =>
             {
                 await office.CallAsync(BackOffice.SignIn, process);
@@ -70,6 +75,10 @@ internal abstract class SimulatedHost(SimulatedProcess process)
     public abstract Task<bool> SkipAsync(string room, string key);
 
     public abstract Task<LogCut?> CutAsync(string room, CutOptions options);
+
+    public abstract Task<ImmutableArray<DeviceReturn>> ListReturnsAsync();
+
+    public abstract long CountUnsentBytes();
 
     public abstract Task ResumeAsync();
 
@@ -101,6 +110,10 @@ internal abstract class SimulatedHost(SimulatedProcess process)
         public override Task<bool> SkipAsync(string room, string key) => host.SkipAsync(room, key);
 
         public override Task<LogCut?> CutAsync(string room, CutOptions options) => host.CutAsync(room, options);
+
+        public override Task<ImmutableArray<DeviceReturn>> ListReturnsAsync() => host.ListReturnsAsync();
+
+        public override long CountUnsentBytes() => host.Parts.Sending.QueuedBytes;
 
         public override Task ResumeAsync() => host.ResumeAsync();
 

@@ -17,6 +17,9 @@ internal sealed class MemoryDuplex : Stream
     /// <summary>At most this many bytes come from one read, so that packets arrive in pieces.</summary>
     public int MaxRead { get; init; } = int.MaxValue;
 
+    /// <summary>Reads wait for this task.</summary>
+    public Task Pause { get; set; } = Task.CompletedTask;
+
     public override bool CanRead => true;
 
     public override bool CanWrite => true;
@@ -39,6 +42,7 @@ internal sealed class MemoryDuplex : Stream
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
+        await Pause;
         if (_rest.IsEmpty)
         {
             using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _disposed.Token);

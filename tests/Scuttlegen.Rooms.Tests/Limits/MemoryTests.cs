@@ -1,0 +1,58 @@
+using Scuttlegen.Rooms.Tests.Postgres;
+using ServerPeer.Tests;
+using static Scuttlegen.Rooms.Tests.Company;
+
+namespace Scuttlegen.Rooms.Tests.Limits;
+
+public sealed class MemoryTests(PostgreSqlServer server)
+{
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Old_updates_leave_the_memory_and_still_reach_effects_and_new_devices(bool usesPostgres)
+    {
+        await using var company = new Company { Database = usesPostgres ? await server.CreateDatabaseAsync() : null };
+        var handled = new System.Collections.Concurrent.ConcurrentQueue<WeakReference>();
+        company.Configure = (rooms, _) =>
+        {
+            rooms.Settings.MaxLoadedBytes = 20_000;
+            rooms.OnConfirmed<Dropped>("count", call =>
+            {
+                handled.Enqueue(new WeakReference(call.Action));
+                return Task.CompletedTask;
+            });
+        };
+        await company.StartAsync("mill");
+        await using (var ann = company.Device("ann-laptop"))
+        {
+            var store = (await ann.OpenAsync("mill", Soon)).Store;
+            await store.DecideAsync(new Found("rust"));
+            Assert.NotNull(await store.DecideAsync(new Closed()));
+            for (var i = 0; i < 300; i++) await store.DecideAsync(new Dropped(new('x', i % 50 == 0 ? 9000 : 200)));
+        }
+
+        await Waiting.UntilAsync(() => handled.Count == 300 && Measure() is { Updates: < 50, Bytes: < 20_000, Rejections: 0 });
+        GC.Collect();
+        Assert.DoesNotContain(handled.Take(250), static action => action.IsAlive);
+        await ReadsAllAsync("bob-phone");
+
+        await company.StopAsync();
+        await company.StartAsync();
+        await company.Host.ReadAsync("mill", Soon);
+        Assert.InRange(Measure().Updates, 0, 60);
+        await ReadsAllAsync("tom-phone");
+
+        (int Updates, long Bytes, int Rejections) Measure() => company.Host.Rooms.List()[0].Store.Driver.Use(static replica => (
+            replica.Parts.Timeline.Confirmed!.View().Count,
+            Enumerable.Range(0, replica.Parts.Feeds.Count).Sum(index => replica.Parts.Feeds[index].LoadedBytes),
+            replica.Order!.Shown.Rejections.Count));
+
+        async Task ReadsAllAsync(string name)
+        {
+            await using var device = company.Device(name);
+            var store = (await device.OpenAsync("mill", Soon)).Store;
+            Assert.Equal("rust by ann", store.ConfirmedState.ToString());
+            Assert.Equal(300, store.History.Count(static update => update.Action is Dropped));
+        }
+    }
+}
