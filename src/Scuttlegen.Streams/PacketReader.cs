@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Streams;
 
@@ -34,6 +35,7 @@ internal sealed class PacketReader(Stream stream, int maxPacketBytes, Action<int
 
     /// <summary>Reads a packet: type and content, valid until the next call. Empty if the stream ends between two.</summary>
     /// <exception cref="StreamViolationException">The length is out of range, or the stream ends inside a packet.</exception>
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -66,6 +68,7 @@ internal sealed class PacketReader(Stream stream, int maxPacketBytes, Action<int
         }
     }
 
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     private async ValueTask<bool> FillAsync(CancellationToken cancellationToken)
     {
         if (_start > 0 && (_start == _end || _end == _buffer.Length))

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 
 namespace Scuttlegen.Streams;
@@ -77,6 +78,7 @@ internal sealed class SendQueue(int limit)
     }
 
     /// <summary>Waits for something to write and takes all of it; empty after the last.</summary>
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     public async ValueTask<ReadOnlyMemory<byte>> TakeAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -106,7 +108,7 @@ internal sealed class SendQueue(int limit)
             _written += _writing.Count;
             _writing.Clear();
             if (_writing.Capacity > KeptBufferBytes) _writing = new Buffer();
-            _flushes.RemoveAll(flush => flush.Mark <= _written && flush.Written.TrySetResult());
+            if (_flushes.Count > 0) _flushes.RemoveAll(flush => flush.Mark <= _written && flush.Written.TrySetResult());
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Scuttlegen.Streams;
 using Scuttlegen.Wire;
 
@@ -11,7 +10,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class RoomTransport : ITransport
 {
     private readonly Lock _gate = new();
-    private volatile ImmutableList<Visitor> _visitors = [];
+    private volatile Visitor[] _visitors = [];
     private (StoreId Store, Source Self, ITransportReceiver Receiver)? _joined;
     private bool _isClosed;
 
@@ -33,7 +32,7 @@ internal sealed class RoomTransport : ITransport
         lock (_gate)
         {
             isAdded = !_isClosed && _joined.Value.Self == self;
-            if (isAdded) _visitors = _visitors.Add(visitor);
+            if (isAdded) _visitors = [.. _visitors, visitor];
         }
 
         if (!isAdded) await visitor.Link.DisposeAsync().ConfigureAwait(false);
@@ -49,14 +48,14 @@ internal sealed class RoomTransport : ITransport
     {
         // A store joins again when it takes a new source. Devices learn that source when they connect again.
         lock (_gate) _joined = (store, self, receiver);
-        _visitors.ForEach(static visitor => visitor.Dropped());
+        Array.ForEach(_visitors, static visitor => visitor.Dropped());
         return new(new Link(this));
     }
 
     public ValueTask DisposeAsync()
     {
         lock (_gate) _isClosed = true;
-        _visitors.ForEach(static visitor => visitor.Dropped());
+        Array.ForEach(_visitors, static visitor => visitor.Dropped());
         return default;
     }
 
@@ -96,8 +95,8 @@ internal sealed class RoomTransport : ITransport
         {
             lock (room._gate)
             {
-                room._visitors = room._visitors.Remove(this);
-                if (room._visitors.IsEmpty) store.OnAlone("No device is in the room.");
+                room._visitors = Array.FindAll(room._visitors, other => other != this);
+                if (room._visitors is []) store.OnAlone("No device is in the room.");
             }
 
             return Link.DisposeAsync();

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Runtime;
 using Scuttlegen.Wire;
@@ -67,8 +68,11 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     private long? _storingSince;
     private volatile bool _isClosing;
 
-    // SignalProgress completes and replaces it.
-    private TaskCompletionSource _progress = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    // SignalProgress completes it. Null while nobody waits.
+    private TaskCompletionSource? _progress;
+
+    // The callers of WatchAsync. Most turns are of no interest to them, so they are asked without being woken.
+    private ImmutableArray<Action> _watchers = [];
 
     // The frames that turns have taken from the inbox, and those of them whose turns have ended.
     private long _framesReceived, _bytesReceived, _framesProcessed;
@@ -125,7 +129,16 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     public bool IsUsable => !_isClosing && _fault is null;
 
     /// <summary>Completes at the end of the current turn, or when the frames of a turn are sent or dropped.</summary>
-    public Task NextProgress => _progress.Task;
+    public Task NextProgress
+    {
+        get
+        {
+            var next = Volatile.Read(ref _progress);
+            if (next is not null) return next.Task;
+            next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return (Interlocked.CompareExchange(ref _progress, next, null) ?? next).Task;
+        }
+    }
 
     /// <summary>The current time, in milliseconds since 1970-01-01 UTC.</summary>
     public long WallClock => _time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -175,12 +188,30 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     public async ValueTask<T> WatchAsync<T>(Func<Replica<TState>, T?> find, CancellationToken cancellationToken)
         where T : class
     {
-        while (true)
+        var found = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var watcher = Look;
+        ImmutableInterlocked.Update(ref _watchers, static (all, one) => all.Add(one), watcher);
+        try
         {
-            var next = NextProgress;
-            ThrowIfUnusable();
-            if (Use(find) is { } found) return found;
-            await next.WaitAsync(cancellationToken).ConfigureAwait(false);
+            Look();
+            return await found.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            ImmutableInterlocked.Update(ref _watchers, static (all, one) => all.Remove(one), watcher);
+        }
+
+        void Look()
+        {
+            try
+            {
+                ThrowIfUnusable();
+                if (!found.Task.IsCompleted && Use(find) is { } value) found.TrySetResult(value);
+            }
+            catch (Exception failure)
+            {
+                found.TrySetException(failure);
+            }
         }
     }
 
@@ -402,8 +433,11 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     /// Wakes the callers of <c>DispatchAsync</c>, <see cref="FlushAsync"/> and <see cref="WaitForAsync{T}"/> that wait, and services.
     /// They check again whether they can go on.
     /// </summary>
-    private void SignalProgress() =>
-        Interlocked.Exchange(ref _progress, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
+    private void SignalProgress()
+    {
+        Interlocked.Exchange(ref _progress, null)?.SetResult();
+        foreach (var look in _watchers) look();
+    }
 
     /// <summary>
     /// Throws if the caller is code that the store runs during a dispatch or a replay, such as a reducer. Such code must not use the store,

@@ -1,11 +1,15 @@
+using System.Runtime.CompilerServices;
+using System.Threading.Channels;
+
 namespace Scuttlegen;
 
 /// <summary>
 /// Wakes a loop that waits for work. If <see cref="Set"/> is called several times before the loop waits again, the loop wakes only once.
 /// </summary>
-internal sealed class Wakeup : IDisposable
+internal sealed class Wakeup
 {
-    private readonly SemaphoreSlim _semaphore = new(0, 1);
+    // Unlike a semaphore, a channel allocates nothing for a wait.
+    private readonly Channel<bool> _signal = Channel.CreateBounded<bool>(1);
     private int _isSet;
 
     public void Set()
@@ -25,14 +29,13 @@ internal sealed class Wakeup : IDisposable
     {
         // When many actions are dispatched in a row, the flag is nearly always set already. Reading it first is then cheaper than an
         // exchange, which would take the cache line from the other processors.
-        if (Volatile.Read(ref _isSet) == 0 && Interlocked.Exchange(ref _isSet, 1) == 0) _semaphore.Release();
+        if (Volatile.Read(ref _isSet) == 0 && Interlocked.Exchange(ref _isSet, 1) == 0) _signal.Writer.TryWrite(true);
     }
 
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     public async ValueTask WaitAsync()
     {
-        await _semaphore.WaitAsync().ConfigureAwait(false);
+        await _signal.Reader.ReadAsync().ConfigureAwait(false);
         Interlocked.Exchange(ref _isSet, 0);
     }
-
-    public void Dispose() => _semaphore.Dispose();
 }

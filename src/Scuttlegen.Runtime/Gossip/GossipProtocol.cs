@@ -121,7 +121,10 @@ internal sealed partial class GossipProtocol : Module
         {
             // Plan the routine pull. The next one follows after a random time: ReconcileInterval on average, and longer in a large room.
             Plan(new PlannedPull(null, now + Jitter(_options.PullJitter)) { IsRoutine = true });
-            _reconcileDue = now + (Slowness * ((_options.ReconcileInterval / 2) + Jitter(_options.ReconcileInterval)));
+
+            // A device whose digest differs from its host's says so at once, so a host rarely finds anything in this way.
+            var slowness = _context.Options.Hosting is null ? Slowness : Math.Max(Slowness, Members.IntervalsToAsk);
+            _reconcileDue = now + (slowness * ((_options.ReconcileInterval / 2) + Jitter(_options.ReconcileInterval)));
         }
 
         DropPlannedIfCaughtUp(now);

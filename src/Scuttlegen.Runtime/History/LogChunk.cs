@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Scuttlegen.Runtime;
 
 namespace Scuttlegen;
@@ -13,6 +14,9 @@ internal sealed class LogChunk
     /// large enough that a million entries need only two thousand chunks. Late updates may make a chunk twice as long.
     /// </summary>
     public const int Capacity = 512;
+
+    // If copies share the array: how many of its entries any of them has written. The first copy that appends may use the free space.
+    private StrongBox<int>? _written;
 
     public LogChunk(int capacity) => Entries = new LogEntry[capacity];
 
@@ -41,13 +45,21 @@ internal sealed class LogChunk
     public void Add(in LogEntry entry, ulong writes)
     {
         Writes |= writes;
-        if (Count == Entries.Length)
+        if (Count == Entries.Length || (_written is not null && Interlocked.CompareExchange(ref _written.Value, Count + 1, Count) != Count))
         {
             var grown = new LogEntry[Math.Min(Capacity, 2 * Count)];
-            Entries.CopyTo(grown, 0);
+            Span.CopyTo(grown);
             Entries = grown;
+            _written = null;
         }
 
         Entries[Count++] = entry;
+    }
+
+    /// <summary>A copy that another thread may append to.</summary>
+    public LogChunk Copy()
+    {
+        if (_written is null) Interlocked.CompareExchange(ref _written, new StrongBox<int>(Count), null);
+        return (LogChunk)MemberwiseClone();
     }
 }

@@ -52,7 +52,7 @@ internal sealed class OwnRefusals(SourceTable sources, PeerId self)
     /// The updates that a guard has begun or ceased to refuse since the last call, in stamp order. Each comes with the guard that refuses
     /// it now; <see langword="null"/> if none does.
     /// </summary>
-    public List<(Stamp Stamp, int Kind, string? Guard)> TakeChanged()
+    public IReadOnlyList<(Stamp Stamp, int Kind, string? Guard)> TakeChanged()
     {
         if (_judged.Count == 0) return [];
         var changed = new List<(Stamp Stamp, int Kind, string? Guard)>();

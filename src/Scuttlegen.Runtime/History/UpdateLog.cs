@@ -27,7 +27,7 @@ internal sealed class UpdateLog(StampOrder order, Dependencies dependencies)
     public UpdateLog Copy(Dependencies ownDependencies)
     {
         var copy = new UpdateLog(order, ownDependencies) { _chunks = [.. _chunks], Count = Count };
-        if (_chunks.Count > 0) copy._chunks[^1] = new LogChunk([.. _chunks[^1].Span], _chunks[^1].Writes);
+        if (_chunks.Count > 0) copy._chunks[^1] = _chunks[^1].Copy();
         return copy;
     }
 

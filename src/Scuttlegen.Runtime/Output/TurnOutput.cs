@@ -67,7 +67,7 @@ internal sealed class TurnOutput
     public void Raise(StoreEvent happened) => Events.Add(happened);
 
     /// <summary>Whether there is anything to write to the storage.</summary>
-    public bool HasDataToStore => Self is not null || Cut is not null || Batches.Count > 0;
+    public bool HasDataToStore => Self is not null || Cut is not null || _batches?.Count > 0;
 
     /// <summary>Returns the gathered output, and clears this instance.</summary>
     public TurnOutput Take()
