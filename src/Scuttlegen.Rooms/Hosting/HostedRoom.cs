@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Scuttlegen.Attachments;
 using Scuttlegen.Hosting;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen.Rooms;
 
@@ -16,6 +17,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private Task[] _loops = [];
     private ImmutableList<PeerId> _returning = [];
+    private (PoisonUpdateRejected? Update, long At) _poison;
     private volatile byte[] _version;
 
     // The number of updates that the version stands for.
@@ -109,6 +111,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
                 ReadHistory = host.Options.Checkpoints
                     ? (source, last, cancel) => host.Database.ReadLastBatchesAsync(storage, source, last, cancel)
                     : null,
+                WasInterrupted = listed.WasInterrupted,
                 KnownUpdates = listed.Updates,
                 Effects = [.. host.Settings.Effects.Select(static effect => effect.Name)],
             },
@@ -234,6 +237,15 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             ?? (_projections.Count > 0 ? _log.Obstacle : null)
             ?? _log.CheckpointProblem
             ?? _members.Problem
-            ?? Limits.Problem;
+            ?? health.CutFailure
+            ?? Limits.Problem
+            ?? DescribeIfRecent(health.PoisonUpdate);
+    }
+
+    /// <summary>The room works on after such an update, so the health names it only for a while, and not after closing.</summary>
+    private string? DescribeIfRecent(PoisonUpdateRejected? poison)
+    {
+        if (poison != _poison.Update) _poison = (poison, _host.Time.GetTimestamp());
+        return !_stop.IsCancellationRequested && _host.Time.GetElapsedTime(_poison.At) < _host.Options.StuckAfter ? poison?.Message : null;
     }
 }

@@ -10,11 +10,7 @@ internal sealed class RoomLimits<TState>(HostParts<TState> host) : IRoomLimits
     // Judging a small update costs more than its bytes.
     private const int BytesPerUpdate = 64;
 
-    // A full room still serves its devices, so they are stalled only for a while after a rejection.
-    private static readonly TimeSpan StalledFor = TimeSpan.FromSeconds(30);
-
     private readonly ConcurrentDictionary<PeerId, PeerId> _persons = [];
-    private long _stalledUntil = long.MinValue;
 
     /// <summary>The room's store, once it is open.</summary>
     public Store<TState>? Store { get; set; }
@@ -31,8 +27,7 @@ internal sealed class RoomLimits<TState>(HostParts<TState> host) : IRoomLimits
         : IsFull ? $"It is full: its state has more than {MaxStateBytes} bytes ({nameof(RoomHostOptions.MaxStateBytes)})."
         : null;
 
-    public SyncCause FindCause() =>
-        IsFull && host.Time.GetTimestamp() < Volatile.Read(ref _stalledUntil) ? SyncCause.RoomFull : SyncCause.None;
+    public SyncCause FindCause() => IsFull ? SyncCause.RoomFull : SyncCause.None;
 
     public TimeSpan FindWait(PeerId author) => host.Restores.AwaitsDevices ? TimeSpan.Zero : host.Rates.FindWait(PersonOf(author));
 
@@ -40,9 +35,6 @@ internal sealed class RoomLimits<TState>(HostParts<TState> host) : IRoomLimits
     {
         if (!host.Restores.AwaitsDevices) host.Rates.Take(PersonOf(author), bytes + ((long)BytesPerUpdate * updates));
     }
-
-    public void NoteOverflow() =>
-        Volatile.Write(ref _stalledUntil, host.Time.GetTimestamp() + (long)(StalledFor.TotalSeconds * host.Time.TimestampFrequency));
 
     /// <summary>A key that is nobody's device counts as a person of its own.</summary>
     private PeerId PersonOf(PeerId key)

@@ -20,7 +20,4 @@ internal interface IRoomLimits
 
     /// <summary>Notes that the room has taken a batch.</summary>
     void NoteWritten(PeerId author, int updates, int bytes);
-
-    /// <summary>Notes that an update was rejected, because the room is full.</summary>
-    void NoteOverflow();
 }

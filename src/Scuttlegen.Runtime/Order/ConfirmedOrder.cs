@@ -116,8 +116,8 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     /// Whether a batch of the authority cannot be decrypted. Without signatures, only this peer and the writer of the last confirmation
     /// count as the authority here. Otherwise any device with another room key would pause it.
     /// </summary>
-    public bool HasLockedConfirmations =>
-        _reader.Locked.Any(peer => Authority is not null || peer == _own.Feed.Source.Peer || peer == Chain.End.Writer?.Peer);
+    public bool HasLockedConfirmations => _reader.Locked.Count > 0
+        && _reader.Locked.Any(peer => Authority is not null || peer == _own.Feed.Source.Peer || peer == Chain.End.Writer?.Peer);
 
     public bool HasChanges => _mustRebuild || _hasUnread || _confirmed is not null || _incoming.Count > 0;
 

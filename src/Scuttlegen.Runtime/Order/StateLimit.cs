@@ -32,11 +32,13 @@ internal sealed class StateLimit<TState>(ReplayTable<TState> table, IRoomLimits 
     public string? Refuse(PendingUpdate update, TState before, TState after)
     {
         var sort = (Author: update.Key.Source.Peer, update.Kind);
-        _headroom -= Growth * (BytesPerUpdate + update.Payload!.Length);
+        var estimate = Growth * (BytesPerUpdate + update.Payload!.Length);
+        _headroom -= estimate;
         if (_headroom > 0) return null;
         try
         {
             if (_measured is not { } last || !ReferenceEquals(last.State, before)) Note(before, Measure(before));
+            _headroom -= estimate;
             if (!limits.IsFull) return null;
             var refusals = _refusals.GetValueOrDefault(sort);
             if (refusals < MostRefusals && Measure(after) is var bytes && (bytes <= _measured!.Value.Bytes || sort.Author == host))
@@ -46,7 +48,6 @@ internal sealed class StateLimit<TState>(ReplayTable<TState> table, IRoomLimits 
             }
 
             _refusals[sort] = refusals + 1;
-            limits.NoteOverflow();
             return Full;
         }
         catch (Exception failure)

@@ -40,6 +40,7 @@ public sealed class LimitTests : IAsyncDisposable
         Assert.All(verdicts[..4], Assert.Null);
         Assert.All(verdicts[4..], static cause => Assert.Contains("the room is full", cause!.Message, StringComparison.Ordinal));
         await _company.HealthSaysAsync("mill: It is full");
+        await Waiting.UntilAsync(() => store.Sync.Status.Cause == Sync.SyncCause.RoomFull);
 
         await _company.StopAsync();
         await _company.StartAsync();

@@ -1,4 +1,5 @@
 using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -42,10 +43,7 @@ public sealed class MemoryTests(PostgreSqlServer server)
         Assert.InRange(Measure().Updates, 0, 60);
         await ReadsAllAsync("tom-phone");
 
-        (int Updates, long Bytes, int Rejections) Measure() => company.Host.Rooms.List()[0].Store.Driver.Use(static replica => (
-            replica.Parts.Timeline.Confirmed!.View().Count,
-            Enumerable.Range(0, replica.Parts.Feeds.Count).Sum(index => replica.Parts.Feeds[index].LoadedBytes),
-            replica.Order!.Shown.Rejections.Count));
+        LoadedLog Measure() => LoadedLog.Of(company.Host.Rooms.List()[0].Store);
 
         async Task ReadsAllAsync(string name)
         {

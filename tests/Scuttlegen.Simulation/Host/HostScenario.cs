@@ -19,7 +19,7 @@ internal sealed class HostScenario : IDisposable
     private HostDisk _disk = null!;
     private HostDisk? _backup;
     private SimulatedHost? _host;
-    private bool _isOld, _mayHaveGaps, _hasLooped;
+    private bool _isOld, _mayHaveGaps, _hasLooped, _hasMoved;
     private int _orders;
 
     public HostScenario(World world)
@@ -52,6 +52,7 @@ internal sealed class HostScenario : IDisposable
             (1, "a thousand updates", BrowseAsync),
             (1, "a dispatch loop beside a device that stops reading", LoopAsync),
             (1, "a room fills up", FillAsync),
+            (1, "two moves exhaust the reducer", MoveAsync),
             (5, "a device closes its rooms", () => Any(_devices).CloseAllAsync()),
             (1, "a device crashes", () => Any(_devices).StartAsync()),
             (2, "a device's network changes", () => Task.FromResult(Any(_devices).IsOnline = _world.Chance(0.5))),
@@ -152,6 +153,16 @@ internal sealed class HostScenario : IDisposable
         store.Dispatch(new Pasted(text, IsKept: true));
         store.Dispatch(new Noted(HostInvariants.OrderInFullRoom));
         await store.DispatchAsync([new Pasted("", IsKept: true)]);
+    }
+
+    private async Task MoveAsync()
+    {
+        if (_hasMoved) return;
+        _hasMoved = true;
+        var ann = await _devices[0].OpenAsync(Rooms[1]);
+        var bob = await _devices[1].OpenAsync(Rooms[1]);
+        ann.Dispatch(new Pasted("x in y", IsKept: true));
+        bob.Dispatch(new Pasted("y in x", IsKept: true));
     }
 
     private Task BreakServiceAsync()
