@@ -79,12 +79,23 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
         Assert.True(health.Status == HealthStatus.Healthy, health.Description);
         foreach (var (room, (_, state)) in _rooms)
         {
-            RequireNone(Placed.Keys.Where(order => Placed[order] == room).Except(state.Orders), "Never accepted");
             foreach (var effect in host.Effects) RequireNone(Unhandled(effect, state.Orders), $"The effect '{effect}' never got");
             RequireNone(state.Orders.Except(state.Bills).Where(order => !IsGivenUp(BackOffice.Bill, order)), "Never billed");
             Assert.Equal(state.Orders, office.Tables[room].Orders);
             Assert.Distinct(state.Orders);
         }
+    }
+
+    public List<int> FindUnaccepted() => [.. Placed.Keys.Where(order => !StateOf(Placed[order]).Orders.Contains(order))];
+
+    /// <summary>Only a full room rejects a valid order, and its device then lists it.</summary>
+    public void CheckHandedBack(List<int> unaccepted)
+    {
+        var listed = devices.SelectMany(static device => device.OpenRooms).SelectMany(static open => open.Store.Sync.Status.Rejected)
+            .Where(static rejected => rejected.Cause.Message.Contains("the room is full", StringComparison.Ordinal))
+            .SelectMany(static rejected => rejected.Update.GetParts())
+            .Select(static part => (part.Action as Noted)?.Order ?? (part.Action as Ordered)?.Order ?? 0);
+        RequireNone(unaccepted.Except(listed), "Never accepted");
     }
 
     private static void RequireNone(IEnumerable<int> orders, string what)

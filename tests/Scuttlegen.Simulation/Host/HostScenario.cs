@@ -94,7 +94,9 @@ internal sealed class HostScenario : IDisposable
 
         await PassAsync(100);
         await _invariants.CheckEndAsync(_host!);
+        var unaccepted = _invariants.FindUnaccepted();
         await OpenEverythingAsync();
+        _invariants.CheckHandedBack(unaccepted);
         foreach (var (room, store) in _devices.SelectMany(static device => device.OpenRooms))
         {
             Assert.Equal(SyncPhase.UpToDate, store.Sync.Status.Phase);
@@ -145,10 +147,10 @@ internal sealed class HostScenario : IDisposable
         await PassAsync(60);
     }
 
-    /// <summary>One batch fills the room and empties it again, so that no order comes between.</summary>
+    /// <summary>Fills the room, tries to order, and empties the room again.</summary>
     private async Task FillAsync()
     {
-        var store = await Any(_devices).OpenAsync(Rooms[0]);
+        var store = await _devices[1].OpenAsync(Rooms[0]);
         var text = new string('x', SimulatedHost.MaxStateBytes);
         store.Dispatch(new Pasted(text, IsKept: true));
         store.Dispatch(new Noted(HostInvariants.OrderInFullRoom));
