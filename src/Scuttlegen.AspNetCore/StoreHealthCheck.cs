@@ -57,6 +57,8 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
 
         if (health.Divergence is { } divergence) return new(HealthStatus.Degraded, divergence.Message);
         if (health.ArchiveFailure is { } archive) return new(HealthStatus.Degraded, archive.Message);
+        if (health.CutFailure is { } uncut) return new(HealthStatus.Degraded, $"The log cannot be cut. {uncut}");
+        if (health.PoisonUpdate is { } poison) return new(HealthStatus.Degraded, poison.Message);
 
         // A server that others dial is disconnected whenever nobody is there. So the number of peers decides, and this only explains it.
         var reason = health.Disconnection is { } disconnection ? $" {disconnection.Message}" : "";

@@ -10,15 +10,35 @@ internal static class KilledHost
 {
     public const string Argument = "--host";
 
+    /// <summary>Dropping this finding kills the process, as a stack overflow would.</summary>
+    public const string Fatal = "fatal";
+
+    private const string DatabaseVariable = "KILLED_HOST_DATABASE";
+
+    private static bool _isRunning;
+
+    [Deterministic]
+    public static bool Survives(string text)
+    {
+        if (_isRunning && text == Fatal) Process.GetCurrentProcess().Kill();
+        return true;
+    }
+
+    public static Process Start(Company company) => Process.Start(
+        new ProcessStartInfo("dotnet", [typeof(KilledHost).Assembly.Location, Argument, company.Folder, $"{company.Port}"])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            Environment = { [DatabaseVariable] = company.Database },
+        })!;
+
     public static Office OpenOffice(string folder) =>
         new(new DbContextOptionsBuilder<Office>().UseSqlite($"Data Source={Path.Combine(folder, "office.db")};Pooling=false").Options);
 
     /// <summary>Starts the process, and sets the company's port.</summary>
     public static async Task<Process> StartAsync(Company company)
     {
-        string[] arguments = [typeof(KilledHost).Assembly.Location, Argument, company.Folder, $"{company.Port}"];
-        var process = Process.Start(
-            new ProcessStartInfo("dotnet", arguments) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
+        var process = Start(company);
         company.Port = int.Parse((await process.StandardOutput.ReadLineAsync(Company.Soon))!, CultureInfo.InvariantCulture);
         return process;
     }
@@ -26,7 +46,8 @@ internal static class KilledHost
     /// <summary>Runs until its input ends, so it never outlives the tests.</summary>
     public static async Task RunAsync(string folder, int port)
     {
-        await using var company = new Company(folder) { Port = port };
+        _isRunning = true;
+        await using var company = new Company(folder) { Port = port, Database = Environment.GetEnvironmentVariable(DatabaseVariable) };
         company.Configure = (rooms, services) =>
         {
             services.AddScoped(_ => OpenOffice(folder));

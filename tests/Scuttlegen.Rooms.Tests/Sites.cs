@@ -53,6 +53,9 @@ public static class SiteRules
     public static Site Add(Site site, Found action, ReplayContext context) =>
         site with { Findings = site.Findings.Add(new(action.Text, site.Access.PersonOf(context).Name, site.Findings.Count + 1, 0)) };
 
+    [Guard]
+    public static bool IsSurvived(Site site, Dropped action) => KilledHost.Survives(action.Text);
+
     [Reducer]
     public static Site Drop(Site site, Dropped action) =>
         site with { Findings = site.Findings.RemoveAll(found => found.Text == action.Text) };

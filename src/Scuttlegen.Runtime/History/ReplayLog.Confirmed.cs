@@ -30,11 +30,10 @@ internal sealed partial class ReplayLog<TState>
     private static Queue<LogEntry> MoveBefore(ulong latest, Queue<LogEntry> local) => new(local.Select((entry, index) => new LogEntry(
         entry.Action, entry.Kind, Math.Min(entry.Time, latest - (uint)(local.Count - index)), sequence: 0, entry.WallClock, entry.Source)));
 
-    /// <summary>Whether a change brings another snapshot. It may cover the update that has exhausted this peer.</summary>
+    /// <summary>Whether a change folds all again. A new snapshot may cover the update that has exhausted this peer.</summary>
     private bool MayRecover(ConfirmedChange<TState> change) =>
         Exhaustion.IsCauseOf(Halt)
-        && change.Start is { } start
-        && start.Cut != Cut
+        && change.Start is not null
         && !change.Entries.Exists(static entry => entry.Cause?.Reason == UnappliedReason.Halted);
 
     /// <summary>Extends the confirmed part, exchanges the pending updates, and folds these into the new confirmed state.</summary>

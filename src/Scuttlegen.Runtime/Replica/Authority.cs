@@ -18,6 +18,8 @@ internal sealed class Authority<TState> : Module
     private readonly CutMaker<TState> _cutMaker;
     private readonly OwnFeed _own;
     private readonly Func<long> _wallClock;
+    private readonly Timeline<TState> _timeline;
+    private (TimeSpan At, TimeSpan Pause)? _refold;
     private CutAttempt? _handover;
     private (string Reason, TimeSpan RetryAt)? _failure;
 
@@ -32,6 +34,7 @@ internal sealed class Authority<TState> : Module
         Func<long> wallClock)
     {
         (_context, _order, _cutMaker, _own, _wallClock) = (context, order, cutMaker, parts.Own, wallClock);
+        _timeline = parts.Timeline;
         var self = parts.Feeds.Signatures.AreRequired ? parts.Own.Source.Peer : (PeerId?)null;
         var judge = new RoundJudge<TState>(table, context.Store, sources, self, canHandOver: cutMaker.FindLastingObstacle() is null)
         {
@@ -78,6 +81,21 @@ internal sealed class Authority<TState> : Module
         var (position, time) = (Confirmer.WrittenPosition, Math.Max(_own.Feed.LastTime, _own.Outbox.LastTime));
         return () => (!Confirmer.IsConverging && _order.IsShown)
             || (_order.Shown.End.Position >= position && _order.OwnVerdicts.Awaited.All(update => update.Stamp.Time > time));
+    }
+
+    /// <summary>Tries to end a halt. This peer has accepted all confirmed updates, so the machine was short of memory.</summary>
+    public override void Tick(TimeSpan now)
+    {
+        if (!Exhaustion.IsCauseOf(_timeline.Halt))
+        {
+            _refold = null;
+            return;
+        }
+
+        if (now < _refold?.At) return;
+        if (_refold is not null) _order.RebuildAfterSaved();
+        var pause = new Backoff(TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(10)).After(_refold?.Pause ?? default);
+        _refold = (now + pause, pause);
     }
 
     public override void TurnStored(TimeSpan now)

@@ -72,6 +72,23 @@ public sealed class PoisonTests
     }
 
     [Fact]
+    public async Task An_authority_that_was_short_of_memory_for_a_confirmed_update_goes_on()
+    {
+        var storage = new InMemoryFeedStorage(Room.Peer(Room.Server));
+        await using (var first = await DriveStore.OpenAsync(_room.Join(Room.Server, storage), Cancel))
+            await first.Sync.WhenConfirmedAsync(first.Dispatch(new Strained()), Cancel);
+        var calls = 0;
+        await using var server = await Machine.OpenAsync(
+            options => _room.Join(Room.Server, storage)(options) with { TimeProvider = new RunningClock { Speed = 100 } },
+            () => _ = ++calls > 2 ? calls : throw new InsufficientMemoryException());
+
+        await Eventually.Holds(() => server.ConfirmedState.Last == "strained");
+        Assert.Null(await server.Sync.WhenConfirmedAsync(server.Dispatch(new Created()), Cancel));
+        Assert.Equal(3, calls);
+        Assert.Null(server.Driver.Use(static replica => replica.Authority!.Confirmer.Probation));
+    }
+
+    [Fact]
     public async Task A_device_that_a_confirmed_update_exhausts_goes_on_from_a_later_snapshot()
     {
         await using var server = await DriveStore.OpenAsync(_room.Join(Room.Server), Cancel);

@@ -123,7 +123,7 @@ public sealed partial class ReferencePages
             "DivergenceDetected", "DivergenceTraced", "DivergenceNotTraced", "PeerRulesDiffer", "UpgradeNeeded", "CommutationBroken",
             "StateNotHashed",
         ]),
-        ("The authority", ["AuthorityPaused", "ConfirmationsLost"]),
+        ("The authority", ["AuthorityPaused", "ConfirmationsLost", "PoisonUpdateRejected"]),
         ("Copied and restored storages", ["IncarnationChanged", "ForkDetected", "FeedFrozen", "UpdatesReissued", "UpdatesWithdrawn"]),
         ("Cuts of the log",
             [

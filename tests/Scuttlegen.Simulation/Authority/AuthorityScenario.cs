@@ -81,14 +81,16 @@ internal sealed class AuthorityScenario : IScenario
     {
         foreach (var peer in _peers) peer.Start();
         ScheduleWork();
-        if (_newest.UsesClock) Sometimes(3, () => JumpClock(Pick(_devices), Pick([-2, 31])));
+        if (_newest.UsesClock) Sometimes(3, () => JumpClock(Pick(_devices), Pick([-2, 365])));
         if (_newest.UsesClock) Sometimes(3, () => Pick(_devices).CorrectClock());
         Sometimes(_world.Random.Next(12), MakeFault);
         Sometimes(_world.Random.Next(8), () => _watches[Pick(_peers)].CheckHistory());
         Sometimes(_world.Random.Next(8), () => _peers.ForEach(peer => _watches[peer].Resume()));
         if (_withCuts) Sometimes(_world.Random.Next(1, 6), Cut);
         _keys?.Schedule(Work);
-        if (_allowed.DeviceCopies) ScheduleCopies(_devices);
+
+        // Only its author can stamp an update again, so it must not lose the update with its disk.
+        if (_allowed.DeviceCopies && !_newest.UsesClock) ScheduleCopies(_devices);
         if (_allowed.AuthorityCopies) ScheduleCopies(_servers);
         else Sometimes(_world.UpTo(1), TryChangedReducers);
         _world.RunUntil(Work);
