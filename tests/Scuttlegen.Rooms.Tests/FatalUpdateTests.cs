@@ -1,3 +1,5 @@
+using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -6,6 +8,7 @@ namespace Scuttlegen.Rooms.Tests;
 public sealed class FatalUpdateTests(PostgreSqlServer server)
 {
     [Theory]
+    [Slow]
     [InlineData(false)]
     [InlineData(true)]
     public async Task An_update_that_kills_the_host_is_rejected_and_no_other_is(bool inPostgres)

@@ -197,6 +197,17 @@ public sealed class DeviceTests
     }
 
     [Fact]
+    public async Task The_first_status_counts_the_files_of_earlier_sessions()
+    {
+        _server.IsOffline = true;
+        var storage = new DeviceStorage();
+        await using (var first = await OpenAsync(storage)) await first.AddAsync(Draw(10));
+
+        await using var store = await OpenAsync(storage);
+        Assert.Equal(1, store.Sync.Status.PendingFiles);
+    }
+
+    [Fact]
     public async Task After_a_crash_at_any_write_an_added_file_is_whole_and_nothing_else_stays()
     {
         var content = Draw((2 * Piece) + 1);
