@@ -1,5 +1,4 @@
 using Scuttlegen.Rooms.Tests.Postgres;
-using Scuttlegen.Tests;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
