@@ -7,9 +7,6 @@ namespace Scuttlegen;
 /// </content>
 internal sealed partial class StoreDriver<TState>
 {
-    // Closing no longer waits for members that have fetched nothing for so long.
-    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(2);
-
     // Whether the next turn is the last one. Closing may first serve other peers.
     private volatile bool _isLeaving;
 
@@ -29,7 +26,7 @@ internal sealed partial class StoreDriver<TState>
             .UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), _abandoned)
             .ConfigureAwait(false);
 
-        if (!_isLeaving) await AwaitAsync(ServeMembersAsync()).ConfigureAwait(false);
+        if (!_isLeaving) await AwaitAsync(Leaving.ServeMembersAsync(this, _turns, _abandoned.Token)).ConfigureAwait(false);
         _isLeaving = true;
         _connection.StopReceiving();
 
@@ -50,7 +47,7 @@ internal sealed partial class StoreDriver<TState>
         await _timer.DisposeAsync().ConfigureAwait(false);
         if (_connection.Link is { } link)
         {
-            await AwaitAsync(FlushLinkAsync(link, _abandoned.Token)).ConfigureAwait(false);
+            await AwaitAsync(Leaving.FlushAsync(link, () => Use(_ => _hasUnsent), _logger, _abandoned.Token)).ConfigureAwait(false);
             await ReleaseAsync(link.DisposeAsync).ConfigureAwait(false);
             await AwaitAsync(_connection.LeavingFormerLinks).ConfigureAwait(false);
         }
@@ -76,42 +73,6 @@ internal sealed partial class StoreDriver<TState>
         Task StepAsync(Func<ValueTask> step) => ClosingStep.RunAsync(step, _logger, _abandoned.Token);
 
         Task ReleaseAsync(Func<ValueTask> dispose) => ClosingStep.RunAsync(dispose, _logger, CancellationToken.None);
-    }
-
-    /// <summary>Lets the turns go on while members fetch what they lack. Leaves half of the time limit for the rest of closing.</summary>
-    private async Task ServeMembersAsync()
-    {
-        // Use the system's clock. Nobody advances the clock of a test while it disposes of a store.
-        var timeout = Options.CloseTimeout;
-        using var limit = new CancellationTokenSource(timeout == Timeout.InfiniteTimeSpan ? timeout : timeout / 2);
-        using var silence = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, _abandoned.Token);
-        (long, TimeSpan?)? last = null;
-        for (var next = TakeTurnAsync(); !silence.IsCancellationRequested && _fault is null; next = NextProgress)
-        {
-            if (Use(_ => _turns.FarewellProgress) is not { } progress) return;
-            if (progress != last) silence.CancelAfter(LongestSilence);
-            last = progress;
-            await next.WaitAsync(silence.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    /// <summary>
-    /// Waits until the transport has sent its frames. If the transport only reports that no peer is connected, this is not treated as an
-    /// error, and is logged only if some updates were not sent. It is normal when a server without clients closes.
-    /// </summary>
-    private async Task FlushLinkAsync(ITransportLink link, CancellationToken timeout)
-    {
-        try
-        {
-            await link.FlushAsync(timeout).ConfigureAwait(false);
-        }
-        catch (TransportUnavailableException exception) when (!exception.IsFailure)
-        {
-            bool hasUnsent;
-            using (_gate.Enter()) hasUnsent = _hasUnsent;
-            if (!hasUnsent) return;
-            _logger.ClosedUnsent(exception.Message);
-        }
     }
 
     /// <summary>

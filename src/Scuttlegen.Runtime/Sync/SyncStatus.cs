@@ -19,7 +19,7 @@ public sealed class SyncStatus
     /// <summary>How far the store is in sync.</summary>
     public SyncPhase Phase { get; }
 
-    /// <summary>Why the store is <see cref="SyncPhase.Stalled"/> or, if the server has said so, <see cref="SyncPhase.Offline"/>.</summary>
+    /// <summary>Why the store is <see cref="SyncPhase.Stalled"/>. In other phases, a limit or failure that the server has named.</summary>
     public SyncCause Cause { get; internal init; }
 
     /// <summary>A sentence for logs that says why the store is in this phase. Its wording may change, so do not parse it.</summary>

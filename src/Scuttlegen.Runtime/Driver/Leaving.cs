@@ -1,0 +1,43 @@
+using Microsoft.Extensions.Logging;
+
+namespace Scuttlegen;
+
+/// <summary>The steps of closing that wait for the network.</summary>
+internal static class Leaving
+{
+    // Closing no longer waits for members that have fetched nothing for so long.
+    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(2);
+
+    /// <summary>Lets the turns go on while members fetch what they lack. Leaves half of the time limit for the rest of closing.</summary>
+    public static async Task ServeMembersAsync<TState>(StoreDriver<TState> driver, TurnSequence<TState> turns, CancellationToken abandoned)
+    {
+        // Use the system's clock. Nobody advances the clock of a test while it disposes of a store.
+        var timeout = driver.Options.CloseTimeout;
+        using var limit = new CancellationTokenSource(timeout == Timeout.InfiniteTimeSpan ? timeout : timeout / 2);
+        using var silence = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, abandoned);
+        (long, TimeSpan?)? last = null;
+        for (var next = driver.TakeTurnAsync(); !silence.IsCancellationRequested; next = driver.NextProgress)
+        {
+            if (driver.Use(_ => turns.FarewellProgress) is not { } progress) return;
+            if (progress != last) silence.CancelAfter(LongestSilence);
+            last = progress;
+            await next.WaitAsync(silence.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>
+    /// Waits until the transport has sent its frames. If the transport only reports that no peer is connected, this is not treated as an
+    /// error, and is logged only if some updates were not sent. It is normal when a server without clients closes.
+    /// </summary>
+    public static async Task FlushAsync(ITransportLink link, Func<bool> hasUnsent, ILogger logger, CancellationToken timeout)
+    {
+        try
+        {
+            await link.FlushAsync(timeout).ConfigureAwait(false);
+        }
+        catch (TransportUnavailableException exception) when (!exception.IsFailure)
+        {
+            if (hasUnsent()) logger.ClosedUnsent(exception.Message);
+        }
+    }
+}
