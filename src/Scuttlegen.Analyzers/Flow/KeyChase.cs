@@ -83,5 +83,6 @@ internal static class KeyChase
     }
 
     private static bool IsCollection(ITypeSymbol? type) => type is { SpecialType: not SpecialType.System_String }
-        && type.AllInterfaces.Any(static implemented => implemented.SpecialType == SpecialType.System_Collections_IEnumerable);
+        && (type.Name is "Span" or "ReadOnlySpan" or "Memory" or "ReadOnlyMemory"
+            || type.AllInterfaces.Any(static implemented => implemented.SpecialType == SpecialType.System_Collections_IEnumerable));
 }

@@ -326,7 +326,8 @@ public sealed record CommutationBroken(Stamp Stamp, string Kind, string Reducers
 /// The history halted, because memory or stack ran out while an update was decoded, verified or reduced. The update is not skipped, because
 /// other peers may be able to apply it. The history also halts if the store is opened without replay after a crash
 /// (<see cref="StoreOptions.ReplayAfterCrash"/>). The state stays as it was before the replay; updates are still stored and relayed. To
-/// apply them all, open the store again, with more memory or with a reducer that recurses less.
+/// apply them all, open the store again, with more memory or with a reducer that recurses less. With an authority, only a confirmed update
+/// halts the history, and a cut that covers it ends the halt.
 /// </summary>
 /// <param name="Reason">The exception that the reducer threw, or the reason why the store was opened without replay.</param>
 public sealed record HistoryHalted(Exception Reason) : StoreEvent
