@@ -100,10 +100,6 @@ internal sealed class PostgresDatabase : Database
         return result;
     });
 
-    public override async Task<IEnumerable<StoredBatch>> ReadLastBatchesAsync(
-        IFeedStorage log, Source source, ulong last, CancellationToken cancellationToken) =>
-        await ((PostgresLog)log).ReadLastAsync(source, last, cancellationToken).ConfigureAwait(false);
-
     public override IFeedStorage CreateLog(ListedRoom room, Action<Exception> lost) => new PostgresLog(this, room.Name, room.Epoch, lost);
 
     public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>

@@ -174,14 +174,6 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
         return await QueryAsync(Sql, static row => row.GetString(0), [prefix], cancellationToken).ConfigureAwait(false);
     }
 
-    /// <inheritdoc cref="Database.ReadLastBatchesAsync"/>
-    public Task<List<StoredBatch>> ReadLastAsync(Source source, ulong last, CancellationToken cancellationToken) => QueryAsync(
-        "SELECT chain_before, header, body FROM batch "
-        + "WHERE log = @0 AND source = @1 AND last_sequence <= @2 ORDER BY number DESC LIMIT 256",
-        row => new StoredBatch(source, unchecked((ulong)row.GetInt64(0)), (byte[])row[1], (byte[])row[2], default),
-        [source.ToBytes(), long.CreateSaturating(last)],
-        cancellationToken);
-
     /// <summary>Reports that this opening may no longer write, and returns the cause.</summary>
     public IOException Lose()
     {

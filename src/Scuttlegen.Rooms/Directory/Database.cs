@@ -54,17 +54,6 @@ internal abstract class Database : IDisposable
     /// <param name="work">The work.</param>
     public abstract Task<T> InTransactionAsync<T>(object?[] subjects, Func<DbConnection, Task<T>> work);
 
-    /// <summary>Reads some of the last batches of a source up to a sequence from an open log, the newest first.</summary>
-    public virtual Task<IEnumerable<StoredBatch>> ReadLastBatchesAsync(
-        IFeedStorage log, Source source, ulong last, CancellationToken cancellationToken)
-    {
-        // The lookup finds a batch by its first sequence, and one batch may hold thousands of updates.
-        IReadOnlyList<StoredBatch> batches = [];
-        for (var range = 256UL; batches.Count == 0 && range <= ushort.MaxValue; range *= 2)
-            batches = ((IBatchLookup)log).Read(source, last - Math.Min(last, range), last);
-        return Task.FromResult(batches.Reverse());
-    }
-
     /// <summary>Returns the log of a room that is opening.</summary>
     /// <param name="room">The room.</param>
     /// <param name="lost">Called if this opening may no longer write, because the room was opened elsewhere or restored.</param>

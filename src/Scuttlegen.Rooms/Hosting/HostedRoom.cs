@@ -79,7 +79,6 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
         var earlier = await host.Backlogs.FindAsync(name).ConfigureAwait(false);
         FinalLog<TState> log = null!;
-        IFeedStorage storage = null!;
         var members = new RoomMembers<TState>(host, name, () => log.Wake());
         var transport = new RoomTransport { ChecksKeys = host.Options.Checkpoints };
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -101,16 +100,13 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         {
             Room = name,
             Genesis = host.Settings.HasOwner ? listed.Genesis : null,
-            StorageFactory = _ => storage = host.Database.CreateLog(listed, cause => lost.TrySetException(cause)),
+            StorageFactory = _ => host.Database.CreateLog(listed, cause => lost.TrySetException(cause)),
             Hosting = new StoreHosting<TState>(opened => log = opened)
             {
                 Limits = limits,
                 FindCause = limits.FindCause,
                 MayConfirm = members.MayConfirm,
                 Checkpoints = host.Settings.Checkpoints,
-                ReadHistory = host.Options.Checkpoints
-                    ? (source, last, cancel) => host.Database.ReadLastBatchesAsync(storage, source, last, cancel)
-                    : null,
                 WasInterrupted = listed.WasInterrupted,
                 KnownUpdates = listed.Updates,
                 Effects = [.. host.Settings.Effects.Select(static effect => effect.Name)],

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Gossip;
-using Scuttlegen.Hosting;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Sync;
@@ -12,16 +11,16 @@ internal sealed class PageServer : Module
 
     private readonly ModuleContext _context;
     private readonly FeedSet _feeds;
-    private readonly ReadLastBatches _read;
+    private readonly IBatchLookup _storage;
     private readonly ILogger _logger;
     private readonly JobLane _lane;
 
     // One request for each device, in the order of arrival. A device repeats a request that gets no answer.
     private readonly OrderedDictionary<Source, PageRequest> _waiting = [];
 
-    public PageServer(ModuleContext context, FeedSet feeds, ReadLastBatches read, ILogger logger)
+    public PageServer(ModuleContext context, FeedSet feeds, IBatchLookup storage, ILogger logger)
     {
-        (_context, _feeds, _read, _logger) = (context, feeds, read, logger);
+        (_context, _feeds, _storage, _logger) = (context, feeds, storage, logger);
         _lane = context.Jobs.AddLane(pauseFactor: 1);
         context.Messages.Add(MessageType.PageRequest, PageRequest.Read, Receive);
     }
@@ -33,7 +32,7 @@ internal sealed class PageServer : Module
         var (device, request) = _waiting.GetAt(0);
         _waiting.RemoveAt(0);
         _lane.Start(new Job<IEnumerable<StoredBatch>>(
-            job => new(_read(request.Source, request.Last, job.CancellationToken)),
+            _ => new(ReadLast(request)),
             batches => Answer(device, request, batches),
             failure => _logger.PageNotRead(failure.Message)));
     }
@@ -43,6 +42,15 @@ internal sealed class PageServer : Module
         var (from, now) = arrival;
         var isOwnFeed = request.Source.Peer == _context.Self.Peer && _feeds.TryGet(request.Source, out _);
         if (isOwnFeed && _waiting.Count < MostWaiting && _context.Requests.MayAnswer(from, request.Token, now)) _waiting[from] = request;
+    }
+
+    private IEnumerable<StoredBatch> ReadLast(PageRequest request)
+    {
+        // The storage finds a batch by its first sequence, and one batch may hold thousands of updates.
+        IReadOnlyList<StoredBatch> batches = [];
+        for (var range = 256UL; batches.Count == 0 && range <= WireLimits.MaxBatchBytes; range *= 2)
+            batches = _storage.Read(request.Source, request.Last - Math.Min(request.Last, range), request.Last);
+        return batches.Reverse();
     }
 
     private void Answer(Source device, PageRequest request, IEnumerable<StoredBatch> stored)

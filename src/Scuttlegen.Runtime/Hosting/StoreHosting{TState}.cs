@@ -19,7 +19,8 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
 
     /// <summary>Prepares a replica that has loaded nothing yet.</summary>
     /// <exception cref="InvalidOperationException">The host has effects, but the store has no authority.</exception>
-    public async Task<Leases> PrepareAsync(Replica<TState> replica, IFeedStorage storage, CancellationToken cancellationToken)
+    public async Task<Leases> PrepareAsync(
+        Replica<TState> replica, IFeedStorage storage, ILogger logger, CancellationToken cancellationToken)
     {
         var values = storage as IKeyValueStorage
             ?? throw new InvalidOperationException($"The storage of a host must implement {nameof(IKeyValueStorage)}.");
@@ -30,6 +31,8 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
                 + "Set HasAuthority = true in [GossipStore].");
         }
 
+        if (Checkpoints is not null && storage is IBatchLookup kept)
+            replica.Context.Modules.Add(new PageServer(replica.Context, replica.Parts.Feeds, kept, logger));
         if (Limits is not null && storage is IBatchLookup lookup)
             replica.Context.Modules.Add(new LogUnloader<TState>(replica, lookup, Limits.MaxLoadedBytes));
 
@@ -43,9 +46,8 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
     /// <summary>Checks the loaded log. A new effect begins at the present position, which is stored before more is confirmed.</summary>
     public async Task BeginAsync(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger)
     {
-        if (driver.Use(static replica => replica) is { Order: { } order, Authority: { } authority } replica)
+        if (driver.Use(static replica => replica) is { Order: { } order, Authority: { } authority })
         {
-            if (ReadHistory is { } read) replica.Context.Modules.Add(new PageServer(replica.Context, replica.Parts.Feeds, read, logger));
             var end = order.Chain.End;
             if (KnownUpdates == long.MaxValue) authority.Pause.Restored("it was restored");
             else if ((long)end.Position < KnownUpdates)

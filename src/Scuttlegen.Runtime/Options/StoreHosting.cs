@@ -27,15 +27,9 @@ internal record StoreHosting
     /// <summary>If set, the server makes checkpoints, and sends a device the updates of others only in confirmations.</summary>
     public CheckpointPolicy? Checkpoints { get; init; }
 
-    /// <summary>If set, the server sends compacted confirmations to the devices that ask for them.</summary>
-    public ReadLastBatches? ReadHistory { get; init; }
-
     /// <summary>The names of the effects. Each gets a lease on the log.</summary>
     public ImmutableArray<string> Effects { get; init; } = [];
 
     /// <summary>Set if the store is one of many rooms, and must not take the resources of the others.</summary>
     public IRoomLimits? Limits { get; init; }
 }
-
-/// <summary>Reads some of the last stored batches of a source up to a sequence, the newest first. Other calls may run meanwhile.</summary>
-internal delegate Task<IEnumerable<StoredBatch>> ReadLastBatches(Source source, ulong last, CancellationToken cancellationToken);

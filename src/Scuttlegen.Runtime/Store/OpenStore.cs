@@ -76,7 +76,9 @@ public sealed class OpenStore<TState>
             cipher = options.RoomCipherFactory?.Invoke(options) is { } room ? new SharedCipher(room) : null;
             var replica = CreateReplica(table, store, self, options, signer, cipher);
             var hosting = StoreHosting<TState>.Of(options);
-            var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
+            var leases = hosting is null
+                ? null
+                : await hosting.PrepareAsync(replica, storage, logger, cancellationToken).ConfigureAwait(false);
             var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryAddTo(replica, storage, logger);
             await Probation.AddToAsync(replica, storage as IKeyValueStorage, logger, cancellationToken).ConfigureAwait(false);
             await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);

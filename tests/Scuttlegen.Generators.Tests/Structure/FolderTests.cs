@@ -36,13 +36,20 @@ public sealed class FolderTests
         ["Divergence"] = ["Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Values", "Wire"],
         ["Access"] = ["History", "Ids", "Wire"],
         ["Upgrades"] = ["Access", "Actions", "Cuts", "Divergence", "Encryption", "Events", "Generated", "History", "Ids", "Output", "Wire"],
-        ["Order"] = ["Cuts", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules", "Options", "Wire"],
+        ["Order"] =
+        [
+            "Cuts", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules", "Options", "Wire",
+        ],
         ["Replica"] =
         [
             "Actions", "Cuts", "Divergence", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules",
             "Options", "Order", "Output", "Ports", "Signing", "SnapshotTransfer", "Upgrades", "Wire",
         ],
-        ["Saving"] = ["Divergence", "Feeds", "Generated", "History", "Jobs", "Modules", "Order", "Output", "Ports", "Replica", "Wire"],
+        ["Saving"] =
+        [
+            "Divergence", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Replica",
+            "SnapshotTransfer", "Wire",
+        ],
         ["Probation"] = ["Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire"],
         ["Telemetry"] = ["Events"],
         ["Driver"] =
@@ -57,21 +64,20 @@ public sealed class FolderTests
         ],
         ["Sync"] =
         [
-            "Actions", "Archives", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
+            "Actions", "Archives", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
             "Modules", "Order", "Ports", "Replica", "Wire",
         ],
         ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
         ["Audit"] =
         [
-            "Driver", "Encryption", "Events", "Feeds", "History", "Ids", "Jobs", "Modules", "Options", "Order", "Ports", "Replica",
-            "Saving", "Wire",
+            "Driver", "Encryption", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire",
         ],
         ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire"],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
         [
-            "Actions", "Attachments", "Driver", "Encryption", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Options", "Order",
-            "Ports", "Replica", "Sync", "Wire",
+            "Actions", "Attachments", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
+            "Options", "Order", "Ports", "Replica", "Saving", "Sync", "Wire",
         ],
         ["Store"] =
         [
