@@ -108,7 +108,8 @@ internal static class Checks
         var author = await fresh.OpenAsync(store);
         await stale.OpenAsync(store);
         await fresh.AppendAsync([Batch(1), Batch(2), Batch(3), Batch(4)]);
-        await ((ICutStorage)fresh).WriteCutAsync(Cut(3), new Dictionary<Source, ulong> { [author] = 2 });
+        await ((ICutStorage)fresh).WriteCutAsync(Cut(2), new Dictionary<Source, ulong> { [author] = 2 });
+        await ((ICutStorage)fresh).WriteCutAsync(Cut(3), new Dictionary<Source, ulong>());
         await stale.AppendAsync([Batch(1), Batch(2), Batch(3), Batch(4), Batch(5)]);
         await ((ICutStorage)stale).WriteCutAsync(Cut(1), new Dictionary<Source, ulong>());
         await ((ISavedStates)stale).WriteStateAsync(new byte[9]);
