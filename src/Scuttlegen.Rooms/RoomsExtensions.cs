@@ -37,6 +37,7 @@ public static class RoomsExtensions
             throw new InvalidOperationException($"AddRooms was called twice for '{typeof(TState).Name}'. Use the first builder.");
         var settings = new RoomSettings<TState>(
             async (options, token) => await open(options, token).ConfigureAwait(false), configure, TStore.CreateTable);
+        services.ConfigureOptions<SignInTimes>();
         services.AddSingleton(settings);
         services.AddSingleton<HostParts<TState>>();
         services.AddSingleton<Sessions<TState>>().AddSingleton<OpenRooms<TState>>().AddSingleton<LocalRouter<TState>>();

@@ -1,4 +1,6 @@
 using System.Net;
+using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Sync;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -133,6 +135,36 @@ public sealed class PeopleTests : IAsyncDisposable
         await using var bought = _company.Device("ann-new", static () => Token("ann", signedIn: DateTimeOffset.UtcNow.AddSeconds(2)));
         await using var onNew = await bought.OpenAsync("harbour", Soon);
         Assert.Equal("secret by ann", onNew.Store.State.ToString());
+    }
+
+    [Fact]
+    public async Task A_renewed_cookie_is_no_fresh_sign_in()
+    {
+        var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(DateTimeOffset.UtcNow);
+        _company.Configure = (_, services) =>
+            services.Configure<CookieAuthenticationOptions>("Cookies", options => options.TimeProvider = clock);
+        await _company.StartAsync("harbour");
+        var cookies = new System.Net.CookieContainer();
+        using var browser = new HttpClient(new SocketsHttpHandler { CookieContainer = cookies, UseProxy = false });
+        await VisitAsync("sign-in/ann");
+        await _company.Host.RemoveDeviceAsync(await EnterAsync("ann-phone"), Soon);
+
+        var first = cookies.GetAllCookies().Single().Value;
+        clock.Advance(TimeSpan.FromDays(8));
+        await VisitAsync("sites");
+        Assert.NotEqual(first, cookies.GetAllCookies().Single().Value);
+        await Assert.ThrowsAsync<UnauthorizedAccessException>(() => EnterAsync("ann-thief"));
+        await VisitAsync("sign-in/ann");
+        await EnterAsync("ann-new");
+
+        Task VisitAsync(string path) => browser.GetAsync(new Uri($"http://127.0.0.1:{_company.Port}/{path}"), Soon);
+
+        async Task<PeerId> EnterAsync(string name)
+        {
+            await using var device =
+                _company.Device(name, static () => null, o => o with { ConfigureWebSocket = socket => socket.Cookies = cookies });
+            return (await device.OpenAsync("harbour", Soon)).Store.Source.Peer;
+        }
     }
 
     [Fact]

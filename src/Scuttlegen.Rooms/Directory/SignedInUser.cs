@@ -34,8 +34,9 @@ internal sealed record SignedInUser(PeerId Person, ClaimsPrincipal Claims, DateT
     /// <summary>The user of a request; <see langword="null"/> if nobody is signed in, or no claim identifies the user.</summary>
     public static SignedInUser? Of(HttpContext context)
     {
-        // A renewal changes when the cookie or token was issued, so the claim auth_time comes first.
-        var (user, issued) = (context.User, context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.IssuedUtc);
+        // A renewal changes when a token was issued, so the claim auth_time comes first.
+        var user = context.User;
+        var issued = SignInTimes.Of(context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties);
         return IsSignedIn(user) && PersonOf(user) is { } person
             ? new SignedInUser(person, user, FindTime(user, "auth_time") ?? FindTime(user, "iat") ?? issued)
             : null;
