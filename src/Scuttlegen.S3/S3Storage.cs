@@ -25,6 +25,8 @@ public sealed class S3Storage : IKeyValueStorage
     // Servers take a name that ends with a slash for a folder, so this is appended to it. No encoded key contains it.
     private const string EndMark = "~";
 
+    private static readonly TimeSpan DefaultBodyTimeout = TimeSpan.FromSeconds(100);
+
     private readonly IAmazonS3 _client;
     private readonly string _bucket, _prefix;
 
@@ -65,9 +67,13 @@ public sealed class S3Storage : IKeyValueStorage
             var length = (int)response.ContentLength;
             if (length > destination.Length) return length;
 
+            // The client's timeout ends with the headers.
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            timeout.CancelAfter(_client.Config?.Timeout is { TotalDays: > 0 and < 1 } limit ? limit : DefaultBodyTimeout);
+
             // Read to the end of the stream, where the SDK may compare a checksum.
-            await response.ResponseStream.ReadExactlyAsync(destination[..length], cancellationToken).ConfigureAwait(false);
-            return length + await response.ResponseStream.ReadAsync(new byte[1], cancellationToken).ConfigureAwait(false);
+            await response.ResponseStream.ReadExactlyAsync(destination[..length], timeout.Token).ConfigureAwait(false);
+            return length + await response.ResponseStream.ReadAsync(new byte[1], timeout.Token).ConfigureAwait(false);
         }
         catch (AmazonS3Exception missing) when (missing.ErrorCode == "NoSuchKey")
         {
@@ -94,6 +100,9 @@ public sealed class S3Storage : IKeyValueStorage
             Key = name,
             InputStream = content,
             ContentType = "application/octet-stream",
+
+            // Some servers lack signatures of chunks. A value is small enough to be signed as a whole.
+            UseChunkEncoding = false,
         };
         await ChangeAsync("written", name, () => _client.PutObjectAsync(request, CancellationToken.None)).ConfigureAwait(false);
     }
