@@ -24,6 +24,7 @@ internal sealed class RoomsEndpoint<TState>(RoomHost<TState> host, ImmutableArra
 
     private async Task ServeAsync(HttpContext context, Admission admission, SignedInUser user)
     {
+        user = user with { SignedInAt = user.SignedInAt ?? await SignInTimes.FindInSchemesAsync(context).ConfigureAwait(false) };
         var session = new Session<TState>(host, user, admission.Remote);
         try
         {

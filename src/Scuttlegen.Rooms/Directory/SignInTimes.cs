@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -19,6 +20,21 @@ internal sealed class SignInTimes(IServiceProvider services) : IPostConfigureOpt
         DateTimeOffset.TryParseExact(properties?.GetString(Key), "r", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
             ? time
             : properties?.IssuedUtc;
+
+    /// <summary>A policy that names schemes joins their tickets, and drops the properties. Returns the earliest time of these.</summary>
+    public static async Task<DateTimeOffset?> FindInSchemesAsync(HttpContext context)
+    {
+        var joined = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Ticket?.AuthenticationScheme ?? "";
+        if (context.RequestServices.GetService<IAuthenticationSchemeProvider>() is not { } schemes) return null;
+
+        var times = new List<DateTimeOffset?>();
+        foreach (var name in joined.Split(';'))
+        {
+            if (await schemes.GetSchemeAsync(name).ConfigureAwait(false) is null) continue;
+            if (await context.AuthenticateAsync(name).ConfigureAwait(false) is { Succeeded: true } result) times.Add(Of(result.Properties));
+        }
+        return times.Contains(null) ? null : times.Min();
+    }
 
     public void PostConfigure(string? name, CookieAuthenticationOptions options)
     {
