@@ -20,7 +20,8 @@ internal sealed partial class PostgresLog : IBatchLookup
 
     public async ValueTask NoteEndAsync(ReadOnlyMemory<byte> state, long end, CancellationToken cancellationToken = default) =>
         await WriteAsync(
-            "INSERT INTO local_value SELECT id, '', int8send(@3) || @4 FROM mine ON CONFLICT (log, key) DO UPDATE SET bytes = excluded.bytes",
+            "INSERT INTO local_value SELECT id, '', int8send(@3) || @4 FROM mine "
+            + "ON CONFLICT (log, key) DO UPDATE SET bytes = excluded.bytes",
             [end, await DescribeAsync(state, end, cancellationToken).ConfigureAwait(false)],
             cancellationToken).ConfigureAwait(false);
 
@@ -84,11 +85,12 @@ internal sealed partial class PostgresLog : IBatchLookup
         }
     }
 
-    private async Task<byte[]> DescribeAsync(ReadOnlyMemory<byte> state, long end, CancellationToken cancellationToken) => (await QueryAsync(
-        "SELECT @1 || int8send(coalesce(max(number), 0)) FROM batch WHERE log = @0 AND number <= @2",
-        static row => (byte[])row[0],
-        [SHA256.HashData(state.Span), end],
-        cancellationToken).ConfigureAwait(false))[0];
+    private async Task<byte[]> DescribeAsync(ReadOnlyMemory<byte> state, long end, CancellationToken cancellationToken) =>
+        (await QueryAsync(
+            "SELECT @1 || int8send(coalesce(max(number), 0)) FROM batch WHERE log = @0 AND number <= @2",
+            static row => (byte[])row[0],
+            [SHA256.HashData(state.Span), end],
+            cancellationToken).ConfigureAwait(false))[0];
 
     private async Task<(long End, byte[] State)?> ReadNoteAsync() =>
         await database.QueryAsync("SELECT bytes FROM local_value WHERE log = @0 AND key = ''", static row => (byte[])row[0], _id)

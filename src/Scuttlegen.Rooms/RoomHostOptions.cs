@@ -47,7 +47,7 @@ public sealed record RoomHostOptions
 
     /// <summary>
     /// How many bytes may wait for all connections of one instance together. Beyond that, a device that is behind gets nothing until it
-    /// reads again, and then fetches what it lacks. Default 32 MiB.
+    /// reads again, and then fetches what it lacks. At twice as much, the fullest connections are closed. Default 32 MiB.
     /// </summary>
     public long MaxUnsentBytes { get; init; } = 32 << 20;
 

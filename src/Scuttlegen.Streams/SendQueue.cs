@@ -13,7 +13,7 @@ internal sealed class SendQueue(int limit)
     public const int Reserve = 256 * 1024;
 
     // A larger buffer is released once it is written.
-    private const int KeptBufferBytes = 1024 * 1024;
+    private const int KeptBufferBytes = 64 * 1024;
 
     private readonly Lock _gate = new();
     private readonly Channel<bool> _news = Channel.CreateBounded<bool>(

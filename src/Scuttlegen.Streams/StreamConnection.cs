@@ -151,7 +151,10 @@ public sealed partial class StreamConnection : IAsyncDisposable
         {
             while (await _queue.TakeAsync(_stop.Token).ConfigureAwait(false) is { IsEmpty: false } bytes)
             {
-                await stream.WriteAsync(bytes, _stop.Token).ConfigureAwait(false);
+                // A WebSocket and its server each copy a write, and keep the copy for as long as the other side does not read.
+                const int MostBytes = 60 * 1024;
+                for (var start = 0; start < bytes.Length; start += MostBytes)
+                    await stream.WriteAsync(bytes[start..Math.Min(start + MostBytes, bytes.Length)], _stop.Token).ConfigureAwait(false);
                 await stream.FlushAsync(_stop.Token).ConfigureAwait(false);
                 Interlocked.Add(ref _bytesSent, bytes.Length);
                 _queue.Written();

@@ -5,19 +5,26 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// Limits the bytes that wait for all connections of a host together. While the budget is used up, rooms send nothing to connections that
-/// are behind. Those devices pull what they lack once they read again. Any thread may call its members.
+/// are behind. Those devices pull what they lack once they read again. Each may still have got one large frame, so at twice the budget
+/// the fullest connections are closed. Any thread may call its members.
 /// </summary>
 internal sealed class SendBudget(long maxBytes)
 {
     // A connection that reads has no more than this waiting, apart from moments.
     private const int UsualBytes = 16 * 1024;
 
+    // A frame with one batch is always smaller.
+    private const int LargeFrameBytes = 64 * 1024;
+
+    // A tiny budget must not close a connection for a few frames.
+    private const int LeastToClose = 2 << 20;
+
     // Adding all queues up takes long, so it is done only this often while one budget's worth of bytes is offered.
     private const int CountsPerBudget = 16;
 
     private readonly ConcurrentDictionary<Account, bool> _accounts = [];
     private long _uncounted;
-    private volatile bool _isUsedUp;
+    private volatile bool _isUsedUp, _isOverdrawn;
 
     public long QueuedBytes => _accounts.Sum(static account => account.Key.QueuedBytes);
 
@@ -34,17 +41,32 @@ internal sealed class SendBudget(long maxBytes)
         if (Interlocked.Add(ref _uncounted, bytes) >= maxBytes / CountsPerBudget)
         {
             Volatile.Write(ref _uncounted, 0);
-            _isUsedUp = QueuedBytes >= maxBytes;
+            var queued = QueuedBytes;
+            _isUsedUp = queued >= maxBytes;
+            _isOverdrawn = queued / 2 >= Math.Max(maxBytes, LeastToClose);
+            if (_isOverdrawn) CloseFullest(queued - maxBytes);
         }
 
-        return !_isUsedUp || account.QueuedBytes <= UsualBytes;
+        return !_isUsedUp || (account.QueuedBytes <= UsualBytes && !(_isOverdrawn && bytes >= LargeFrameBytes));
+    }
+
+    private void CloseFullest(long excess)
+    {
+        foreach (var account in _accounts.Keys.OrderByDescending(static account => account.QueuedBytes).TakeWhile(_ => excess > 0))
+        {
+            excess -= account.QueuedBytes;
+            account.Close();
+        }
     }
 
     private sealed class Account(SendBudget budget, StreamTransport connection) : ITransport
     {
         private StreamConnection? _stream;
+        private Task? _closing;
 
         public long QueuedBytes => (_stream ??= connection.Connections.FirstOrDefault())?.GetStatistics().BytesQueued ?? 0;
+
+        public void Close() => _closing ??= _stream?.DisposeAsync().AsTask();
 
         public async ValueTask<ITransportLink> JoinAsync(
             StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default) =>

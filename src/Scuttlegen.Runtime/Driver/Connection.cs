@@ -29,7 +29,12 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
     public Task LeavingFormerLinks { get; private set; } = Task.CompletedTask;
 
     /// <summary>Takes what has arrived, for a turn.</summary>
-    public TurnInput TakeInput() => inbox.TakeAll() with { Link = _link is { } link ? (link.MaxFrameBytes, link.ReachesEveryPeer) : null };
+    public TurnInput TakeInput(int mostBytes)
+    {
+        var input = inbox.Take(mostBytes, out var hasMore);
+        if (hasMore && mostBytes > 0) wakeup.Set();
+        return input with { Link = _link is { } link ? (link.MaxFrameBytes, link.ReachesEveryPeer) : null };
+    }
 
     /// <summary>Ignores frames from now on, because no turn will take them.</summary>
     public void StopReceiving() => _isDeaf = true;

@@ -11,8 +11,8 @@ internal sealed class Inbox(int maxBytes)
     private const int BytesPerFrame = 64;
 
     private readonly Lock _gate = new();
-    private List<byte[]> _frames = [];
-    private List<byte[]> _taken = [];
+    private readonly List<byte[]> _frames = [];
+    private readonly List<byte[]> _taken = [];
     private TurnInput _reports;
     private int _bytes;
     private long _dropped;
@@ -61,13 +61,26 @@ internal sealed class Inbox(int maxBytes)
     }
 
     /// <summary>Takes all that waits. The list of frames is valid until the next call.</summary>
-    public TurnInput TakeAll()
+    public TurnInput TakeAll() => Take(int.MaxValue, out _);
+
+    /// <summary>Takes the reports, and frames until they have so many bytes. The list of frames is valid until the next call.</summary>
+    public TurnInput Take(int mostBytes, out bool hasMore)
     {
         _taken.Clear();
         lock (_gate)
         {
-            var input = _reports with { Frames = _frames };
-            (_taken, _frames, _reports, _bytes) = (_frames, _taken, default, 0);
+            var bytes = 0;
+            while (_taken.Count < _frames.Count && bytes < mostBytes)
+            {
+                _taken.Add(_frames[_taken.Count]);
+                bytes += _taken[^1].Length + BytesPerFrame;
+            }
+
+            _frames.RemoveRange(0, _taken.Count);
+            _bytes -= bytes;
+            hasMore = _frames.Count > 0;
+            var input = _reports with { Frames = _taken };
+            _reports = default;
             return input;
         }
     }

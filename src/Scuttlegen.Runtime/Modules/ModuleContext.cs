@@ -35,6 +35,9 @@ internal sealed class ModuleContext
     /// <summary>Whether the transport's last report says that it is connected.</summary>
     public bool IsConnected { get; set; }
 
+    /// <summary>After how many bytes of frames the next turn leaves the others in the inbox.</summary>
+    public int MaxInputBytes { get; set; } = int.MaxValue;
+
     /// <summary>Whether the last turn has begun.</summary>
     public bool IsClosing => Jobs.IsClosing;
 

@@ -9,19 +9,45 @@ namespace Scuttlegen;
 /// </summary>
 internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup lookup, long maxBytes) : Module
 {
+    // Each byte of a turn is held several times over until its updates are confirmed.
+    private const int BytesPerTurn = 1 << 20;
+
+    private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(3);
+
     private readonly StoredBatches _storage = new(lookup.Read) { MaxBytes = maxBytes };
     private ulong _checkedDigest;
     private bool _isStateDue;
+    private TimeSpan? _holdsUntil;
+    private bool _hasHoldEnded;
     private (TakenState<TState> State, ConfirmationChain? Chain, ulong? Position)? _taken;
+
+    public override TimeSpan Deadline => _hasHoldEnded ? TimeSpan.Zero : _holdsUntil ?? TimeSpan.MaxValue;
 
     public override void CutBegun() => _taken = null;
 
     public override void TurnStored(TimeSpan now)
     {
         // The results of jobs may have added batches since the turn.
-        if (replica.Output.HasDataToStore || replica.HasUnprovableBatches) return;
+        if (!replica.Output.HasDataToStore && !replica.HasUnprovableBatches) Unload(now);
+
+        // A state can be taken only while all is decided. A busy room never gets there, unless it leaves new frames waiting for a moment.
+        if (now >= _holdsUntil || !_isStateDue || !IsDeciding()) _holdsUntil = null;
+        _hasHoldEnded = _holdsUntil is null && replica.Context.MaxInputBytes == 0;
+        replica.Context.MaxInputBytes = _holdsUntil is null ? BytesPerTurn : 0;
+    }
+
+    private bool IsDeciding() => replica.Authority is { } authority
+        && (authority.Confirmer.IsConverging || replica.Rewriting is not null || replica.Parts.Timeline.HasUnmerged);
+
+    private void Unload(TimeSpan now)
+    {
         var order = replica.Order;
-        _isStateDue |= TryUnloadBatches();
+        if (TryUnloadBatches())
+        {
+            _isStateDue = true;
+            _holdsUntil ??= now + LongestHold;
+        }
+
         if (_isStateDue && _taken is null && order is null or { IsShown: true } && TakenState<TState>.Of(replica, lookup) is { } state)
         {
             _taken = (state, order?.Chain, order?.Shown.End.Position);
@@ -48,7 +74,7 @@ internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup 
 
     private void GoOnFrom(TakenState<TState> taken)
     {
-        replica.Context.Modules.OfType<StateSaver<TState>>().SingleOrDefault()?.Offer(taken);
+        replica.Context.Modules.OfType<StateSaver<TState>>().SingleOrDefault()?.Offer(taken, maxBytes);
 
         // A saved state cannot tell which updates a fork repeats. Local actions would be applied to it a second time.
         var timeline = replica.Parts.Timeline;

@@ -42,6 +42,8 @@ internal sealed class StateSaver<TState> : Module
 
     // A state that waits for the end of the lane's pause.
     private TakenState<TState>? _offered;
+    private long _offeredBytes;
+    private volatile int _savedBytes;
 
     /// <summary>Adds the module to a replica that has not loaded anything yet.</summary>
     /// <param name="replica">The peer.</param>
@@ -134,8 +136,12 @@ internal sealed class StateSaver<TState> : Module
         return isResumed ? later.ToAsyncEnumerable() : null;
     }
 
-    /// <summary>Saves a state as soon as the pause after the last save is over, unless a later one comes first.</summary>
-    public void Offer(TakenState<TState> taken) => _offered = _isOff ? null : taken;
+    /// <summary>Saves a state after the present pause, or earlier if the log has grown by much more than a state takes.</summary>
+    public void Offer(TakenState<TState> taken, long newBytes)
+    {
+        _offered = _isOff ? null : taken;
+        _offeredBytes += newBytes;
+    }
 
     /// <summary>The offered state may hold data that the cut erases.</summary>
     public override void CutBegun() => _offered = null;
@@ -147,9 +153,11 @@ internal sealed class StateSaver<TState> : Module
         if (_rest.Count != Timeline.Count) _rest = (Timeline.Count, now + IdleAfter);
         var isDue = Unsaved >= FewestUpdates || (IsWorthSaving && (isClosing || now >= _rest.IdleAt));
         isDue = isDue && _replica.Order?.AreEffectsBehind != true;
-        if (_isOff || (!isDue && _offered is null) || !(isClosing ? !_lane.IsRunning : _lane.MayStart())) return;
+        var skipsPause = isClosing || (!_hasFailed && _offeredBytes > 4L * _savedBytes);
+        if (_isOff || (!isDue && _offered is null) || !(skipsPause ? !_lane.IsRunning : _lane.MayStart())) return;
         if (((isDue ? TakenState<TState>.Of(_replica, _lookup) : null) ?? _offered) is not var (state, end)) return;
         _offered = null;
+        _offeredBytes = 0;
         _isOff = isClosing;
         _lane.Start(new Job<string?>(job => SaveAsync(state, end, job.CancellationToken), Saved, Failed) { WritesToStorage = true });
     }
@@ -159,6 +167,7 @@ internal sealed class StateSaver<TState> : Module
     {
         var bytes = state.ToBytes(_replica.Table, _build, out var loss);
         if (loss is not null) return loss;
+        _savedBytes = bytes.Length;
         var encrypted = _replica.Context.Encryption.EncryptSaved(bytes);
         await _storage.WriteStateAsync(encrypted, cancellationToken).ConfigureAwait(false);
         if (end is { } place) await _lookup!.NoteEndAsync(encrypted, place, cancellationToken).ConfigureAwait(false);

@@ -53,4 +53,26 @@ public sealed class MemoryTests(PostgreSqlServer server)
             Assert.Equal(300, store.History.Count(static update => update.Action is Dropped));
         }
     }
+
+    [Fact]
+    public async Task A_room_that_is_never_idle_frees_its_memory_too()
+    {
+        await using var company = await new Company().StartAsync("mill");
+        await using var ann = company.Device("ann-laptop");
+        var store = (await ann.OpenAsync("mill", Soon)).Store;
+        var room = company.Host.Rooms.List()[0].Store;
+        var most = 0;
+        LoadedLog.Watch(room, loaded => most = Math.Max(most, loaded.Updates));
+
+        // The room's inbox fills while its store is locked.
+        var verdict = LoadedLog.WhileLocked(room, () =>
+        {
+            for (var i = 0; i < 350; i++) store.Dispatch(new Dropped(new('x', 20_000)));
+            var last = store.DecideAsync(new Found("rust"));
+            store.FlushAsync(Soon).AsTask().Wait(Soon);
+            return last;
+        });
+        Assert.Null(await verdict);
+        Assert.InRange(most, 1, 250);
+    }
 }

@@ -7,4 +7,8 @@ internal sealed record LoadedLog(int Updates, long Bytes, int Rejections)
         replica.Parts.Timeline.Confirmed!.View().Count,
         Enumerable.Range(0, replica.Parts.Feeds.Count).Sum(index => replica.Parts.Feeds[index].LoadedBytes),
         replica.Order!.Shown.Rejections.Count));
+
+    public static void Watch<TState>(Store<TState> store, Action<LoadedLog> note) => store.Driver.HistoryChanged += () => note(Of(store));
+
+    public static T WhileLocked<TState, T>(Store<TState> store, Func<T> work) => store.Driver.Use(_ => work());
 }
