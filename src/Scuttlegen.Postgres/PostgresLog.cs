@@ -20,12 +20,6 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
     // The log, if this opening may write. The lock holds up the next opening until the transaction has ended.
     private const string Mine = "WITH mine AS (SELECT id FROM log WHERE id = @0 AND epoch = @1 AND room = @2 FOR KEY SHARE)";
 
-    private const string IsCovered = """
-        EXISTS (
-          SELECT FROM cut, unnest(sources, sequences, branches) AS part (source, sequence, has_branches)
-          WHERE cut.log = @0 AND record <> '' AND part.source = batch.source AND last_sequence <= part.sequence AND NOT has_branches)
-        """;
-
     private volatile bool _isOpen;
     private long _id, _end;
     private byte[] _version = [];
@@ -75,8 +69,12 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
     public IAsyncEnumerable<StoredBatch> ReadAsync(CancellationToken cancellationToken = default) =>
         ReadAsync(after: 0, "true", cancellationToken);
 
-    public IAsyncEnumerable<StoredBatch> ReadAfterCutAsync(CancellationToken cancellationToken = default) =>
-        ReadAsync(after: 0, $"NOT {IsCovered}", cancellationToken);
+    public async IAsyncEnumerable<StoredBatch> ReadAfterCutAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
+    {
+        var after = await database.UseAsync(connection => CoveredRows.FindEndAsync(connection, Id)).ConfigureAwait(false);
+        await foreach (var batch in ReadAsync(after, $"NOT {CoveredRows.IsCovered}", cancellationToken).ConfigureAwait(false))
+            yield return batch;
+    }
 
     public async ValueTask<IReadOnlyList<StoredProof>> ReadProofsAsync(CancellationToken cancellationToken = default) => await QueryAsync(
         "SELECT source, record FROM proof WHERE log = @0",
@@ -116,19 +114,8 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
         await ChangeAsync(
             async connection =>
             {
-                await LogRows.WriteCutAsync(connection, Id, cut).ConfigureAwait(false);
-                if (forgotten.Count == 0) return;
-                await connection.ExecuteAsync(
-                    """
-                    DELETE FROM batch USING unnest(@1, @2) AS forgotten (source, sequence)
-                    WHERE log = @0 AND batch.source = forgotten.source AND last_sequence <= forgotten.sequence;
-                    DELETE FROM saved_state WHERE log = @0;
-                    INSERT INTO local_value VALUES (@0, '', int8send(@3)) ON CONFLICT (log, key) DO UPDATE SET bytes = excluded.bytes
-                    """,
-                    Id,
-                    forgotten.Select(static feed => feed.Key.ToBytes()).ToArray(),
-                    forgotten.Select(static feed => long.CreateSaturating(feed.Value)).ToArray(),
-                    _end).ConfigureAwait(false);
+                if (forgotten.Count > 0) await DeleteAsync(connection, forgotten).ConfigureAwait(false);
+                await CoveredRows.WriteCutAsync(connection, Id, cut).ConfigureAwait(false);
             },
             cancellationToken).ConfigureAwait(false);
 
@@ -170,7 +157,7 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
     public async ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default)
     {
         if (prefix is not "") IKeyValueStorage.CheckKey(prefix);
-        const string Sql = "SELECT key FROM local_value WHERE log = @0 AND starts_with(key, @1) AND key <> '' ORDER BY key";
+        const string Sql = "SELECT key FROM local_value WHERE log = @0 AND starts_with(key, @1) AND key > chr(1) ORDER BY key";
         return await QueryAsync(Sql, static row => row.GetString(0), [prefix], cancellationToken).ConfigureAwait(false);
     }
 
@@ -197,6 +184,19 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
             new CoveredPart(new Source(source), unchecked((ulong)sequences[i]), unchecked((ulong)times[i]), hashes[i], branches[i]));
         return new StoredCut((byte[])row[0], (byte[])row[1], [.. parts]);
     }
+
+    private Task<int> DeleteAsync(DbConnection connection, IReadOnlyDictionary<Source, ulong> forgotten) =>
+        connection.ExecuteAsync(
+            """
+            DELETE FROM batch USING unnest(@1, @2) AS forgotten (source, sequence)
+            WHERE log = @0 AND batch.source = forgotten.source AND last_sequence <= forgotten.sequence;
+            DELETE FROM saved_state WHERE log = @0;
+            INSERT INTO local_value VALUES (@0, '', int8send(@3)) ON CONFLICT (log, key) DO UPDATE SET bytes = excluded.bytes
+            """,
+            Id,
+            forgotten.Select(static feed => feed.Key.ToBytes()).ToArray(),
+            forgotten.Select(static feed => long.CreateSaturating(feed.Value)).ToArray(),
+            _end);
 
     private async Task<Source> TakeOverAsync(StoreId store)
     {

@@ -134,6 +134,20 @@ public sealed class LogTests(PostgreSqlServer server) : IAsyncLifetime
             Assert.Contains(reason, (await Assert.ThrowsAsync<IOException>(() => opening)).Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Reading_begins_after_the_covered_rows_even_if_a_later_cut_covers_fewer()
+    {
+        await using var log = await OpenAsync(_database, "mill", epoch: 1);
+        await log.AppendAsync([Batch(1), Batch(2), Batch(3)], Company.Soon);
+        foreach (var covered in (byte[])[2, 3, 1])
+        {
+            var cut = new StoredCut(new[] { covered }, new byte[1], [new CoveredPart(Author, covered, 1, new byte[32], false)]);
+            await log.WriteCutAsync(cut, new Dictionary<Source, ulong>(), Company.Soon);
+            Assert.Equal(3 - covered, await log.ReadAfterCutAsync(Company.Soon).CountAsync(Company.Soon));
+            Assert.Equal(covered, await _database.UseAsync(static connection => CoveredRows.FindEndAsync(connection, log: 1)));
+        }
+    }
+
     private static StoredBatch Batch(byte sequence) => new(Author, 0, new byte[] { 0x82, sequence, 1 }, new byte[10], default);
 
     private static async Task<PostgresLog> OpenAsync(PostgresDatabase database, string room, long epoch)
