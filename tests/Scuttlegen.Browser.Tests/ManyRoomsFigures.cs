@@ -45,7 +45,7 @@ public sealed class ManyRoomsFigures(Chromium chromium) : IDisposable
             await CallAsync<object>(page, call);
             var tasks = (await browser.SendAsync("Performance.getMetrics"))!.Value.GetProperty("metrics").EnumerateArray()
                 .Single(static metric => metric.GetProperty("name").GetString() == "TaskDuration").GetProperty("value").GetDouble();
-            Console.WriteLine(
+            TestContext.Current.TestOutputHelper!.WriteLine(
                 $"{count} rooms, {call[0]}: {watch.Elapsed.TotalSeconds:F2} s; processor time of the page {tasks:F2} s, "
                 + $"of the host {(Environment.CpuUsage.TotalTime - before).TotalSeconds:F2} s");
             await page.CloseAsync();
