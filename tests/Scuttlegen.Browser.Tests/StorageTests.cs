@@ -50,6 +50,29 @@ public sealed class StorageTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task Calls_share_a_transaction_and_one_that_fails_spares_the_others()
+    {
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        await using var user = await chromium.NewUserAsync();
+        var page = await user.NewPageAsync();
+        await page.GotoAsync(server.PlainFile.ToString());
+        Assert.Equal("2 transactions; a,b,c,d,e,g", await page.EvaluateAsync<string>("""
+            async () => {
+              const { attach, completed, enqueue } = await import(new URL('database.js', location));
+              const connection = attach('check', {});
+              const put = key => enqueue(connection, key, 'strict', data => {
+                data.put('', key);
+                if (key === 'f') throw new Error();
+                return data.transaction;
+              });
+              const transactions = new Set(await Promise.all([...'abc'].map(put)));
+              await Promise.allSettled([...'defg'].map(put));
+              return `${transactions.size} transactions; ${await enqueue(connection, null, 'read', data => completed(data.getAllKeys()))}`;
+            }
+            """));
+    }
+
+    [Fact]
     public async Task A_full_storage_is_reported_and_keeps_what_it_has()
     {
         await using var server = await PageServer.StartAsync(chromium.Page);

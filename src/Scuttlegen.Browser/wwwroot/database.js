@@ -119,6 +119,37 @@ export function checkBrowser() {
   if (!globalThis.isSecureContext) throw new DOMException('', 'InsecureError');
 }
 
+// Runs 'work' on the logs. Calls that arrive during one transaction share the next, so that many rooms wait for the disk together.
+// 'mode' is 'read', or the durability of a write. Calls with the same 'owner' get a transaction each, unless that is null.
+export function enqueue(connection, owner, mode, work) {
+  return new Promise((resolve, reject) => {
+    if ((connection.queue ??= []).push({ owner, mode, work, resolve, reject }) === 1) drain(connection);
+  });
+}
+
+async function drain(connection) {
+  while (connection.queue.length > 0) {
+    const group = connection.queue.filter(({ owner }, i, all) => owner === null || all.findIndex(call => call.owner === owner) === i);
+    await runTogether(connection, group);
+    connection.queue = connection.queue.filter(call => !group.includes(call));
+  }
+}
+
+async function runTogether(connection, calls) {
+  const access = calls.every(call => call.mode === 'read') ? 'readonly' : 'readwrite';
+  const durability = calls.some(call => call.mode === 'strict') ? 'strict' : 'relaxed';
+  try {
+    const results = await transact(connection, DATA, access, durability, transaction =>
+      Promise.all(calls.map(async call => call.work(transaction.objectStore(DATA)))));
+    calls.forEach((call, i) => call.resolve(results[i]));
+  } catch (error) {
+    if (calls.length === 1) return calls[0].reject(error);
+
+    // One call, such as a file that exceeds the quota, must not fail the others.
+    for (const call of calls) await runTogether(connection, [call]);
+  }
+}
+
 // Without a version, the database keeps its format.
 export async function using(name, version, use) {
   const connection = { name, version };

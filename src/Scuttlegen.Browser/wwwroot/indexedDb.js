@@ -1,6 +1,6 @@
 // The storage of one store in one tab. All tabs share the log, and each writes under the source of a slot that it has locked.
 
-import { DATA, VALUES, announce, attach, checkBrowser, completed, detach, transact, using } from './database.js';
+import { VALUES, announce, attach, checkBrowser, completed, detach, enqueue, transact, using } from './database.js';
 import { moveIn } from './moving.js';
 import { BatchSet, covers, hash, join, peerOf, readCovered, split, total } from './records.js';
 import { add, inLog, isBetterCut, putCut, putHead, readRecords, valueKey, valueRange } from './storedLog.js';
@@ -32,7 +32,8 @@ export async function open(database, name, movedFrom, store, newSource, onAppend
 
     // One transaction reads all that the store opens with, so that a cut of another tab cannot come between.
     log.opening = await inLog(log, 'strict', (data, head) => {
-      head.peer ??= peerOf(newSource);
+      // The stores of a database mostly have one key. Guessing it saves each new one a write.
+      head.peer ??= log.connection.peer ?? peerOf(newSource);
       if (!head.sources[log.slot]?.startsWith(head.peer)) {
         head.sources[log.slot] = head.peer + newSource.slice(head.peer.length);
         putHead(data, log, head);
@@ -53,8 +54,11 @@ export async function close(log) {
 }
 
 async function readStart(data, log, head) {
-  const [cut, state, records] = await Promise.all(
-    [completed(data.get([log.name, 'cut'])), completed(data.get([log.name, 'state'])), readRecords(data, log, false)]);
+  const [cut, state, records] = await Promise.all([
+    head.cut && completed(data.get([log.name, 'cut'])),
+    completed(data.get([log.name, 'state'])),
+    head.end > 0 ? readRecords(data, log, false) : [],
+  ]);
   return { head, cut, state, records };
 }
 
@@ -88,7 +92,7 @@ export function endReplay(log) {
 export async function record(log, self, proofs) {
   await inLog(log, 'strict', (data, head) => {
     head.sources[log.slot] = self;
-    head.peer = peerOf(self);
+    log.connection.peer = head.peer = peerOf(self);
     Object.assign(head.proofs, readPairs(proofs, String));
     putHead(data, log, head);
   });
@@ -184,15 +188,15 @@ export function writeState(log, bytes) {
   });
 }
 
-const reading = (log, read) => transact(log.connection, DATA, 'readonly', 'default', transaction => read(transaction.objectStore(DATA)));
+const reading = (log, read) => enqueue(log.connection, null, 'read', read);
 
 const readKeys = async (data, range) => (await completed(data.getAllKeys(range))).map(key => key[2]).join('\n');
 
 export const get = (log, key) => reading(log, async data => ({ bytes: await completed(data.get(valueKey(log, key))) ?? null }));
 
-export const put = (log, key, bytes) => inLog(log, 'strict', data => void data.put(bytes, valueKey(log, key)));
+export const put = (log, key, bytes) => inLog(log, 'strict', data => void data.put(bytes, valueKey(log, key)), null);
 
-export const remove = (log, key) => inLog(log, 'strict', data => void data.delete(valueKey(log, key)));
+export const remove = (log, key) => inLog(log, 'strict', data => void data.delete(valueKey(log, key)), null);
 
 export const listKeys = (log, prefix) => reading(log, data => readKeys(data, valueRange(log, prefix)));
 

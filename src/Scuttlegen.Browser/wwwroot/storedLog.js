@@ -1,6 +1,6 @@
 // The layout of one store's log in a database. Each key is an array that begins with the log's name.
 
-import { DATA, completed, transact } from './database.js';
+import { completed, enqueue } from './database.js';
 import { covers, join, split, total } from './records.js';
 
 const newHead = store => ({
@@ -32,11 +32,10 @@ export async function readHead(data, log) {
   }
 }
 
-// Runs 'work' with the log's head in a transaction. 'mode' is 'read', or the durability of a write.
-export function inLog(log, mode, work) {
-  const [access, durability] = mode === 'read' ? ['readonly', 'default'] : ['readwrite', mode];
-  return transact(log.connection, DATA, access, durability, async transaction => {
-    const data = transaction.objectStore(DATA), head = await readHead(data, log);
+// Runs 'work' with the log's head in a transaction, as 'enqueue' does.
+export function inLog(log, mode, work, owner = log.name) {
+  return enqueue(log.connection, owner, mode, async data => {
+    const head = await readHead(data, log);
     if (head ? head.isMoving : log.self) throw new DOMException('The log has moved to another database.', 'ReplacedError');
     if (head && head.store !== log.store) throw new DOMException('', 'OtherStoreError');
     return work(data, head ?? newHead(log.store));

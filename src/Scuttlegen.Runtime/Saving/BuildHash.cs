@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using Scuttlegen.Runtime;
 using Scuttlegen.Wire;
@@ -17,12 +18,15 @@ namespace Scuttlegen;
 /// </remarks>
 internal static class BuildHash
 {
+    // Finding them takes milliseconds in a browser, which may open a thousand rooms.
+    private static readonly ConditionalWeakTable<Assembly, SortedSet<string>?> Libraries = [];
+
     /// <returns>
     /// The hash; <see langword="null"/> if the generator did not hash the code, or if the referenced assemblies cannot be listed.
     /// </returns>
     public static ChainHash? Of<TState>(ReplayTable<TState> table)
     {
-        if (table.Rules.Length == 0 || FindLibraries(table.GetType().Assembly) is not { } libraries) return null;
+        if (table.Rules.Length == 0 || Libraries.GetValue(table.GetType().Assembly, FindLibraries) is not { } libraries) return null;
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);
         writer.WriteArrayHeader(4);
