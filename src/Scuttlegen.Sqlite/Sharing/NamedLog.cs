@@ -157,7 +157,7 @@ internal sealed partial class NamedLog(string path, string name, string? movedFr
         if (new StoreId(head.AsSpan(2 * Source.Size)) is var held && held != _store)
         {
             throw new FeedStorageException(
-                FeedStorageError.OtherStore, path, $"The log '{name}' in '{path}' holds store {held}, not {_store}. Give each its own name.");
+                FeedStorageError.OtherStore, path, $"The log '{name}' in '{path}' holds store {held}, not {_store}. Use another name.");
         }
 
         _self = new Source(head.AsSpan(0, Source.Size));

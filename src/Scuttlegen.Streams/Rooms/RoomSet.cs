@@ -83,8 +83,10 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     /// </exception>
     /// <exception cref="InvalidOperationException">64 rooms are open already.</exception>
     /// <exception cref="IOException">The storage cannot be opened.</exception>
+#pragma warning disable RS0027 // An optional token in the longer overload would make OpenAsync(room, default) ambiguous.
     public Task<RoomLease<TStore>> OpenAsync(string room, CancellationToken cancellationToken = default) =>
         OpenAsync(room, progress: null, cancellationToken);
+#pragma warning restore RS0027
 
     /// <inheritdoc cref="OpenAsync(string, CancellationToken)" path="/summary|/exception"/>
     /// <param name="room">The room's name.</param>
