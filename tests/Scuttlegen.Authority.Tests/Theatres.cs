@@ -52,7 +52,7 @@ namespace Scuttlegen.Authority.Tests
         [Reducer]
         public static Hall Close(Hall hall, Closed action) => hall with { IsClosed = true };
 
-        [Reducer]
+        [Reducer(Slice = nameof(Theatre.Search))]
         public static string Search(string search, Searched action) => search + action.Text;
     }
 

@@ -38,8 +38,10 @@ internal static class Machine
 {
     private static readonly AsyncLocal<Action?> Current = new();
 
+#pragma warning disable SCUT1016, SCUT2004 // It depends on the machine on purpose.
     [Deterministic]
     public static void Strain() => Current.Value?.Invoke();
+#pragma warning restore SCUT1016, SCUT2004
 
     public static async Task<DriveStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, Action strain)
     {

@@ -316,6 +316,7 @@ internal sealed class AuthorityScenario : IScenario
             (peer.IsDiskFull, peer.MaxDiskMilliseconds, peer.MaxResultMilliseconds, peer.MaxStepMilliseconds) = (false, 5, 50, 5);
             peer.Plug();
             if (_newest.UsesClock) peer.CorrectClock();
+            if (_newest.UsesClock && peer == _devices[0]) JumpClock(peer, days: -2);
             Upgrade(peer);
             if (!peer.Options.IsAuthority || _servers.Contains(peer)) continue;
 
