@@ -20,7 +20,9 @@ internal static class KilledHost
     [Deterministic]
     public static bool Survives(string text)
     {
+#pragma warning disable SCUT1003, SCUT2004 // It kills the process on purpose.
         if (_isRunning && text == Fatal) Process.GetCurrentProcess().Kill();
+#pragma warning restore SCUT1003, SCUT2004
         return true;
     }
 
