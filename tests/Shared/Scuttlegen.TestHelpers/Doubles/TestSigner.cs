@@ -5,7 +5,7 @@ namespace Scuttlegen.Tests;
 /// <summary>
 /// A signature scheme for tests that sign much: a hash under a secret that everybody could work out. Fast, and enough where attackers keep to the rule that they sign only under identities of their own.
 /// </summary>
-internal class TestSigner(PeerId peer) : ISigner
+internal sealed class TestSigner(PeerId peer) : ISigner
 {
     public const int Size = SHA512.HashSizeInBytes;
 

@@ -125,14 +125,27 @@ internal sealed class Lab(int seed, bool isSigned = false)
     public static IEnumerable<long> Amounts(Replica<Ledger> replica) =>
         replica.GetHistory().Where(update => update.Action is not null).Select(update => ((Added)update.Action!).Amount);
 
-    private TestSigner? NewSigner(PeerId peer) => !isSigned ? null : HashesInJobs ? new HashingSigner(peer) : new TestSigner(peer);
+    private ISigner? NewSigner(PeerId peer) => !isSigned ? null : HashesInJobs ? new HashingSigner(peer) : new TestSigner(peer);
 
     private int NextSeed() => _random.Next();
 
     private ulong NextIncarnation() => (ulong)_random.NextInt64();
 
-    private sealed class HashingSigner(PeerId peer) : TestSigner(peer), Encryption.IAsyncHasher
+    private sealed class HashingSigner(PeerId peer) : ISigner, Encryption.IAsyncHasher
     {
+        private readonly TestSigner _inner = new(peer);
+
+        public int SignatureSize => _inner.SignatureSize;
+
+        public PeerId Peer => peer;
+
+        public void Sign(ReadOnlySpan<byte> message, Span<byte> signature) => _inner.Sign(message, signature);
+
+        public bool Verify(PeerId author, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature) =>
+            _inner.Verify(author, message, signature);
+
+        public void Dispose() => _inner.Dispose();
+
         public Task<byte[]> Sha256Async(byte[] bytes) => Task.FromResult(System.Security.Cryptography.SHA256.HashData(bytes));
     }
 
