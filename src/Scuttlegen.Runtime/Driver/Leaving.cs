@@ -11,7 +11,7 @@ internal static class Leaving
     /// <summary>Lets the turns go on while members fetch what they lack. Leaves half of the time limit for the rest of closing.</summary>
     public static async Task ServeMembersAsync<TState>(StoreDriver<TState> driver, TurnSequence<TState> turns, CancellationToken abandoned)
     {
-        // Use the system's clock. Nobody advances the clock of a test while it disposes of a store.
+        // Use the system's clock, because a test's fake clock does not advance while the store is disposed.
         var timeout = driver.Options.CloseTimeout;
         using var limit = new CancellationTokenSource(timeout == Timeout.InfiniteTimeSpan ? timeout : timeout / 2);
         using var silence = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, abandoned);

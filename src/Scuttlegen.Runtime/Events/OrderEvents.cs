@@ -28,7 +28,7 @@ public sealed record AuthorityPaused(string Reason) : StoreEvent
 /// </summary>
 /// <param name="Stamp">The stamp of the update. Its source names the author.</param>
 /// <param name="Kind">The kind of the update.</param>
-/// <param name="Detail">What the update has caused.</param>
+/// <param name="Detail">The failure that the update has caused.</param>
 public sealed record PoisonUpdateRejected(Stamp Stamp, string? Kind, string Detail) : StoreEvent
 {
     /// <inheritdoc/>

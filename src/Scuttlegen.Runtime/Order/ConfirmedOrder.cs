@@ -147,7 +147,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     /// <summary>Lets the next change build the history again, but only from the saved state on.</summary>
     public void RebuildAfterSaved() => _mustRebuild = true;
 
-    /// <summary>Whether a saved state has to list a rejection. Nobody asks a room of a host for the verdicts of others.</summary>
+    /// <summary>Whether a saved state has to list a rejection. A hosted room needs only the verdicts of its own updates.</summary>
     public bool MustSave(Decision rejected) =>
         _context.Options.Hosting?.Limits is null || !rejected.Places.IsEmpty || rejected.Stamp.Source.Peer == _context.Self.Peer;
 

@@ -3,7 +3,7 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Sync;
 
 /// <summary>
-/// What the status remembers of one log. It is stored under the log's source, because the tabs of a browser share the side store.
+/// The stored sync status of one log. It is stored under the log's source, because the tabs of a browser share the side store.
 /// </summary>
 /// <remarks>
 /// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …]]</c>. Later versions may append fields.

@@ -5,7 +5,7 @@ namespace Scuttlegen.Sqlite;
 
 /// <summary>One store's log among the values of a <see cref="SharedFile"/>, during a transaction.</summary>
 /// <param name="table">The values.</param>
-/// <param name="prefix">What all keys of this log begin with.</param>
+/// <param name="prefix">The prefix of all keys of this log.</param>
 internal sealed class LogValues(KeyValueTable table, string prefix)
 {
     public const string State = "state";
