@@ -16,6 +16,7 @@ internal sealed class HostScenario : IDisposable
     private readonly SimulatedDevice[] _devices;
     private readonly HostInvariants _invariants;
     private readonly TaskCompletionSource _failed = new();
+    private readonly double _chanceOfCheckpoints;
     private HostDisk _disk = null!;
     private HostDisk? _backup;
     private SimulatedHost? _host;
@@ -25,6 +26,7 @@ internal sealed class HostScenario : IDisposable
     public HostScenario(World world)
     {
         _world = world;
+        _chanceOfCheckpoints = Any([0, 0.5, 1]);
         _clock = new SimulatedProcess(world, HostDisk.Owner);
         _office = new BackOffice(what => _failed.TrySetException(new InvalidOperationException(what)));
         _devices = [new(world, "ann", () => _host, Watch), new(world, "bob", () => _host, Watch)];
@@ -201,7 +203,13 @@ internal sealed class HostScenario : IDisposable
         await _clock.WaitAsync(_world.UpTo(5));
     }
 
-    private async Task StartHostAsync() => _host = await SimulatedHost.StartAsync(_world, _disk, _office, _isOld);
+    private async Task StartHostAsync()
+    {
+        var hasCheckpoints = _world.Chance(_chanceOfCheckpoints);
+        if (hasCheckpoints) Note("a host with checkpoints");
+        _mayHaveGaps |= hasCheckpoints && _isOld;
+        _host = await SimulatedHost.StartAsync(_world, _disk, _office, _isOld, hasCheckpoints);
+    }
 
     private Task CutAsync() => TryAsync(async () =>
     {

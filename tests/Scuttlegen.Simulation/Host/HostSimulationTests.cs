@@ -12,6 +12,7 @@ public sealed class HostSimulationTests
         [
             "the host crashes", "a restore", "a rollback", "an upgrade", "a cut", "a reported gap", "a repeated call", "bill: Fails",
             "mail: Hangs", "table: Fails", "a healthy host", "a degraded host", "a used-up budget", "a room fills up",
+            "a host with checkpoints",
         ];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }

@@ -24,7 +24,7 @@ internal abstract class SimulatedHost(SimulatedProcess process)
     /// <summary>The names of its effects.</summary>
     public abstract IEnumerable<string> Effects { get; }
 
-    public static Task<SimulatedHost> StartAsync(World world, HostDisk disk, BackOffice office, bool isOld)
+    public static Task<SimulatedHost> StartAsync(World world, HostDisk disk, BackOffice office, bool isOld, bool hasCheckpoints)
     {
         var process = new SimulatedProcess(world, HostDisk.Owner);
         var services = new ServiceCollection().AddSingleton<TimeProvider>(process).AddSingleton<ILoggerFactory>(process);
@@ -51,6 +51,8 @@ internal abstract class SimulatedHost(SimulatedProcess process)
             builder.Configure(static o => o with { StuckAfter = StuckAfter, IdleTimeout = TimeSpan.FromSeconds(5) });
             builder.Configure(static o =>
                 o with { MaxStateBytes = MaxStateBytes, MaxUnsentBytes = MaxUnsentBytes, BytesPerSecondPerPerson = BytesPerSecond });
+            if (hasCheckpoints)
+                builder.Configure(static o => o with { Checkpoints = true }).Settings.CheckpointBytes = world.Random.Next(500, 5000);
             if (world.Chance(0.7)) builder.Settings.MaxLoadedBytes = world.Random.Next(1, 3000);
             builder.Authorize(async (_, _, _) =>
             {
