@@ -8,6 +8,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 {
     private static readonly TimeSpan RetryUnavailable = TimeSpan.FromSeconds(5), RetryForbidden = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan LongestFailover = TimeSpan.FromMinutes(5);
 
     private readonly StreamTransport _transport;
     private readonly ISigner _signer;
@@ -211,7 +212,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         private readonly string _room;
         private readonly TaskCompletionSource<Genesis> _genesis = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private (ConnectionRefusal Refusal, string Reason)? _refused;
-        private long? _unavailableSince;
+        private (string? Reason, long Since) _unavailable;
 
         public Seat(HostConnection connection, string room, Genesis? known)
         {
@@ -246,8 +247,11 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         /// <summary>A first opening has no status that could show the reason. So it fails, unless a retry helps.</summary>
         public void Unavailable(string reason)
         {
-            _unavailableSince ??= _connection._time.GetTimestamp();
-            if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailableSince.Value) > RetryUnavailable / 2)
+            if (reason != _unavailable.Reason) _unavailable = (reason, _connection._time.GetTimestamp());
+
+            // If the host names no cause, the room may be moving to another instance.
+            var patience = reason == RoomMessage.CannotOpen(_room) ? LongestFailover : RetryUnavailable / 2;
+            if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailable.Since) > patience)
                 _genesis.SetException(new TransportUnavailableException(reason));
             var isFull = reason.EndsWith(RoomMessage.HostIsFull, StringComparison.Ordinal);
             _refused = (isFull ? ConnectionRefusal.ServerFull : ConnectionRefusal.ServerFailure, reason);

@@ -76,6 +76,9 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>The store whose frames are these messages.</summary>
     public static StoreId Store { get; } = StoreId.Create("scuttlegen rooms 1", "");
 
+    /// <summary>Begins the text of <see cref="RoomMessageType.Unavailable"/>. The cause follows, if the host knows it.</summary>
+    public static string CannotOpen(string room) => $"The host cannot open the room '{room}' now.";
+
     /// <summary>Whether a room may have this name. It is then also a safe file name on all systems, even where case is ignored.</summary>
     public static bool IsName(string? name) => name is { Length: > 0 and <= MaxNameLength } and not ['-' or '_', ..]
         && name.All(static letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '_');

@@ -79,7 +79,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     /// that the device knows, the store's sync status says so.
     /// </exception>
     /// <exception cref="TransportUnavailableException">
-    /// The room is new to this device, and the host has failed to open it for some seconds. The message says why. Try again later.
+    /// The room is new to this device, and the host keeps failing to open it. The message says why. Try again later.
     /// </exception>
     /// <exception cref="InvalidOperationException">64 rooms are open already.</exception>
     /// <exception cref="IOException">The storage cannot be opened.</exception>
