@@ -43,14 +43,44 @@ public sealed class OneDeviceTests(Chromium chromium) : IAsyncLifetime
 
         _host.IsReachable = true;
         await Waiting.UntilAsync(() => Site.Rooms.All(room => _host.ReadRows(room).Contains("Pending")), static () => "no rows");
-        await staying.EvaluateAsync("""
-            async () => {
-              while (!(await DotNet.invokeMethodAsync('ReleasePage', 'List')).every(line => line.includes(' 0 pending')))
-                await new Promise(resolve => setTimeout(resolve, 100));
-            }
-            """).WaitAsync(TimeSpan.FromMinutes(2), TestContext.Current.CancellationToken);
+        await WaitForAsync(staying, "(await DotNet.invokeMethodAsync('ReleasePage', 'List')).every(line => line.includes(' 0 pending'))");
         await AssertHostHasAsync(await CallAsync<string[]>(staying, "Describe"));
         Assert.Equal(2, await CountDatabasesAsync(staying));
+    }
+
+    [Fact]
+    public async Task Tabs_follow_a_cut_and_a_damaged_snapshot_is_fetched_again_without_losing_pending_work()
+    {
+        IPage[] tabs = [await BeginAsync(await ReleasedRoomsTests.StartAsync(_host, _user)), await OpenTabAsync()];
+        await CallAsync<object>(tabs[1], "Step", "sync");
+        await CallAsync<object>(tabs[0], "Step", "work");
+        Assert.True(await _host.CutAsync("harbour", forgets: false));
+        foreach (var tab in tabs)
+        {
+            await WaitForAsync(tab, "(await DotNet.invokeMethodAsync('ReleasePage', 'Describe')).includes('harbour has a cut: True')");
+            await tab.CloseAsync();
+        }
+
+        _host.IsReachable = false;
+        var offline = await OpenTabAsync();
+        await CallAsync<object>(offline, "Step", "leave pending");
+        await offline.CloseAsync();
+        var next = await OpenTabAsync();
+        await next.EvaluateAsync("""
+            async () => {
+              const answer = request => new Promise(resolve => request.onsuccess = () => resolve(request.result));
+              const data = (await answer(indexedDB.open('ann'))).transaction('data', 'readwrite').objectStore('data');
+              const cut = await answer(data.get(['harbour', 'cut']));
+              cut[cut.length - 1] ^= 1;
+              await answer(data.put(cut, ['harbour', 'cut']));
+            }
+            """);
+
+        _host.IsReachable = true;
+        await CallAsync<object>(next, "Step", "sync");
+        var shown = await CallAsync<string[]>(next, "Describe");
+        Assert.Contains("harbour confirmed: Rust, Mould, Pending", shown);
+        await AssertHostHasAsync(shown);
     }
 
     [Theory]
@@ -103,6 +133,10 @@ public sealed class OneDeviceTests(Chromium chromium) : IAsyncLifetime
 
     internal static Task<T> CallAsync<T>(IPage tab, params object[] call) =>
         tab.EvaluateAsync<T>("call => DotNet.invokeMethodAsync('ReleasePage', ...call)", call);
+
+    private static async Task WaitForAsync(IPage tab, string condition) => await tab
+        .EvaluateAsync($"async () => {{ while (!({condition})) await new Promise(resolve => setTimeout(resolve, 100)); }}")
+        .WaitAsync(TimeSpan.FromMinutes(2), TestContext.Current.CancellationToken);
 
     // One of them holds the key.
     private static Task<int> CountDatabasesAsync(IPage tab) => tab.EvaluateAsync<int>("async () => (await indexedDB.databases()).length");

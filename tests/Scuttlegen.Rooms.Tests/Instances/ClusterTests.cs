@@ -67,6 +67,25 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_checkpoint_and_its_history_reach_a_device_through_another_instance_and_outlive_the_holder()
+    {
+        await StartAsync(hasCheckpoints: true);
+        for (var count = 0; count < 10; count++) await _other.Host.DispatchAsync(Room, new Found(new string('x', 30_000)), Soon);
+        await Waiting.UntilAsync(() => _holder.Host.Rooms.List()[0].Store.Statistics.UpdatesCut > 0);
+        await using var bob = _other.Device("bob-phone");
+        await using var ofBob = await bob.OpenAsync(Room, Soon);
+        Assert.NotEmpty(ofBob.Store.History.InitialState.Findings);
+        Assert.Equal(10, await CountFindingsAsync());
+
+        await _holder.StopAsync();
+        Assert.Null(await ofBob.Store.DecideAsync(new Found("rust")));
+        Assert.Equal((11, 11), (ofBob.Store.ConfirmedState.Findings.Count, await CountFindingsAsync()));
+
+        ValueTask<int> CountFindingsAsync() =>
+            ofBob.Store.Sync.ReadHistoryAsync(Soon).CountAsync(static decided => decided.Update.Action is Found, Soon);
+    }
+
+    [Fact]
     public async Task An_instance_that_cannot_open_a_room_passes_it_on_although_only_it_asks_for_it()
     {
         await StartAsync();
@@ -212,12 +231,14 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         // A wait that is cancelled here ends there, too.
         using var impatient = new CancellationTokenSource();
         var waiting = _other.Host.DispatchAsync(Room, new Found("leak"), impatient.Token);
-        await ofBob.Store.ShowsAsync("rust by , leak by ");
+        await Waiting.UntilAsync(() => _holder.Host.Rooms.List().Concat(_other.Host.Rooms.List())
+            .Any(static room => room.Store.Sync.Status.Pending.Any(static update => update.Action is Found { Text: "leak" })));
         await impatient.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting.WaitAsync(Soon));
 
         await _other.Host.ResumeAsync(Soon);
         Assert.Null(await ofBob.Store.DecideAsync(new Found("dust")));
+        await ofBob.Store.ShowsAsync("rust by , leak by , dust by bob");
     }
 
     [Fact]
@@ -244,12 +265,13 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         Assert.Contains("call UsePostgres", refusal.Message, StringComparison.Ordinal);
     }
 
-    private async Task StartAsync()
+    private async Task StartAsync(bool hasCheckpoints = false)
     {
         _holder.Database = await server.CreateDatabaseAsync();
         _holder.Configure = (rooms, services) =>
         {
             rooms.JoinCluster(OwnServer.FindFreePort()).UseAttachments(_files).OnConfirmed<Found>("mail", Mail);
+            rooms.Configure(options => options with { Checkpoints = hasCheckpoints });
             services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(new StopObserver(() => _siloStops?.Invoke()));
         };
         _other = new Company(_holder.Folder)
