@@ -130,7 +130,7 @@ public sealed class ArchiveTests
         await server.ComeUpAsync();
         await Archives.ConfirmAsync(author);
 
-        await Eventually.Holds(() => author.Health.ArchiveFailure is null);
+        await Eventually.Holds(() => author.Health.ArchiveFailure is null && events.OfType<ArchiveReached>().Any());
         Assert.Single(events.OfType<ArchiveFailed>());
         Assert.Single(events.OfType<ArchiveReached>());
         await author.DisposeAsync();
