@@ -70,7 +70,7 @@ internal sealed partial class StoreDriver<TState>
     /// </summary>
     private async ValueTask TakeInputAsync(BrowserPauses pauses)
     {
-        var input = _connection.TakeInput(_replica.Context.MaxInputBytes);
+        var input = _connection.TakeInput(_turns.MaxInputBytes);
         using (_gate.Enter())
         {
             if (_fault is not null) return;

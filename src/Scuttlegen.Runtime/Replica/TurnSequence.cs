@@ -30,6 +30,9 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
     public (long Pulls, TimeSpan? Chunks)? FarewellProgress =>
         replica.Farewell.IsServing ? (replica.Farewell.PullsServed, replica.Snapshots.LastPartSent) : null;
 
+    /// <summary>After how many bytes of frames the next turn leaves the others in the inbox.</summary>
+    public int MaxInputBytes => replica.Context.MaxInputBytes;
+
     /// <inheritdoc cref="Gossip.Farewell.Begin"/>
     public void BeginFarewell() => replica.Farewell.Begin();
 
