@@ -22,8 +22,8 @@ internal static class Corpora
         new("fragments", [new FragmentMessage(7, 1, 2, new byte[20]).ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFragment),
         new(
             "deltas",
-            [BinaryDelta.Create(new byte[99], [1, .. new byte[98], 2], 99)!],
-            static bytes => BinaryDelta.Apply(new byte[99], bytes, new byte[100])),
+            [new CborNode { Major = CborNode.Bytes, Content = BinaryDelta.Create(new byte[99], [1, .. new byte[98], 2], 99)! }.ToBytes()],
+            static bytes => BinaryDelta.Apply(new byte[99], new CborReader(bytes).ReadBytes(), new byte[100])),
         new("pages", [new Sync.PageMessage(Lab.SourceOf(1), 1, [FirstBatch]).ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFrame),
         new("values", Values.Encoded, Values.Read),
         .. CrdtCorpora.All,
