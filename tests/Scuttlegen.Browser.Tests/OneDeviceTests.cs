@@ -54,7 +54,11 @@ public sealed class OneDeviceTests(Chromium chromium) : IAsyncLifetime
         IPage[] tabs = [await BeginAsync(await ReleasedRoomsTests.StartAsync(_host, _user)), await OpenTabAsync()];
         await CallAsync<object>(tabs[1], "Step", "sync");
         await CallAsync<object>(tabs[0], "Step", "work");
-        Assert.True(await _host.CutAsync("harbour", forgets: false));
+
+        // A cut covers only what the effects have handled.
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
+        while (!await _host.CutAsync("harbour", forgets: false)) await pace.WaitForNextTickAsync(patience.Token);
         foreach (var tab in tabs)
         {
             await WaitForAsync(tab, "(await DotNet.invokeMethodAsync('ReleasePage', 'Describe')).includes('harbour has a cut: True')");
