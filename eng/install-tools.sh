@@ -11,6 +11,8 @@ has() { PATH="$PATH:/usr/sbin" command -v "$1" >/dev/null; }
 missing_packages() {
   case "$1" in
     nats-server) has nats-server || echo nats-server ;;
+    pgbouncer) has pgbouncer || echo pgbouncer ;;
+    nginx) has nginx || echo nginx ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/postgres" >/dev/null || has postgres || echo postgresql ;;
     chromium)
       if has chromium || has google-chrome; then return; fi
@@ -73,7 +75,7 @@ disable_new_services() {
 }
 
 new_services=""
-for service in nats-server postgresql; do
+for service in nats-server postgresql pgbouncer nginx; do
   if [[ " $missing" == *" $service "* ]] && [ ! -e "/lib/systemd/system/$service.service" ]; then new_services+=" $service"; fi
 done
 

@@ -44,6 +44,8 @@ internal sealed class Admission : IAsyncDisposable
     /// <summary>Cancelled when the WebSocket has to be closed.</summary>
     public CancellationToken Ended => _end.Token;
 
+    public void End() => _end.Cancel();
+
     public async ValueTask DisposeAsync()
     {
         // This waits for a call of the timer, which uses _end.

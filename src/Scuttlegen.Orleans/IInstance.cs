@@ -61,6 +61,9 @@ internal interface IInstance : IGrainService
     [Alias("Recheck")]
     Task RecheckAsync(byte[] person);
 
+    [Alias("RecheckRoom")]
+    Task RecheckRoomAsync(string room);
+
     [Alias("Resume")]
     Task ResumeAsync(CancellationToken cancellationToken);
 

@@ -96,6 +96,8 @@ internal sealed class InstanceService<TState>(
 
     public Task RecheckAsync(byte[] person) => RunAsync(() => local.RecheckAsync(new(person)));
 
+    public Task RecheckRoomAsync(string room) => RunAsync(() => local.RecheckRoomAsync(room));
+
     public Task ResumeAsync(CancellationToken cancellationToken) => RunAsync(() => local.ResumeAsync(cancellationToken), cancellationToken);
 
     public Task<bool> HasTicketAsync(byte[] person, string ticket) => local.HasTicketAsync(new(person), ticket);

@@ -110,6 +110,9 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
     public Task RecheckAsync(PeerId person) =>
         Task.WhenAll(_local.RecheckAsync(person), TellOthersAsync(other => other.RecheckAsync(person.ToBytes())));
 
+    public Task RecheckRoomAsync(string room) =>
+        Task.WhenAll(_local.RecheckRoomAsync(room), TellOthersAsync(other => other.RecheckRoomAsync(room)));
+
     public Task ResumeAsync(CancellationToken cancellationToken) => Task.WhenAll(
         _local.ResumeAsync(cancellationToken), TellOthersAsync(other => other.ResumeAsync(cancellationToken), cancellationToken));
 

@@ -22,6 +22,9 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
         ("file_refusal", "room, reference, reason, refused_at", null),
         ("backlog", "room, consumer, since, problem, has_failed, key, cause", null),
         ("receipt", "room, projection, epoch, checksum, row_count", null),
+        ("account", "person, id_hash, id_source", null),
+        ("sign_in", "key, claims, fingerprint, issued_at, connected_at", null),
+        ("replaced_claims", "person, claims, replaced_at, outdated", null),
     ];
 
     /// <exception cref="IOException">A host uses the folder, a log is damaged, the schema has rooms, or the server fails.</exception>

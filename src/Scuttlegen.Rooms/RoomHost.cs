@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
-using System.Security.Claims;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Scuttlegen.Rooms;
@@ -121,43 +120,6 @@ public sealed partial class RoomHost<TState>
         return await Router.CutAsync(room, options, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>The devices with which a user has connected and that are not removed, the last connected one first.</summary>
-    /// <param name="user">A user with the claim <c>sub</c> or <see cref="ClaimTypes.NameIdentifier"/>, from the usual issuer.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
-    /// <exception cref="ArgumentException">No claim identifies the user.</exception>
-    public Task<ImmutableArray<(PeerId Key, DateTimeOffset LastConnected)>> DevicesOfAsync(
-        ClaimsPrincipal user, CancellationToken cancellationToken = default)
-    {
-        var person = PersonOf(user);
-        return Task.Run(() => Parts.Devices.DevicesOfAsync(person), cancellationToken);
-    }
-
-    /// <summary>
-    /// Locks a device out of all rooms, for good. Its connections end. In rooms with an authority, all its updates that arrive later are
-    /// rejected, also if they are backdated or come through a teammate. The user's next new device needs a fresh sign-in.
-    /// </summary>
-    /// <param name="key">The device's key.</param>
-    /// <param name="cancellationToken">Ends the wait for the open rooms. The device stays removed.</param>
-    /// <returns>Whether a device with this key has ever connected.</returns>
-    public async Task<bool> RemoveDeviceAsync(PeerId key, CancellationToken cancellationToken = default)
-    {
-        if (await Parts.Devices.FindAsync(key).ConfigureAwait(false) is not var (person, _)) return false;
-        await Parts.Devices.RemoveAsync(key, person, Parts.Time.GetUtcNow()).ConfigureAwait(false);
-        await Router.RemoveDeviceAsync(person, key).WaitAsync(cancellationToken).ConfigureAwait(false);
-        return true;
-    }
-
-    /// <summary>
-    /// Asks <see cref="RoomsBuilder{TState}.Authorize"/> again about a user, at once. Call it after you have changed what the user may do.
-    /// Otherwise the change takes up to five minutes.
-    /// </summary>
-    /// <inheritdoc cref="DevicesOfAsync" path="/param"/>
-    /// <inheritdoc cref="DevicesOfAsync" path="/exception"/>
-    public Task RecheckAsync(ClaimsPrincipal user, CancellationToken cancellationToken = default)
-    {
-        return Router.RecheckAsync(PersonOf(user)).WaitAsync(cancellationToken);
-    }
-
     /// <summary>
     /// Lists the devices that are not removed, the last connected one first. Each says whether it has returned its rooms since the last
     /// restore. The list is empty if the host has noticed no restore. A device that the backup lacks is listed once it has connected.
@@ -177,12 +139,6 @@ public sealed partial class RoomHost<TState>
         await Parts.Rooms.ResumeAllAsync().ConfigureAwait(false);
         await Parts.Restores.NoteResumedAsync().ConfigureAwait(false);
         await Router.ResumeAsync(cancellationToken).ConfigureAwait(false);
-    }
-
-    private static PeerId PersonOf(ClaimsPrincipal user)
-    {
-        ArgumentNullException.ThrowIfNull(user);
-        return SignedInUser.PersonOf(user) ?? throw new ArgumentException(SignedInUser.NoId, nameof(user));
     }
 
     private async Task<bool> AddAsync(string room, Genesis genesis)

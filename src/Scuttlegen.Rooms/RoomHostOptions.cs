@@ -14,6 +14,12 @@ public sealed record RoomHostOptions
     public bool Checkpoints { get; init; }
 
     /// <summary>
+    /// The addresses at which devices reach the host, such as <c>https://sites.example</c>. Set them if a proxy changes the header
+    /// <c>Host</c>: a device signs the name that it has dialled, and a page sends its origin. Paths are ignored. Default: none.
+    /// </summary>
+    public IReadOnlyList<string> PublicAddresses { get; init; } = [];
+
+    /// <summary>
     /// How many rooms may be open. Each takes memory for its state and latest updates, and in SQLite four file handles. Beyond the limit,
     /// the longest idle one closes, or devices are told to try again. Default 1,000.
     /// </summary>
@@ -66,6 +72,10 @@ public sealed record RoomHostOptions
     /// </summary>
     public TimeSpan KeepRemovedFiles { get; init; } = TimeSpan.FromDays(7);
 
+    /// <summary>The public addresses, as a browser writes them into the header <c>Origin</c>.</summary>
+    internal IEnumerable<string> ListOrigins() => PublicAddresses.Select(static address => new Uri(address))
+        .Select(static address => new UriBuilder(address.Scheme, address.IdnHost, address.Port).Uri.GetLeftPart(UriPartial.Authority));
+
     /// <exception cref="ArgumentException">A key is no option, or its value cannot be read.</exception>
     internal RoomHostOptions With(IConfiguration section)
     {
@@ -91,6 +101,12 @@ public sealed record RoomHostOptions
     /// <exception cref="ArgumentOutOfRangeException">A value is not allowed.</exception>
     internal void Validate()
     {
+        foreach (var address in PublicAddresses)
+        {
+            if (!Uri.TryCreate(address, UriKind.Absolute, out var parsed) || parsed.Scheme is not ("http" or "https"))
+                throw new ArgumentOutOfRangeException(nameof(PublicAddresses), address, "Write an address as https://sites.example.");
+        }
+
         AtLeast(1, MaxOpenRooms);
         AtLeast(TimeSpan.Zero, IdleTimeout);
         AtLeast(TimeSpan.FromSeconds(1), StuckAfter);

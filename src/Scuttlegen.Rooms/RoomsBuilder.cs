@@ -30,8 +30,24 @@ public sealed class RoomsBuilder<TState>
     }
 
     /// <summary>
+    /// Says what identifies a user, as in <c>user => user.FindFirstValue("oid")</c>. Sign-ins with the same id are then one user, whoever
+    /// has issued them. By default the id is the claim <see cref="ClaimTypes.NameIdentifier"/> or <c>sub</c>, and the users of two issuers
+    /// differ even if their ids are equal.
+    /// </summary>
+    /// <remarks>Stored users keep their persons and devices: at each start, the host passes their last claims to the function.</remarks>
+    /// <param name="identify">
+    /// Returns an id that never changes and that no other user ever gets, or <see langword="null"/> to refuse the user.
+    /// </param>
+    public RoomsBuilder<TState> IdentifyUsers(Func<ClaimsPrincipal, string?> identify)
+    {
+        ArgumentNullException.ThrowIfNull(identify);
+        Settings.IdentifyUser = identify;
+        return this;
+    }
+
+    /// <summary>
     /// Says who may enter which room. The host asks before it looks for the room, again every five minutes, and when a teammate relays the
-    /// updates of a user who is not connected. Then the user has the claims of the last connection.
+    /// updates of a user who is not connected. Then the user has the claims of that device's last connection.
     /// </summary>
     /// <param name="authorize">
     /// Gets the user, the name of the room, and a scope of the application's services. Returns <see langword="null"/> to keep the user out.

@@ -18,7 +18,7 @@ namespace Scuttlegen.Rooms.Tests;
 /// <summary>A host on a loopback port, which can stop and start again, and the devices of its users. All files are in one folder.</summary>
 internal sealed class Company(string? folder = null) : IAsyncDisposable
 {
-    private static readonly SymmetricSecurityKey TokenKey = new(new byte[32]);
+    public static readonly SymmetricSecurityKey TokenKey = new(new byte[32]);
 
     private WebApplication? _application;
 
@@ -28,6 +28,10 @@ internal sealed class Company(string? folder = null) : IAsyncDisposable
     public ConcurrentDictionary<(string User, string Room), Func<RoomAccess?>> Access { get; } = [];
 
     public Action<RoomsBuilder<Site>, IServiceCollection>? Configure { get; set; }
+
+    /// <summary>Maps the rooms. By default, a token or a cookie is required.</summary>
+    public Action<WebApplication> Map { get; set; } = static application => application.MapRooms<Site>("/sites")
+        .RequireAuthorization(static policy => policy.AddAuthenticationSchemes("Bearer", "Cookies").RequireAuthenticatedUser());
 
     public Func<StoreOptions, StoreOptions> ConfigureRooms { get; set; } = static options => options;
 
@@ -86,8 +90,7 @@ internal sealed class Company(string? folder = null) : IAsyncDisposable
         Configure?.Invoke(host, builder.Services);
         builder.Services.AddHealthChecks().AddRoomsCheck<Site>();
         _application = builder.Build();
-        _application.MapRooms<Site>("/sites").RequireAuthorization(static policy =>
-            policy.AddAuthenticationSchemes("Bearer", "Cookies").RequireAuthenticatedUser());
+        Map(_application);
         _application.MapGet("/sign-in/{user}", static (Microsoft.AspNetCore.Http.HttpContext context, string user) =>
             context.SignInAsync("Cookies", User(user)));
         AspNetCore.InspectorEndpoint.MapInspector(_application);

@@ -102,6 +102,23 @@ public sealed class PeopleTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Relayed_work_is_judged_by_the_claims_of_its_own_device()
+    {
+        _company.Configure = static (rooms, _) => rooms.Authorize(static (user, _, _) =>
+            Task.FromResult(user.HasClaim("auth_time", "0") ? null : new RoomAccess(AccessRole.Writer, "ann")));
+        await _company.StartAsync("harbour");
+        await EnterOnceAsync("bob-phone");
+        await RelayAsync(await EnterOnceAsync("ann-phone"), from: "ann-phone", to: "bob-phone");
+        await using (var other = _company.Device("ann-tablet", static () => Token("ann", signedIn: DateTimeOffset.UnixEpoch)))
+            await Assert.ThrowsAsync<UnauthorizedAccessException>(() => other.OpenAsync("harbour", Soon));
+        await _company.StopAsync();
+        await _company.StartAsync();
+        await using var bob = _company.Device("bob-phone");
+        await using var harbour = await bob.OpenAsync("harbour", Soon);
+        await Waiting.UntilAsync(() => harbour.Store.ConfirmedState.ToString() == "backdated by ann");
+    }
+
+    [Fact]
     public async Task The_relayed_work_of_a_device_counts_although_it_has_never_entered_the_room()
     {
         await _company.StartAsync("harbour", "mill");

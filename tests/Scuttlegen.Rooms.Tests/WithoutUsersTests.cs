@@ -50,6 +50,17 @@ public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposabl
     }
 
     [Fact]
+    public async Task A_recheck_of_the_room_puts_a_peer_out()
+    {
+        await StartAsync();
+        await using var ann = await ConnectAsync("ann", "hall");
+        await ann.Sync.WhenUpToDateAsync(Soon);
+        _roleIn = static _ => null;
+        Assert.Empty(await Host.RecheckRoomAsync("hall", Soon));
+        await ann.ShowsAsync(SyncPhase.Offline);
+    }
+
+    [Fact]
     public async Task The_host_keeps_each_rooms_updates_for_peers_that_come_later()
     {
         await StartAsync();

@@ -14,7 +14,7 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
     private readonly HostParts<TState> _parts = host.Parts;
     private readonly WebSocketGate _gate = new(
         "This address is for Scuttlegen stores, which connect to it with a WebSocket.",
-        allowedOrigins,
+        [.. allowedOrigins, .. host.Parts.Options.ListOrigins()],
         closesOnExpiry: true,
         services,
         host.Parts.Logger);

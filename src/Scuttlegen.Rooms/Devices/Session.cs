@@ -26,6 +26,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly SessionRooms<TState> _rooms;
     private readonly byte[] _challenge = RandomNumberGenerator.GetBytes(RoomMessage.ChallengeSize);
     private readonly Channel<Func<Task>> _work = Channel.CreateBounded<Func<Task>>(MaxWaiting);
+    private readonly StandingRequests _standing = new();
     private readonly ConcurrentQueue<RoomMessage> _urgent = [];
     private readonly TaskCompletionSource<RoomMessage> _proof = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -97,13 +98,15 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         }
     }
 
-    /// <summary>Asks the application again about all rooms of this connection, unless the session ends first.</summary>
-    public Task RecheckAsync()
+    /// <summary>Answers the device's requests for a room again, unless the session ends first.</summary>
+    public Task RecheckAsync(string room)
     {
+        RoomMessage[] requests = [new(RoomMessageType.Open, room), new(RoomMessageType.Watch, room)];
+        if (!requests.Any(_standing.Contains)) return Task.CompletedTask;
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Add(async () =>
         {
-            await _rooms.RecheckAsync().ConfigureAwait(false);
+            foreach (var request in requests.Where(_standing.Contains)) await _rooms.HandleAsync(request).ConfigureAwait(false);
             done.SetResult();
         });
         return Task.WhenAny(done.Task, _ended.Task);
@@ -133,7 +136,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
     void ITransportReceiver.OnFrame(ReadOnlySpan<byte> frame)
     {
-        if (RoomMessage.TryRead(frame) is not { } message) End();
+        if (RoomMessage.TryRead(frame) is not { } message || !_standing.Note(message)) End();
         else if (!_proof.TrySetResult(message)) Add(message);
     }
 
@@ -188,7 +191,10 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         }
 
         if (FindProvedKey(proof, hostName) is not { } key)
-            return (RoomMessageType.Forbidden, "The proof of the device's key is wrong, or was made for another host name.");
+        {
+            return (RoomMessageType.Forbidden, $"The proof of the device's key is wrong, or was made for another name than '{hostName}'. "
+                + "Let the proxy pass the header Host on, or set RoomHostOptions.PublicAddresses.");
+        }
 
         // A removal that comes after the next line finds this session by its key.
         Key = key;
@@ -197,6 +203,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
             null => null,
             DeviceRefusal.Removed => (RoomMessageType.Forbidden, "This device was removed."),
             DeviceRefusal.OfAnotherUser => (RoomMessageType.Forbidden, "This key belongs to another user. Keep one key for each user."),
+            DeviceRefusal.UserChanged => (RoomMessageType.Unavailable, "The user has changed while the device connected."),
             DeviceRefusal.TooMany => (RoomMessageType.Forbidden, $"The user has {DeviceList.MaxDevices} devices. Remove some."),
             _ => (RoomMessageType.SignIn, "A device of this user was removed, so a new one needs a fresh sign-in."),
         };
@@ -206,7 +213,9 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     {
         if (proof is not { Type: RoomMessageType.Proof, Content: { Length: > PeerId.Size } content }) return null;
         var key = new PeerId(content.Span[..PeerId.Size]);
-        return key != _host.Key && _host.Verify(key, RoomMessage.ToSign(_challenge, hostName), content.Span[PeerId.Size..]) ? key : null;
+        var names = _host.Options.PublicAddresses.Select(static address => new Uri(address).IdnHost).Append(hostName);
+        var isProved = names.Any(name => _host.Verify(key, RoomMessage.ToSign(_challenge, name), content.Span[PeerId.Size..]));
+        return key != _host.Key && isProved ? key : null;
     }
 
     private async Task SendVersionsAsync()

@@ -13,12 +13,12 @@ internal sealed class Sessions<TState>
     private readonly Dictionary<PeerId, ImmutableList<Session<TState>>> _ofPerson = [];
     private readonly ConcurrentDictionary<string, ImmutableHashSet<Session<TState>>> _watching = [];
 
-    public int Count
+    public int Count => List().Count;
+
+    /// <summary>Returns each connection once, although it is listed under all persons of its user.</summary>
+    public HashSet<Session<TState>> List()
     {
-        get
-        {
-            lock (_gate) return _ofPerson.Values.Sum(static sessions => sessions.Count);
-        }
+        lock (_gate) return [.. _ofPerson.Values.SelectMany(static sessions => sessions)];
     }
 
     public ImmutableList<Session<TState>> Of(PeerId person)

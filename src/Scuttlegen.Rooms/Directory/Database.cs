@@ -9,8 +9,7 @@ namespace Scuttlegen.Rooms;
 internal abstract class Database : IDisposable
 {
     /// <summary>
-    /// The tables that a database of 0.3.0 lacks. They hold only reports, which the host can find out again. So they do not raise the
-    /// format, and 0.3.0 still opens the database.
+    /// The tables that a database of 0.3.0 lacks. They do not raise the format, so 0.3.0 still opens the database.
     /// </summary>
     /// <param name="collation">That of the rooms' names. A join uses an index only if both sides have the same one.</param>
     public static string ReportTables(string collation = "BINARY") => $"""
@@ -38,6 +37,15 @@ internal abstract class Database : IDisposable
         );
         CREATE TABLE IF NOT EXISTS last_restore (id bigint PRIMARY KEY, is_resumed integer NOT NULL);
         CREATE TABLE IF NOT EXISTS device_return (key bytea PRIMARY KEY, restore_id bigint NOT NULL, refused_rooms text NOT NULL);
+        CREATE TABLE IF NOT EXISTS account (
+          person bytea PRIMARY KEY, id_hash bytea NOT NULL, id_source integer NOT NULL, UNIQUE (id_hash, person), UNIQUE (id_source, person)
+        );
+        CREATE TABLE IF NOT EXISTS sign_in (
+          key bytea PRIMARY KEY, claims bytea NOT NULL, fingerprint bytea, issued_at bigint NOT NULL, connected_at bigint NOT NULL
+        );
+        CREATE TABLE IF NOT EXISTS replaced_claims (
+          person bytea PRIMARY KEY, claims bytea NOT NULL, replaced_at bigint NOT NULL, outdated bytea NOT NULL
+        );
         """;
 
     /// <summary>Whether the host can use the <see cref="ReportTables"/>. If not, it works without them, and its health says so.</summary>
@@ -70,6 +78,9 @@ internal abstract class Database : IDisposable
     /// <summary>Looks for what other processes have done since the last call. The host calls it every second.</summary>
     /// <returns>The rooms that have a new version.</returns>
     public virtual Task<List<string>> PollAsync() => Task.FromResult<List<string>>([]);
+
+    /// <summary>Removes the bytes of deleted rows from the files of the host's tables, if the host can do that.</summary>
+    public virtual Task ScrubAsync() => Task.CompletedTask;
 
     /// <inheritdoc cref="Statements.ExecuteAsync"/>
     public Task<int> ExecuteAsync(string sql, params object[] values) => UseAsync(connection => connection.ExecuteAsync(sql, values));

@@ -130,6 +130,9 @@ internal sealed class SqliteFolder : Database
         if (!isCopied) await log.BackupAsync(PreparePath(room), cancellationToken).ConfigureAwait(false);
     }
 
+    // With secure_delete, the free pages that 0.3.0 has left would stay as they are.
+    public override Task ScrubAsync() => ExecuteAsync("VACUUM; PRAGMA wal_checkpoint(TRUNCATE)");
+
     public override void Dispose()
     {
         _turn.Wait();

@@ -132,7 +132,8 @@ internal sealed class FilesEndpoint<TState>(RoomHost<TState> host)
         // A form of another site cannot set a header.
         if (writes && !context.Request.Headers.ContainsKey(HeaderNames.XRequestedWith))
             return Refuse(Status400BadRequest, $"An upload needs the header {HeaderNames.XRequestedWith}.");
-        var user = SignedInUser.Of(context);
+        var user = await host.Parts.Users.ReadAsync(context).ConfigureAwait(false);
+        if (user is not null) user = await host.Parts.Users.ResolveAsync(user).ConfigureAwait(false);
         if (host.Parts.Settings.HasOwner && (user is null || await NeedsSignInAsync(context, user).ConfigureAwait(false)))
             return Refuse(Status401Unauthorized, "Sign in first.");
 

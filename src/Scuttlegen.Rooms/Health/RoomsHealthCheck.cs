@@ -6,9 +6,9 @@ namespace Scuttlegen.Rooms;
 internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthCheck
 {
     private const int MostNamed = 5;
-    private const string NoReports = "The work of closed rooms is not watched, because the host cannot use the tables backlog, "
-        + "file_refusal, receipt, last_restore and device_return. Nor are devices told of a restore. "
-        + "Grant its role CREATE on its schema, or all rights on these tables, and restart it.";
+    private const string NoReports = "The host cannot use the tables that were added after 0.3.0. So it does not watch the work of "
+        + "closed rooms, tell devices of a restore, keep the claims of each device, or delete users. "
+        + "Grant its role CREATE on its schema, or all rights on its tables, and restart it.";
 
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {

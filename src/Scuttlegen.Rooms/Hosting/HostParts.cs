@@ -38,15 +38,18 @@ internal sealed class HostParts<TState> : IDisposable
 
         // The application is starting, and must not go on without its database.
         Database = settings.OpenDatabase(services).GetAwaiter().GetResult();
-        (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database));
+        Users = new UserList(Database, settings.IdentifyUser, Logger);
+        SignIns = new SignInList(Database);
+        (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database, Users));
         Backlogs = new BacklogList(Database);
-        Restores = new RestoreList(Database);
+        Restores = new RestoreList(Database, Users);
         Files = settings.CreateFileStorage is { } create
             ? new HostFiles(new FileList(Database), create(), Options, Time)
             : null;
         try
         {
             CheckKeyAsync().GetAwaiter().GetResult();
+            Users.IndexAllAsync().GetAwaiter().GetResult();
             Rooms.NoteBuildAsync().GetAwaiter().GetResult();
             Backlogs.MarkDueAsync().GetAwaiter().GetResult();
             Restores.RefreshAsync().GetAwaiter().GetResult();
@@ -70,6 +73,10 @@ internal sealed class HostParts<TState> : IDisposable
     public Database Database { get; }
 
     public RoomList Rooms { get; }
+
+    public UserList Users { get; }
+
+    public SignInList SignIns { get; }
 
     public DeviceList Devices { get; }
 

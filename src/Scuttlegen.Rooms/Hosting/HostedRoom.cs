@@ -47,6 +47,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
     public required RoomLimits<TState> Limits { get; init; }
 
+    public RoomMembers<TState> Members => _members;
+
     public RoomProgress<TState> Progress { get; }
 
     /// <summary>Completes with the cause if the room has failed and must be closed.</summary>
@@ -113,10 +115,6 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             },
         };
     }
-
-    /// <inheritdoc cref="RoomMembers{TState}.UpdateAsync"/>
-    public Task<(RoomAccess? Access, Task Decided)> UpdateMemberAsync(PeerId key, Decision? known, CancellationToken cancellationToken) =>
-        _members.UpdateAsync(Store, key, known, cancellationToken);
 
     public Task<LogCut?> CutAsync(CutOptions? options, CancellationToken cancellationToken) =>
         _consumers.CutAsync(options ?? new CutOptions(), cancellationToken);
@@ -200,9 +198,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
         // If something keeps the authority from resuming, the room still opens, and its health says why.
         if (_listed.Resumes) await ResumeAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var removed = await _host.Devices.RemovedInAsync(Name).ConfigureAwait(false);
-        foreach (var key in removed.Where(key => !_host.Settings.AccessIn(Store.State).IsRemoved(key)))
-            await UpdateMemberAsync(key, known: null, stop).ConfigureAwait(false);
+        await _members.ApplyRemovalsAsync(Store, stop).ConfigureAwait(false);
         _loops =
         [
             lost.WaitAsync(stop), RenewVersionAsync(changed, stop), _members.RunAsync(Store, stop), _consumers.RunAsync(stop),

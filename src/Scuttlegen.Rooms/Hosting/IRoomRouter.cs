@@ -50,8 +50,11 @@ internal interface IRoomRouter<TState>
     /// <summary>Ends the connections of a key that is marked as removed, and tells the open rooms.</summary>
     Task RemoveDeviceAsync(PeerId person, PeerId key);
 
-    /// <summary>Asks the application again about a user, for all connections and open rooms.</summary>
+    /// <summary>Ends the connections of a user, and lets the open rooms ask the application again.</summary>
     Task RecheckAsync(PeerId person);
+
+    /// <summary>Asks the application again about the members of a room, and for all connections that want it.</summary>
+    Task RecheckRoomAsync(string room);
 
     /// <summary>Resumes the open rooms.</summary>
     Task ResumeAsync(CancellationToken cancellationToken);

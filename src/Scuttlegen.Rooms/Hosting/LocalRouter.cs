@@ -18,6 +18,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         Seat? seat = null;
         try
         {
+            if (key is not null) use.Room.Members.AddSeat(use, key.Value, decision.User, dropped);
             if (await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
             var visitor = await use.Room.Transport.AddAsync(connection, key, role == AccessRole.Writer, dropped).ConfigureAwait(false);
             if (key is { } device) visitor.IsReturning = () => use.Room.IsReturning(device);
@@ -25,7 +26,11 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         }
         finally
         {
-            if (seat is null) use.Dispose();
+            if (seat is null)
+            {
+                use.Room.Members.RemoveSeat(use);
+                use.Dispose();
+            }
         }
     }
 
@@ -69,15 +74,25 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     public Task RemoveDeviceAsync(PeerId person, PeerId key)
     {
         var leaving = sessions.Of(person).Where(session => session.Key == key).Select(static session => session.EndAsync());
-        return Task.WhenAll([.. leaving, UpdateOpenRoomsAsync(person, [key])]);
+        return Task.WhenAll([.. leaving, UpdateOpenRoomsAsync(person, asked: [])]);
     }
 
     public async Task RecheckAsync(PeerId person)
     {
         host.NoteRecheck();
-        var devices = await host.Devices.DevicesOfAsync(person).ConfigureAwait(false);
-        var updating = UpdateOpenRoomsAsync(person, [.. devices.Select(static device => device.Key)]);
-        await Task.WhenAll([updating, .. sessions.Of(person).Select(static session => session.RecheckAsync())]).ConfigureAwait(false);
+        await Task.WhenAll(sessions.Of(person).Select(static session => session.EndAsync())).ConfigureAwait(false);
+        await UpdateOpenRoomsAsync(person, asked: [person]).ConfigureAwait(false);
+    }
+
+    public async Task RecheckRoomAsync(string room)
+    {
+        host.NoteRecheck();
+        await Task.WhenAll(sessions.List().Select(session => session.RecheckAsync(room))).ConfigureAwait(false);
+        if (!rooms.Contains(room)) return;
+        using var use = await rooms.UseAsync(room, isVisit: false, CancellationToken.None).ConfigureAwait(false);
+        var store = use.Room.Store;
+        if (!host.Settings.HasOwner) use.Room.Transport.DropAll();
+        else await use.Room.Members.RecheckAsync(store, host.Settings.AccessIn(store.State).Persons.Keys).ConfigureAwait(false);
     }
 
     public Task ResumeAsync(CancellationToken cancellationToken) => Task.WhenAll(rooms.Names().Select(async name =>
@@ -91,7 +106,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
 
     private static async Task<AccessRole?> FindRoleAsync(
         HostedRoom<TState> room, PeerId? key, Decision decision, CancellationToken cancellationToken) => key is { } device
-        ? (await room.UpdateMemberAsync(device, decision, cancellationToken).ConfigureAwait(false)).Access?.Role
+        ? (await room.Members.UpdateAsync(room.Store, device, decision, cancellationToken).ConfigureAwait(false))?.Role
         : decision.Access?.Role;
 
     /// <summary>Callers never see a room's store. If that stops, they get the same exception as for a room that cannot open.</summary>
@@ -113,18 +128,14 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     }
 
     /// <summary>A closed room checks each key before it confirms anything of it, so only the open ones need to be told.</summary>
-    private async Task UpdateOpenRoomsAsync(PeerId person, PeerId[] keys)
+    private async Task UpdateOpenRoomsAsync(PeerId person, PeerId[] asked)
     {
         var entered = await host.Devices.RoomsOfAsync(person).ConfigureAwait(false);
         await Task.WhenAll(entered.Where(rooms.Contains).Select(async name =>
         {
             using var use = await rooms.UseAsync(name, isVisit: false, CancellationToken.None).ConfigureAwait(false);
-            foreach (var key in keys)
-            {
-                // A paused room decides nothing, but holds the key's updates back.
-                var (_, decided) = await use.Room.UpdateMemberAsync(key, known: null, CancellationToken.None).ConfigureAwait(false);
-                if (use.Room.Store.Health.AuthorityPause is null) await decided.ConfigureAwait(false);
-            }
+            Array.ForEach(asked, use.Room.Members.DropSeats);
+            await use.Room.Members.RecheckAsync(use.Room.Store, asked).ConfigureAwait(false);
         })).ConfigureAwait(false);
     }
 
@@ -141,6 +152,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
 
         public async ValueTask DisposeAsync()
         {
+            use.Room.Members.RemoveSeat(use);
             using (use) await visitor.DisposeAsync().ConfigureAwait(false);
         }
     }

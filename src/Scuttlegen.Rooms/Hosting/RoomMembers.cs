@@ -8,6 +8,11 @@ namespace Scuttlegen.Rooms;
 /// Keeps the persons and devices in a room's state equal to what the application says. The updates of a key stay pending until the state
 /// is right for that key. So it does not matter whether they come from the device itself or from a teammate.
 /// </summary>
+/// <remarks>
+/// Rights belong to a person, but each device has its own claims. So the person gets all that <c>Authorize</c> gives to the sign-ins that
+/// count: those of connections in the room, those of keys whose checks still hold, and the newest one. An old phone then takes nothing
+/// from a laptop, and a phone in a drawer keeps no right alive.
+/// </remarks>
 /// <param name="host">The host.</param>
 /// <param name="room">The room's name.</param>
 /// <param name="wake">Lets the authority look at the pending updates again.</param>
@@ -15,9 +20,13 @@ namespace Scuttlegen.Rooms;
 internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, Action wake)
 #pragma warning restore CA1001
 {
+    // The limit of a person.
+    private const int MaxRoles = 64;
+
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<PeerId, Check> _checks = [];
+    private readonly ConcurrentDictionary<object, (PeerId Key, SignedInUser User, Action Drop)> _seats = [];
     private readonly Channel<PeerId> _unchecked = Channel.CreateUnbounded<PeerId>();
 
     // One change at a time, so that an older answer never overwrites a newer one.
@@ -47,6 +56,45 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         return check.HasPassed;
     }
 
+    /// <summary>Lets the sign-in of a connection count, until <see cref="RemoveSeat"/>. Two tabs with one key may have two.</summary>
+    public void AddSeat(object seat, PeerId key, SignedInUser user, Action drop) => _seats[seat] = (key, user, drop);
+
+    public void RemoveSeat(object seat) => _seats.TryRemove(seat, out _);
+
+    /// <summary>Ends the connections of a person. Those of other instances may still be here, with claims that were replaced.</summary>
+    public void DropSeats(PeerId person)
+    {
+        foreach (var (seat, (_, _, drop)) in _seats.Where(seat => seat.Value.User.Person == person))
+        {
+            RemoveSeat(seat);
+            drop();
+        }
+    }
+
+    /// <summary>Writes the removed devices and deleted users into the state, where it lacks them.</summary>
+    public async Task ApplyRemovalsAsync(Store<TState> store, CancellationToken cancellationToken)
+    {
+        foreach (var (key, person, isDeleted) in await host.Devices.RemovedInAsync(room).ConfigureAwait(false))
+        {
+            if (FindRemovals(host.Settings.AccessIn(store.State), key, person, isDeleted) is not [])
+                await UpdateAsync(store, key, known: null, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Asks the application again about some persons, and waits until the changes are decided.</summary>
+    public async Task RecheckAsync(Store<TState> store, IEnumerable<PeerId> persons)
+    {
+        await ApplyRemovalsAsync(store, CancellationToken.None).ConfigureAwait(false);
+        foreach (var person in persons)
+        {
+            foreach (var (key, _) in FindCounting(store, await host.SignIns.OfAsync(person).ConfigureAwait(false)))
+                await UpdateAsync(store, key, known: null, CancellationToken.None).ConfigureAwait(false);
+        }
+
+        // A paused room decides nothing, but holds the keys' updates back.
+        if (store.Health.AuthorityPause is null) await PassAsync(store, new Check()).ConfigureAwait(false);
+    }
+
     /// <summary>Checks the keys that <see cref="MayConfirm"/> asks for, until it is stopped.</summary>
     public async Task RunAsync(Store<TState> store, CancellationToken stop)
     {
@@ -73,9 +121,8 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     /// <param name="key">The key.</param>
     /// <param name="known">An answer about the key's user that the caller has already.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <returns>What the key may do, and a task that completes when the changes are decided.</returns>
-    public async Task<(RoomAccess? Access, Task Decided)> UpdateAsync(
-        Store<TState> store, PeerId key, Decision? known, CancellationToken cancellationToken)
+    /// <returns>What the key may do.</returns>
+    public async Task<RoomAccess?> UpdateAsync(Store<TState> store, PeerId key, Decision? known, CancellationToken cancellationToken)
     {
         await _turn.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
@@ -92,7 +139,8 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
                 throw;
             }
 
-            return (access, PassAsync(store, check));
+            _ = PassAsync(store, check);
+            return access;
         }
         finally
         {
@@ -100,29 +148,81 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         }
     }
 
+    private static List<IGossipAction> FindRemovals(AccessControl state, PeerId key, PeerId person, bool isDeleted)
+    {
+        List<IGossipAction> actions = state.IsRemoved(key) ? [] : [new DeviceRemoved(key)];
+        var blank = new Person(person, "", []);
+        if (isDeleted && state.PersonOf(person) != blank) actions.Add(new PersonSet(blank));
+        if (isDeleted) actions.AddRange(FindDifferences(state, person, access: null));
+        return actions;
+    }
+
+    private static List<IGossipAction> FindDifferences(AccessControl state, PeerId person, RoomAccess? access)
+    {
+        if (access is null) return state.RoleOf(person) == AccessRole.None ? [] : [new AccessRevoked(person)];
+        var described = new Person(person, access.Name, access.Roles);
+        List<IGossipAction> actions = state.PersonOf(person) == described ? [] : [new PersonSet(described)];
+        if (state.RoleOf(person) != access.Role) actions.Add(new AccessGranted(person, access.Role));
+        return actions;
+    }
+
     private async Task<(RoomAccess? Access, List<IGossipAction> Actions)> FindChangesAsync(
         Store<TState> store, PeerId key, Decision? known, CancellationToken cancellationToken)
     {
         // A key that has never connected has no role, so the guards reject its updates.
         if (await host.Devices.FindAsync(key).ConfigureAwait(false) is not var (person, isRemoved)) return (null, []);
+        var state = host.Settings.AccessIn(store.State);
+        if (isRemoved) return (null, FindRemovals(state, key, person, await host.Users.IsDeletedAsync(person).ConfigureAwait(false)));
 
         // After a restore, the room may know of a removal that the list of devices has lost.
-        if (host.Settings.AccessIn(store.State).IsRemoved(key)) return (null, []);
-        if (isRemoved) return (null, [new DeviceRemoved(key)]);
+        if (state.IsRemoved(key)) return (null, []);
         if (known?.Rechecks != host.Rechecks)
         {
-            var user = known?.User ?? await host.Devices.UserOfAsync(person).ConfigureAwait(false);
+            var user = known?.User ?? await host.SignIns.FindAsync(person, key).ConfigureAwait(false);
+
+            // The key was removed a moment ago.
+            if (user is null) return (null, [new DeviceRemoved(key)]);
             known = await host.AuthorizeAsync(user, room, cancellationToken).ConfigureAwait(false);
         }
 
-        var state = host.Settings.AccessIn(store.State);
-        if (known.Access is not { } access) return (null, state.RoleOf(person) == AccessRole.None ? [] : [new AccessRevoked(person)]);
+        var actions = FindDifferences(state, person, known.Access);
+        if (actions is not [])
+            actions = FindDifferences(state, person, await JoinAsync(store, person, known, cancellationToken).ConfigureAwait(false));
+        if (known.Access is null) return (null, actions);
         await host.Devices.AddMemberAsync(person, room).ConfigureAwait(false);
-        var (described, actions) = (new Person(person, access.Name, access.Roles), new List<IGossipAction>());
-        if (state.PersonOf(person) != described) actions.Add(new PersonSet(described));
-        if (state.RoleOf(person) != access.Role) actions.Add(new AccessGranted(person, access.Role));
         if (!state.IsDevice(key)) actions.Add(new DeviceAdded(key, person));
-        return (access, actions);
+        return (known.Access, actions);
+    }
+
+    /// <summary>Adds to an answer what the person's other sign-ins may do. The newest one gives the name.</summary>
+    private async Task<RoomAccess?> JoinAsync(Store<TState> store, PeerId person, Decision known, CancellationToken cancellationToken)
+    {
+        var devices = await host.SignIns.OfAsync(person).ConfigureAwait(false);
+        var own = known.User.ClaimsToBytes();
+        var counting = FindCounting(store, devices);
+        var stored = from device in devices where counting.Contains(device) || device.Claims.SequenceEqual(own) select device.Claims;
+        var seated = from seat in _seats.Values join device in devices on seat.Key equals device.Key select seat.User.ClaimsToBytes();
+        var answers = new List<RoomAccess>();
+        foreach (var claims in stored.Concat(seated).Append(own).DistinctBy(Convert.ToHexString))
+        {
+            var decision = claims.SequenceEqual(own)
+                ? known
+                : await host.AuthorizeAsync(SignedInUser.FromBytes(person, claims), room, cancellationToken).ConfigureAwait(false);
+            if (decision.Access is { } access) answers.Add(access);
+        }
+
+        if (answers is []) return null;
+        var role = answers.Exists(static access => access.Role == AccessRole.Writer) ? AccessRole.Writer : AccessRole.Reader;
+        return new RoomAccess(role, answers[0].Name, answers.SelectMany(static access => access.Roles).Distinct().Take(MaxRoles));
+    }
+
+    /// <summary>Chooses the devices whose stored sign-ins count, from a list that begins with the newest.</summary>
+    private List<(PeerId Key, byte[] Claims)> FindCounting(Store<TState> store, List<(PeerId Key, byte[] Claims)> devices)
+    {
+        var state = host.Settings.AccessIn(store.State);
+        var seated = _seats.Values.Select(static seat => seat.Key).ToHashSet();
+        var newest = devices.Find(device => state.IsDevice(device.Key) || seated.Contains(device.Key)).Key;
+        return devices.FindAll(device => device.Key == newest || _checks.GetValueOrDefault(device.Key)?.HasExpired(host.Time) == false);
     }
 
     /// <summary>Lets the key's updates through once the host's own are decided. Never fails.</summary>

@@ -19,6 +19,8 @@ internal sealed record RoomSettings<TState>(
         typeof(TState).GetProperties(BindingFlags.Public | BindingFlags.Instance),
         static property => property.PropertyType == typeof(AccessControl));
 
+    public Func<ClaimsPrincipal, string?>? IdentifyUser { get; set; }
+
     public Func<IServiceProvider, Task<Database>>? OpenDatabase { get; set; }
 
     public Func<ClaimsPrincipal, string, IServiceProvider, Task<RoomAccess?>>? Authorize { get; set; }

@@ -43,19 +43,22 @@ internal sealed class RoomTransport : ITransport
         return visitor;
     }
 
+    /// <summary>Lets all connections in the room begin again.</summary>
+    public void DropAll() => Array.ForEach(_visitors, static visitor => visitor.Dropped());
+
     public ValueTask<ITransportLink> JoinAsync(
         StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default)
     {
         // A store joins again when it takes a new source. Devices learn that source when they connect again.
         lock (_gate) _joined = (store, self, receiver);
-        Array.ForEach(_visitors, static visitor => visitor.Dropped());
+        DropAll();
         return new(new Link(this));
     }
 
     public ValueTask DisposeAsync()
     {
         lock (_gate) _isClosed = true;
-        Array.ForEach(_visitors, static visitor => visitor.Dropped());
+        DropAll();
         return default;
     }
 

@@ -70,6 +70,19 @@ internal static partial class RoomsLog
     [LoggerMessage(4130, LogLevel.Warning, "{Remote} has not returned all of the room '{Room}' yet, and tries again.")]
     public static partial void RoomNotReturned(this ILogger logger, Exception exception, string room, string remote);
 
+    [LoggerMessage(4140, LogLevel.Warning, "IdentifyUsers has failed on a user's stored claims. That user has no id until they connect.")]
+    public static partial void StoredUserNotIdentified(this ILogger logger, Exception exception);
+
+    [LoggerMessage(4141, LogLevel.Error, "The security stamp of {Remote} was not checked. It is tried again.")]
+    public static partial void StampNotChecked(this ILogger logger, Exception exception, string remote);
+
+    [LoggerMessage(
+        4142,
+        LogLevel.Warning,
+        "RecheckAsync has not replaced any claims, because the users with that id have another issuer than '{Issuer}'. "
+        + "Give the claim their issuer, or call IdentifyUsers.")]
+    public static partial void ClaimsNotReplaced(this ILogger logger, string issuer);
+
     [LoggerMessage(4151, LogLevel.Error, "The projection '{Name}' has failed. It is tried again.")]
     public static partial void TableNotWritten(this ILogger logger, Exception exception, string name);
 }

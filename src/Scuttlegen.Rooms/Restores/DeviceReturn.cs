@@ -12,7 +12,7 @@ public sealed class DeviceReturn
     /// <summary>The device's key.</summary>
     public PeerId Key { get; internal init; }
 
-    /// <summary>The id of its user: the claim <c>sub</c> or <see cref="System.Security.Claims.ClaimTypes.NameIdentifier"/>.</summary>
+    /// <summary>The id of its user: see <see cref="RoomsBuilder{TState}.IdentifyUsers"/>.</summary>
     public string User { get; internal init; } = "";
 
     /// <summary>When it last connected, as far as the restored host knows.</summary>

@@ -3,7 +3,7 @@ using System.Data.Common;
 namespace Scuttlegen.Rooms;
 
 /// <summary>The host's last restore from a backup, and the devices that have returned their rooms since.</summary>
-internal sealed class RestoreList(Database database)
+internal sealed class RestoreList(Database database, UserList users)
 {
     private volatile Restore? _last;
 
@@ -53,10 +53,10 @@ internal sealed class RestoreList(Database database)
         LEFT JOIN device_return ON device_return.key = device.key AND restore_id = last_restore.id
         WHERE NOT is_removed ORDER BY connected_at DESC, device.key
         """,
-        static row => new DeviceReturn
+        row => new DeviceReturn
         {
             Key = new PeerId((byte[])row[0]),
-            User = SignedInUser.FindId(SignedInUser.FromBytes(default, (byte[])row[1]).Claims)!.Value,
+            User = users.IdOf((byte[])row[1]) ?? "",
             LastConnected = DateTimeOffset.FromUnixTimeSeconds(row.GetInt64(2)),
             HasReturned = !row.IsDBNull(3),
             RefusedRooms = [.. (row[3] as string ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)],

@@ -125,6 +125,10 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         var key = ofBob.Store.Source.Peer;
         Assert.Equal(AccessRole.Reader, (await _holder.Host.ReadAsync(Room, Soon)).Access.RoleOf(key));
 
+        _holder.Access[("bob", Room)] = _other.Access[("bob", Room)] = static () => new RoomAccess(AccessRole.Writer, "Bob");
+        Assert.Equal(["bob"], await _other.Host.RecheckRoomAsync(Room, Soon));
+        Assert.Equal(AccessRole.Writer, (await _holder.Host.ReadAsync(Room, Soon)).Access.RoleOf(key));
+
         // The connection hears of one from the room's instance.
         await _holder.Host.RemoveDeviceAsync(key, Soon);
         Assert.True((await _other.Host.ReadAsync(Room, Soon)).Access.IsRemoved(key));
@@ -135,6 +139,9 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         await using var eve = _other.Device("eve-laptop");
         await Assert.ThrowsAsync<UnauthorizedAccessException>(() => eve.OpenAsync(Room, Soon));
         await Waiting.UntilAsync(() => _holder.Services.GetRequiredService<Relay>().Count == 0);
+
+        await _other.Host.DeleteUserAsync("bob", Soon);
+        Assert.Equal("", (await _other.Host.ReadAsync(Room, Soon)).Access.PersonOf(key).Name);
     }
 
     [Fact]

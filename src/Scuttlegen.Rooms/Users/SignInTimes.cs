@@ -21,19 +21,21 @@ internal sealed class SignInTimes(IServiceProvider services) : IPostConfigureOpt
             ? time
             : properties?.IssuedUtc;
 
-    /// <summary>A policy that names schemes joins their tickets, and drops the properties. Returns the earliest time of these.</summary>
-    public static async Task<DateTimeOffset?> FindInSchemesAsync(HttpContext context)
+    /// <summary>The properties of a request's tickets. A policy that names schemes joins the tickets, and drops their properties.</summary>
+    public static async Task<List<AuthenticationProperties?>> FindPropertiesAsync(HttpContext context)
     {
-        var joined = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Ticket?.AuthenticationScheme ?? "";
-        if (context.RequestServices.GetService<IAuthenticationSchemeProvider>() is not { } schemes) return null;
+        var joined = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Ticket;
+        if (joined is not { Properties.IssuedUtc: null }) return [joined?.Properties];
+        if (context.RequestServices.GetService<IAuthenticationSchemeProvider>() is not { } schemes) return [];
 
-        var times = new List<DateTimeOffset?>();
-        foreach (var name in joined.Split(';'))
+        var found = new List<AuthenticationProperties?>();
+        foreach (var name in joined.AuthenticationScheme.Split(';'))
         {
             if (await schemes.GetSchemeAsync(name).ConfigureAwait(false) is null) continue;
-            if (await context.AuthenticateAsync(name).ConfigureAwait(false) is { Succeeded: true } result) times.Add(Of(result.Properties));
+            if (await context.AuthenticateAsync(name).ConfigureAwait(false) is { Succeeded: true } result) found.Add(result.Properties);
         }
-        return times.Contains(null) ? null : times.Min();
+
+        return found;
     }
 
     public void PostConfigure(string? name, CookieAuthenticationOptions options)

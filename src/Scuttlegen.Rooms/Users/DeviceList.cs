@@ -10,38 +10,40 @@ internal enum DeviceRefusal
     OfAnotherUser,
     TooMany,
     NeedsFreshSignIn,
+    UserChanged,
 }
 
 /// <summary>Binds the keys of devices to users, for all rooms of a host, and remembers which rooms each user has entered.</summary>
-internal sealed class DeviceList(Database database)
+internal sealed class DeviceList(Database database, UserList users)
 {
     /// <summary>How many devices one user may have, apart from removed ones. Each browser profile is one.</summary>
     public const int MaxDevices = 256;
 
-    /// <summary>Binds a key to a user, unless it is bound already, and stores the user's claims.</summary>
+    /// <summary>Binds a key to a user, unless it is bound already, and stores its sign-in.</summary>
     /// <returns>Why not; <see langword="null"/> if the key is this user's now.</returns>
     public Task<DeviceRefusal?> ConnectAsync(PeerId key, SignedInUser user, DateTimeOffset now) =>
-        database.InTransactionAsync([key, user.Person], async connection =>
+        database.InTransactionAsync([key, .. user.Persons], async connection =>
         {
-            if (await FindRefusalAsync(connection, key, user).ConfigureAwait(false) is { } refusal) return refusal;
+            // A recheck since the request was read has not found this connection yet.
+            var present = await users.ResolveAsync(connection, user).ConfigureAwait(false);
+            if (!present.Persons.SequenceEqual(user.Persons) || !present.ClaimsToBytes().SequenceEqual(user.ClaimsToBytes()))
+                return DeviceRefusal.UserChanged;
+
+            var bound = await FindAsync(connection, key).ConfigureAwait(false);
+            if (await FindRefusalAsync(connection, bound, user).ConfigureAwait(false) is { } refusal) return refusal;
+            var person = bound?.Person ?? user.Person;
+            if (database.HasReportTables) await SignInList.StoreAsync(connection, person, key, user, now).ConfigureAwait(false);
+            await users.StoreAsync(connection, person, user.Presented).ConfigureAwait(false);
             await connection.ExecuteAsync(
-                """
-                INSERT INTO person (id, claims) VALUES (@0, @1) ON CONFLICT (id) DO UPDATE SET claims = @1;
-                INSERT INTO device (key, person, connected_at) VALUES (@2, @0, @3) ON CONFLICT (key) DO UPDATE SET connected_at = @3
-                """,
-                user.Person,
-                user.ClaimsToBytes(),
+                "INSERT INTO device (key, person, connected_at) VALUES (@0, @1, @2) ON CONFLICT (key) DO UPDATE SET connected_at = @2",
                 key,
+                person,
                 now.ToUnixTimeSeconds()).ConfigureAwait(false);
             return (DeviceRefusal?)null;
         });
 
     /// <summary>The person of a key; <see langword="null"/> if the key has never connected.</summary>
     public Task<(PeerId Person, bool IsRemoved)?> FindAsync(PeerId key) => database.UseAsync(connection => FindAsync(connection, key));
-
-    /// <summary>A user with the claims of the last connection.</summary>
-    public async Task<SignedInUser> UserOfAsync(PeerId person) => (await database.QueryAsync(
-        "SELECT claims FROM person WHERE id = @0", row => SignedInUser.FromBytes(person, (byte[])row[0]), person).ConfigureAwait(false))[0];
 
     /// <summary>The devices of a person that are not removed, the last connected one first.</summary>
     public Task<ImmutableArray<(PeerId Key, DateTimeOffset LastConnected)>> DevicesOfAsync(PeerId person) =>
@@ -53,6 +55,7 @@ internal sealed class DeviceList(Database database)
         // Write even if the key is removed: a failed attempt may have left a mark that no standby has.
         var before = await FindAsync(connection, key).ConfigureAwait(false);
         await connection.ExecuteAsync("UPDATE device SET is_removed = TRUE WHERE key = @0", key).ConfigureAwait(false);
+        if (database.HasReportTables) await connection.ExecuteAsync("DELETE FROM sign_in WHERE key = @0", key).ConfigureAwait(false);
         if (before is not { IsRemoved: false }) return 0;
         return await connection.ExecuteAsync(
             """
@@ -69,9 +72,12 @@ internal sealed class DeviceList(Database database)
     public Task<List<string>> RoomsOfAsync(PeerId person) =>
         database.QueryAsync("SELECT room FROM member WHERE person = @0", static row => row.GetString(0), person);
 
-    /// <summary>The removed keys of all who have entered a room.</summary>
-    public Task<List<PeerId>> RemovedInAsync(string room) => database.QueryAsync(
-        "SELECT key FROM member JOIN device USING (person) WHERE room = @0 AND is_removed", static row => new PeerId((byte[])row[0]), room);
+    /// <summary>The removed keys of all who have entered a room, and whether the user of each was deleted.</summary>
+    public Task<List<(PeerId Key, PeerId Person, bool IsDeleted)>> RemovedInAsync(string room) => database.QueryAsync(
+        "SELECT key, id, length(claims) FROM member JOIN device USING (person) JOIN person ON id = device.person "
+            + "WHERE room = @0 AND is_removed",
+        static row => (new PeerId((byte[])row[0]), new PeerId((byte[])row[1]), row.GetInt32(2) == 0),
+        room);
 
     /// <summary>Whether a device of the user was removed after this sign-in. Its thief may have the cookie or token.</summary>
     public Task<bool> NeedsFreshSignInAsync(SignedInUser user) => database.UseAsync(connection => NeedsFreshSignInAsync(connection, user));
@@ -90,15 +96,22 @@ internal sealed class DeviceList(Database database)
             person).ConfigureAwait(false),
     ];
 
-    private static async Task<bool> NeedsFreshSignInAsync(DbConnection connection, SignedInUser user) =>
-        await connection.QueryAsync(
-            "SELECT removed_at FROM person WHERE id = @0 AND removed_at IS NOT NULL", static row => row.GetInt64(0), user.Person)
-            .ConfigureAwait(false) is [var removedAt] && !(user.SignedInAt?.ToUnixTimeSeconds() > removedAt);
-
-    private static async Task<DeviceRefusal?> FindRefusalAsync(DbConnection connection, PeerId key, SignedInUser user)
+    private static async Task<bool> NeedsFreshSignInAsync(DbConnection connection, SignedInUser user)
     {
-        if (await FindAsync(connection, key).ConfigureAwait(false) is var (person, isRemoved))
-            return isRemoved ? DeviceRefusal.Removed : person != user.Person ? DeviceRefusal.OfAnotherUser : null;
+        const string Sql = "SELECT 1 FROM person WHERE id = @0 AND removed_at >= @1";
+        var signedInAt = user.SignedInAt?.ToUnixTimeSeconds() ?? long.MinValue;
+        foreach (var person in user.Persons)
+        {
+            if (await connection.QueryAsync(Sql, static _ => true, person, signedInAt).ConfigureAwait(false) is [_]) return true;
+        }
+
+        return false;
+    }
+
+    private static async Task<DeviceRefusal?> FindRefusalAsync(DbConnection connection, (PeerId, bool)? bound, SignedInUser user)
+    {
+        if (bound is var (person, isRemoved))
+            return isRemoved ? DeviceRefusal.Removed : user.Persons.Contains(person) ? null : DeviceRefusal.OfAnotherUser;
         if ((await DevicesOfAsync(connection, user.Person).ConfigureAwait(false)).Length >= MaxDevices) return DeviceRefusal.TooMany;
         return await NeedsFreshSignInAsync(connection, user).ConfigureAwait(false) ? DeviceRefusal.NeedsFreshSignIn : null;
     }
