@@ -34,6 +34,8 @@ public sealed class ImportTests : IDisposable
 
     [Theory]
     [MemberData(nameof(WrongLines), DisableDiscoveryEnumeration = true)]
+    [InlineData("a JSON array", " [")]
+    [InlineData("goes on in the next line", "{")]
     public async Task A_wrong_second_line_is_named_and_the_first_is_not_written(string expected, string line)
     {
         var error = await Workplace.ErrorOfAsync(ExitCode.Usage, Import(_place.Write("in.jsonl", $"{Note}\n{line}\n")));

@@ -18,6 +18,21 @@ public sealed class ServeTests : IDisposable
 
     public void Dispose() => _place.Dispose();
 
+    [Theory]
+    [InlineData(" board ", "", "white space")]
+    [InlineData("board", "cafe\u0301", "decomposed letter (U+0301)")]
+    [InlineData("bo\u200Bard", "", "invisible character (U+200B)")]
+    [InlineData("my board", "caf\u00E9", null)]
+    public async Task A_name_that_looks_like_another_is_kept_with_a_warning(string name, string room, string? warning)
+    {
+        await using var output = new StringWriter();
+        using var log = new EventLog(new Terminal(output, TextWriter.Null), isJson: false, TimeProvider.System);
+        var store = new KeptStore { Name = name, Room = room };
+        var options = new ServeOptions { Listen = "127.0.0.1:0", Data = _place["data"], Stores = [store] };
+        await using (var server = await Server.StartAsync(options, log, Cancel)) Assert.Equal(store, server.Stores[0].Options);
+        Assert.Equal(warning is not null, output.ToString().Contains(warning ?? "another store", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Peers_that_are_never_awake_together_exchange_updates()
     {

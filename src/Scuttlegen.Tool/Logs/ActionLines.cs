@@ -36,6 +36,7 @@ internal sealed class ActionLines(WireContract contract)
             cancellationToken.ThrowIfCancellationRequested();
             try
             {
+                CheckShape(line.AsSpan().Trim());
                 using var json = JsonDocument.Parse(line, Payload.JsonOptions);
                 actions.Add(ReadAction(json.RootElement, inExport: false));
             }
@@ -47,6 +48,14 @@ internal sealed class ActionLines(WireContract contract)
         }
 
         return actions;
+    }
+
+    private static void CheckShape(ReadOnlySpan<char> line)
+    {
+        const string Wanted = "but the input must be JSON Lines, with one whole action on each line. Convert the file with";
+        if (line is ['[', ..]) throw new FormatException($"This begins a JSON array, {Wanted} jq -c '.[]'.");
+        if (line is ['{', ..] and [.., '{' or '[' or ','] and not [.., '}', ','])
+            throw new FormatException($"This object goes on in the next line, {Wanted} jq -c '.'.");
     }
 
     private (string Kind, byte[] Payload) ReadAction(JsonElement json, bool inExport)
