@@ -3,6 +3,7 @@ using System.Threading.Channels;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.Mvc.Testing.Handlers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -48,6 +49,21 @@ public sealed class ServerTests : IDisposable
     {
         await using var app = WebApplication.CreateBuilder(new WebApplicationOptions { EnvironmentName = "Production" }).Build();
         Assert.Contains("only in Development", Assert.Throws<InvalidOperationException>(app.MapDevelopmentSignIn).Message);
+    }
+
+    [Fact]
+    public async Task A_deployment_into_another_folder_signs_nobody_out()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var cookies = new CookieContainer();
+        foreach (var release in new[] { "first", "second" })
+        {
+            await using var server = new Server(_folder.FullName, _outbox);
+            using var http = server.WithWebHostBuilder(host => host.UseContentRoot(_folder.CreateSubdirectory(release).FullName))
+                .CreateDefaultClient(new CookieContainerHandler(cookies));
+            if (release == "first") await http.PostAsync("development-sign-in?name=Ann", null, cancel);
+            Assert.Equal("Ann", await http.GetStringAsync("me", cancel));
+        }
     }
 
     private async Task<RoomSet<ShoppingStore>> SignInAsync(Server server, string name)

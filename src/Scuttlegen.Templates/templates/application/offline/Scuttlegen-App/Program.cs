@@ -7,7 +7,8 @@ using Shopping;
 var builder = WebApplication.CreateBuilder(args);
 var data = Directory.CreateDirectory(builder.Configuration["data"] ?? "data");
 builder.Services.AddDevelopmentSignIn();
-builder.Services.AddDataProtection().PersistKeysToFileSystem(data.CreateSubdirectory("cookie-keys"));
+builder.Services.AddDataProtection().PersistKeysToFileSystem(data.CreateSubdirectory("cookie-keys"))
+    .SetApplicationName("Shopping");                                 // or cookies would depend on the app's folder
 builder.Services.AddSingleton<Mailer>();
 builder.Services.AddRooms<ShoppingStore, ShoppingList>(ShoppingStore.OpenAsync, o => o.UseEd25519($"{data.FullName}/server.key"))
     .UseSqliteFolder($"{data.FullName}/lists")
@@ -24,7 +25,7 @@ builder.Services.AddHealthChecks().AddRoomsCheck<ShoppingList>();
 
 var app = builder.Build();
 app.MapDevelopmentSignIn();
-app.MapGet("/sign-in", () => Results.Challenge(new() { IsPersistent = true, RedirectUri = "/" }));
+app.MapGet("/sign-in", (HttpRequest request) => Results.Challenge(new() { IsPersistent = true, RedirectUri = $"{request.PathBase}/" }));
 app.MapGet("/me", (ClaimsPrincipal user) => user.FindFirstValue(ClaimTypes.NameIdentifier) ?? "");
 app.MapRooms<ShoppingList>("/lists");                                // only for users who are signed in
 app.MapHealthChecks("/health");
