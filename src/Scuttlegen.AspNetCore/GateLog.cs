@@ -5,8 +5,12 @@ namespace Scuttlegen.AspNetCore;
 /// <summary>The messages of <see cref="WebSocketGate"/>. <c>Scuttlegen.Rooms</c> compiles this file, too. Never change an id.</summary>
 internal static partial class GateLog
 {
-    [LoggerMessage(4001, LogLevel.Warning, "A page of {Origin} was not let in. If that is right, add the origin to AllowedOrigins.")]
-    public static partial void OriginRefused(this ILogger logger, string origin);
+    [LoggerMessage(
+        4001,
+        LogLevel.Warning,
+        "A page of {Origin} was not let in. The header Host is '{Host}'. If a proxy has changed it, let the proxy pass it on with its "
+        + "port. Or add the origin to AllowedOrigins, or to the PublicAddresses of a host of rooms.")]
+    public static partial void OriginRefused(this ILogger logger, string origin, string? host);
 
     [LoggerMessage(4004, LogLevel.Information, "The sign-in of {Remote} has expired, so the connection is closed.")]
     public static partial void SignInExpired(this ILogger logger, string remote);

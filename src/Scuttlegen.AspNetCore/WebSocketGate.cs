@@ -29,7 +29,10 @@ internal sealed class WebSocketGate(
     {
         if (FindForeignOrigin(context.Request) is { } origin)
         {
-            logger.OriginRefused(origin);
+            logger.OriginRefused(origin, context.Request.Host.Value);
+
+            // The client of a WebSocket cannot read the body.
+            context.Response.Headers["Scuttlegen-Refused"] = "origin";
             await RefuseAsync(context, StatusCodes.Status403Forbidden, "Pages of your site may not connect here.").ConfigureAwait(false);
             return;
         }

@@ -35,8 +35,8 @@ public sealed record StreamTransportOptions
 
     /// <summary>
     /// Called before each attempt to open a WebSocket (<see cref="WebSocketEndPoint"/>), for example to set cookies, headers or a proxy. A
-    /// browser does not let pages set these; it sends its cookies itself. For tokens, see
-    /// <see cref="WebSocketEndPoint.AccessTokenProvider"/>. Default <see langword="null"/>: nothing is changed.
+    /// browser does not let pages set these; it sends its cookies itself. A <c>RoomSet</c> also calls it for each request for a file.
+    /// For tokens, see <see cref="WebSocketEndPoint.AccessTokenProvider"/>. Default <see langword="null"/>: nothing is changed.
     /// </summary>
     public Action<ClientWebSocketOptions>? ConfigureWebSocket { get; init; }
 

@@ -56,10 +56,12 @@ internal static class WebSocketDialler
         catch (WebSocketException)
         {
             var status = OperatingSystem.IsBrowser() ? 0 : (int)socket.HttpStatusCode;
+            var isForeign = !OperatingSystem.IsBrowser()
+                && socket.HttpResponseHeaders?.GetValueOrDefault("Scuttlegen-Refused")?.Contains("origin") == true;
             socket.Dispose();
             if (OperatingSystem.IsBrowser())
                 status = await AskAsync(address, token).WaitAsync(cancellationToken).ConfigureAwait(false) ?? 0;
-            if (status is 401 or 403) throw new ConnectionRefusedException(status);
+            if (status is 401 or 403) throw new ConnectionRefusedException(status, isForeign);
             throw;
         }
         catch
@@ -95,8 +97,10 @@ internal static class WebSocketDialler
 }
 
 /// <summary>A server has answered the request for a WebSocket with 401 or 403.</summary>
-internal sealed class ConnectionRefusedException(int status)
-    : IOException(status == 401 ? "the server wants a sign-in (status 401)" : "the server refuses this peer (status 403)")
+internal sealed class ConnectionRefusedException(int status, bool isForeign) : IOException(
+    status == 401 ? "the server wants a sign-in (status 401)"
+    : isForeign ? "the server refuses this origin, which differs from the header Host that it got. A proxy may change that (status 403)"
+    : "the server refuses this peer (status 403)")
 {
     public ConnectionRefusal Refusal => status == 401 ? ConnectionRefusal.Unauthenticated : ConnectionRefusal.Forbidden;
 }

@@ -27,7 +27,7 @@ internal sealed class AttachmentClient : IDisposable
 
     /// <param name="address">The address of the host's WebSocket.</param>
     /// <param name="accessToken">Gets a bearer token.</param>
-    /// <param name="configure">Configures that WebSocket. Requests use the same cookies, credentials, proxy and certificates.</param>
+    /// <param name="configure">Configures that WebSocket. Requests use its headers, cookies, credentials, proxy and certificates.</param>
     /// <param name="time">Measures timeouts.</param>
     public AttachmentClient(
         Uri address, Func<CancellationToken, Task<string?>>? accessToken, Action<ClientWebSocketOptions>? configure, TimeProvider time)
@@ -50,35 +50,16 @@ internal sealed class AttachmentClient : IDisposable
     private static HttpClient CreateClient(Action<ClientWebSocketOptions>? configure)
     {
 #pragma warning disable CA2000 // The client owns its handler.
-        var client = OperatingSystem.IsBrowser() ? new HttpClient() : new HttpClient(CreateHandler(configure));
+        var client = OperatingSystem.IsBrowser() ? new HttpClient() : new HttpClient(new SocketOptionsHandler(configure));
 #pragma warning restore CA2000
         client.Timeout = Timeout.InfiniteTimeSpan;
         return client;
     }
 
-    [System.Runtime.Versioning.UnsupportedOSPlatform("browser")]
-    private static SocketsHttpHandler CreateHandler(Action<ClientWebSocketOptions>? configure)
-    {
-        using var socket = new ClientWebSocket();
-        var (options, defaultProxy) = (socket.Options, socket.Options.Proxy);
-        configure?.Invoke(options);
-        return new SocketsHttpHandler
-        {
-            // A redirect leads to a page for signing in.
-            AllowAutoRedirect = false,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            UseCookies = options.Cookies is not null,
-            CookieContainer = options.Cookies ?? new CookieContainer(),
-            Credentials = options.UseDefaultCredentials ? CredentialCache.DefaultCredentials : options.Credentials,
-            UseProxy = options.Proxy is not null,
-            Proxy = options.Proxy == defaultProxy ? null : options.Proxy,
-            SslOptions = new()
-            {
-                ClientCertificates = options.ClientCertificates,
-                RemoteCertificateValidationCallback = options.RemoteCertificateValidationCallback,
-            },
-        };
-    }
+    // A WebSocket does so by itself. The host has to allow it (CORS), so only requests that need a cookie ask for it.
+    private static void SendCookiesToOtherOrigin(HttpRequestMessage request) => request.Options.Set(
+        new HttpRequestOptionsKey<IDictionary<string, object>>("WebAssemblyFetchOptions"),
+        new Dictionary<string, object> { ["credentials"] = "include" });
 
     private static AttachmentUnavailableException Failure(HttpMethod method, HttpStatusCode status, string text) => (int)status switch
     {
@@ -128,6 +109,8 @@ internal sealed class AttachmentClient : IDisposable
         {
             if (_accessToken is not null && await _accessToken(either.Token).ConfigureAwait(false) is { Length: > 0 } token)
                 request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+            else if (ticket is not null && OperatingSystem.IsBrowser())
+                SendCookiesToOtherOrigin(request);
             using var response = await _http.Value.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, either.Token)
                 .ConfigureAwait(false);
 
