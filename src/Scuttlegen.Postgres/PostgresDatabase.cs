@@ -3,26 +3,43 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
+using System.Transactions;
 using Microsoft.Extensions.Logging;
 using Npgsql;
 
 namespace Scuttlegen.Rooms;
 
 /// <summary>One schema of a PostgreSQL database, with one pool of connections. Each failure is an <see cref="IOException"/>.</summary>
+/// <remarks>
+/// Each transaction makes its own settings. A pooler may run the next one in another session, and the application may share the pool.
+/// </remarks>
 internal sealed class PostgresDatabase : Database
 {
     private const int MostAttempts = 4;
+    private const string TakeLocks = "SELECT pg_advisory_xact_lock(id) FROM unnest(@0) AS id";
+    private const string IdleTimeout = "idle_in_transaction_session_timeout";
 
     private readonly PostgresSettings _settings;
     private readonly ILogger _logger;
     private readonly NpgsqlDataSource _source;
+    private readonly string _setUp, _limitIdling;
+    private Restores _restores = null!;
 
     // The rooms that the last poll has found, and the time of that poll.
     private Dictionary<string, UInt128> _versions = [];
     private long? _polledAt;
 
-    private PostgresDatabase(PostgresSettings settings, ILogger logger) =>
-        (_settings, _logger, _source, Commits) = (settings, logger, NpgsqlDataSource.Create(settings.ConnectionString), new(this));
+    private PostgresDatabase(PostgresSettings settings, ILogger logger)
+    {
+        (_settings, _logger, _source, Commits) = (settings, logger, settings.OpenSource(), new(this));
+
+        // Only a warning tells of a commit that no standby has. Neither the role's settings nor a reload may switch the wait off.
+        _setUp = $"SET LOCAL search_path = \"{settings.Schema}\"; SET LOCAL client_min_messages = warning;"
+            + (settings.HasSynchronousStandbys ? " SET LOCAL synchronous_commit = on;" : "");
+
+        // A process that freezes in a transaction must not keep its locks.
+        _limitIdling = _source.ConnectionString.Contains(IdleTimeout, StringComparison.Ordinal) ? "" : $"SET LOCAL {IdleTimeout} = '15s';";
+    }
 
     public override bool StoresVersions => true;
 
@@ -37,8 +54,11 @@ internal sealed class PostgresDatabase : Database
         var database = new PostgresDatabase(settings, logger);
         try
         {
-            await database.InTransactionAsync([nameof(PostgresSchema)], sql => PostgresSchema.PrepareAsync(sql, settings.Schema))
+            var restores = database._restores = await Restores.CreateAsync(database, settings.HasSynchronousStandbys, logger)
                 .ConfigureAwait(false);
+            await database.InTransactionAsync([nameof(PostgresSchema)], sql => PostgresSchema.PrepareAsync(sql, settings.Schema, restores))
+                .ConfigureAwait(false);
+            await PostgresSchema.TryAddPrimaryKeysAsync(database, settings.Schema, logger).ConfigureAwait(false);
             database.HasReportTables = await database.InTransactionAsync(
                 [nameof(PostgresSchema)], sql => PostgresSchema.TryAddReportTablesAsync(sql, settings.Schema)).ConfigureAwait(false);
             await database.CheckRestoreAsync().ConfigureAwait(false);
@@ -51,33 +71,22 @@ internal sealed class PostgresDatabase : Database
         }
     }
 
-    public override async Task<T> UseAsync<T>(Func<DbConnection, Task<T>> work)
-    {
-        for (var attempt = 1; ; attempt++)
-        {
-            try
-            {
-                var connection = await _source.OpenConnectionAsync().ConfigureAwait(false);
-                await using (connection.ConfigureAwait(false)) return await RunAsync(connection, work).ConfigureAwait(false);
-            }
-            catch (PostgresException failure) when (failure.SqlState == PostgresErrorCodes.DeadlockDetected && attempt < MostAttempts)
-            {
-                // Statements that change many rooms lock them in any order. The server has rolled this one back.
-            }
-            catch (Exception failure) when (failure is NpgsqlException or System.Net.Sockets.SocketException)
-            {
-                throw new IOException($"PostgreSQL has failed: {failure.Message}", failure);
-            }
-        }
-    }
+    public override Task<T> UseAsync<T>(Func<DbConnection, Task<T>> work) => InTransactionAsync([], work);
+
+    public override Task<int> ExecuteAsync(string sql, params object[] values) =>
+        ConnectAsync(connection => connection.ExecuteAsync(Enclose(sql), values));
+
+    public override Task<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
+        ConnectAsync(connection => connection.QueryAsync(Enclose(sql), read, values));
 
     /// <summary>Reads on the calling thread, for a store that cannot wait in another way.</summary>
     public List<T> Query<T>(string sql, Func<DbDataReader, T> read, object[] values)
     {
         try
         {
+            using var alone = LeaveAmbientTransaction();
             using var connection = _source.OpenConnection();
-            using var command = Statements.Create(connection, sql, values);
+            using var command = Statements.Create(connection, Enclose(sql), values);
             using var reader = command.ExecuteReader();
             var rows = new List<T>();
             while (reader.Read()) rows.Add(read(reader));
@@ -89,13 +98,13 @@ internal sealed class PostgresDatabase : Database
         }
     }
 
-    public override Task<T> InTransactionAsync<T>(object?[] subjects, Func<DbConnection, Task<T>> work) => UseAsync(async connection =>
+    public override Task<T> InTransactionAsync<T>(object?[] subjects, Func<DbConnection, Task<T>> work) => ConnectAsync(async sql =>
     {
-        var transaction = await connection.BeginTransactionAsync().ConfigureAwait(false);
+        var transaction = await sql.BeginTransactionAsync(System.Data.IsolationLevel.ReadCommitted).ConfigureAwait(false);
         await using var ending = transaction.ConfigureAwait(false);
-        if (subjects.OfType<object>().Select(LockOf).Order().ToArray() is [_, ..] locks)
-            await connection.ExecuteAsync("SELECT pg_advisory_xact_lock(id) FROM unnest(@0) AS id", locks).ConfigureAwait(false);
-        var result = await work(connection).ConfigureAwait(false);
+        var locks = subjects.OfType<object>().Select(LockOf).Order().ToArray();
+        await sql.ExecuteAsync($"{_setUp} {_limitIdling} {(locks is [] ? "" : TakeLocks)}", locks).ConfigureAwait(false);
+        var result = await work(sql).ConfigureAwait(false);
         await transaction.CommitAsync().ConfigureAwait(false);
         return result;
     });
@@ -128,10 +137,17 @@ internal sealed class PostgresDatabase : Database
 
     public async Task CheckRestoreAsync()
     {
-        if (await Restores.CheckAsync(this, _settings.HasSynchronousStandbys).ConfigureAwait(false)) _logger.DatabaseRestored();
+        if (await _restores.CheckAsync().ConfigureAwait(false)) _logger.DatabaseRestored();
     }
 
-    public override void Dispose() => _source.Dispose();
+    public override void Dispose()
+    {
+        if (_settings.Borrowed is null) _source.Dispose();
+    }
+
+    /// <summary>The host's commits must not wait for a transaction of its caller, nor be rolled back with it.</summary>
+    private static TransactionScope LeaveAmbientTransaction() =>
+        new(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
 
     /// <summary>
     /// If the wait for a synchronous standby is cancelled, as by a timeout, the server reports success and only warns. Such a commit is
@@ -145,6 +161,34 @@ internal sealed class PostgresDatabase : Database
         var result = await work(connection).ConfigureAwait(false);
         return isUnreplicated ? throw new IOException("PostgreSQL's synchronous standby has not confirmed a commit.") : result;
     }
+
+    private async Task<T> ConnectAsync<T>(Func<DbConnection, Task<T>> work)
+    {
+        using var alone = LeaveAmbientTransaction();
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                var connection = await _source.OpenConnectionAsync().ConfigureAwait(false);
+                await using (connection.ConfigureAwait(false)) return await RunAsync(connection, work).ConfigureAwait(false);
+            }
+            catch (PostgresException failure) when (failure.SqlState == PostgresErrorCodes.DeadlockDetected && attempt < MostAttempts)
+            {
+                // Statements that change many rooms lock them in any order. The server has rolled this one back.
+            }
+            catch (PostgresException failure) when (failure.SqlState == PostgresErrorCodes.InsufficientPrivilege)
+            {
+                throw new IOException($"PostgreSQL: {failure.MessageText}. {PostgresSchema.AskForRights(_settings.Schema)}", failure);
+            }
+            catch (Exception failure) when (failure is NpgsqlException or System.Net.Sockets.SocketException)
+            {
+                throw new IOException($"PostgreSQL has failed: {failure.Message}", failure);
+            }
+        }
+    }
+
+    /// <summary>Makes a statement a transaction that takes one round trip. The fences need it to see the latest commits.</summary>
+    private string Enclose(string sql) => $"BEGIN ISOLATION LEVEL READ COMMITTED; {_setUp} {sql}; COMMIT";
 
     /// <summary>A room that does not write would otherwise go on showing its devices an old state.</summary>
     private async Task FindLostLogsAsync()

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Npgsql;
 
 namespace Scuttlegen.Rooms;
 
@@ -16,7 +17,7 @@ public static class PostgresExtensions
     /// <param name="schema">The host's own schema: up to 63 of the characters <c>a</c> to <c>z</c>, digits and <c>_</c>.</param>
     /// <param name="hasSynchronousStandbys">
     /// Whether a failover never loses a commit. If not, a failover counts as a restore, and all rooms pause. If so, the host does not
-    /// notice a point-in-time recovery either, and sets <c>synchronous_commit = on</c> for its connections.
+    /// notice a point-in-time recovery either, and sets <c>synchronous_commit = on</c> for its transactions.
     /// </param>
     /// <exception cref="ArgumentException">The connection string or the name of the schema is malformed.</exception>
     public static RoomsBuilder<TState> UsePostgres<TState>(
@@ -24,9 +25,34 @@ public static class PostgresExtensions
     {
         ArgumentNullException.ThrowIfNull(rooms);
         var settings = new PostgresSettings(connectionString, schema, hasSynchronousStandbys);
-        rooms.Settings.OpenDatabase = async services =>
-            await PostgresDatabase.OpenAsync(settings, services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms"))
-                .ConfigureAwait(false);
+        rooms.Settings.OpenDatabase = services => OpenAsync(settings, services);
         return rooms;
     }
+
+    /// <summary>
+    /// Does what <see cref="UsePostgres"/> does, with the application's own data source: for passwords that rotate, or to share a pool.
+    /// The host leaves no setting on its connections, and does not dispose it.
+    /// </summary>
+    /// <typeparam name="TState">The state of a room.</typeparam>
+    /// <param name="rooms">The host.</param>
+    /// <param name="dataSource">Returns the data source. By default, it is the <see cref="NpgsqlDataSource"/> among the services.</param>
+    /// <param name="schema">See <see cref="UsePostgres"/>.</param>
+    /// <param name="hasSynchronousStandbys">Whether a failover never loses a commit: see <see cref="UsePostgres"/>.</param>
+    /// <exception cref="ArgumentException">The name of the schema is malformed.</exception>
+    public static RoomsBuilder<TState> UsePostgresDataSource<TState>(
+        this RoomsBuilder<TState> rooms,
+        Func<IServiceProvider, NpgsqlDataSource>? dataSource = null,
+        string schema = "scuttlegen",
+        bool hasSynchronousStandbys = false)
+    {
+        ArgumentNullException.ThrowIfNull(rooms);
+        var settings = new PostgresSettings(schema, hasSynchronousStandbys);
+        rooms.Settings.OpenDatabase = services => OpenAsync(
+            settings with { Borrowed = dataSource?.Invoke(services) ?? services.GetRequiredService<NpgsqlDataSource>() }, services);
+        return rooms;
+    }
+
+    private static async Task<Database> OpenAsync(PostgresSettings settings, IServiceProvider services) =>
+        await PostgresDatabase.OpenAsync(settings, services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms"))
+            .ConfigureAwait(false);
 }

@@ -1,4 +1,6 @@
 using System.Data.Common;
+using Microsoft.Extensions.Logging;
+using Npgsql;
 
 namespace Scuttlegen.Rooms;
 
@@ -14,9 +16,8 @@ internal static class PostgresSchema
 
     // The tables from room to file_scan are those of SqliteFolder. The last two are for Scuttlegen.Orleans.
     // Because (id, epoch) is a key, FOR KEY SHARE on a log holds up its next opening, but not the commits of its batches.
-    private static readonly string Tables = $"""
-        CREATE TABLE host (format integer NOT NULL, build text NOT NULL, origin text NOT NULL, timeline text NOT NULL);
-        INSERT INTO host SELECT {Format}, '', * FROM ({Restores.Present}) AS present;
+    private const string Tables = $"""
+        CREATE TABLE host (format integer PRIMARY KEY, build text NOT NULL, origin text NOT NULL, timeline text NOT NULL);
         CREATE TABLE room (
           name text COLLATE "C" PRIMARY KEY,
           genesis bytea NOT NULL,
@@ -87,7 +88,7 @@ internal static class PostgresSchema
         CREATE TABLE saved_state (log bigint PRIMARY KEY, bytes bytea NOT NULL);
         CREATE TABLE local_value (log bigint, key text COLLATE "C", bytes bytea NOT NULL, PRIMARY KEY (log, key));
 
-        CREATE TABLE membership (version integer NOT NULL);
+        CREATE TABLE membership (version integer PRIMARY KEY);
         INSERT INTO membership VALUES (0);
         CREATE TABLE silo (
           address text PRIMARY KEY,
@@ -104,28 +105,59 @@ internal static class PostgresSchema
 
     /// <summary>Creates the tables if they are missing, in a transaction that no other host runs at the same time.</summary>
     /// <exception cref="IOException">The schema or the server does not suit.</exception>
-    public static async Task<int> PrepareAsync(DbConnection connection, string schema)
+    public static async Task<int> PrepareAsync(DbConnection connection, string schema, Restores restores)
     {
         var found = await connection.QueryAsync(
             """
             SELECT current_setting('synchronous_commit') = 'off',
-              EXISTS (SELECT FROM pg_namespace WHERE nspname = @0),
+              (SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = @0),
               EXISTS (SELECT FROM pg_tables WHERE schemaname = @0),
-              EXISTS (SELECT FROM information_schema.columns WHERE table_schema = @0 AND table_name = 'host' AND column_name = 'format')
+              EXISTS (SELECT FROM pg_attribute WHERE attrelid = to_regclass('host') AND attname = 'format')
             """,
-            static row => (row.GetBoolean(0), row.GetBoolean(1), row.GetBoolean(2), row.GetBoolean(3)),
+            static row => (row.GetBoolean(0), row[1] as bool?, row.GetBoolean(2), row.GetBoolean(3)),
             schema).ConfigureAwait(false);
-        var (losesCommits, hasSchema, hasTables, hasFormat) = found[0];
+        var (losesCommits, mayUseSchema, hasTables, hasFormat) = found[0];
         if (losesCommits)
             throw new IOException("With synchronous_commit = off, a crash loses confirmed updates. Switch it on for the host's role.");
+        if (mayUseSchema is false) throw new IOException($"The host's role may not use the schema. {AskForRights(schema)}");
 
         // Even with IF NOT EXISTS, creating a schema needs a right that the role may lack.
-        if (!hasSchema) await connection.ExecuteAsync($"CREATE SCHEMA \"{schema}\"").ConfigureAwait(false);
-        if (!hasTables) return await connection.ExecuteAsync(Tables).ConfigureAwait(false);
+        if (mayUseSchema is null) await connection.ExecuteAsync($"CREATE SCHEMA \"{schema}\"").ConfigureAwait(false);
+        var create = $"{Tables} INSERT INTO host SELECT {Format}, '', * FROM ({restores.Present}) AS present";
+        if (!hasTables) return await connection.ExecuteAsync(create).ConfigureAwait(false);
         if (!hasFormat) throw new IOException($"The schema '{schema}' has tables of another application. Give the host its own schema.");
         return await connection.QueryAsync("SELECT format FROM host", static row => row.GetInt32(0)).ConfigureAwait(false) is [Format]
             ? 0
             : throw new IOException($"A later version of Scuttlegen has written the schema '{schema}'.");
+    }
+
+    public static string AskForRights(string schema) =>
+        $"Make the host's role the owner of the schema '{schema}' and its tables. Or run GRANT USAGE, CREATE ON SCHEMA {schema} and "
+        + $"GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {schema} for that role.";
+
+    /// <summary>Adds the primary keys that 0.3.0 has left out. A published table without one refuses updates.</summary>
+    public static async Task TryAddPrimaryKeysAsync(Database database, string schema, ILogger logger)
+    {
+        const string Find = """
+            SELECT format('ALTER TABLE %I.%I ADD PRIMARY KEY (%I);', @0, name, key)
+            FROM (VALUES ('host', 'format'), ('membership', 'version')) AS wanted (name, key)
+            WHERE NOT EXISTS (SELECT FROM pg_index WHERE indrelid = to_regclass(name) AND indisprimary)
+            """;
+        var missing = "";
+        try
+        {
+            await database.InTransactionAsync([nameof(PostgresSchema)], async sql =>
+            {
+                // A backup may hold the tables, and running instances would queue behind this lock.
+                missing = string.Join(' ', await sql.QueryAsync(Find, static row => row.GetString(0), schema).ConfigureAwait(false));
+                return await sql.ExecuteAsync($"SET LOCAL lock_timeout = '2s'; {missing}").ConfigureAwait(false);
+            }).ConfigureAwait(false);
+        }
+        catch (IOException failure) when ((failure.InnerException as PostgresException)?.SqlState
+            is PostgresErrorCodes.InsufficientPrivilege or PostgresErrorCodes.LockNotAvailable)
+        {
+            logger.PrimaryKeysMissing(failure.InnerException!, missing);
+        }
     }
 
     /// <summary>Adds <see cref="Database.ReportTables"/> if they are missing. The role may have lost the right to create tables.</summary>

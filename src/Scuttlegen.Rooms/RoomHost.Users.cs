@@ -139,7 +139,8 @@ public sealed partial class RoomHost<TState>
         var id = Parts.Users.IdOf(user)!;
 
         // With 0.3.0, a job had to make a principal from the id. That must not take the user's claims away.
-        var hasClaims = user.Claims.Skip(1).Any() && user.Claims.Any(static claim => claim.Type is not ("sub" or ClaimTypes.NameIdentifier));
+        var hasClaims = user.Claims.Skip(1).Any()
+            && user.Claims.Any(static claim => claim.Type is not ("sub" or ClaimTypes.NameIdentifier));
         if (Parts.Database.HasReportTables && persons is [])
         {
             // Asking again does no harm to a namesake.

@@ -83,9 +83,10 @@ internal abstract class Database : IDisposable
     public virtual Task ScrubAsync() => Task.CompletedTask;
 
     /// <inheritdoc cref="Statements.ExecuteAsync"/>
-    public Task<int> ExecuteAsync(string sql, params object[] values) => UseAsync(connection => connection.ExecuteAsync(sql, values));
+    public virtual Task<int> ExecuteAsync(string sql, params object[] values) =>
+        UseAsync(connection => connection.ExecuteAsync(sql, values));
 
-    public Task<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
+    public virtual Task<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
         UseAsync(connection => connection.QueryAsync(sql, read, values));
 
     /// <summary>Queries the <see cref="ReportTables"/>. Missing ones count as empty.</summary>

@@ -83,6 +83,17 @@ internal static partial class RoomsLog
         + "Give the claim their issuer, or call IdentifyUsers.")]
     public static partial void ClaimsNotReplaced(this ILogger logger, string issuer);
 
+    [LoggerMessage(
+        4143,
+        LogLevel.Warning,
+        "PostgreSQL does not tell its timeline ({Reason}), so each restart of it pauses all rooms. "
+        + "If a failover never loses a commit, pass hasSynchronousStandbys: true.")]
+    public static partial void TimelineUnknown(this ILogger logger, string reason);
+
+    [LoggerMessage(
+        4144, LogLevel.Warning, "The host has not added the primary keys that logical replication needs. As the tables' owner, run: {Sql}")]
+    public static partial void PrimaryKeysMissing(this ILogger logger, Exception exception, string sql);
+
     [LoggerMessage(4151, LogLevel.Error, "The projection '{Name}' has failed. It is tried again.")]
     public static partial void TableNotWritten(this ILogger logger, Exception exception, string name);
 }
