@@ -6,7 +6,11 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>The instances of a host, as this one knows them.</summary>
 internal sealed class Cluster(
-    IServiceProvider services, IClusterMembershipService membership, ILocalSiloDetails silo, ILoggerFactory loggers)
+    IServiceProvider services,
+    IClusterMembershipService membership,
+    IClusterManifestProvider manifests,
+    ILocalSiloDetails silo,
+    ILoggerFactory loggers)
     : GrainServiceClient<IInstance>(services)
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1), JoinTimeout = TimeSpan.FromMinutes(1);
@@ -21,12 +25,17 @@ internal sealed class Cluster(
     /// <summary>The instances that may have open rooms, this one included.</summary>
     public IEnumerable<SiloAddress> Members => membership.CurrentSnapshot.Members.Values
         .Where(static member => member.Status is SiloStatus.Active or SiloStatus.ShuttingDown)
-        .Select(static member => member.SiloAddress);
+        .Select(static member => member.SiloAddress)
+        .Where(MayHostRooms);
 
     public IEnumerable<SiloAddress> Others => Members.Where(member => !member.Equals(Self));
 
     /// <summary>Whether a call has not reached the other instance, or has had no answer.</summary>
     public static bool IsUnanswered(Exception failure) => failure is OrleansException or TimeoutException;
+
+    /// <exception cref="InvalidOperationException">Other instances cannot use the database.</exception>
+    public static Database RequireShared(Database database) => database as PostgresDatabase
+        ?? throw new InvalidOperationException("Several instances need one database: call UsePostgres with UseOrleans.");
 
     public IInstance this[SiloAddress instance] => GetGrainService(instance);
 
@@ -62,7 +71,7 @@ internal sealed class Cluster(
     /// <summary>Repeats a call until it is answered, or the instance is gone.</summary>
     public async Task TellAsync(SiloAddress instance, Func<IInstance, Task> call, CancellationToken cancellationToken = default)
     {
-        for (var attempt = 1; !IsGone(instance); attempt++)
+        for (var attempt = 1; !IsGone(instance) && MayHostRooms(instance); attempt++)
         {
             try
             {
@@ -76,4 +85,9 @@ internal sealed class Cluster(
             }
         }
     }
+
+    /// <summary>A cluster may have silos without rooms. The manifest of one that has just joined is not known yet.</summary>
+    private bool MayHostRooms(SiloAddress instance) => !manifests.Current.Silos.TryGetValue(instance, out var manifest)
+        || (manifest.Grains.TryGetValue(GrainType.Create(RoomGrain.TypeName), out var grain)
+            && !grain.Properties.ContainsKey(MarkUnusedAttribute.Key));
 }

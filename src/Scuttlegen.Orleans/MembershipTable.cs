@@ -9,22 +9,36 @@ namespace Scuttlegen.Rooms;
 /// Keeps the membership of Orleans in the host's schema. Orleans' own provider for PostgreSQL needs scripts that its package does not hold.
 /// Each change raises the version of the table, so that version also serves as the tag of each row.
 /// </summary>
-internal sealed class MembershipTable(Database database) : IMembershipTable
+/// <remarks>The column <c>host_name</c> ends with a space and the cluster's id. A row of 0.3.0 has none, and counts for each.</remarks>
+internal sealed class MembershipTable(Database database, string cluster) : IMembershipTable
 {
     private const string Raise = "UPDATE membership SET version = @0 WHERE version = @1";
     private const string Exists = "EXISTS (SELECT FROM silo WHERE address = @2)";
+    private const string ClusterOfRow = "coalesce(substring(host_name FROM ' (.*)'), @0)";
 
-    // The host has created the tables.
-    public Task InitializeMembershipTable(bool tryInitTableVersion) => Task.CompletedTask;
+    /// <summary>The host has created the tables. Two clusters would take rooms from each other, and miss each other's removals.</summary>
+    public async Task InitializeMembershipTable(bool tryInitTableVersion)
+    {
+        var others = await database.QueryAsync(
+            $"SELECT {ClusterOfRow} FROM silo WHERE {ClusterOfRow} <> @0 AND status <> @1 AND alive_at > now() - interval '2 minutes'",
+            static row => row.GetString(0),
+            cluster,
+            (int)SiloStatus.Dead).ConfigureAwait(false);
+        if (others is not [var other, ..]) return;
+        throw new InvalidOperationException(
+            $"Instances with the ClusterId '{other}' have served these rooms in the last two minutes, but this one has '{cluster}'. "
+            + "Give it their ClusterId or another schema, or stop them first.");
+    }
 
-    public Task DeleteMembershipTableEntries(string clusterId) => database.ExecuteAsync("DELETE FROM silo");
+    public Task DeleteMembershipTableEntries(string clusterId) =>
+        database.ExecuteAsync($"DELETE FROM silo WHERE {ClusterOfRow} = @0", clusterId);
 
     public Task CleanupDefunctSiloEntries(DateTimeOffset beforeDate) => database.ExecuteAsync(
         "DELETE FROM silo WHERE status = @0 AND greatest(started_at, alive_at) < @1 AND @1 > ALL (suspected_at)",
         (int)SiloStatus.Dead,
         beforeDate.UtcDateTime);
 
-    public Task<MembershipTableData> ReadRow(SiloAddress key) => ReadAsync("address = @0", key.ToParsableString());
+    public Task<MembershipTableData> ReadRow(SiloAddress key) => ReadAsync("address = @1", key.ToParsableString());
 
     public Task<MembershipTableData> ReadAll() => ReadAsync("true");
 
@@ -51,7 +65,7 @@ internal sealed class MembershipTable(Database database) : IMembershipTable
         SiloAddress = SiloAddress.FromParsableString(row.GetString(1)),
         Status = (SiloStatus)row.GetInt32(2),
         SiloName = row.GetString(3),
-        HostName = row.GetString(4),
+        HostName = row.GetString(4).Split(' ')[0],
         ProxyPort = row.GetInt32(5),
         StartTime = row.GetDateTime(6),
         IAmAliveTime = row.GetDateTime(7),
@@ -62,9 +76,9 @@ internal sealed class MembershipTable(Database database) : IMembershipTable
     private async Task<MembershipTableData> ReadAsync(string condition, params object[] values)
     {
         var rows = await database.QueryAsync(
-            $"SELECT version, silo.* FROM membership LEFT JOIN silo ON {condition}",
+            $"SELECT version, silo.* FROM membership LEFT JOIN silo ON {ClusterOfRow} = @0 AND {condition}",
             static row => (Version: row.GetInt32(0), Entry: row.IsDBNull(1) ? null : ReadEntry(row)),
-            values).ConfigureAwait(false);
+            [cluster, .. values]).ConfigureAwait(false);
         var tag = rows[0].Version.ToString(CultureInfo.InvariantCulture);
         var entries = rows.Select(static row => row.Entry).OfType<MembershipEntry>();
         return new([.. entries.Select(entry => Tuple.Create(entry, tag))], new TableVersion(rows[0].Version, tag));
@@ -77,7 +91,7 @@ internal sealed class MembershipTable(Database database) : IMembershipTable
         entry.SiloAddress.ToParsableString(),
         (int)entry.Status,
         entry.SiloName,
-        entry.HostName,
+        $"{entry.HostName} {cluster}",
         entry.ProxyPort,
         InUtc(entry.StartTime),
         InUtc(entry.IAmAliveTime),

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 using Orleans;
 using Orleans.Configuration;
 using Orleans.Hosting;
@@ -11,8 +13,9 @@ namespace Scuttlegen.Rooms;
 public static class OrleansExtensions
 {
     /// <summary>
-    /// Makes the application an Orleans silo, in one cluster with all others that use the same schema of <c>UsePostgres</c>. A room opens
-    /// on the instance that needs it first, and all other instances pass their requests and frames on to that one.
+    /// Spreads the rooms over the silos of an Orleans cluster. A room opens on the instance that needs it first, and all others pass their
+    /// requests and frames on to that one. If the application has a silo with clustering, the host joins it and changes none of its
+    /// options. Otherwise the application becomes a silo, in one cluster with all others that use the same schema of <c>UsePostgres</c>.
     /// </summary>
     /// <remarks>
     /// Instances trust each other, and their port asks for no sign-in: keep it in a private network. All need the same key. Orleans ends
@@ -20,7 +23,7 @@ public static class OrleansExtensions
     /// </remarks>
     /// <typeparam name="TState">The state of a room.</typeparam>
     /// <param name="rooms">The host.</param>
-    /// <param name="configure">Changes the silo. By default it listens at the machine's address, on port 11111, with no gateway.</param>
+    /// <param name="configure">Changes the silo. A new one listens at the machine's address, on port 11111, with no gateway.</param>
     /// <exception cref="InvalidOperationException">A host of this application uses Orleans already.</exception>
     public static RoomsBuilder<TState> UseOrleans<TState>(this RoomsBuilder<TState> rooms, Action<ISiloBuilder>? configure = null)
     {
@@ -35,16 +38,32 @@ public static class OrleansExtensions
             .AddSerializer(static serializer => serializer.AddAssembly(typeof(Cluster).Assembly))
             .AddOrleans(silo =>
             {
-                silo.Configure<EndpointOptions>(static endpoints => endpoints.GatewayPort = 0).AddGrainService<InstanceService<TState>>();
-
-                // Orleans waits three times this long for an instance that hangs with open connections. Its default is 20 seconds.
-                silo.Configure<ClusterMembershipOptions>(static membership => membership.MaxProbeTimeout = TimeSpan.FromSeconds(6));
-                silo.Services.AddSingleton<IMembershipTable>(static services => new MembershipTable(
-                    services.GetRequiredService<HostParts<TState>>().Database as PostgresDatabase
-                        ?? throw new InvalidOperationException("Several instances need one database: call UsePostgres with UseOrleans.")));
+                var ofApplication = FindClustering(rooms.Services);
+                silo.AddGrainService<InstanceService<TState>>();
                 configure?.Invoke(silo);
+                if (ofApplication is null) AddDefaults<TState>(rooms.Services);
             })
             .AddHostedService<RoomCloser>();
         return rooms;
+    }
+
+    private static ServiceDescriptor? FindClustering(IServiceCollection services) =>
+        services.LastOrDefault(static service => service.ServiceType == typeof(IMembershipTable));
+
+    /// <summary>The defaults come before all other settings, and give way if the application adds its own clustering later.</summary>
+    private static void AddDefaults<TState>(IServiceCollection services)
+    {
+        services.TryAddSingleton<IMembershipTable>(static provider => new MembershipTable(
+            Cluster.RequireShared(provider.GetRequiredService<HostParts<TState>>().Database),
+            provider.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId));
+        var clustering = FindClustering(services);
+        Default<EndpointOptions>(static endpoints => endpoints.GatewayPort = 0);
+
+        // Orleans waits three times this long for an instance that hangs with open connections. Its default is 20 seconds.
+        Default<ClusterMembershipOptions>(static membership => membership.MaxProbeTimeout = TimeSpan.FromSeconds(6));
+
+        void Default<T>(Action<T> set)
+            where T : class => services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<T>>(
+                _ => new ConfigureOptions<T>(FindClustering(services) == clustering ? set : null)));
     }
 }

@@ -17,6 +17,7 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
 
     public OrleansRouter(HostParts<TState> host, LocalRouter<TState> local, Cluster cluster, Relay relay, IGrainFactory grains)
     {
+        Cluster.RequireShared(host.Database);
         (_local, _cluster, _relay, _grains, _codec) = (local, cluster, relay, grains, new(host.Settings.CreateTable()));
         host.Rooms.Instance = cluster.Self.ToParsableString();
     }

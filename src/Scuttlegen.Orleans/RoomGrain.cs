@@ -19,10 +19,13 @@ internal interface IRoomGrain : IGrainWithStringKey
 /// other. Safety comes from the database, which lets only the last opening write.
 /// </summary>
 /// <remarks>Callers name themselves in a placement hint. <c>PreferLocalPlacement</c> would ignore the hint of a migration.</remarks>
-[GrainType("scuttlegen-room")]
+[GrainType(TypeName)]
+[MarkUnused]
 [RandomPlacement]
 internal sealed class RoomGrain(IOpenRooms rooms, Cluster cluster) : Grain, IRoomGrain
 {
+    public const string TypeName = "scuttlegen-room";
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
 
     // The caller is about to open the room.
