@@ -31,11 +31,10 @@ internal sealed class ProjectedTables<TState>(Type context, bool hasRooms)
     /// <summary>Run before the marks are read.</summary>
     public List<Func<DbContext, CancellationToken, Task>> Preparations { get; } = [];
 
-    public void Add<TContext, TRow>(
-        Func<TContext, DbSet<TRow>> table, Func<string, TState, IEnumerable<TRow>> project, string? name = null)
+    public void Add<TContext, TRow>(Func<TContext, DbSet<TRow>> table, RowSource<TState> rows, string? name = null)
         where TContext : DbContext
         where TRow : class =>
-        _sources.Add(new Source(name ?? typeof(TRow).Name, database => table((TContext)database).EntityType, project));
+        _sources.Add(new Source(name ?? typeof(TRow).Name, database => table((TContext)database).EntityType, rows));
 
     public IRoomProjection<TState> CreateProjection(string room) => Projections[room] = new TableProjection<TState>(this, room);
 
@@ -91,7 +90,7 @@ internal sealed class ProjectedTables<TState>(Type context, bool hasRooms)
     }
 
     /// <summary>One call of <c>Project</c> or <c>AddProjection</c>.</summary>
-    internal sealed record Source(string Name, Func<DbContext, IEntityType> FindType, Func<string, TState, IEnumerable<object>> Project);
+    internal sealed record Source(string Name, Func<DbContext, IEntityType> FindType, RowSource<TState> Rows);
 
     /// <summary>The tables of one model that can be served, and the faults of the others.</summary>
     internal sealed record Layout(Dictionary<TableModel, Source[]> Tables, Dictionary<Source, string> Faults)
@@ -99,10 +98,19 @@ internal sealed class ProjectedTables<TState>(Type context, bool hasRooms)
         public string[] Marks { get; } =
             [.. Tables.Keys.SelectMany(static table => table.Marks.Concat(table.Children.Select(static part => part.Mark))).Distinct()];
 
-        public WantedRows Project(string room, TState state, int capacity)
+        /// <summary>Whether a source can tell what has changed.</summary>
+        public bool HasDifferences { get; } = Tables.Values.Any(static all => all.Any(static source => source.Rows.Differing is not null));
+
+        public WantedRows Project(string room, TState state, int capacity) => Collect(room, capacity, rows => rows.All(room, state));
+
+        /// <summary>The rows of a state, without most of those that another state has too.</summary>
+        public WantedRows ProjectDiffering(string room, TState state, TState other) =>
+            Collect(room, capacity: 0, rows => rows.Differing?.Invoke(room, state, other) ?? rows.All(room, state));
+
+        private WantedRows Collect(string room, int capacity, Func<RowSource<TState>, IEnumerable<object>> select)
         {
             var wanted = new WantedRows(room, capacity);
-            foreach (var (table, sources) in Tables) wanted.Add(table, sources.SelectMany(source => source.Project(room, state)));
+            foreach (var (table, sources) in Tables) wanted.Add(table, sources.SelectMany(source => select(source.Rows)));
             wanted.FollowNavigations();
             return wanted;
         }

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Scuttlegen.Tables;
 
 namespace Scuttlegen.Rooms;
 
@@ -32,9 +33,40 @@ public static class ProjectionExtensions
         where TContext : DbContext
         where TRow : class
     {
+        ArgumentNullException.ThrowIfNull(project);
+        return AddToHost(rooms, table, new RowSource<TState>(project, project));
+    }
+
+    /// <summary>
+    /// Does the same as <see cref="Project"/> for a <see cref="Table{TKey, TRow}"/> of the state. After its first write, an open room maps
+    /// and compares only the rows that have changed.
+    /// </summary>
+    /// <param name="rooms">The host.</param>
+    /// <param name="table">Chooses the table of the database, as in <c>(Office db) => db.Findings</c>.</param>
+    /// <param name="rows">Chooses the table of the state.</param>
+    /// <param name="map">Gets the name of a room and one row. Returns its entity, or <see langword="null"/> to leave it out.</param>
+    public static RoomsBuilder<TState> ProjectRows<TState, TContext, TEntity, TKey, TRow>(
+        this RoomsBuilder<TState> rooms,
+        Func<TContext, DbSet<TEntity>> table,
+        Func<TState, Table<TKey, TRow>> rows,
+        Func<string, TRow, TEntity?> map)
+        where TContext : DbContext
+        where TEntity : class
+        where TKey : notnull
+        where TRow : class, IRow<TRow>
+    {
+        ArgumentNullException.ThrowIfNull(rows);
+        ArgumentNullException.ThrowIfNull(map);
+        return AddToHost(rooms, table, RowSource<TState>.Of(rows, map));
+    }
+
+    private static RoomsBuilder<TState> AddToHost<TState, TContext, TRow>(
+        RoomsBuilder<TState> rooms, Func<TContext, DbSet<TRow>> table, RowSource<TState> rows)
+        where TContext : DbContext
+        where TRow : class
+    {
         ArgumentNullException.ThrowIfNull(rooms);
         ArgumentNullException.ThrowIfNull(table);
-        ArgumentNullException.ThrowIfNull(project);
         var tables = FindTables<TState>(rooms.Services, typeof(TContext), hasRooms: true, added =>
         {
             var place = rooms.Settings.Projections.Count;
@@ -42,10 +74,10 @@ public static class ProjectionExtensions
             rooms.Services.AddSingleton<IHostedService>(provider =>
                 new HostTableWatcher<TState>(added, provider.GetRequiredService<RoomHost<TState>>(), place, provider));
         });
-        tables.Add(table, project);
+        tables.Add(table, rows);
         var number = rooms.Settings.Projections.FindIndex(projection => projection.Create.Target == tables);
         var (build, create) = rooms.Settings.Projections[number];
-        build += $" {typeof(TRow).FullName} {typeof(TRow).Module.ModuleVersionId} {project.Method.Module.ModuleVersionId}";
+        build += $" {typeof(TRow).FullName} {typeof(TRow).Module.ModuleVersionId} {rows.Code.Method.Module.ModuleVersionId}";
         rooms.Settings.Projections[number] = (build, create);
         return rooms;
     }
@@ -75,17 +107,56 @@ public static class ProjectionExtensions
         where TContext : DbContext
         where TRow : class
     {
+        ArgumentNullException.ThrowIfNull(project);
+        return AddToStore(services, name, table, new RowSource<TState>(project, (_, state) => project(state)), prepare);
+    }
+
+    /// <summary>
+    /// Does the same as <see cref="AddProjection"/> for a <see cref="Table{TKey, TRow}"/> of the state. After its first write, it maps and
+    /// compares only the rows that have changed.
+    /// </summary>
+    /// <param name="services">The application's services.</param>
+    /// <param name="name">The name of the health check that this method adds.</param>
+    /// <param name="table">Chooses the table of the database, as in <c>(Office db) => db.Findings</c>.</param>
+    /// <param name="rows">Chooses the table of the state.</param>
+    /// <param name="map">Returns the entity of one row, or <see langword="null"/> to leave it out.</param>
+    /// <param name="prepare">Runs before the rows are read: at the start, and after each failure.</param>
+    public static IServiceCollection AddRowProjection<TState, TContext, TEntity, TKey, TRow>(
+        this IServiceCollection services,
+        string name,
+        Func<TContext, DbSet<TEntity>> table,
+        Func<TState, Table<TKey, TRow>> rows,
+        Func<TRow, TEntity?> map,
+        Func<TContext, CancellationToken, Task>? prepare = null)
+        where TContext : DbContext
+        where TEntity : class
+        where TKey : notnull
+        where TRow : class, IRow<TRow>
+    {
+        ArgumentNullException.ThrowIfNull(rows);
+        ArgumentNullException.ThrowIfNull(map);
+        return AddToStore(services, name, table, RowSource<TState>.Of(rows, (_, row) => map(row)), prepare);
+    }
+
+    private static IServiceCollection AddToStore<TState, TContext, TRow>(
+        IServiceCollection services,
+        string name,
+        Func<TContext, DbSet<TRow>> table,
+        RowSource<TState> rows,
+        Func<TContext, CancellationToken, Task>? prepare)
+        where TContext : DbContext
+        where TRow : class
+    {
         ArgumentNullException.ThrowIfNull(services);
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(table);
-        ArgumentNullException.ThrowIfNull(project);
         services.TryAddSingleton<ProjectedStore<TState>>();
         var tables = FindTables<TState>(services, typeof(TContext), hasRooms: false, added =>
         {
             AddService(added, provider => new StoreTableWatcher<TState>(added, provider));
             AddService(added, provider => new ProjectionService<TState>(added.Names, added.CreateProjection(""), provider));
         });
-        tables.Add(table, (_, state) => project(state), name);
+        tables.Add(table, rows, name);
         if (prepare is not null) tables.Preparations.Add((database, cancellationToken) => prepare((TContext)database, cancellationToken));
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             name, provider => provider.GetRequiredKeyedService<StoreTableWatcher<TState>>(tables), HealthStatus.Degraded, tags: null));

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore;
 
 namespace Scuttlegen.Rooms;
@@ -17,6 +18,9 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
 
     // What the database holds; null if that is not known.
     private StoredRows? _stored;
+
+    // The state whose rows are stored, if the next write may replace only those that differ.
+    private StrongBox<TState>? _written;
     private Receipt? _receipt;
     private bool _isRevoked;
     private long _updates;
@@ -44,6 +48,14 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         Volatile.Write(ref _receipt, null);
         var database = tables.Open(services);
         var layout = tables.LayoutOf(database);
+        if (known is not null && FindChanges(layout, known, state) is { } changes
+            && await TrySaveAsync(new BatchWriter(database, known, cancellationToken), known, changes, updates).ConfigureAwait(false))
+        {
+            _written = new(state);
+            Finish(known, updates, problems: []);
+            return;
+        }
+
         var wanted = layout.Project(room, state, known?.Rows.Count ?? 0);
         wanted.Problems.AddRange(layout.Faults.Except(tables.FaultsAtStart).Select(static fault => new Problem(fault.Value)));
         var stored = known ?? await ReadMarksAsync(database, layout.Marks, cancellationToken).ConfigureAwait(false);
@@ -60,11 +72,17 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
             return;
         }
 
+        wanted.Problems.AddRange(_refused.Select(static row => new Problem($"{row.Key} is set aside: It was refused.", row.Value.Cause)));
+        _written = layout.HasDifferences && wanted.AreIndependent ? new(state) : null;
+        Finish(stored, updates, wanted.Problems);
+    }
+
+    private void Finish(StoredRows stored, long updates, List<Problem> problems)
+    {
         stored.IsOld = true;
         _stored = stored;
         _updates = updates;
-        wanted.Problems.AddRange(_refused.Select(static row => new Problem($"{row.Key} is set aside: It was refused.", row.Value.Cause)));
-        if (wanted.Problems.Count > 0) throw Report(wanted.Problems);
+        if (problems.Count > 0) throw Report(problems);
         Volatile.Write(ref _receipt, new Receipt(ProjectionMark.Checksum(stored.Marks), stored.Rows.Count));
     }
 
@@ -93,6 +111,24 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         throw new InvalidOperationException(
             $"The {owner} has {updates} updates, but its rows of '{ahead.Projection}' come from {ahead.Updates}. The rows stay "
             + $"until it has caught up. {remedy} if the updates are lost.");
+    }
+
+    private List<Change>? FindChanges(ProjectedTables<TState>.Layout layout, StoredRows stored, TState state) => _written is { } old
+        ? stored.FindChanges(layout.ProjectDiffering(room, old.Value!, state), layout.ProjectDiffering(room, state, old.Value!))
+        : null;
+
+    /// <summary>Saves changes that were found without comparing all rows. If that fails, the full comparison finds the cause.</summary>
+    private static async Task<bool> TrySaveAsync(BatchWriter writer, StoredRows stored, List<Change> changes, long updates)
+    {
+        var marks = stored.NextMarks(updates, (table, _) => changes.Exists(change => change.Row.Type.Table == table.Root));
+        try
+        {
+            return changes.Count == 0 || await writer.TrySaveAtOnceAsync(changes, marks).ConfigureAwait(false);
+        }
+        catch (DbUpdateConcurrencyException)
+        {
+            return false;
+        }
     }
 
     private async Task SaveAsync(BatchWriter writer, StoredRows stored, HashSet<Row> wanted, long updates)

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Reuse;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators;
 
@@ -18,6 +19,7 @@ internal sealed class DeclarationReader
     private readonly Extractions<IMethodSymbol, GuardModel> _guards = new(Attributes.Guard, GuardExtractor.Extract);
     private readonly Extractions<IMethodSymbol, UpcastModel> _upcasts = new(Attributes.Upcast, UpcastExtractor.Extract);
     private readonly Extractions<INamedTypeSymbol, CrdtStateModel> _crdtStates = new(Attributes.CrdtState, CrdtStateExtractor.Extract);
+    private readonly Extractions<INamedTypeSymbol, RowModel> _rows = new(Attributes.Row, RowExtractor.Extract);
 
     private readonly Extractions<IMethodSymbol, HookModel>[] _hooks =
     [
@@ -31,6 +33,7 @@ internal sealed class DeclarationReader
         new(Attributes.Action, SeenExtractor.OfType),
         new(Attributes.Presence, SeenExtractor.OfType),
         new(Attributes.CrdtState, SeenExtractor.OfType),
+        new(Attributes.Row, SeenExtractor.OfType),
         new(Attributes.Store, SeenExtractor.OfStore),
     ];
 
@@ -47,6 +50,7 @@ internal sealed class DeclarationReader
             _hooks.SelectMany(hooks => hooks.Of(compilation, cancellationToken)).ToEquatableArray(),
             _upcasts.Of(compilation, cancellationToken)),
         _crdtStates.Of(compilation, cancellationToken),
+        _rows.Of(compilation, cancellationToken),
         _seenTypes.SelectMany(types => types.Of(compilation, cancellationToken))
             .Concat(_seenMethods.SelectMany(methods => methods.Of(compilation, cancellationToken)))
             .ToEquatableArray());

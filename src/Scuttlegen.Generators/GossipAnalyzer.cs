@@ -54,6 +54,9 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
         Descriptors.StateWithoutCanonicalForm,
         Descriptors.UnsupportedCrdtState,
         Descriptors.UnsupportedCrdtMember,
+        Descriptors.InvalidTable,
+        Descriptors.UncheckedValidation,
+        Descriptors.InvalidRights,
     ];
 
     /// <inheritdoc/>

@@ -6,6 +6,7 @@ using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Emission;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Reach;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators;
 
@@ -20,6 +21,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
     internal const string StoreSuffix = ".GossipStore.g.cs";
     internal const string StateSuffix = ".State.GossipStore.g.cs";
     internal const string CrdtStateSuffix = ".CrdtState.g.cs";
+    internal const string RowSuffix = ".Row.g.cs";
     internal const string RegistrationSuffix = ".Registration.GossipStore.g.cs";
 
     private static readonly Encoding Utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
@@ -66,10 +68,12 @@ public sealed class GossipGenerator : IIncrementalGenerator
         context.RegisterSourceOutput(registrations, static (output, registration) =>
             Add(output, registration.HintName + RegistrationSuffix, RegistrationEmitter.Emit(registration)));
 
-        // 6. Each CRDT state, by itself.
+        // 6. Each CRDT state and each row, by itself.
         var crdtStates = declared.SelectMany(static (all, _) => all.CrdtStates).WithTrackingName(TrackingNames.CrdtStates);
         context.RegisterSourceOutput(crdtStates, static (output, state) =>
             Add(output, state.Declaration.HintName + CrdtStateSuffix, CrdtStateEmitter.Emit(state)));
+        var rows = declared.SelectMany(static (all, _) => all.Rows).WithTrackingName(TrackingNames.Rows);
+        context.RegisterSourceOutput(rows, static (output, row) => Add(output, row.Declaration.HintName + RowSuffix, RowEmitter.Emit(row)));
 
         // 7. What there was to see, for the analyzer of what other generators add.
         var seen = declared.Select(static (all, _) => SeenModel.Join(all.Seen)).WithTrackingName(TrackingNames.Seen);
@@ -87,6 +91,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
         tree.FilePath.EndsWith(ActionSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(StoreSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(CrdtStateSuffix, StringComparison.Ordinal)
+        || tree.FilePath.EndsWith(RowSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(SharedCodecs.FileName, StringComparison.Ordinal);
 
     private static BoundStores Bind(Declarations declared)
@@ -110,5 +115,6 @@ internal static class TrackingNames
     public const string States = "Scuttlegen.States";
     public const string Registrations = "Scuttlegen.Registrations";
     public const string CrdtStates = "Scuttlegen.CrdtStates";
+    public const string Rows = "Scuttlegen.Rows";
     public const string Seen = "Scuttlegen.Seen";
 }

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Contract;
 using Scuttlegen.Generators.Extraction;
+using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
 
 namespace Scuttlegen.Generators;
@@ -30,6 +31,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         ContractDescriptors.SwitchedOff,
         Descriptors.RenamedDraws,
         Descriptors.SharedKind,
+        Descriptors.ChangedTableRules,
         Descriptors.UnreadableSnapshots,
     ];
 
@@ -73,8 +75,13 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
     private static void AnalyzeAction(SymbolAnalysisContext context, WireContract contract, Lazy<DeclaredActions> actions)
     {
         var type = (INamedTypeSymbol)context.Symbol;
-        if (Attributes.FindKind(type) is null || !actions.Value.ByType.TryGetValue(TypeNames.InText(type), out var action)) return;
+        if ((Attributes.FindKind(type) ?? Attributes.Find(type, Attributes.Row) ?? Attributes.Find(type, Attributes.Store)) is null) return;
+        foreach (var action in actions.Value.At(type)) AnalyzeAction(context, contract, actions, action);
+    }
 
+    private static void AnalyzeAction(SymbolAnalysisContext context, WireContract contract, Lazy<DeclaredActions> actions, ActionModel action)
+    {
+        var type = (INamedTypeSymbol)context.Symbol;
         var kind = action.Facts.Kind;
         var declared = actions.Value.LayoutOf(action, contract.HasOldFormat);
         var shipped = contract.Shipped?.Find(kind);
@@ -187,6 +194,13 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             {
                 context.ReportDiagnostic(Diagnostic.Create(
                     ContractDescriptors.SwitchedOff, Attributes.LocationOf(attribute), store.StoreName, off.Name, off.Consequence));
+            }
+
+            foreach (var table in store.Tables)
+            {
+                if (shipped.FindOtherRules(store, table) is not { } released) continue;
+                context.ReportDiagnostic(Diagnostic.Create(
+                    Descriptors.ChangedTableRules, Attributes.LocationOf(attribute), table.Slice, released, table.Rules));
             }
         }
     }

@@ -27,6 +27,7 @@ internal static class Corpora
         new("pages", [new Sync.PageMessage(Lab.SourceOf(1), 1, [FirstBatch]).ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFrame),
         new("values", Values.Encoded, Values.Read),
         .. CrdtCorpora.All,
+        .. TableCorpora.All,
         .. OrderCorpora.All,
     ];
 

@@ -52,6 +52,21 @@ internal sealed class StoredRows(string room, Dictionary<string, ProjectionMark>
         }
     }
 
+    /// <summary>The changes that replace some of the stored rows; <see langword="null"/> if they may concern other rows too.</summary>
+    public List<Change>? FindChanges(WantedRows old, WantedRows wanted)
+    {
+        if (!old.AreIndependent || !wanted.AreIndependent || !wanted.Filled.All(HasMark)) return null;
+        var replaced = new HashSet<Row>(Row.ByKey);
+        foreach (var row in old.Rows)
+        {
+            if (!Rows.TryGetValue(row, out var stored)) return null;
+            replaced.Add(stored);
+        }
+
+        var changes = Change.Between(replaced, wanted.Rows);
+        return changes.Exists(change => change.Before is null && Rows.Contains(change.Row)) ? null : changes;
+    }
+
     /// <summary>Makes new marks for some tables, and for the navigations that hold children for the first time.</summary>
     /// <param name="updates">The number of updates behind the rows.</param>
     /// <param name="needsMark">Gets a table, and the number of updates in its present mark.</param>

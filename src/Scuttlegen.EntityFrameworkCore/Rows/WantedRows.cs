@@ -8,6 +8,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class WantedRows(string room, int capacity)
 {
     private readonly Queue<Row> _withNavigations = [];
+    private bool _hasLinkedRows;
 
     public HashSet<Row> Rows { get; } = new(capacity, Row.ByKey);
 
@@ -18,6 +19,9 @@ internal sealed class WantedRows(string room, int capacity)
     public HashSet<string> Filled { get; } = [];
 
     public List<Problem> Problems { get; } = [];
+
+    /// <summary>Whether each row stands for itself: none is set aside, and none is set by the navigation of another one.</summary>
+    public bool AreIndependent => Problems.Count == 0 && !_hasLinkedRows;
 
     public void Add(TableModel table, IEnumerable<object> entities)
     {
@@ -60,6 +64,7 @@ internal sealed class WantedRows(string room, int capacity)
         if (Tables.Find(table => table.Root == link.TargetEntityType.GetRootType()) is not { } table) return;
         foreach (var entity in parent.Follow(link))
         {
+            _hasLinkedRows = true;
             var child = Row.Of(table.Types, entity, parent: (parent, link.ForeignKey));
             if (Rows.TryGetValue(child, out var known)) new Change(known, known.ReferringTo(link.ForeignKey, parent.Get)).ApplyTo(Rows);
             else Add(child);

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Binding;
 
@@ -33,6 +34,7 @@ internal sealed class Findings
     private readonly List<IMethodSymbol> _renamed = [];
     private readonly List<DeclaredDraws> _draws = [];
     private readonly List<IPropertySymbol> _localSlices = [];
+    private readonly List<IPropertySymbol> _editedTables = [];
     private readonly HookFindings _hooks;
     private bool _hasInvalidStore;
 
@@ -81,8 +83,9 @@ internal sealed class Findings
                 case INamespaceSymbol space:
                     Visit(space);
                     break;
-                case IPropertySymbol property when Attributes.IsLocalSlice(property):
-                    _localSlices.Add(property);
+                case IPropertySymbol property:
+                    if (Attributes.IsLocalSlice(property)) _localSlices.Add(property);
+                    if (StoreTables.FindEditedBy(property) is not null) _editedTables.Add(property);
                     break;
                 case IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation } method:
                     _hooks.Visit(method);
@@ -108,6 +111,7 @@ internal sealed class Findings
         }
 
         if (CrdtInterfaces.IsState(type)) CrdtStateExtractor.Extract(type, _compilation, ReportingAt(type));
+        if (TableTypes.IsRow(type)) RowExtractor.Extract(type, _compilation, ReportingAt(type));
         if (Attributes.Find(type, Attributes.Store) is null) return;
         if (StoreExtractor.Extract(type, _compilation, new Problems(diagnostic => Add(OwnerOf(diagnostic, type), diagnostic))) is { } store) _stores.Add((store, type));
         else _hasInvalidStore = true;
@@ -129,6 +133,11 @@ internal sealed class Findings
             });
             if (binding is null) continue;
             Stores.Add(store.StoreName);
+            foreach (var (action, reason) in RightFindings.Of(binding))
+            {
+                var owner = _actions.TryGetValue(action.Type, out var own) ? own.Symbol : symbol;
+                Add(owner, Diagnostic.Create(Descriptors.InvalidRights, owner.Locations[0], symbol.Name, action.ShortName, reason));
+            }
 
             // The binding lacks one of two reducers that overlap. That is no gap.
             if (!hasDuplicate) versions.ReportGaps(binding);
@@ -162,6 +171,7 @@ internal sealed class Findings
         // A library of actions has no stores.
         if (_stores.Count == 0) return;
         foreach (var property in _localSlices) ReportIfMisplaced(property);
+        foreach (var property in _editedTables) ReportIfNotEdited(property);
         var reduced = new HashSet<string>(
             _reducers.Select(r => r.Model.ActionType).Concat(hooks.Upcasts.Select(u => u.From)), StringComparer.Ordinal);
         var wide = _reducers.Select(r => r.Model).Where(reducer => reducer.IsWide).ToList();
@@ -200,6 +210,15 @@ internal sealed class Findings
         if (_stores.Any(s => s.Model.State.Name == state && s.Model.Slices.Any(slice => slice.Name == property.Name))) return;
         Add(property.ContainingType, Diagnostic.Create(
             Descriptors.MisplacedLocalSlice, property.Locations.FirstOrDefault(), $"{property.ContainingType.Name}.{property.Name}"));
+    }
+
+    private void ReportIfNotEdited(IPropertySymbol property)
+    {
+        var isEdited = _stores.Exists(store => store.Model.Tables.Any(table => table.Slice == property.Name && table.Edits.Count > 0));
+        if (isEdited) return;
+        Add(property.ContainingType, Diagnostic.Create(
+            Descriptors.InvalidTable, property.Locations.FirstOrDefault(), property.Name, "edited",
+            "[EditedBy] needs a Table that is a gossiped, settable member of a store's root state; move it there, or write actions for it"));
     }
 
     private void ReportIfUnused(ReducerModel reducer, IMethodSymbol method)
@@ -245,7 +264,7 @@ internal sealed class Findings
 
     /// <summary>What is wrong with a state is found with its store, and stands where the state is declared.</summary>
     private static INamedTypeSymbol OwnerOf(Diagnostic diagnostic, INamedTypeSymbol store) =>
-        diagnostic.Id == RuleIds.StateWithoutCanonicalForm
+        diagnostic.Id is RuleIds.StateWithoutCanonicalForm or RuleIds.InvalidTable
         && Attributes.Find(store, Attributes.Store)?.ConstructorArguments[0].Value is INamedTypeSymbol { DeclaringSyntaxReferences.Length: > 0 } state
             ? state.OriginalDefinition
             : store;

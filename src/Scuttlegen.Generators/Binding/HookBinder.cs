@@ -1,3 +1,4 @@
+using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Binding;
@@ -27,6 +28,7 @@ internal static class HookBinder
     /// <summary>The guards that judge updates of any version.</summary>
     public static IEnumerable<GuardModel> GuardsOf(StoreModel store, ActionFacts action, HookSet hooks) =>
         hooks.Guards.Concat(store.Brought.Guards)
+            .Concat(action.Rights.Select(right => Rights.GuardOf(right, action, store)).OfType<GuardModel>())
             .Where(guard => IsOf(guard, action) && MayJudge(store, guard, action.IsLocal));
 
     /// <summary>Whether the guard is of that action: of its type or, if it is gossiped, of something that it is.</summary>

@@ -38,7 +38,7 @@ internal sealed class LateDeclarations(
             if (!IsSeen(type, store, "nothing is generated for it")) return;
             if (SeenExtractor.StateOf(type) is { } state) CompareData(state, type, store);
         }
-        else if ((Attributes.FindKind(type) ?? Attributes.Find(type, Attributes.CrdtState)) is { } attribute
+        else if ((Attributes.FindKind(type) ?? Attributes.Find(type, Attributes.CrdtState) ?? Attributes.Find(type, Attributes.Row)) is { } attribute
             && IsSeen(type, attribute, "it has no codec"))
         {
             if (!CompareData(type, type, attribute)) CompareParts(type, attribute);

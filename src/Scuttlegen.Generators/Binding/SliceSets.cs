@@ -44,6 +44,9 @@ internal sealed class SliceSets
         var commutes = guards.Count == 0 && slices.All(s => s.Reducer.Commutes) && root?.Commutes != false;
         var guarded = guards.Aggregate(0UL, (set, guard) => set | ReadsOf(guard));
         var facts = FactsOf(slices, root, commutes);
+
+        // To judge a result, all reducers of the kind run.
+        if (guards.Any(static guard => guard.Guard.IsOnResult)) guarded |= facts.Writes;
         return facts with { Reads = facts.Reads | guarded };
     }
 

@@ -182,6 +182,12 @@ internal static class StoreBinder
         }
 
         var root = slots.Find(action.Type, ReducerSlots.Root, version);
+        var onResult =
+            from table in store.Tables
+            where table.ResultGuard is not null && !action.IsGenesis
+            where slices.Exists(bound => bound.Slice.Name == table.Slice) || (root is not null && root.Use?.Writes.Contains(table.Slice) != false)
+            select new GuardBinding(table.ResultGuard!, store.Slices.First(slice => slice.Name == table.Slice));
+        hooks = hooks with { Guards = hooks.Guards.Concat(onResult).ToEquatableArray() };
         return new KindBinding(action, slices.ToEquatableArray(), root, hooks, sets.FactsOf(slices, root, hooks.Guards));
     }
 

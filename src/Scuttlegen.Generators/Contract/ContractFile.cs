@@ -40,6 +40,7 @@ internal sealed class ContractFile
 
     private readonly Dictionary<string, ContractLine> _lines = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Store, int Version), StateLine> _states = [];
+    private readonly Dictionary<(string Store, string Table), string> _rules = [];
     private readonly List<DrawLine> _draws = [];
     private readonly List<StoreLine> _stores = [];
     private readonly List<(TextSpan Span, string Message)> _errors = [];
@@ -115,6 +116,10 @@ internal sealed class ContractFile
         _stores.Exists(line => line.Store == name && line.Switch == on)
         && !findings.DeclaredStores.Any(store => store.Model.StoreName == name && on.IsOn(store.Model)));
 
+    /// <summary>The released rules of a table, if they differ now. With an authority they may, because its verdicts are final.</summary>
+    public string? FindOtherRules(Model.StoreModel store, Model.TableModel table) =>
+        !store.HasAuthority && _rules.TryGetValue((store.StoreName, table.Slice), out var rules) && rules != table.Rules ? rules : null;
+
     private static string HeaderFault(string line) => line.StartsWith(HeaderStart, StringComparison.Ordinal)
         ? "this version of Scuttlegen does not know the format that the first line names; "
             + $"update Scuttlegen, or correct the line to '{Header}'"
@@ -130,6 +135,14 @@ internal sealed class ContractFile
         if (store is not null && (rest.Length == 0 || on is not null))
         {
             _stores.Add(new StoreLine(store, on, span));
+            return;
+        }
+
+        var end = 0;
+        if (store is not null && rest.Split([' '], 4) is ["", "table", var table, var quoted]
+            && Unquote(quoted, ref end) is { } rules && end == quoted.Length)
+        {
+            _rules[(store, table)] = rules;
             return;
         }
 

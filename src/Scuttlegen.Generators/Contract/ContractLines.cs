@@ -21,6 +21,8 @@ internal static class ContractLines
     /// <summary>Each switch has a line of its own. A release only adds such lines, so it cannot drop a switch.</summary>
     public static string PrintSwitch(string store, StoreSwitch on) => $"{PrintStore(store)} {on.Name}";
 
+    public static string PrintRules(string store, Model.TableModel table) => $"{PrintStore(store)} table {table.Slice} {Quote(table.Rules)}";
+
     public static string KeyOfState(string store, int version) => State + NameOfState(store, version);
 
     /// <summary>The line of a kind, and the lines of its details.</summary>

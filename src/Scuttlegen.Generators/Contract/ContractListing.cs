@@ -33,6 +33,8 @@ internal static class ContractListing
         .. StoreSwitch.All.Where(on => on.IsOn(store)).Select(on => ContractLines.PrintSwitch(store.StoreName, on)),
         .. (contract.Shipped?.SwitchedOff(store.StoreName, findings) ?? [])
             .Select(off => Broken + ContractLines.PrintSwitch(store.StoreName, off)),
+        .. store.Tables.Where(_ => !store.HasAuthority).Select(table =>
+            (contract.Shipped?.FindOtherRules(store, table) is null ? "" : Broken) + ContractLines.PrintRules(store.StoreName, table)),
     ];
 
     private static IEnumerable<string> States(WireContract contract, Findings findings, DeclaredActions actions)

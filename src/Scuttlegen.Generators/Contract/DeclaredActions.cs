@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Contract;
 
@@ -13,6 +14,7 @@ internal sealed class DeclaredActions
     private readonly Dictionary<string, INamedTypeSymbol> _symbols = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<(string Type, bool ForOldFormat), LayoutRoot> _layouts = new();
     private readonly HashSet<string> _kinds = new(StringComparer.Ordinal);
+    private readonly List<(INamedTypeSymbol Owner, ActionModel Model)> _edits = [];
 
     private DeclaredActions(Compilation compilation) => Compilation = compilation;
 
@@ -27,6 +29,11 @@ internal sealed class DeclaredActions
         actions.Visit(compilation.Assembly.GlobalNamespace, compilation, cancellation);
         return actions;
     }
+
+    /// <summary>The actions whose findings stand at a type.</summary>
+    public IEnumerable<ActionModel> At(INamedTypeSymbol type) => _byType.TryGetValue(TypeNames.InText(type), out var action)
+        ? [action]
+        : _edits.Where(edit => SymbolEqualityComparer.Default.Equals(edit.Owner, type)).Select(static edit => edit.Model);
 
     /// <summary>Whether some action has the kind, be it one that has no codec while its author is typing.</summary>
     public bool Declare(string kind) => _kinds.Contains(kind);
@@ -61,6 +68,22 @@ internal sealed class DeclaredActions
         same.Add(model);
     }
 
+    /// <summary>Adds the edits of a store's tables. Findings about them stand at the row, or at the store if the row is elsewhere.</summary>
+    private void AddEdits(INamedTypeSymbol store)
+    {
+        if (SeenExtractor.StateOf(store) is not { } state) return;
+        foreach (var edit in StoreExtractor.SliceProperties(state, store, Compilation).SelectMany(StoreTables.EditsOf))
+        {
+            var kind = TableTypes.KindOf(edit)!;
+            _kinds.Add(kind);
+            if (ActionExtractor.LayOut(edit, kind, Compilation, Problems.Ignored) is not { } model || _symbols.ContainsKey(model.Facts.Type))
+                continue;
+            var row = TableTypes.RowOf(edit)!;
+            Add(model, edit);
+            _edits.Add((SymbolEqualityComparer.Default.Equals(row.ContainingAssembly, Compilation.Assembly) ? row : store, model));
+        }
+    }
+
     private void Visit(INamespaceOrTypeSymbol container, Compilation compilation, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
@@ -72,6 +95,7 @@ internal sealed class DeclaredActions
                 if (ActionExtractor.Extract(type, compilation, Problems.Ignored) is { } model) Add(model, type);
             }
 
+            if (member is INamedTypeSymbol store) AddEdits(store);
             if (member is INamespaceOrTypeSymbol inner) Visit(inner, compilation, cancellation);
         }
     }

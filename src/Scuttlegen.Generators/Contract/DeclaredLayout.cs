@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Contract;
 
@@ -33,7 +34,7 @@ internal sealed class DeclaredLayout
     /// <param name="forOldFormat">Whether it is compared with a file of format 1 or 2, which says less about defaults.</param>
     public static RecordNode Of(ActionModel action, INamedTypeSymbol type, DeclaredActions actions, bool forOldFormat) =>
         new DeclaredLayout(type, action.Objects, actions, forOldFormat)
-            .Annotate((RecordNode)Parse(action.Facts.Layout), type, type, action.Root);
+            .Annotate((RecordNode)Parse(action.Facts.Layout), type, TableTypes.RowOf(type) ?? type, action.Root);
 
     /// <summary>The layout of a state, which may be no record.</summary>
     public static LayoutNode Of(
@@ -71,6 +72,10 @@ internal sealed class DeclaredLayout
                 return DeclaredDetails.Of((INamedTypeSymbol)type, Compilation) is { } detail ? new DetailedNode(node, detail) : node;
             case (GroupNode group, IArrayTypeSymbol array):
                 return group with { Items = Annotate(group.Items, [array.ElementType], within) };
+            case (GroupNode table, _) when TableTypes.RowOf(type) is { } row:
+                return table with { Items = Annotate(table.Items, [row], within) };
+            case (RecordNode patch, _) when TableTypes.IsPatch(type):
+                return AnnotatePatch(patch, new RowShape(TableTypes.RowOf(type)!, Compilation), within);
             case (GroupNode group, INamedTypeSymbol collection):
                 return group with { Items = Annotate(group.Items, collection.TypeArguments, within) };
             case (RecordNode { IsUnion: true } union, INamedTypeSymbol named):
@@ -84,6 +89,19 @@ internal sealed class DeclaredLayout
 
     private List<LayoutMember> Annotate(IReadOnlyList<LayoutMember> parts, IReadOnlyList<ITypeSymbol> types, INamedTypeSymbol within) =>
         [.. parts.Select((part, index) => part with { Type = Annotate(part.Type, types[index], within) })];
+
+    /// <summary>A patch that ends before a member does not change it.</summary>
+    private RecordNode AnnotatePatch(RecordNode patch, RowShape row, INamedTypeSymbol within) => patch with
+    {
+        Members =
+        [
+            .. patch.Members.Zip(row.Members, (member, declared) => member with
+            {
+                Type = member.Type is GroupNode value ? value with { Items = Annotate(value.Items, [declared.Type], within) } : member.Type,
+                Default = "",
+            }),
+        ],
+    };
 
     private RecordNode Annotate(RecordNode record, INamedTypeSymbol type, INamedTypeSymbol within, ObjectModel? model)
     {

@@ -121,6 +121,9 @@ internal sealed record GroupNode(string Word, char Open, IReadOnlyList<LayoutMem
 {
     public const string Map = "map";
 
+    /// <summary>The array of some records, in the order of their first members.</summary>
+    public const string Table = "table";
+
     public bool IsMap => Word == Map && Open == '{';
 
     public static char Closing(char open) => open switch

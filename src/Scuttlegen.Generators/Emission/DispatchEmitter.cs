@@ -27,7 +27,10 @@ internal sealed class DispatchEmitter
     private DispatchEmitter(IndentedWriter writer, StoreModel store, ActionFacts action, int index) =>
         (_writer, _store, _action, _index) = (writer, store, action, index.ToString(CultureInfo.InvariantCulture));
 
-    private string Cref => $"<see cref=\"{_action.Type}\"/>";
+    // A cref cannot have type arguments.
+    private string Cref => _action.Type.IndexOf('<') < 0
+        ? $"<see cref=\"{_action.Type}\"/>"
+        : $"<c>{_action.ShortName.Replace("<", "&lt;").Replace(">", "&gt;")}</c>";
 
     private string Prepare => $"global::System.Func<{_store.State.Name}, {_action.Type}> prepare";
 

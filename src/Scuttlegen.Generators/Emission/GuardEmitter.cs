@@ -9,8 +9,9 @@ namespace Scuttlegen.Generators.Emission;
 /// </summary>
 internal static class GuardEmitter
 {
-    /// <summary>Prints the guards in the replay loop.</summary>
-    public static void Emit(IndentedWriter writer, StoreModel store, KindBinding kind) => Emit(writer, store, kind, static _ => "break;");
+    /// <summary>Prints the guards in the replay loop, around the reducers.</summary>
+    public static void Emit(IndentedWriter writer, StoreModel store, KindBinding kind, Action emitReducers) =>
+        Emit(writer, store, kind, emitReducers, static _ => "break;");
 
     /// <summary>Prints the member of the table that finds the guard which refuses an update; nothing for a store without guards.</summary>
     public static void EmitTableMembers(IndentedWriter writer, StoreBinding binding)
@@ -38,23 +39,50 @@ internal static class GuardEmitter
             }
 
             writer.Line($"var action = {ReplayEmitter.TodaysAction(kinds[i])};");
-            Emit(writer, binding.Store, kinds[i], static guard => $"return {TableEmitter.Literal(guard.DisplayName)};");
+            Emit(writer, binding.Store, kinds[i], () => EmitResult(kinds[i]), static guard => $"return {guard};");
             writer.Line("return null;").Close().Line();
         }
 
         writer.Line("default:").Indent().Line("return null;").Unindent().Close().Close().Line();
+
+        void EmitResult(KindBinding kind)
+        {
+            if (kind.Hooks.Guards.Any(static bound => bound.Guard.IsOnResult))
+                ReplayEmitter.EmitReducers(writer, binding.Store, kind, isSelective: false);
+        }
     }
 
-    private static void Emit(IndentedWriter writer, StoreModel store, KindBinding kind, Func<GuardModel, string> refuse)
+    /// <summary>Prints the guards around the reducers.</summary>
+    /// <param name="refuse">Returns the statement that ends the update, from the expression for the guard's name.</param>
+    private static void Emit(IndentedWriter writer, StoreModel store, KindBinding kind, Action emitReducers, Func<string, string> refuse)
     {
-        foreach (var bound in kind.Hooks.Guards)
+        var guards = kind.Hooks.Guards.ToLookup(static bound => bound.Guard.IsOnResult);
+        var count = 0;
+        foreach (var bound in guards[false]) EmitGuard(bound);
+        if (guards.Contains(true)) writer.Line("var before = current;");
+        emitReducers();
+        if (!guards.Contains(true)) return;
+
+        // A guard may also throw, so the result is not the state until all have passed.
+        writer.Line("var result = current;").Line("current = before;");
+        foreach (var bound in guards[true]) EmitGuard(bound);
+        writer.Line("current = result;");
+
+        void EmitGuard(GuardBinding bound)
         {
-            var (guard, slice) = (bound.Guard, bound.Slice);
+            var guard = bound.Guard;
             if (guard.TakesContext) VersionEmitter.EmitEnter(writer, store, kind, DrawNames.Of(bound, kind.Action), guard.ReadsVersion);
-            var state = slice is null ? "current" : "current." + slice.Access + (slice.IsNullable && !guard.AcceptsNullState ? "!" : "");
-            var action = ReplayEmitter.ActionFor(guard.IsWide, guard.ActionType, kind);
-            var call = $"{guard.CallTarget}({state}, {action}{(guard.TakesContext ? ", context" : "")})";
-            writer.Line($"if ({AuthorityEmitter.UnlessConfirmed(store, kind)}!{call}) {refuse(guard)}");
+            var name = guard.Refusal is null ? TableEmitter.Literal(guard.DisplayName) : "rule_" + Extraction.Defaults.Literal(count++);
+            var refuses = guard.Refusal is null ? "!" + Call(bound, kind) : $"{guard.Refusal} is {{ }} {name}";
+            writer.Line($"if ({AuthorityEmitter.UnlessConfirmed(store, kind)}{refuses}) {refuse(name)}");
         }
+    }
+
+    private static string Call(GuardBinding bound, KindBinding kind)
+    {
+        var (guard, slice) = bound;
+        var state = slice is null ? "current" : "current." + slice.Access + (slice.IsNullable && !guard.AcceptsNullState ? "!" : "");
+        var action = ReplayEmitter.ActionFor(guard.IsWide, guard.ActionType, kind);
+        return $"{guard.CallTarget}({state}, {action}{(guard.TakesContext ? ", context" : "")})";
     }
 }

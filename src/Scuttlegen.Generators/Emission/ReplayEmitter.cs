@@ -91,12 +91,11 @@ internal static class ReplayEmitter
         var writes = kind.Facts.Writes;
         if (isSelective) writer.Line(writes == 0 ? "if (!isWhole) break;" : $"if ((slices & {SliceEmitter.Set(writes)}) == 0) break;");
         writer.Line($"var action = {TodaysAction(kind)};");
-        GuardEmitter.Emit(writer, store, kind);
-        EmitReducers(writer, store, kind, isSelective);
+        GuardEmitter.Emit(writer, store, kind, () => EmitReducers(writer, store, kind, isSelective));
         writer.Line("break;").Close();
     }
 
-    private static void EmitReducers(IndentedWriter writer, StoreModel store, KindBinding kind, bool isSelective)
+    public static void EmitReducers(IndentedWriter writer, StoreModel store, KindBinding kind, bool isSelective)
     {
         // The root reducer may yet throw: until it has returned, the slices' results are not the state.
         var sliced = kind.Root is null ? "current" : "var next";
@@ -117,7 +116,8 @@ internal static class ReplayEmitter
     private static void EmitSlices(IndentedWriter writer, StoreModel store, KindBinding kind, string target, bool isSelective)
     {
         var locals = new LocalNames(
-            "entries", "position", "state", "context", "wanted", "isWhole", "slices", "current", "at", "entry", "action", "next");
+            "entries", "position", "state", "context", "wanted", "isWhole", "slices", "current", "at", "entry", "action", "next",
+            "before", "result");
         var results = new List<(SliceModel Slice, string Local, string Value)>();
         foreach (var (slice, reducer, mask) in kind.Slices.Select(s => (s.Slice, s.Reducer, s.Mask)))
         {

@@ -95,6 +95,14 @@ internal static class StateEmitter
             isFirst = false;
         }
 
+        EmitHelpers(writer, code, codec, isFirst);
+        writer.Close();
+        return Boilerplate.End(writer, binding.Declaration);
+    }
+
+    /// <summary>Prints the methods that write and read the types of a state, or of a row.</summary>
+    public static void EmitHelpers(IndentedWriter writer, CodecEmitter code, StateCodecModel codec, bool isFirst)
+    {
         foreach (var model in codec.Objects)
         {
             if (!isFirst) writer.Line();
@@ -110,8 +118,6 @@ internal static class StateEmitter
         }
 
         foreach (var model in codec.Objects) AccessEmitter.Emit(writer, model, ref isFirst);
-        writer.Close();
-        return Boilerplate.End(writer, binding.Declaration);
     }
 
     private static CodecEmitter Code(StateCodecModel codec, string helpers, bool isWritten = true) =>

@@ -64,6 +64,7 @@ internal static class TableEmitter
         SliceEmitter.EmitAreIdentical(writer, binding);
         StateEmitter.EmitTableMembers(writer, binding);
         AuthorityEmitter.EmitTableMembers(writer, binding);
+        EmitEditedTables(writer, store);
         if (binding.Store.Access is { } access)
         {
             writer.Line()
@@ -96,6 +97,20 @@ internal static class TableEmitter
         action.IsValueType ? $"{Unsafe}.Unbox<{action.Type}>({value})" : $"{Unsafe}.As<{action.Type}>({value})";
 
     public static string Literal(string text) => SymbolDisplay.FormatLiteral(text, quote: true);
+
+    private static void EmitEditedTables(IndentedWriter writer, StoreModel store)
+    {
+        var tables = store.Tables.Where(static table => table.Edits.Count > 0).ToList();
+        if (tables.Count == 0) return;
+        writer.Line().Open($"public override object? EditedTableIn({store.State.Name} state, object action)");
+        foreach (var table in tables)
+        {
+            var edits = string.Join(" or ", table.Edits.Select(static edit => edit.Type));
+            writer.Line($"if (action is {edits}) return state.{Extraction.TypeNames.Escape(table.Slice)};");
+        }
+
+        writer.Line("return null;").Close();
+    }
 
     private static void EmitContract(IndentedWriter writer, string contract)
     {

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Extraction;
 
@@ -14,14 +15,20 @@ internal static class ActionExtractor
     public static ActionModel? Extract(INamedTypeSymbol action, Compilation compilation, Problems problems)
     {
         if (!TypeNames.IsNamed(action) || !HasValidShape(action, problems) || KindOf(action, problems) is not { } kind || DeclaresCodec(action, problems)) return null;
+        return LayOut(action, kind, compilation, problems);
+    }
 
+    /// <summary>The model of a valid action, or of a table's edit.</summary>
+    public static ActionModel? LayOut(INamedTypeSymbol action, string kind, Compilation compilation, Problems problems)
+    {
         var layout = new LayoutExtractor(action, compilation, problems);
         if (layout.ExtractRoot() is not { } root) return null;
 
         return new ActionModel(
             new ActionFacts(
                 TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
-                layout.RoundTripsExactly, root.Layout, TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action)),
+                layout.RoundTripsExactly, root.Layout, TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
+                Rights: Rights.Of(action)),
             TypeNames.Declaration(action),
             UnusedMemberName(action, "GossipCodec"),
             layout.IsRecursive,
@@ -46,7 +53,8 @@ internal static class ActionExtractor
         var root = layout.ExtractRoot();
         return new ActionFacts(
             TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
-            root is not null && layout.RoundTripsExactly, root?.Layout ?? "?", TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action));
+            root is not null && layout.RoundTripsExactly, root?.Layout ?? "?", TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
+            Rights: Rights.Of(action));
     }
 
     /// <summary>The facts of an action that never leaves its peer, or <see langword="null"/> after what is wrong with it was reported.</summary>
@@ -166,6 +174,7 @@ internal static class ActionExtractor
 
     public static string? KindOf(INamedTypeSymbol action, Problems problems)
     {
+        if (TableTypes.IsEdit(action)) return TableTypes.KindOf(action);
         var attribute = Attributes.FindKind(action);
         if (attribute is null) return null;
         var kind = attribute.ConstructorArguments.Length == 1 ? attribute.ConstructorArguments[0].Value as string : action.Name;

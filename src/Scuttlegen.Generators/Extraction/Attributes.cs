@@ -19,6 +19,8 @@ internal static class Attributes
     public const string Admission = "AdmissionAttribute";
     public const string Upcast = "UpcastAttribute";
 
+    public const string Row = "RowAttribute";
+    public const string DispatchedBy = "DispatchedByAttribute";
     public const string DrawsAs = "DrawsAsAttribute";
     public const string StateMigration = "StateMigrationAttribute";
 
@@ -46,6 +48,21 @@ internal static class Attributes
     public static object? Named(this AttributeData? attribute, string name) =>
         attribute?.NamedArguments.FirstOrDefault(argument => argument.Key == name).Value.Value;
 
+    /// <summary>The positional arguments, with the items of an array in its place.</summary>
+    public static IEnumerable<TypedConstant> Arguments(this AttributeData attribute) => attribute.ConstructorArguments
+        .SelectMany(static argument => argument is { Kind: TypedConstantKind.Array, IsNull: false } ? argument.Values : [argument])
+        .Where(static argument => argument.Kind != TypedConstantKind.Array);
+
+    /// <summary>The arguments for <c>params string[]</c>. A null counts as an empty text.</summary>
+    public static List<string> Strings(this AttributeData attribute) =>
+        [.. attribute.Arguments().Select(static argument => argument.Value as string ?? "")];
+
+    /// <summary>The attributes of a member, and of the positional parameter that declares it.</summary>
+    public static IEnumerable<AttributeData> OfMember(ISymbol member) =>
+        (member is IPropertySymbol { ContainingType.IsRecord: true } ? member.ContainingType.InstanceConstructors : [])
+            .SelectMany(static constructor => constructor.Parameters).Where(parameter => parameter.Name == member.Name)
+            .Append(member).SelectMany(static symbol => symbol.GetAttributes());
+
     /// <summary>The names under which a method goes on drawing, in ordinal order.</summary>
     public static EquatableArray<KeptDraws> KeptDrawsOf(IMethodSymbol method) => method.GetAttributes()
         .Where(static data => data.AttributeClass.Is(Namespace, DrawsAs) && data.ConstructorArguments is [{ Value: string }])
@@ -57,9 +74,7 @@ internal static class Attributes
 
     /// <summary>Whether the property, or the positional parameter that declares it, is marked as a local slice.</summary>
     public static bool IsLocalSlice(IPropertySymbol property) =>
-        Find(property, LocalSlice) is not null
-        || (property.ContainingType.IsRecord && property.ContainingType.InstanceConstructors.Any(c =>
-            c.Parameters.Any(p => p.Name == property.Name && Find(p, LocalSlice) is not null)));
+        OfMember(property).Any(static attribute => attribute.AttributeClass.Is(Namespace, LocalSlice));
 
     /// <summary>Whether <paramref name="node"/> is the one declaration that stands for the symbol, however many carry the attribute.</summary>
     public static bool IsPrimaryDeclaration(ISymbol symbol, string attribute, SyntaxNode node) =>
@@ -73,6 +88,8 @@ internal static class Attributes
     private static string NamespaceOf(string attribute) => attribute switch
     {
         CrdtState => Namespace + ".Crdt",
+        Row => Namespace + ".Tables",
+        DispatchedBy => Namespace + ".People",
         Presence => Namespace + ".Sync",
         _ => Namespace,
     };

@@ -47,6 +47,7 @@ internal static class Defaults
         // The default of an ImmutableArray is the one value of it that cannot be used.
         if (wire is SequenceType { Shape: SequenceShape.ImmutableArray } or BytesType { Shape: BytesShape.ImmutableArray })
             return new MemberDefault(wire.Name + ".Empty", FixedValues.Null);
+        if (wire is CodecType { Row: not null }) return new MemberDefault(wire.Name + ".Empty", FixedValues.Null);
         return wire is NullableType || (type.IsValueType && HasForm(type, within, compilation))
             ? new MemberDefault($"default({wire.Name})", FixedValues.Null)
             : null;
@@ -85,22 +86,25 @@ internal static class Defaults
     {
         var target = (wire as NullableType)?.Inner ?? wire;
         var underlying = type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable ? nullable.TypeArguments[0] : type;
-        var literal = value switch
-        {
-            null => null,
-            bool b => b ? "true" : "false",
-            string s => SymbolDisplay.FormatLiteral(s, quote: true),
-            char c => SymbolDisplay.FormatLiteral(c, quote: true),
-            double d => Float(d, d.ToString("R", CultureInfo.InvariantCulture) + "D", "double"),
-            float f => Float(f, f.ToString("R", CultureInfo.InvariantCulture) + "F", "float"),
-            decimal m => m.ToString(CultureInfo.InvariantCulture) + "M",
-            IFormattable integer => integer.ToString(null, CultureInfo.InvariantCulture),
-            _ => null,
-        };
+        var literal = Literal(value);
         if (literal is null) return $"default({wire.Name})";
         var needsCast = underlying.TypeKind == TypeKind.Enum || underlying.SpecialType is not (SpecialType.System_Int32 or SpecialType.System_String or SpecialType.System_Boolean or SpecialType.System_Char or SpecialType.System_Double or SpecialType.System_Single or SpecialType.System_Decimal);
         return needsCast ? $"unchecked(({target.Name})({literal}))" : literal;
     }
+
+    /// <summary>A constant in C#, without a cast to its type; <see langword="null"/> for null.</summary>
+    public static string? Literal(object? value) => value switch
+    {
+        null => null,
+        bool b => b ? "true" : "false",
+        string s => SymbolDisplay.FormatLiteral(s, quote: true),
+        char c => SymbolDisplay.FormatLiteral(c, quote: true),
+        double d => Float(d, d.ToString("R", CultureInfo.InvariantCulture) + "D", "double"),
+        float f => Float(f, f.ToString("R", CultureInfo.InvariantCulture) + "F", "float"),
+        decimal m => m.ToString(CultureInfo.InvariantCulture) + "M",
+        IFormattable integer => integer.ToString(null, CultureInfo.InvariantCulture),
+        _ => null,
+    };
 
     private static string Float(double value, string literal, string type) => value switch
     {

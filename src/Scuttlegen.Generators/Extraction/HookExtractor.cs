@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Extraction;
 
@@ -49,7 +50,8 @@ internal static class HookExtractor
         : SymbolEqualityComparer.Default.Equals(action.ContainingAssembly, compilation.Assembly) ? null
         : ActionExtractor.ExtractExternal(action, compilation);
 
-    public static bool IsAction(ITypeSymbol type) => type is INamedTypeSymbol named && (Attributes.Find(named, Attributes.Action) is not null || IsLocal(named));
+    public static bool IsAction(ITypeSymbol type) =>
+        type is INamedTypeSymbol named && (Attributes.Find(named, Attributes.Action) is not null || IsLocal(named) || TableTypes.IsEdit(named));
 
     public static bool IsGenesis(ITypeSymbol type) => type.Is(Attributes.Namespace, "Genesis");
 

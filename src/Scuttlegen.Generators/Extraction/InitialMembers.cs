@@ -15,6 +15,7 @@ internal static class InitialMembers
         var uses = objects.SelectMany(static model => model.Encoded).Select(static member => member.Type)
             .Concat(helpers.SelectMany(PartsOf)).Append(root)
             .Select(static type => type is NullableType nullable ? nullable.Inner : type)
+            .Select(static type => (type as CodecType)?.Row ?? type)
             .OfType<ObjectType>().ToLookup(static type => type.Helper, StringComparer.Ordinal);
         var result = objects.ToList();
         Visit(root, "");

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Extraction;
 
@@ -68,6 +69,7 @@ internal sealed partial class LayoutExtractor
             return null;
         }
 
+        if (TableTypes.IsTable(named) || TableTypes.IsPatch(named)) return ClassifyTableOrPatch(named);
         return ClassifyCollection(named, out var isCollection) is { } collection ? collection
             : isCollection ? null
             : ClassifyCodec(named, out var hasCodec) is { } codec ? codec
@@ -230,7 +232,7 @@ internal sealed partial class LayoutExtractor
     /// <summary>Whether the type is always written in one way, so that no declared codec is used for it.</summary>
     public static bool HasFixedForm(ITypeSymbol type) =>
         type is IArrayTypeSymbol || type.TypeKind == TypeKind.Enum || type.SpecialType == SpecialType.System_String || ScalarTypes.Find(type) is not null
-        || Attributes.FindKind(type) is not null
+        || Attributes.FindKind(type) is not null || TableTypes.IsTable(type) || TableTypes.IsPatch(type)
         || (type is INamedTypeSymbol named && FindReadOnly(named) is not null)
         || IdentityExtractor.ImmutableCollections.Any(name => type.OriginalDefinition.Is(Collections, name));
 

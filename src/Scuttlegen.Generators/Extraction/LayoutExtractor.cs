@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Extraction;
 
@@ -15,7 +16,7 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     private const int MaxNestedGenerics = 8;
 
     private readonly Dictionary<string, HelperType> _laidOut = new(StringComparer.Ordinal);
-    private readonly INamedTypeSymbol _within = store ?? (INamedTypeSymbol)root;
+    private readonly INamedTypeSymbol _within = store ?? TableTypes.RowOf(root) ?? (INamedTypeSymbol)root;
     private readonly Dictionary<string, HelperType> _helpersByType = new(StringComparer.Ordinal);
     private readonly HashSet<string> _helperNames = new(StringComparer.Ordinal);
     private readonly List<INamedTypeSymbol> _openGenerics = [];
@@ -26,6 +27,10 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
 
     // One codec mends all that is wrong in a type that nobody can edit. Below such a type, nothing more is reported.
     private bool _isCodecAdvised;
+
+    /// <summary>The rule that reports a member without a wire form.</summary>
+    public DiagnosticDescriptor MemberRule { get; init; } =
+        store is null ? Descriptors.UnsupportedMember : Descriptors.StateWithoutCanonicalForm;
 
     /// <summary>Helpers other than objects, in the order of first use.</summary>
     public List<HelperType> Helpers { get; } = [];
@@ -46,7 +51,7 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     public (ObjectModel Model, string Layout)? ExtractRoot()
     {
         _open.Add(TypeNames.InCode(root));
-        var extracted = ExtractObject(_within, helper: "");
+        var extracted = ExtractObject((INamedTypeSymbol)root, helper: "");
         return _failed || extracted is null ? null : extracted;
     }
 
@@ -243,7 +248,7 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
         _failed = true;
         if (_isCodecAdvised) return;
         problems.AddForType(
-            store is null ? Descriptors.UnsupportedMember : Descriptors.StateWithoutCanonicalForm, LocationOfMember(), type,
+            MemberRule, LocationOfMember(), type,
             _path.Length > 0 ? _path : TypeNames.Short(root), TypeNames.Short(type), reason, wayOut);
     }
 

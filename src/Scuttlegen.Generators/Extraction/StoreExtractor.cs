@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Extraction;
 
@@ -42,7 +43,7 @@ internal static class StoreExtractor
         var stateIdentity = identity.Check(state);
         var slices = Slices(state, store, compilation, identity);
         var parts = Chain(store).Select(t => t.Name).ToEquatableArray();
-        return new StoreModel(
+        var model = new StoreModel(
             TypeNames.Declaration(store) with { Marks = CompilerMarks.Of(store) },
             TypeNames.InCode(store),
             TypeNames.Escape(store.Name),
@@ -68,7 +69,9 @@ internal static class StoreExtractor
             stateCodec is null ? 0 : stateVersion,
             stateCodec is null ? [] : migrations,
             HasAuthority: attribute.Named("HasAuthority") is true,
-            OrdersByClock: attribute.Named("OrdersByClock") is true);
+            OrdersByClock: attribute.Named("OrdersByClock") is true,
+            RequiresRights: attribute.Named("RequireRights") is true);
+        return StoreTables.AddTo(model, SliceProperties(state, store, compilation), compilation, problems);
     }
 
     private static int VersionOf(AttributeData attribute) => attribute.Named("Version") is int version ? version : 1;

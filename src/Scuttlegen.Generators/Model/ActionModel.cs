@@ -9,7 +9,7 @@ namespace Scuttlegen.Generators.Model;
 /// <param name="RoundTripsExactly">Whether no reducer can tell a decoded action from the original, and nobody else can mutate it.</param>
 internal sealed record ActionFacts(
     string Type, string ShortName, string Kind, bool IsValueType, bool IsPublic, bool RoundTripsExactly, string Layout, AssemblyFact Assembly, bool IsLocal = false,
-    EquatableArray<string> Supertypes = default, EquatableArray<string> Marks = default)
+    EquatableArray<string> Supertypes = default, EquatableArray<string> Marks = default, EquatableArray<RightModel> Rights = default)
 {
     private const string GenesisKind = "$genesis";
 

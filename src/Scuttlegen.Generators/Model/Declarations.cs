@@ -8,10 +8,11 @@ internal sealed record Declarations(
     EquatableArray<StoreModel> Stores,
     HookSet Hooks,
     EquatableArray<CrdtStateModel> CrdtStates,
+    EquatableArray<RowModel> Rows,
     EquatableArray<SeenModel> Seen)
 {
     /// <summary>Whether there is anything that a store of another assembly could reduce or call.</summary>
-    public bool MayServeStores => Actions.Count + Reducers.Count + Hooks.Guards.Count + Hooks.Hooks.Count + CrdtStates.Count > 0;
+    public bool MayServeStores => Actions.Count + Reducers.Count + Hooks.Guards.Count + Hooks.Hooks.Count + CrdtStates.Count + Rows.Count > 0;
 }
 
 /// <summary>The stores of one compilation that are generated.</summary>

@@ -20,7 +20,22 @@ internal sealed record GuardModel(
     bool ReadsVersion,
     EquatableArray<string>? Reads,
     string CodeHash,
-    TypeFact DeclaringType);
+    TypeFact DeclaringType)
+{
+    /// <summary>Of a generated guard, the expression that takes the place of a call: the name of the broken rule, or null.</summary>
+    public string? Refusal { get; init; }
+
+    /// <summary>Whether it compares the states <c>before</c> and <c>result</c>, after the reducers have run.</summary>
+    public bool IsOnResult { get; init; }
+
+    /// <summary>A guard of a slice that has no method. Guards run in the order of their names, so it precedes those of the user.</summary>
+    public static GuardModel Generated(string name, SliceModel slice, string action, string refusal) => new(
+        "check " + name, CallTarget: "", name, slice.Type, AcceptsNullState: true, action, IsWide: false, KnownAction: null, slice.Name,
+        TakesContext: false, KeptDraws: default, VersionRange.All, ReadsVersion: false, Reads: null, CodeHash: "", slice.Type)
+    {
+        Refusal = refusal,
+    };
+}
 
 internal enum HookRole
 {

@@ -80,7 +80,9 @@ internal sealed record StoreModel(
     int StateVersion,
     EquatableArray<MigrationModel> Migrations,
     bool HasAuthority,
-    bool OrdersByClock)
+    bool OrdersByClock,
+    bool RequiresRights,
+    EquatableArray<TableModel> Tables = default)
 {
     private const string AccessControl = "global::Scuttlegen.AccessControl";
 

@@ -33,7 +33,9 @@ internal sealed record NullableType(string Name, WireType Inner, bool IsValueTyp
 
 /// <summary>A type with a codec, called through <c>Scuttlegen.Wire.{Holder}</c>.</summary>
 /// <param name="Codec">The class that is its codec; <see langword="null"/> if the type is that itself.</param>
-internal sealed record CodecType(string Name, string Layout, string Holder, string? Codec = null) : WireType(Name, Layout)
+/// <param name="Row">The row, if the type is a table or a patch.</param>
+internal sealed record CodecType(string Name, string Layout, string Holder, string? Codec = null, ObjectType? Row = null)
+    : WireType(Name, Layout)
 {
     /// <summary>The type arguments of the calls.</summary>
     public string Arguments => Codec is null ? Name : Name + ", " + Codec;

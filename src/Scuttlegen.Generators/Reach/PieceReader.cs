@@ -253,5 +253,6 @@ internal sealed class PieceReader(CodeSymbols symbols, CancellationToken cancell
     private static bool IsCompletedHere(ITypeSymbol type) =>
         Attributes.Find(type, Attributes.CrdtState) is not null
         || Attributes.Find(type, Attributes.Action) is not null
-        || Attributes.Find(type, Attributes.Store) is not null;
+        || Attributes.Find(type, Attributes.Store) is not null
+        || Tables.TableTypes.IsTable(type) || Tables.TableTypes.IsRow(type);
 }

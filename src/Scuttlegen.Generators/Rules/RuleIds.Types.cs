@@ -4,4 +4,8 @@ internal static partial class RuleIds
 {
     public const string LateDeclaration = "SCUT3019";
     public const string UnusableCodec = "SCUT3020";
+    public const string InvalidTable = "SCUT0032";
+    public const string UncheckedValidation = "SCUT0033";
+    public const string InvalidRights = "SCUT0034";
+    public const string ChangedTableRules = "SCUT3027";
 }

@@ -53,6 +53,8 @@ internal sealed class CborValue : Value
     /// <summary>The value itself if it is of an enum: the contract describes only its number.</summary>
     private Enum? Enum => _whole.Objects.GetValueOrDefault(_start) as Enum;
 
+    private bool IsTable => _layout is GroupNode { Word: GroupNode.Table };
+
     /// <summary>The number of parts. Those of a collection are not read for it.</summary>
     public int Count
     {
@@ -61,7 +63,7 @@ internal sealed class CborValue : Value
             if (!HasParts) return 0;
             if (_layout is RecordNode) return Parts.Count();
             var reader = new CborReader(_bytes.Span);
-            return Form == ValueForm.Map ? reader.ReadMapHeader() : reader.ReadArrayHeader();
+            return Form == ValueForm.Map && !IsTable ? reader.ReadMapHeader() : reader.ReadArrayHeader();
         }
     }
 
@@ -80,9 +82,9 @@ internal sealed class CborValue : Value
         if (_parts is not null) return _parts.FirstOrDefault(part => part.Key == key).Value;
         var (wanted, types) = (Convert.FromHexString(key), _layout as GroupNode);
         var reader = new CborReader(_bytes.Span);
-        for (var left = reader.ReadMapHeader(); left > 0; left--)
+        for (var left = IsTable ? reader.ReadArrayHeader() : reader.ReadMapHeader(); left > 0; left--)
         {
-            if (reader.SkipValue().SequenceEqual(wanted)) return Next(ref reader, types?.Items[1].Type);
+            if ((IsTable ? KeyOfRow(reader) : reader.SkipValue()).SequenceEqual(wanted)) return Next(ref reader, types?.Items[^1].Type);
             reader.SkipValue();
         }
 
@@ -112,7 +114,7 @@ internal sealed class CborValue : Value
             RecordNode => ValueForm.Record,
             GroupNode { Word: "" } => ValueForm.List,
             GroupNode { Word: "set" } => ValueForm.Set,
-            GroupNode { IsMap: true } => ValueForm.Map,
+            GroupNode { IsMap: true } or GroupNode { Word: GroupNode.Table } => ValueForm.Map,
             _ when Enum is not null => ValueForm.Plain,
             _ when Scalar.Find(_layout) is { } scalar => scalar.Form,
             _ => Scalar.FormOf(first),
@@ -134,6 +136,18 @@ internal sealed class CborValue : Value
     {
         var parts = new List<Part>();
         var reader = new CborReader(_bytes.Span);
+        if (IsTable)
+        {
+            for (var left = reader.ReadArrayHeader(); left > 0; left--)
+            {
+                var key = Convert.ToHexStringLower(KeyOfRow(reader));
+                var row = Next(ref reader, ((GroupNode)_layout!).Items[0].Type);
+                parts.Add(new Part(key, row, Summary.Of(row.Parts.First().Value)));
+            }
+
+            return parts;
+        }
+
         if (Form == ValueForm.Map)
         {
             var (types, hasNames) = (_layout as GroupNode, false);
@@ -158,7 +172,10 @@ internal sealed class CborValue : Value
                 parts.Add(new Part(record.Members[i].Name ?? Scalar.Print(i), Next(ref reader, record.Members[i].Type)));
             }
 
-            return parts;
+            // Each member of a patch is a list of one value or none.
+            return record.Word.StartsWith("Scuttlegen.Tables.Patch<", StringComparison.Ordinal)
+                ? [.. parts.SelectMany(static member => member.Value.Parts, static (member, held) => member with { Value = held.Value })]
+                : parts;
         }
 
         var type = (_layout as GroupNode)?.Items[0].Type;
@@ -170,6 +187,12 @@ internal sealed class CborValue : Value
         }
 
         return parts;
+    }
+
+    private static ReadOnlySpan<byte> KeyOfRow(CborReader reader)
+    {
+        reader.ReadArrayHeader();
+        return reader.SkipValue();
     }
 
     private Value Next(ref CborReader reader, LayoutNode? type)

@@ -119,7 +119,7 @@ internal static class Payload
             case RecordNode record:
                 WriteRecord(ref writer, layout, record, json);
                 return;
-            case GroupNode { Word: "" or "set", Items.Count: 1 } items:
+            case GroupNode { Word: "" or "set" or GroupNode.Table, Items.Count: 1 } items:
                 WriteItems(ref writer, layout, items, json);
                 return;
             case GroupNode { IsMap: true } map:

@@ -80,7 +80,7 @@ internal static class PayloadJson
 
                 json.WriteEndObject();
                 return;
-            case GroupNode { Word: "" or "set", Items.Count: 1 } items:
+            case GroupNode { Word: "" or "set" or GroupNode.Table, Items.Count: 1 } items:
                 json.WriteStartArray();
                 for (var left = reader.ReadArrayHeader(); left > 0; left--) WriteValue(json, ref reader, layouts, items.Items[0].Type);
                 json.WriteEndArray();

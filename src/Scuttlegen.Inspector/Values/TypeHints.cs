@@ -29,7 +29,7 @@ internal static class TypeHints
         RecordNode record => ExampleOf(layout, record.Members, depth),
         GroupNode { IsMap: true } map =>
             $"{{\"{ExampleOf(layout, map.Items[0].Type, depth + 1).Trim('"')}\": {ExampleOf(layout, map.Items[1].Type, depth + 1)}}}",
-        GroupNode { Word: "" or "set" } items => $"[{ExampleOf(layout, items.Items[0].Type, depth + 1)}]",
+        GroupNode { Word: "" or "set" or GroupNode.Table } items => $"[{ExampleOf(layout, items.Items[0].Type, depth + 1)}]",
         GroupNode { Word: "block" } => "[0]",
         var other => Scalar.Find(other)?.Form switch
         {

@@ -59,4 +59,10 @@ public sealed class GossipStoreAttribute : Attribute
     /// ahead of the receiver's clock. In an encrypted room, anybody who sees a batch learns when it was written.
     /// </remarks>
     public bool OrdersByClock { get; init; }
+
+    /// <summary>
+    /// Whether each action of the store must declare who may dispatch it (<see cref="People.DispatchedByAttribute"/>). The default is
+    /// <see langword="false"/>: every writer may then dispatch an action that no guard restricts, even an answer of the server.
+    /// </summary>
+    public bool RequireRights { get; init; }
 }

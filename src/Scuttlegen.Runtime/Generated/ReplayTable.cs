@@ -307,6 +307,9 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether a peer may write in a state; always if the state has no <see cref="AccessControl"/>.</summary>
     public virtual bool MayWriteIn(TState state, PeerId peer) => true;
 
+    /// <summary>The table of a state that a generated edit changes; <see langword="null"/> for other actions.</summary>
+    public virtual object? EditedTableIn(TState state, object action) => null;
+
     /// <summary>The role of a peer in a state; that of a writer if the state has no <see cref="AccessControl"/>.</summary>
     public virtual AccessRole RoleIn(TState state, PeerId peer) => AccessRole.Writer;
 

@@ -209,6 +209,19 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     }
 
     /// <summary>
+    /// Creates a list for data binding that holds a range of a table. It is updated with the state until it is disposed. Changes are
+    /// reported in the <see cref="SynchronizationContext"/> that is current now.
+    /// </summary>
+    /// <param name="selector">Returns the range. It is called with each new state.</param>
+    /// <exception cref="ArgumentNullException"><paramref name="selector"/> is <see langword="null"/>.</exception>
+    public Tables.BoundRows<TRow> BindRows<TRow>(Func<TState, Tables.RowRange<TRow>> selector)
+        where TRow : class, Tables.IRow<TRow>
+    {
+        ArgumentNullException.ThrowIfNull(selector);
+        return new(refresh => Subscribe(_ => refresh(), Delivery.Captured), () => selector(State));
+    }
+
+    /// <summary>
     /// Gives <paramref name="observer"/> the newest state after each change, as <see cref="Subscribe(Action{TState})"/> does. When the
     /// store is disposed, the store calls <see cref="IObserver{T}.OnCompleted"/>. If the store had stopped because of a failure, it calls
     /// <see cref="IObserver{T}.OnError"/> with the <see cref="StoreFaultedException"/> instead.

@@ -1,5 +1,6 @@
 using System.Text;
 using Scuttlegen.Runtime;
+using Scuttlegen.Tables;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Undo;
@@ -70,6 +71,9 @@ internal sealed class Inverses<TState>(ReplayTable<TState> table)
             if (_byType.TryGetValue(type, out var inverse)) return inverse;
         }
 
-        return null;
+        return action is IRowEdit ? InvertEdit : null;
     }
+
+    private IGossipAction? InvertEdit(IGossipAction action, UndoStep<TState> step) =>
+        ((IRowEdit)action).Invert(table.EditedTableIn(step.Before, action)!, table.EditedTableIn(step.Now, action)!);
 }

@@ -38,7 +38,7 @@ public sealed partial class UndoStack<TState>
     // Changing these lists or their steps needs both locks.
     private readonly List<Step> _undo = [], _redo = [];
 
-    /// <summary>Creates an empty stack without inverses. It need not be disposed.</summary>
+    /// <summary>Creates an empty stack, which knows only the inverses of the edits of tables. It need not be disposed.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="store"/> is <see langword="null"/>.</exception>
     public UndoStack(Store<TState> store)
     {

@@ -82,6 +82,11 @@ internal sealed class SnapshotReview<TState>(History<TState> history, CutChain? 
     private bool HasOlderLayout(Snapshot snapshot, TState state)
     {
         if (snapshot.StateVersion < _table.StateVersion) return true;
+        var reader = new CborReader(snapshot.State.Span) { IsCompact = true };
+        _table.ReadState(ref reader);
+        if (reader.HasReadTables) return reader.LacksMembers;
+
+        // Hand-written codecs do not tell the reader what they miss.
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer) { IsCompact = true };
         _table.WriteState(state, ref writer);

@@ -54,6 +54,7 @@ public ref partial struct CborReader
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void SkipValues(int count)
     {
+        if (count < 0) LacksMembers = true;
         for (; count > 0; count--)
         {
             SkipValue();

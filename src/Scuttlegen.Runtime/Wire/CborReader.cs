@@ -55,6 +55,12 @@ public ref partial struct CborReader
     /// </summary>
     internal bool HasSkippedMembers { get; private set; }
 
+    /// <summary>Whether <see cref="SkipValues"/> got a negative count: this version has appended members to a type of the input.</summary>
+    internal bool LacksMembers { get; private set; }
+
+    /// <summary>Whether a table was read. The size of its compact form depends on the indexes that a build declares.</summary>
+    internal bool HasReadTables { get; set; }
+
     /// <summary>Checks that all bytes were read.</summary>
     /// <exception cref="WireFormatException">There are unread bytes (<see cref="WireFormatError.TrailingBytes"/>).</exception>
     public readonly void EnsureEnd()

@@ -8,10 +8,8 @@ public ref partial struct CborWriter
     // Larger values are collections, whose items are checked by themselves.
     private const int MostCheckedBytes = 1024;
 
-    internal delegate T ReadValue<T>(ref CborReader reader);
-
     /// <summary>Reads the value that was written from a position on, and notes in <c>Loss</c> if it has certainly changed.</summary>
-    internal void CheckCodec<T>(T value, int start, ReadValue<T> read)
+    internal void CheckCodec<T>(T value, int start, CborReader.PartReader<T> read)
     {
         if (Loss is not null || _position - start > MostCheckedBytes) return;
 

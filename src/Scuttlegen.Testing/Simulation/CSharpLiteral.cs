@@ -31,6 +31,7 @@ internal static class CSharpLiteral
         IFormattable when IsParsable(value.GetType()) => Parse(value, null),
         IDictionary => null,
         IEnumerable items when value.GetType() is { IsArray: true } or { IsGenericType: true } => WriteItems(items),
+        _ when TableValues.IsPatch(value.GetType()) => TableValues.TryWritePatch(value),
         _ => WriteObject(value),
     };
 
@@ -60,7 +61,7 @@ internal static class CSharpLiteral
 
     private static string? WriteItems(IEnumerable items)
     {
-        if (DataMembers.IsOfLibrary(items.GetType())) return null;
+        if (DataMembers.IsOfLibrary(items.GetType()) && !TableValues.IsTable(items.GetType())) return null;
         var written = items.Cast<object?>().Select(TryWrite).ToList();
         return written.Contains(null) ? null : $"[{string.Join(", ", written)}]";
     }
@@ -73,7 +74,7 @@ internal static class CSharpLiteral
         var type = value.GetType();
         var constructor = DataMembers.ConstructorOf(type);
         if (constructor is null && !type.IsValueType) return null;
-        if (DataMembers.IsOfLibrary(type) && !type.IsDefined(typeof(GossipActionAttribute), inherit: false)) return null;
+        if (DataMembers.IsOfLibrary(type) && !DataMembers.IsAction(type)) return null;
         var rest = DataMembers.Of(type).ToDictionary(static member => member.Name, StringComparer.OrdinalIgnoreCase);
         var arguments = new List<string>();
         foreach (var parameter in constructor?.GetParameters() ?? [])

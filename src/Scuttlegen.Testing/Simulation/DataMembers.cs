@@ -31,6 +31,9 @@ internal static class DataMembers
     /// </summary>
     public static ConstructorInfo? ConstructorOf(Type type)
     {
+        // The items of a tuple are fields.
+        if (type.IsValueType && typeof(System.Runtime.CompilerServices.ITuple).IsAssignableFrom(type))
+            return type.GetConstructors().FirstOrDefault();
         var names = type.GetProperties().Select(static property => property.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
         return type.GetConstructors()
             .Where(constructor => constructor.GetParameters().All(parameter => names.Contains(parameter.Name ?? "")))
@@ -41,6 +44,8 @@ internal static class DataMembers
     public static bool IsScalar(Type type) =>
         type.IsPrimitive || type.IsEnum || type == typeof(string) || type == typeof(TreeNodeId)
         || typeof(IFormattable).IsAssignableFrom(type);
+
+    public static bool IsAction(Type type) => type.IsDefined(typeof(GossipActionAttribute), inherit: false) || TableValues.IsEdit(type);
 
     /// <summary>Whether a type belongs to Scuttlegen, so that its parts mean nothing outside of a store.</summary>
     public static bool IsOfLibrary(Type type) => type.Assembly.GetName().Name is "Scuttlegen.Runtime" or "Scuttlegen.Crdt";

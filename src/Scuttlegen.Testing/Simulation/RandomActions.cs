@@ -21,7 +21,7 @@ internal static class RandomActions<TState>
         .GetMethods(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
         .Where(static method => method.Name is "Dispatch" or "DispatchAsync")
         .Select(static method => method.GetParameters()[0].ParameterType)
-        .Where(static type => type.GetCustomAttributesData().Any(static mark => mark.AttributeType == typeof(GossipActionAttribute)))
+        .Where(DataMembers.IsAction)
         .Where(static type => type.Namespace != typeof(People.Person).Namespace)
         .Distinct()
         .OrderBy(static type => type.FullName, StringComparer.Ordinal);

@@ -45,6 +45,8 @@ internal static class RandomValues
         if (type == typeof(TimeSpan)) return static (random, _) => TimeSpan.FromMinutes(random.Next(4));
         if (type == typeof(char)) return static (random, _) => (char)('a' + random.Next(4));
         if (type.IsPrimitive || type == typeof(decimal)) return OrKnown(type, mostlyKnown: false, (random, _) => NewNumber(random, type));
+        if (TableValues.IsTable(type) || TableValues.IsPatch(type))
+            return TableValues.MakerOf(type, FindMaker(type.GenericTypeArguments[^1], path, around));
         return typeof(IEnumerable).IsAssignableFrom(type) && !DataMembers.IsOfLibrary(type)
             ? CollectionOf(type, path, around)
             : ObjectOf(type, path, around);
@@ -94,7 +96,7 @@ internal static class RandomValues
             if (cases.Count > 0) return makers.Count == 0 ? null : (random, known) => makers[random.Next(makers.Count)](random, known);
         }
 
-        var isMessage = !DataMembers.IsOfLibrary(type) || type.IsDefined(typeof(GossipActionAttribute), inherit: false);
+        var isMessage = !DataMembers.IsOfLibrary(type) || DataMembers.IsAction(type);
         var constructor = DataMembers.ConstructorOf(type);
         if (!isMessage || type.IsAbstract || (constructor is null && !type.IsValueType)) throw CannotMake(type, path);
         var nullability = new NullabilityInfoContext();
@@ -118,8 +120,12 @@ internal static class RandomValues
 
         Maker? MemberOf(Type member, string name, NullabilityInfo info)
         {
+            if (TableValues.FindInitialValue(type, name) is { } initial) return initial;
             var make = FindMaker(member, $"{path}.{name}", around.Add(type));
-            return info.WriteState == NullabilityState.Nullable && !member.IsValueType ? OrNull(make) : make;
+
+            // Reflection takes each item of a tuple for nullable.
+            var isTuple = typeof(System.Runtime.CompilerServices.ITuple).IsAssignableFrom(type);
+            return info.WriteState == NullabilityState.Nullable && !member.IsValueType && !isTuple ? OrNull(make) : make;
         }
     }
 

@@ -33,6 +33,7 @@ public sealed class FolderTests
         ["Generated"] = ["Actions", "History", "Ids", "Wire"],
         ["History"] = ["Actions", "Cuts", "Encryption", "Events", "Feeds", "Generated", "Ids", "Output", "Wire"],
         ["Values"] = [],
+        ["Tables"] = ["Actions", "Generated", "Ids", "Wire"],
         ["Divergence"] = ["Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Values", "Wire"],
         ["Access"] = ["History", "Ids", "Wire"],
         ["Upgrades"] = ["Access", "Actions", "Cuts", "Divergence", "Encryption", "Events", "Generated", "History", "Ids", "Output", "Wire"],
@@ -82,9 +83,9 @@ public sealed class FolderTests
         ["Store"] =
         [
             "Actions", "Archives", "Attachments", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload",
-            "Ids", "Options", "Output", "Ports", "Presence", "Probation", "Replica", "Saving", "Sync", "Telemetry", "Wire",
+            "Ids", "Options", "Output", "Ports", "Presence", "Probation", "Replica", "Saving", "Sync", "Tables", "Telemetry", "Wire",
         ],
-        ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Wire"],
+        ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire"],
     };
 
     private static readonly string[] Core =

@@ -26,6 +26,9 @@ internal sealed class ShopDatabase : IAsyncDisposable
     /// <summary>The statements since the last write began.</summary>
     public List<string> Statements { get; } = [];
 
+    /// <summary>Whether the projections that are added next say which rows differ, as those of a state's tables do.</summary>
+    public bool KnowsChanges { get; set; }
+
     public long Updates { get; set; }
 
     public static string[] Describe(IEnumerable<ShopRow> rows) =>
@@ -34,7 +37,9 @@ internal sealed class ShopDatabase : IAsyncDisposable
     public ShopDatabase Project<T>(Func<IQueryable<T>, IEnumerable<T>>? read = null)
         where T : ShopRow
     {
-        Tables.Add(static (Shop shop) => shop.Set<T>(), static (_, rows) => rows.OfType<T>());
+        var all = static (string _, ShopRow[] rows) => rows.OfType<T>();
+        var differing = static (string _, ShopRow[] rows, ShopRow[] other) => rows.OfType<T>().Where(row => !other.Contains(row));
+        Tables.Add(static (Shop shop) => shop.Set<T>(), new RowSource<ShopRow[]>(all, all, KnowsChanges ? differing : null));
         read ??= static rows => rows;
         _readers.Add(shop => read(shop.Set<T>().IgnoreQueryFilters().Where(static row => row.Room == "mill")));
         return this;

@@ -21,8 +21,25 @@ public abstract class TableTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_tables_equal_each_state_whatever_they_held()
+    public async Task Writing_only_changes_notices_clashes_with_the_other_rows()
     {
+        _shop.KnowsChanges = true;
+        await _shop.Project<Shelf>().Project<Box>().FollowsAsync(new Shelf(1, 1), new Shelf(2, 2), new Box(1, 2));
+        await _shop.FollowsAsync(new Shelf(1, 2), new Shelf(2, 1), new Box(1, 2));
+        Assert.Contains("Two rows have one key", await _shop.WriteAsync(new Shelf(1, 2), new Shelf(2, 1), new Shelf(2, 5), new Box(1, 2)));
+        await _shop.FollowsAsync(new Shelf(1, 2), new Shelf(2, 1), new Box(1, 2));
+        Assert.Contains("Box (mill, 1) is set aside", await _shop.WriteAsync(new Shelf(1, 2), new Box(1, 2)));
+        await _shop.FollowsAsync(new Shelf(1, 2), new Shelf(2, 1), new Box(1, 2));
+        _shop.Execute("""DELETE FROM "Shelf" WHERE "Id" = 1""");
+        await _shop.FollowsAsync(new Shelf(1, 3), new Shelf(2, 1), new Box(1, 2));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_tables_equal_each_state_whatever_they_held(bool knowsChanges)
+    {
+        _shop.KnowsChanges = knowsChanges;
         ShopStates.ProjectAll(_shop);
         _shop.Execute("""INSERT INTO "Shelf" ("Room", "Id", "Place") VALUES ('quay', 1, 0)""");
         for (var seed = 0; seed < Seeds; seed++)

@@ -1,0 +1,143 @@
+using System.Globalization;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Tables;
+
+/// <summary>
+/// New values for some members of a row. It leaves the other members alone, so two people who change different members both win. A patch
+/// is immutable, and may be a member of any action.
+/// </summary>
+/// <remarks>
+/// A patch cannot hold the key, a CRDT, a table, or a member with <c>[Editable(false)]</c>, whoever has made its bytes. These are an array
+/// with one item for each member: <c>[]</c>, or <c>[value]</c>.
+/// </remarks>
+/// <typeparam name="TRow">The row.</typeparam>
+public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Patch<TRow>>
+    where TRow : class, IRow<TRow>
+{
+    // In the order of the members.
+    private readonly Entry[] _entries;
+
+    private Patch(Entry[] entries) => _entries = entries;
+
+    /// <summary>The patch that changes nothing.</summary>
+    public static Patch<TRow> Empty { get; } = new([]);
+
+    /// <summary>The names of the members that a patch can hold.</summary>
+    public static IEnumerable<string> EditableMembers =>
+        Members.Where(static member => member.IsEditable).Select(static member => member.Name);
+
+    /// <summary>Whether the patch holds no member.</summary>
+    public bool IsEmpty => _entries.Length == 0;
+
+    /// <summary>The names of the members that the patch holds, each with its new value, in the order of the members.</summary>
+    public IEnumerable<KeyValuePair<string, object?>> Values =>
+        _entries.Select(static entry => KeyValuePair.Create(entry.Member.Name, entry.Value));
+
+    private static List<RowMember<TRow>> Members => TRow.Schema.Members;
+
+    /// <summary>The patch that holds the members in which a new row differs from an old one.</summary>
+    /// <exception cref="ArgumentException">The rows differ in a member that a patch cannot hold.</exception>
+    public static Patch<TRow> Between(TRow before, TRow after)
+    {
+        ArgumentNullException.ThrowIfNull(before);
+        ArgumentNullException.ThrowIfNull(after);
+        var changed = Members.FindAll(member => !member.IsSameIn(before, after));
+        return changed.Find(static member => !member.IsEditable) is { } fixedMember
+            ? throw new ArgumentException(CannotChange(fixedMember.Name), nameof(after))
+            : new([.. changed.Select(member => new Entry(member, member.Get(after)))]);
+    }
+
+    /// <summary>Whether the patch holds a member, even with the value <see langword="null"/>. Pass <c>nameof(Product.Price)</c>.</summary>
+    public bool Has(string member) => Array.Exists(_entries, entry => entry.Member.Name == member);
+
+    /// <summary>Returns the patch with a new value for one member.</summary>
+    /// <exception cref="ArgumentException">A patch cannot hold the member, or the value has another type.</exception>
+    public Patch<TRow> With(string member, object? value)
+    {
+        var found = Members.Find(known => known.IsEditable && known.Name == member)
+            ?? throw new ArgumentException(CannotChange(member), nameof(member));
+        if (!found.CanHold(value)) throw new ArgumentException($"'{member}' needs a value of the type {found.Type}.", nameof(value));
+        var entries = _entries.Where(entry => entry.Member != found).Append(new Entry(found, value));
+        return new([.. entries.OrderBy(static entry => Members.IndexOf(entry.Member))]);
+    }
+
+    /// <summary>Returns a row with the values of this patch.</summary>
+    public TRow ApplyTo(TRow row)
+    {
+        ArgumentNullException.ThrowIfNull(row);
+        foreach (var (member, value) in _entries) row = member.Set(row, value);
+        return row;
+    }
+
+    /// <summary>Whether both patches hold the same members with the same values.</summary>
+    public bool Equals(Patch<TRow>? other) => other?._entries.Length == _entries.Length
+        && _entries.Zip(other._entries, static (x, y) => x.Member == y.Member && x.Member.AreSame(x.Value, y.Value)).All(same => same);
+
+    /// <inheritdoc/>
+    public override bool Equals(object? obj) => Equals(obj as Patch<TRow>);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => _entries.Length;
+
+    /// <summary>Lists the members and their values, as a record does.</summary>
+    public override string ToString()
+    {
+        var values = Values.Select(static pair => string.Create(CultureInfo.InvariantCulture, $"{pair.Key} = {pair.Value}"));
+        return $"{{ {string.Join(", ", values)} }}";
+    }
+
+    static int ICborCodec<Patch<TRow>>.GetMaxSize(Patch<TRow> value) => CborWriter.Measure(value, CborCodec.Write);
+
+    static void ICborCodec<Patch<TRow>>.Write(ref CborWriter writer, Patch<TRow> value)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        writer.WriteArrayHeader(Members.Count);
+        var next = 0;
+        foreach (var member in Members)
+        {
+            var isHeld = next < value._entries.Length && value._entries[next].Member == member;
+            writer.WriteArrayHeader(isHeld ? 1 : 0);
+            if (isHeld) member.Write(ref writer, value._entries[next++].Value);
+        }
+    }
+
+    static Patch<TRow> ICborCodec<Patch<TRow>>.Read(ref CborReader reader)
+    {
+        var entries = new List<Entry>();
+        var count = reader.ReadArrayHeader();
+        reader.Enter();
+        for (var i = 0; i < count; i++)
+        {
+            var start = reader.Position;
+            var values = reader.ReadArrayHeader();
+            if (values == 0) continue;
+            if (values > 1) throw new WireFormatException(WireFormatError.NotAllowed, start, "A patch has several values for one member");
+
+            // Only a value counts as unread data, not the mere place of a member that a later version has appended.
+            reader.Enter();
+            if (i >= Members.Count) reader.SkipValues(1);
+            else if (Members[i].IsEditable) entries.Add(new Entry(Members[i], Members[i].Read(ref reader)));
+            else throw new WireFormatException(WireFormatError.NotAllowed, start, $"A patch cannot change '{Members[i].Name}'");
+            reader.Leave();
+        }
+
+        reader.Leave();
+        return new([.. entries]);
+    }
+
+    /// <summary>Leaves out the values that a row has already.</summary>
+    internal Patch<TRow> Except(TRow row) => new(Array.FindAll(_entries, entry => !entry.IsIn(row)));
+
+    /// <summary>The patch that restores the earlier values, except of the members that have changed again since.</summary>
+    internal Patch<TRow> Invert(TRow before, TRow now) => new Patch<TRow>(
+        [.. _entries.Where(entry => entry.IsIn(now)).Select(entry => entry with { Value = entry.Member.Get(before) })]).Except(now);
+
+    private static string CannotChange(string member) =>
+        $"A patch of '{typeof(TRow).Name}' cannot change '{member}'. It can change: {string.Join(", ", EditableMembers)}.";
+
+    private readonly record struct Entry(RowMember<TRow> Member, object? Value)
+    {
+        public bool IsIn(TRow row) => Member.AreSame(Value, Member.Get(row));
+    }
+}

@@ -1,0 +1,112 @@
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Tables;
+
+/// <summary>An action that <see cref="EditedByAttribute"/> gives a table. Undo stacks know its inverse.</summary>
+internal interface IRowEdit
+{
+    /// <param name="before">The table before the action.</param>
+    /// <param name="now">The table to which the inverse will be applied.</param>
+    /// <returns><see langword="null"/> if others have left nothing to undo.</returns>
+    IGossipAction? Invert(object before, object now);
+}
+
+/// <summary>Adds a row to a table with <see cref="EditedByAttribute"/>, unless its key is taken: <c>row.PrepareAdd()</c>.</summary>
+/// <typeparam name="TRow">The row.</typeparam>
+/// <param name="Row">The new row.</param>
+public sealed record RowAdded<TRow>(TRow Row) : IGossipAction<RowAdded<TRow>>, IRowEdit
+    where TRow : class, IRow<TRow>
+{
+    static string IGossipAction<RowAdded<TRow>>.Kind => TRow.Schema.Name + ".added";
+
+    static int IGossipAction<RowAdded<TRow>>.GetMaxSize(RowAdded<TRow> action) =>
+        CborWriter.Measure(action, ActionCodec.Write);
+
+    static void IGossipAction<RowAdded<TRow>>.Write(ref CborWriter writer, RowAdded<TRow> action)
+    {
+        writer.WriteArrayHeader(1);
+        TRow.Schema.WriteRow(ref writer, action.Row);
+    }
+
+    static RowAdded<TRow> IGossipAction<RowAdded<TRow>>.Read(ref CborReader reader)
+    {
+        reader.ReadArrayHeader(1);
+        reader.Enter();
+        var action = new RowAdded<TRow>(TRow.Schema.ReadRow(ref reader));
+        reader.Leave();
+        return action;
+    }
+
+    IGossipAction? IRowEdit.Invert(object before, object now) => ((ITable<TRow>)now).PrepareRemoveIfSame(Row);
+}
+
+/// <summary>
+/// Changes some members of a row in a table with <see cref="EditedByAttribute"/>, unless the row was removed:
+/// <c>row.PreparePatch(changed)</c>, or <see cref="RowForm{TKey, TRow}.PreparePatch"/>.
+/// </summary>
+/// <typeparam name="TKey">The row's key.</typeparam>
+/// <typeparam name="TRow">The row.</typeparam>
+/// <param name="Key">The key of the row.</param>
+/// <param name="Patch">The new values.</param>
+public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGossipAction<RowPatched<TKey, TRow>>, IRowEdit
+    where TKey : notnull
+    where TRow : class, IRow<TRow>
+{
+    static string IGossipAction<RowPatched<TKey, TRow>>.Kind => TRow.Schema.Name + ".patched";
+
+    static int IGossipAction<RowPatched<TKey, TRow>>.GetMaxSize(RowPatched<TKey, TRow> action) =>
+        CborWriter.Measure(action, ActionCodec.Write);
+
+    static void IGossipAction<RowPatched<TKey, TRow>>.Write(ref CborWriter writer, RowPatched<TKey, TRow> action)
+    {
+        writer.WriteArrayHeader(2);
+        Table<TKey, TRow>.Format.WriteKey(ref writer, action.Key);
+        CborCodec.Write(ref writer, action.Patch);
+    }
+
+    static RowPatched<TKey, TRow> IGossipAction<RowPatched<TKey, TRow>>.Read(ref CborReader reader)
+    {
+        reader.ReadArrayHeader(2);
+        reader.Enter();
+        var action = new RowPatched<TKey, TRow>(Table<TKey, TRow>.Format.ReadKey(ref reader), CborCodec.Read<Patch<TRow>>(ref reader));
+        reader.Leave();
+        return action;
+    }
+
+    IGossipAction? IRowEdit.Invert(object before, object now) =>
+        ((Table<TKey, TRow>)now).Find(Key) is { } row && Patch.Invert(((Table<TKey, TRow>)before)[Key], row) is { IsEmpty: false } inverse
+            ? this with { Patch = inverse }
+            : null;
+}
+
+/// <summary>Removes a row from a table with <see cref="EditedByAttribute"/>, unless it is gone: <c>row.PrepareRemove()</c>.</summary>
+/// <typeparam name="TKey">The row's key.</typeparam>
+/// <typeparam name="TRow">The row.</typeparam>
+/// <param name="Key">The key of the row.</param>
+public sealed record RowRemoved<TKey, TRow>(TKey Key) : IGossipAction<RowRemoved<TKey, TRow>>, IRowEdit
+    where TKey : notnull
+    where TRow : class, IRow<TRow>
+{
+    static string IGossipAction<RowRemoved<TKey, TRow>>.Kind => TRow.Schema.Name + ".removed";
+
+    static int IGossipAction<RowRemoved<TKey, TRow>>.GetMaxSize(RowRemoved<TKey, TRow> action) =>
+        CborWriter.Measure(action, ActionCodec.Write);
+
+    static void IGossipAction<RowRemoved<TKey, TRow>>.Write(ref CborWriter writer, RowRemoved<TKey, TRow> action)
+    {
+        writer.WriteArrayHeader(1);
+        Table<TKey, TRow>.Format.WriteKey(ref writer, action.Key);
+    }
+
+    static RowRemoved<TKey, TRow> IGossipAction<RowRemoved<TKey, TRow>>.Read(ref CborReader reader)
+    {
+        reader.ReadArrayHeader(1);
+        reader.Enter();
+        var action = new RowRemoved<TKey, TRow>(Table<TKey, TRow>.Format.ReadKey(ref reader));
+        reader.Leave();
+        return action;
+    }
+
+    IGossipAction? IRowEdit.Invert(object before, object now) =>
+        ((Table<TKey, TRow>)now).ContainsKey(Key) ? null : new RowAdded<TRow>(((Table<TKey, TRow>)before)[Key]);
+}

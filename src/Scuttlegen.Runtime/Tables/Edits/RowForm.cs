@@ -1,0 +1,64 @@
+using System.ComponentModel;
+
+namespace Scuttlegen.Tables;
+
+/// <summary>
+/// A mutable copy of a row, for Blazor's <c>EditForm</c> and for data binding: <c>row.Edit()</c>. The generated class has a property for
+/// each member, with its validation attributes. The form remembers which members its user has changed. Use it on one thread.
+/// </summary>
+/// <typeparam name="TKey">The row's key.</typeparam>
+/// <typeparam name="TRow">The row.</typeparam>
+/// <param name="row">The row to begin with.</param>
+public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
+    where TKey : notnull
+    where TRow : class, IRow<TRow>
+{
+    private TRow _original = row ?? throw new ArgumentNullException(nameof(row));
+    private TRow _shown = row;
+    private Patch<TRow> _changes = Patch<TRow>.Empty;
+
+    /// <summary>Raised for each property whose value has changed, also by <see cref="Follow"/> and <see cref="Reset"/>.</summary>
+    public event PropertyChangedEventHandler? PropertyChanged;
+
+    /// <summary>Whether the user has changed a member, and the row that the form follows does not have that value yet.</summary>
+    public bool IsModified => !_changes.IsEmpty;
+
+    /// <summary>The row as the form shows it. To add it to a table, dispatch <c>form.ToRow().PrepareAdd()</c>.</summary>
+    public TRow ToRow() => _shown;
+
+    /// <summary>The members that the user has changed, for an action of your own.</summary>
+    public Patch<TRow> ToPatch() => _changes;
+
+    /// <summary>Makes the action that saves the members which the user has changed.</summary>
+    public RowPatched<TKey, TRow> PreparePatch() => new(Table<TKey, TRow>.KeyOf(_original), _changes);
+
+    /// <summary>Takes over a newer row, except for the members that the user has changed.</summary>
+    /// <param name="newer">
+    /// The row in the store. If it was removed, pass <see langword="null"/>: the form then stays as it is. A row with another key starts
+    /// the form afresh.
+    /// </param>
+    /// <returns>This form.</returns>
+    public RowForm<TKey, TRow> Follow(TRow? newer)
+    {
+        if (newer is not null) Show(newer, TRow.Schema.Members[0].IsSameIn(_original, newer) ? _changes : Patch<TRow>.Empty);
+        return this;
+    }
+
+    /// <summary>Discards the user's changes.</summary>
+    public void Reset() => Show(_original, Patch<TRow>.Empty);
+
+    /// <summary>Sets a member. For generated code.</summary>
+    protected void SetMember(string member, object? value) => Show(_original, _changes.With(member, value));
+
+    private void Show(TRow original, Patch<TRow> changes)
+    {
+        var before = _shown;
+        var wasModified = IsModified;
+        _original = original;
+        _changes = changes.Except(original);
+        _shown = _changes.ApplyTo(original);
+        if (PropertyChanged is not { } notify) return;
+        foreach (var member in TRow.Schema.Members.FindAll(member => !member.IsSameIn(before, _shown))) notify(this, new(member.Name));
+        if (IsModified != wasModified) notify(this, new(nameof(IsModified)));
+    }
+}

@@ -1,0 +1,17 @@
+namespace Scuttlegen.Tables;
+
+/// <summary>A table, for code that does not know the type of its key. The index <see langword="null"/> is the order of the keys.</summary>
+internal interface ITable<TRow>
+    where TRow : class, IRow<TRow>
+{
+    TRow RowAt(int? index, int position);
+
+    int CountBefore(int? index, TRow row);
+
+    int Compare(int? index, TRow one, TRow other);
+
+    IEnumerable<RowChange<TRow>> ChangesSince(ITable<TRow> older);
+
+    /// <summary>The action that removes a row; <see langword="null"/> if the row is gone or has changed.</summary>
+    IGossipAction? PrepareRemoveIfSame(TRow row);
+}

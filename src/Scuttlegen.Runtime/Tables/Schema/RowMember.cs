@@ -1,0 +1,81 @@
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Tables;
+
+/// <summary>One member of a row, for code that does not know its type.</summary>
+internal abstract class RowMember<TRow>(string name, Type type, bool isEditable)
+{
+    public string Name => name;
+
+    public Type Type => type;
+
+    public bool IsEditable => isEditable;
+
+    public abstract bool CanHold(object? value);
+
+    public abstract object? Get(TRow row);
+
+    public abstract TRow Set(TRow row, object? value);
+
+    public abstract bool AreSame(object? one, object? other);
+
+    public abstract bool IsSameIn(TRow one, TRow other);
+
+    /// <summary>The rule that a new value breaks. A value that has not changed may be older than the rule, and passes.</summary>
+    public abstract string? FindBrokenRule(TRow? before, TRow after);
+
+    /// <summary>Whether an added row may have its value.</summary>
+    public abstract bool MayBeAdded(TRow row);
+
+    public abstract void Write(ref CborWriter writer, object? value);
+
+    public abstract object? Read(ref CborReader reader);
+}
+
+/// <inheritdoc cref="RowSchema{TRow}.AddMember" path="/param"/>
+internal sealed class RowMember<TRow, T>(
+    string member,
+    Func<TRow, T> get,
+    CborWriter.PartWriter<T> write,
+    CborReader.PartReader<T> read,
+    Func<TRow, T, TRow>? set,
+    Func<T, T, bool>? areSame,
+    Func<T, string?>? validate,
+    Func<T>? initial) : RowMember<TRow>(member, typeof(T), isEditable: set is not null)
+{
+    public BlockFormat<T, TRow> AsKey(Comparison<T> compare, CborWriter.PartWriter<TRow> writeRow, CborReader.PartReader<TRow> readRow) =>
+        new(get, compare, write, read, writeRow, readRow);
+
+    public override bool CanHold(object? value) => value is T || (value is null && default(T) is null);
+
+    public override object? Get(TRow row) => get(row);
+
+    public override TRow Set(TRow row, object? value) => set!(row, (T)value!);
+
+    public override bool AreSame(object? one, object? other) => HaveSameBytes((T)one!, (T)other!);
+
+    public override bool IsSameIn(TRow one, TRow other) => HaveSameBytes(get(one), get(other));
+
+    public override string? FindBrokenRule(TRow? before, TRow after) =>
+        validate is null || (before is not null && IsSameIn(before, after)) ? null : validate(get(after));
+
+    public override bool MayBeAdded(TRow row) => initial is null || HaveSameBytes(get(row), initial());
+
+    public override void Write(ref CborWriter writer, object? value) => write(ref writer, (T)value!);
+
+    public override object? Read(ref CborReader reader) => read(ref reader);
+
+    private bool HaveSameBytes(T one, T other)
+    {
+        if (one is null || other is null) return one is null && other is null;
+        if (!typeof(T).IsValueType && ReferenceEquals(one, other)) return true;
+        if (areSame is not null) return areSame(one, other);
+
+        using var buffer = new GrowingBuffer();
+        var writer = new CborWriter(buffer) { IsState = true };
+        write(ref writer, one);
+        var middle = writer.Length;
+        write(ref writer, other);
+        return writer.Written[..middle].SequenceEqual(writer.Written[middle..]);
+    }
+}
