@@ -15,11 +15,18 @@ using Scuttlegen.Benchmarks.Fanout;
 using Scuttlegen.Benchmarks.Generator;
 using Scuttlegen.Benchmarks.Log;
 using Scuttlegen.Benchmarks.Sequences;
+using Scuttlegen.Benchmarks.Tables;
 using Scuttlegen.Benchmarks.Throughput;
 
 if (args is ["log", .. var which])
 {
     LogFigures.Run(dispatchingOnly: which is ["dispatch"]);
+    return 0;
+}
+
+if (args is ["tables"])
+{
+    await TableFigures.RunAsync();
     return 0;
 }
 

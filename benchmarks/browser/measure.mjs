@@ -31,12 +31,12 @@ async function post(host, path) {
 }
 
 /** Fills a room, or takes that of an earlier run. It ends with half of the longest tail, which is the average. */
-async function seed(count, updates) {
-  const folder = `seed-${count}-${updates}`, data = `${run}/seed`;
+async function seed(count, updates, kind) {
+  const folder = `seed-${count}-${updates}-${kind}`, data = `${run}/seed`;
   if (existsSync(folder)) return folder;
   const host = await startHost('site1', data), tail = Math.min(updates, Math.max(350, Math.round(count / 75)));
   const write = (from, to) =>
-    promisify(execFile)('dotnet', ['site1/Shop.dll', 'write', `http://127.0.0.1:${host.value}`, data, 'records.json', from, to]);
+    promisify(execFile)('dotnet', ['site1/Shop.dll', 'write', `http://127.0.0.1:${host.value}`, data, 'records.json', from, to, kind]);
   await write(0, updates - tail);
   if (updates > tail) await post(host, 'cut');
   await write(updates - tail, updates);
@@ -78,9 +78,9 @@ async function measure(name, count, relay, steps) {
   }
 }
 
-async function measureOurs(count, updates) {
-  const name = `Scuttlegen, ${count} records, ${updates} updates`, data = mkdtempSync(`${run}/data-`);
-  cpSync(await seed(count, updates), data, { recursive: true });
+async function measureOurs(count, updates, kind) {
+  const name = `Scuttlegen, ${count} records in a ${kind}, ${updates} updates`, data = mkdtempSync(`${run}/data-`);
+  cpSync(await seed(count, updates, kind), data, { recursive: true });
   let host = await startHost('site1', data);
   const { cpu, heap } = await (await post(host, 'open')).json();
   row(name, 'the host starts and opens the room', cpu.toFixed(0), '', '', mb(heap));
@@ -105,10 +105,11 @@ async function measureYjs(count) {
 
 row('room', 'opening', 'processor ms', 'longest freeze ms', 'MB received', 'MB live');
 for (const room of process.argv.slice(2)) {
-  const [count, times = 1] = room.split('x').map(Number);
+  const [size, kind = 'dictionary'] = room.split(':');
+  const [count, times = 1] = size.split('x').map(Number);
   writeRecords(count);
-  await measureOurs(count, count * times);
-  if (times === 1) await measureYjs(count);
+  await measureOurs(count, count * times, kind);
+  if (times === 1 && kind === 'dictionary') await measureYjs(count);
 }
 rmSync(run, { recursive: true });
 process.exit();

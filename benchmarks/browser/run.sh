@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Measures the opening of rooms in Chromium: the template "offline", beside Yjs with y-indexeddb and Hocuspocus.
 #   benchmarks/browser/run.sh 0 50000 5000x10      an empty room, 50,000 records, and 5,000 records that were each written ten times
+#   benchmarks/browser/run.sh 50000:table          the records in a table with one index, not in a dictionary
 # Needs node, npm and chromium. WORK names a folder that keeps the filled rooms between runs.
 set -euo pipefail
 here="$(cd "$(dirname "$0")" && pwd)"
-[ $# -gt 0 ] || set -- 0 50000
+[ $# -gt 0 ] || set -- 0 50000 50000:table
 if [ -z "${WORK:-}" ]; then WORK="$(mktemp -d)" && trap 'rm -rf "$WORK"' EXIT; fi
 mkdir -p "$WORK" && cd "$WORK"
 
@@ -34,8 +35,7 @@ quietly dotnet new scuttlegen --kind offline -o Shop --debug:custom-hive "$PWD/h
 cp "$here/app/Issues.cs" Shop/Shop.Shared/
 cp "$here/app/Rows.razor" Shop/Shop.Client/
 cp "$here/app/Writers.cs" Shop/Shop/
-replace Shop.Shared/ShoppingList.cs 'string> Items)' 'string> Items, ImmutableDictionary<Guid, Issue> Issues)'
-replace Shop.Shared/ShoppingList.cs 'Ordinal));' 'Ordinal), ImmutableDictionary<Guid, Issue>.Empty);'
+replace Shop.Shared/ShoppingList.cs 'Item> Items)' 'Item> Items, Issues Issues)'
 replace Shop.Client/App.razor '<ListView ' '<Rows '
 replace Shop/Program.cs 'var builder = ' 'if (await Writers.TryRunAsync(args)) return; var builder = '
 replace Shop/Program.cs 'await app.RunAsync' 'app.MapBench(); await app.RunAsync'

@@ -34,7 +34,7 @@ public static class ProjectionExtensions
         where TRow : class
     {
         ArgumentNullException.ThrowIfNull(project);
-        return AddToHost(rooms, table, new RowSource<TState>(project, project));
+        return AddToHost(rooms, table, new RowSource<TState>(project), project);
     }
 
     /// <summary>
@@ -57,11 +57,11 @@ public static class ProjectionExtensions
     {
         ArgumentNullException.ThrowIfNull(rows);
         ArgumentNullException.ThrowIfNull(map);
-        return AddToHost(rooms, table, RowSource<TState>.Of(rows, map));
+        return AddToHost(rooms, table, RowSource<TState>.Of(rows, map), map);
     }
 
     private static RoomsBuilder<TState> AddToHost<TState, TContext, TRow>(
-        RoomsBuilder<TState> rooms, Func<TContext, DbSet<TRow>> table, RowSource<TState> rows)
+        RoomsBuilder<TState> rooms, Func<TContext, DbSet<TRow>> table, RowSource<TState> rows, Delegate code)
         where TContext : DbContext
         where TRow : class
     {
@@ -77,7 +77,7 @@ public static class ProjectionExtensions
         tables.Add(table, rows);
         var number = rooms.Settings.Projections.FindIndex(projection => projection.Create.Target == tables);
         var (build, create) = rooms.Settings.Projections[number];
-        build += $" {typeof(TRow).FullName} {typeof(TRow).Module.ModuleVersionId} {rows.Code.Method.Module.ModuleVersionId}";
+        build += $" {typeof(TRow).FullName} {typeof(TRow).Module.ModuleVersionId} {code.Method.Module.ModuleVersionId}";
         rooms.Settings.Projections[number] = (build, create);
         return rooms;
     }
@@ -108,7 +108,7 @@ public static class ProjectionExtensions
         where TRow : class
     {
         ArgumentNullException.ThrowIfNull(project);
-        return AddToStore(services, name, table, new RowSource<TState>(project, (_, state) => project(state)), prepare);
+        return AddToStore(services, name, table, new RowSource<TState>((_, state) => project(state)), prepare);
     }
 
     /// <summary>

@@ -24,14 +24,15 @@ public static class Writers
     /// <summary>Writes a range of the records. After the last record comes the first again, which leaves the state as it is.</summary>
     public static async Task<bool> TryRunAsync(string[] args)
     {
-        if (args is not ["write", var address, var keys, var file, var from, var to]) return false;
+        if (args is not ["write", var address, var keys, var file, var from, var to, var kind]) return false;
 
         var issues = JsonSerializer.Deserialize<Issue[]>(await File.ReadAllTextAsync(file))!;
         var stores = await Task.WhenAll(Enumerable.Range(0, 3).Select(number => ConnectAsync(address, keys, $"Writer{number}")));
         for (var i = int.Parse(from, CultureInfo.InvariantCulture); i < int.Parse(to, CultureInfo.InvariantCulture); i++)
         {
             var store = stores[i % stores.Length];
-            if (await store.Sync.WhenConfirmedAsync(store.Dispatch(new IssueAdded(issues[i % issues.Length]))) is { } cause)
+            var added = new IssueAdded(issues[i % issues.Length], IsRow: kind == "table");
+            if (await store.Sync.WhenConfirmedAsync(store.Dispatch(added)) is { } cause)
                 throw new InvalidOperationException(cause.Message);
         }
         return true;

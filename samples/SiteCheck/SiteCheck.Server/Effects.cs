@@ -9,8 +9,8 @@ internal static class Effects
     /// <summary>The sample puts its mails into a table. A mail service would get the key as its idempotency key.</summary>
     public static Task MailAsync(Confirmed<FindingAssigned, Site> assigned)
     {
-        var (inspection, finding, assignee) = assigned.Action;
-        var subject = $"{assigned.Room}: {assigned.State.Find(inspection, finding)!.Title}";
+        var (_, finding, assignee) = assigned.Action;
+        var subject = $"{assigned.Room}: {assigned.State.Findings[finding].Title}";
         return assigned.Services.GetRequiredService<Office>().Database.ExecuteSqlAsync(
             $"INSERT OR IGNORE INTO Mails (Id, Recipient, Subject) VALUES ({assigned.Key}, {assignee}, {subject})",
             assigned.CancellationToken);

@@ -17,7 +17,7 @@ builder.Services.AddRooms<SiteStore, Site>(SiteStore.OpenAsync, o => o.UseEd2551
     .OnConfirmed<FindingAssigned>("assignment-mail", Effects.MailAsync)
     .OnConfirmed<InspectionClosed>("report-number", Effects.NumberAsync)
     .Project((Office office) => office.Sites, (room, _) => [new SiteRow(room)])
-    .Project((Office office) => office.Findings, FindingRow.Of);
+    .ProjectRows((Office office) => office.Findings, site => site.Findings, FindingRow.Of);
 builder.Services.AddHealthChecks().AddRoomsCheck<Site>();
 
 var app = builder.Build();

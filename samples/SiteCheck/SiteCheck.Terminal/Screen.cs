@@ -20,7 +20,7 @@ internal static class Screen
     public static async Task RunAsync(SiteStore store)
     {
         Console.WriteLine(Help);
-        var print = PrintChanges<Site>(site => site.Inspections.SelectMany(Describe));
+        var print = PrintChanges<Site>(site => site.Inspections.ByPosition().SelectMany(inspection => Describe(site, inspection)));
         using var content = store.Subscribe(_ => print(store.State));
         print(store.State);
         using var status = store.Sync.Subscribe(PrintChanges<SyncStatus>(Describe));
@@ -38,7 +38,7 @@ internal static class Screen
             {
                 if ((line == "undo" ? undo.Undo() : undo.Redo()) is { } refusal) Console.WriteLine(refusal.Message);
             }
-            else if (Parse(line, store.State.Inspections.LastOrDefault()) is not { } action)
+            else if (Parse(line, store.State) is not { } action)
             {
                 Console.WriteLine(Help);
             }
@@ -54,21 +54,23 @@ internal static class Screen
         }
     }
 
-    private static IGossipAction? Parse(string line, Inspection? newest) => (line.Split(' ', 2), newest) switch
+    private static IGossipAction? Parse(string line, Site site) => (line.Split(' ', 2), site.Inspections.ByPosition()) switch
     {
         (["start", var title], _) => InspectionStarted.Usual(title),
-        (["tick", var item], { }) when int.TryParse(item, out var number) => new ItemTicked(newest.Id, number - 1, IsDone: true),
-        (["find", var title], { }) => new FindingAdded(newest.Id, Guid.NewGuid(), title),
-        (["assign", var user], { Findings: [.., var finding] }) => new FindingAssigned(newest.Id, finding.Id, user),
-        (["close"], { }) => new InspectionClosed(newest.Id),
+        (["tick", var item], [.., var newest]) when int.TryParse(item, out var number) => new ItemTicked(newest.Id, number - 1, true),
+        (["find", var title], [.., var newest]) => new FindingAdded(newest.Id, Guid.NewGuid(), title),
+        (["assign", var user], [.., var newest]) when site.Findings.ByInspection(newest.Id) is [.., var finding] =>
+            new FindingAssigned(newest.Id, finding.Id, user),
+        (["close"], [.., var newest]) => new InspectionClosed(newest.Id),
         _ => null,
     };
 
-    private static IEnumerable<string> Describe(Inspection inspection) =>
+    private static IEnumerable<string> Describe(Site site, Inspection inspection) =>
     [
         inspection.Title + (inspection.IsClosed ? $" (closed, report {(object?)inspection.Report ?? "to come"})" : ""),
         .. inspection.Checklist.Select((check, index) => $"  {index + 1} [{(check.IsDone ? 'x' : ' ')}] {check.Text}"),
-        .. inspection.Findings.Select(found => $"  {found.Severity}: {found.Title}, for {found.Assignee ?? "nobody"}. {found.Notes}"),
+        .. site.Findings.ByInspection(inspection.Id)
+            .Select(found => $"  {found.Severity}: {found.Title}, for {found.Assignee ?? "nobody"}. {found.Notes}"),
     ];
 
     private static IEnumerable<string> Describe(SyncStatus status) =>

@@ -56,10 +56,10 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await ShowsAsync(page, "SignedOut", pending: 5);
         await ClickAsync(page, "inspector");
         await ShowsAsync(page, "UpToDate", pending: 0);
-        await laptop.UntilAsync(() => laptop.Inspection.Findings is [_, { Title: "Loose plank", Author: "inspector" }, _]);
-        Assert.Equal("North side", laptop.Inspection.Findings[0].Notes.ToString());
+        await laptop.UntilAsync(() => laptop.Findings is [_, { Title: "Loose plank", Author: "inspector" }, _]);
+        Assert.Equal("North side", laptop.Findings[0].Notes.ToString());
         await page.GetByText("to send").WaitForAsync(new() { State = WaitForSelectorState.Detached });
-        await using (var arrived = laptop.Store.Attachments.OpenRead(laptop.Inspection.Findings[0].Photos[0].File))
+        await using (var arrived = laptop.Store.Attachments.OpenRead(laptop.Findings[0].Photos[0].File))
         {
             var bytes = new byte[arrived.Length];
             await arrived.ReadExactlyAsync(bytes, TestContext.Current.CancellationToken);
@@ -68,7 +68,7 @@ public sealed class BrowserTests(Chromium chromium, Company company)
 
         // The laptop's photo reaches the page.
         var other = await laptop.Store.Attachments.AddAsync(new MemoryStream(Photo[..100]), TestContext.Current.CancellationToken);
-        laptop.Store.Dispatch(new PhotoAttached(inspection, laptop.Inspection.Findings[0].Id, new("from the laptop", other)));
+        laptop.Store.Dispatch(new PhotoAttached(inspection, laptop.Findings[0].Id, new("from the laptop", other)));
         await page.GetByAltText("from the laptop").EvaluateAsync("image => image.decode()");
 
         await UndoBesideAColleagueAsync(page, site);
@@ -80,7 +80,7 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await page.GetByText("Open shaft").WaitForAsync();
         await tab.CloseAsync();
         await ClickAsync(page, "Close for good");
-        await laptop.UntilAsync(() => laptop.Store.State.Find(inspection)!.Report is not null);
+        await laptop.UntilAsync(() => laptop.Store.State.Inspections[inspection].Report is not null);
         await page.GetByText($"Report {laptop.Inspection.Report}").WaitForAsync();
     }
 
@@ -92,13 +92,13 @@ public sealed class BrowserTests(Chromium chromium, Company company)
             manager.Store.Join(new Viewing());
             await page.GetByText("Also here: manager").WaitForAsync();
             await notes.FillAsync("North side, top");
-            await manager.UntilAsync(() => manager.Inspection.Findings[0].Notes.ToString() == "North side, top");
-            var finding = manager.Inspection.Findings[0];
+            await manager.UntilAsync(() => manager.Findings[0].Notes.ToString() == "North side, top");
+            var finding = manager.Findings[0];
             manager.Store.Dispatch(new NotesEdited(manager.Inspection.Id, finding.Id, finding.Notes.PrepareInsert(0, "Paint it. ")));
             await Assertions.Expect(notes).ToHaveValueAsync("Paint it. North side, top", new() { Timeout = Patience });
             await page.AssertAccessibleAsync();
             await notes.PressAsync("Control+z");
-            await manager.UntilAsync(() => manager.Inspection.Findings[0].Notes.ToString() == "Paint it. North side");
+            await manager.UntilAsync(() => manager.Findings[0].Notes.ToString() == "Paint it. North side");
         }
 
         await page.GetByText("Also here").WaitForAsync(new() { State = WaitForSelectorState.Detached });

@@ -19,7 +19,9 @@ internal sealed class Device(Company company, string user, string site) : IAsync
     public SyncStatus Status => Store.Sync.Status;
 
     /// <summary>The newest inspection, as the device shows it.</summary>
-    public Inspection Inspection => Store.State.Inspections[^1];
+    public Inspection Inspection => Store.State.Inspections.ByPosition()[^1];
+
+    public IReadOnlyList<Finding> Findings => Store.State.Findings.ByInspection(Inspection.Id);
 
     public static async Task<Device> OpenAsync(Company company, string user, string site)
     {

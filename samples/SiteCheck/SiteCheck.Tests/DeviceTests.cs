@@ -30,7 +30,7 @@ public sealed class DeviceTests(Company company)
 
         await using var online = Terminal(company.Address);
         await online.SeesAsync("UpToDate, 0 not yet on the server");
-        await laptop.UntilAsync(() => laptop.Inspection.Findings is [_, { Title: "Loose plank", Assignee: "inspector" }]);
+        await laptop.UntilAsync(() => laptop.Findings is [_, { Title: "Loose plank", Assignee: "inspector" }]);
         Assert.True(laptop.Inspection.Checklist[0].IsDone);
 
         SampleProcess Terminal(string server) =>
@@ -51,7 +51,7 @@ public sealed class DeviceTests(Company company)
         }
 
         await ReconnectAsync(laptop, phone);
-        var findings = phone.Store.State.Inspections.SelectMany(inspection => inspection.Findings);
+        var findings = phone.Store.State.Findings;
         Assert.Equal(["inspector", "inspector"], findings.Select(finding => finding.Author));
         Assert.NotEqual(laptop.Store.Source.Peer, phone.Store.Source.Peer);
     }
@@ -69,14 +69,14 @@ public sealed class DeviceTests(Company company)
         {
             await device.RestartAsync(online: false);
             device.Store.Dispatch(new ItemTicked(inspection, item, IsDone: true));
-            device.Store.Dispatch(new NotesEdited(inspection, finding, device.Inspection.Findings[0].Notes.PrepareInsert(0, notes)));
+            device.Store.Dispatch(new NotesEdited(inspection, finding, device.Findings[0].Notes.PrepareInsert(0, notes)));
             device.Store.Dispatch(new FindingRated(inspection, finding, Severity.Minor, severity));
         }
 
         await ReconnectAsync(inspector, manager);
         Assert.Equal([true, false, true], manager.Inspection.Checklist.Select(check => check.IsDone));
-        Assert.Contains(manager.Inspection.Findings[0].Notes.ToString(), new[] { "North side.Paint it.", "Paint it.North side." });
-        Assert.Equal(Severity.Critical, manager.Inspection.Findings[0].Severity);
+        Assert.Contains(manager.Findings[0].Notes.ToString(), new[] { "North side.Paint it.", "Paint it.North side." });
+        Assert.Equal(Severity.Critical, manager.Findings[0].Severity);
     }
 
     [Fact]
@@ -106,17 +106,17 @@ public sealed class DeviceTests(Company company)
         var undo = SiteUndo.For(inspector.Store);
         undo.Dispatch(new ItemTicked(inspection, 0, IsDone: true));
         undo.Dispatch(new FindingRated(inspection, finding, Severity.Minor, Severity.Major));
-        var last = undo.Dispatch(new NotesEdited(inspection, finding, inspector.Inspection.Findings[0].Notes.PrepareInsert(0, "North")));
+        var last = undo.Dispatch(new NotesEdited(inspection, finding, inspector.Findings[0].Notes.PrepareInsert(0, "North")));
         await inspector.Store.Sync.WhenConfirmedAsync(last, Cancellation);
         await using var manager = await Device.OpenAsync(company, "manager", site);
-        manager.Store.Dispatch(new NotesEdited(inspection, finding, manager.Inspection.Findings[0].Notes.PrepareInsert(0, "Paint it.")));
+        manager.Store.Dispatch(new NotesEdited(inspection, finding, manager.Findings[0].Notes.PrepareInsert(0, "Paint it.")));
         manager.Store.Dispatch(new FindingRated(inspection, finding, Severity.Major, Severity.Critical));
-        await inspector.UntilAsync(() => inspector.Inspection.Findings[0].Severity == Severity.Critical);
+        await inspector.UntilAsync(() => inspector.Findings[0].Severity == Severity.Critical);
 
         while (undo.CanUndo) Assert.Null(undo.Undo());
         await manager.UntilAsync(() => !manager.Inspection.Checklist[0].IsDone);
-        Assert.Equal("Paint it.", manager.Inspection.Findings[0].Notes.ToString());
-        Assert.Equal(Severity.Critical, manager.Inspection.Findings[0].Severity);
+        Assert.Equal("Paint it.", manager.Findings[0].Notes.ToString());
+        Assert.Equal(Severity.Critical, manager.Findings[0].Severity);
 
         Assert.Null(await inspector.AskAsync(new InspectionClosed(inspection)));
         Assert.Contains(nameof(SiteRules.IsOpen), undo.Redo()?.DecidedBy, StringComparison.Ordinal);
@@ -132,7 +132,7 @@ public sealed class DeviceTests(Company company)
 
         Assert.Null(await subcontractor.AskAsync(new ItemTicked(inspection, 0, IsDone: true)));
         var rejection = await subcontractor.AskAsync(new InspectionClosed(inspection));
-        Assert.Contains(nameof(SiteRules.IsByInspector), rejection?.DecidedBy, StringComparison.Ordinal);
+        Assert.Contains("DispatchedBy", rejection?.DecidedBy, StringComparison.Ordinal);
         await Assert.ThrowsAsync<UnauthorizedAccessException>(() => subcontractor.Sites.OpenAsync(other, Cancellation));
         await company.ListAsync<string>("manager", "/api/sites", sites => sites.Contains(other) && sites.Contains("harbour"));
         Assert.Equal(["harbour"], await company.ListAsync<string>("subcontractor", "/api/sites", _ => true));
@@ -174,13 +174,13 @@ public sealed class DeviceTests(Company company)
         await phone.UntilAsync(() => phone.Status.Phase == SyncPhase.LockedOut);
 
         await laptop.SyncAsync();
-        Assert.Equal(["Rust on the railing", "After the loss"], laptop.Inspection.Findings.Select(finding => finding.Title));
-        Assert.DoesNotContain(phone.Inspection.Findings, finding => finding.Title == "After the loss");
+        Assert.Equal(["Rust on the railing", "After the loss"], laptop.Findings.Select(finding => finding.Title));
+        Assert.DoesNotContain(phone.Findings, finding => finding.Title == "After the loss");
 
         // A new device needs a sign-in after the removal, and the time of a sign-in has whole seconds.
         await laptop.UntilAsync(() => DateTimeOffset.UtcNow.ToUnixTimeSeconds() > removedAt.ToUnixTimeSeconds());
         await using var newPhone = await Device.OpenAsync(company, "manager", site);
-        Assert.Equal(2, newPhone.Inspection.Findings.Count);
+        Assert.Equal(2, newPhone.Findings.Count);
     }
 
     /// <summary>One after the other, so the last one has all changes.</summary>

@@ -49,8 +49,8 @@ public sealed class OfficeTests : IAsyncLifetime
         Assert.Equal(["harbour: Loose plank", "harbour: Rust on the railing"], mails.Select(mail => mail.Subject).Order());
 
         Assert.Null(await phone.AskAsync(new InspectionClosed(first)));
-        await phone.UntilAsync(() => phone.Store.State.Find(first)!.Report is not null);
-        Assert.Equal(2, phone.Store.State.Find(first)!.Report);
+        await phone.UntilAsync(() => phone.Store.State.Inspections[first].Report is not null);
+        Assert.Equal(2, phone.Store.State.Inspections[first].Report);
         Assert.Null(await phone.AskAsync(new FindingAdded(third, Guid.NewGuid(), "After the backup")));
 
         // No device has had the mill open since the restart.
@@ -69,8 +69,8 @@ public sealed class OfficeTests : IAsyncLifetime
         await _company.ListAsync<FindingRow>("manager", "/api/findings?text=backup", rows => rows.Length == 1);
         Assert.Equal(HttpStatusCode.OK, await _company.SendAsync("manager", HttpMethod.Post, "/api/resume"));
         Assert.Null(await phone.AskAsync(new InspectionClosed(third)));
-        await phone.UntilAsync(() => phone.Store.State.Find(third)!.Report is not null);
-        Assert.Equal([2, 3], phone.Store.State.Inspections.Select(inspection => inspection.Report));
+        await phone.UntilAsync(() => phone.Store.State.Inspections[third].Report is not null);
+        Assert.Equal([2, 3], phone.Store.State.Inspections.ByPosition().Select(inspection => inspection.Report));
     }
 
     [Fact]

@@ -1,5 +1,3 @@
-using Scuttlegen;
-using Scuttlegen.People;
 using Scuttlegen.Testing;
 
 namespace SiteCheck.Tests;
@@ -12,21 +10,16 @@ public sealed class SimulationTests
         Simulate.Store<SiteStore, Site>(actions: DoSomething, transition: IsFinal, seeds: 100);
 
     private static bool IsFinal(Site before, Site after) => before.Inspections.Where(old => old.IsClosed).All(old =>
-        after.Find(old.Id) is { IsClosed: true } now && (old.Report ?? now.Report) == now.Report
-        && now.Checklist.SequenceEqual(old.Checklist) && FindingsOf(now).SequenceEqual(FindingsOf(old)));
-
-    private static IEnumerable<FindingRow> FindingsOf(Inspection inspection) =>
-        FindingRow.Of("", Site.Initial with { Inspections = [inspection] });
+        after.Inspections.Find(old.Id) is { IsClosed: true } now && (old.Report ?? now.Report) == now.Report
+        && now.Checklist.SequenceEqual(old.Checklist) && after.Findings.ByInspection(old.Id).Equals(before.Findings.ByInspection(old.Id)));
 
     private static object DoSomething(Random random, Site site, int peer)
     {
-        // Peer 0 is the server. Here it is also the only inspector.
-        if (peer == 0 && site.Access.Persons.IsEmpty)
-            return new PersonSet(new Person(site.Access.RootOwner!.Value, "inspector", [SiteRules.Inspector]));
+        // Peer 0 is the server. Here only it may start and close inspections.
         if (site.Inspections.IsEmpty || random.Next(8) == 0) return new InspectionStarted(random.NextGuid(), "Round", ["Wiring"]);
-        var inspection = site.Inspections[random.Next(site.Inspections.Count)];
+        var inspection = site.Inspections.Rows[random.Next(site.Inspections.Count)];
         if (peer == 0 && inspection.IsClosed) return new ReportNumbered(inspection.Id, random.Next(100));
-        return (random.Next(5), inspection.Findings) switch
+        return (random.Next(5), site.Findings.ByInspection(inspection.Id)) switch
         {
             (0, _) => new InspectionClosed(inspection.Id),
             (1, _) => new ItemTicked(inspection.Id, random.Next(-1, 2), random.Next(2) == 0),

@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using Scuttlegen;
 using Scuttlegen.Crdt;
+using Scuttlegen.People;
 
 namespace SiteCheck;
 
-/// <summary>Only inspectors may do this.</summary>
-public interface IByInspector : IGossipAction;
-
 /// <summary>This needs an open inspection.</summary>
+[DispatchedBy(AccessRole.Writer)]
 public interface IInspectionEdit : IGossipAction
 {
     Guid Inspection { get; }
@@ -19,8 +18,8 @@ public interface IFindingEdit : IInspectionEdit
     Guid Finding { get; }
 }
 
-[GossipAction]
-public sealed partial record InspectionStarted(Guid Inspection, string Title, ImmutableArray<string> Checklist) : IByInspector
+[GossipAction, DispatchedBy(SiteRules.Inspector)]
+public sealed partial record InspectionStarted(Guid Inspection, string Title, ImmutableArray<string> Checklist)
 {
     public static InspectionStarted Usual(string title) => new(Guid.NewGuid(), title, ["Scaffolding", "Fire exits", "Wiring"]);
 }
@@ -45,9 +44,9 @@ public sealed partial record FindingRated(Guid Inspection, Guid Finding, Severit
 [GossipAction]
 public sealed partial record FindingAssigned(Guid Inspection, Guid Finding, string Assignee) : IFindingEdit;
 
-[GossipAction]
-public sealed partial record InspectionClosed(Guid Inspection) : IByInspector, IInspectionEdit;
+[GossipAction, DispatchedBy(SiteRules.Inspector)]
+public sealed partial record InspectionClosed(Guid Inspection) : IInspectionEdit;
 
 /// <summary>The server's answer to <see cref="InspectionClosed"/>.</summary>
-[GossipAction]
+[GossipAction, DispatchedBy(AccessRole.Owner)]
 public sealed partial record ReportNumbered(Guid Inspection, int Number);

@@ -2,29 +2,23 @@ using System.Collections.Immutable;
 using Scuttlegen;
 using Scuttlegen.Attachments;
 using Scuttlegen.Crdt;
+using Scuttlegen.Tables;
 
 namespace SiteCheck;
 
-/// <summary>One building site. Each site is a room.</summary>
-/// <param name="Access">The users and their devices. The server writes them.</param>
-/// <param name="Inspections">The oldest comes first.</param>
-public sealed record Site(AccessControl Access, ImmutableList<Inspection> Inspections)
-{
-    public static Site Initial { get; } = new(AccessControl.Initial, []);
-
-    public Inspection? Find(Guid inspection) => Inspections.FirstOrDefault(other => other.Id == inspection);
-
-    public Finding? Find(Guid inspection, Guid finding) => Find(inspection)?.Findings.FirstOrDefault(other => other.Id == finding);
-}
+/// <summary>One building site. Each site is a room. The server writes its users and their devices into <c>Access</c>.</summary>
+public sealed record Site(AccessControl Access, Table<Guid, Inspection> Inspections, Table<Guid, Finding> Findings);
 
 /// <summary>One visit to a site. It gets its report number from the server, after it was closed.</summary>
-public sealed record Inspection(
-    Guid Id, string Title, ImmutableList<Check> Checklist, ImmutableList<Finding> Findings, bool IsClosed = false, int? Report = null);
+[Row, SortedBy(nameof(Position))]
+public sealed partial record Inspection(
+    Guid Id, int Position, string Title, ImmutableList<Check> Checklist, bool IsClosed = false, int? Report = null);
 
 public sealed record Check(string Text, bool IsDone = false);
 
-public sealed record Finding(
-    Guid Id, string Title, string Author, ReplicatedText Notes, Severity Severity = Severity.Minor, string? Assignee = null)
+[Row, SortedBy(nameof(Inspection), nameof(Position))]
+public sealed partial record Finding(
+    Guid Id, Guid Inspection, int Position, string Title, string Author, ReplicatedText Notes, Severity Severity, string? Assignee)
 {
     public ImmutableList<Photo> Photos { get; init; } = [];
 }
@@ -41,11 +35,9 @@ public enum Severity
 /// <summary>A finding in the office's table, which spans all sites.</summary>
 public sealed record FindingRow(string Room, Guid Inspection, Guid Id, string Title, string Notes, Severity Severity, string? Assignee)
 {
-    public static IEnumerable<FindingRow> Of(string room, Site site) =>
-        from inspection in site.Inspections
-        from finding in inspection.Findings
-        select new FindingRow(room, inspection.Id, finding.Id, finding.Title, finding.Notes.ToString(), finding.Severity, finding.Assignee);
+    public static FindingRow Of(string room, Finding finding) =>
+        new(room, finding.Inspection, finding.Id, finding.Title, finding.Notes.ToString(), finding.Severity, finding.Assignee);
 }
 
-[GossipStore(typeof(Site), Name = "site", StateVersion = 1, HasAuthority = true)]
+[GossipStore(typeof(Site), Name = "site", StateVersion = 2, HasAuthority = true, RequireRights = true)]
 public sealed partial class SiteStore;

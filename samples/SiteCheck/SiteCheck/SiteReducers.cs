@@ -9,7 +9,8 @@ public static class SiteReducers
     [Reducer]
     public static Site Apply(Site site, InspectionStarted action) => site with
     {
-        Inspections = site.Inspections.Add(new(action.Inspection, action.Title, [.. action.Checklist.Select(text => new Check(text))], [])),
+        Inspections = site.Inspections.Add(
+            new(action.Inspection, site.Inspections.Count, action.Title, [.. action.Checklist.Select(text => new Check(text))])),
     };
 
     [Reducer]
@@ -19,31 +20,29 @@ public static class SiteReducers
     });
 
     [Reducer]
-    public static Site Apply(Site site, FindingAdded action, ReplayContext context)
+    public static Site Apply(Site site, FindingAdded action, ReplayContext context) => site with
     {
-        var finding = new Finding(action.Finding, action.Title, site.Access.PersonOf(context).Name, ReplicatedText.Empty);
-        return site.Change(action.Inspection, inspection => inspection with { Findings = inspection.Findings.Add(finding) });
-    }
+        Findings = site.Findings.Add(new(
+            action.Finding, action.Inspection, site.Findings.ByInspection(action.Inspection).Count, action.Title,
+            site.Access.PersonOf(context).Name, ReplicatedText.Empty, Severity.Minor, Assignee: null)),
+    };
 
     [Reducer]
-    public static Site Apply(Site site, NotesEdited action, ReplayContext context)
-    {
-        var dot = Dot.From(context);
-        return site.Change(action.Inspection, action.Finding, finding => finding with { Notes = finding.Notes.Apply(action.Edit, dot) });
-    }
+    public static Site Apply(Site site, NotesEdited action, ReplayContext context) =>
+        site.Change(action, finding => finding with { Notes = finding.Notes.Apply(action.Edit, Dot.From(context)) });
 
     [Reducer]
     public static Site Apply(Site site, PhotoAttached action) =>
-        site.Change(action.Inspection, action.Finding, finding => finding with { Photos = finding.Photos.Add(action.Photo) });
+        site.Change(action, finding => finding with { Photos = finding.Photos.Add(action.Photo) });
 
     /// <summary>Only somebody who has seen a severity can lower it. So in a clash the higher one wins.</summary>
     [Reducer]
-    public static Site Apply(Site site, FindingRated action) => site.Change(action.Inspection, action.Finding, finding =>
+    public static Site Apply(Site site, FindingRated action) => site.Change(action, finding =>
         finding.Severity == action.Seen || action.Chosen > finding.Severity ? finding with { Severity = action.Chosen } : finding);
 
     [Reducer]
     public static Site Apply(Site site, FindingAssigned action) =>
-        site.Change(action.Inspection, action.Finding, finding => finding with { Assignee = action.Assignee });
+        site.Change(action, finding => finding with { Assignee = action.Assignee });
 
     [Reducer]
     public static Site Apply(Site site, InspectionClosed action) =>
@@ -54,8 +53,8 @@ public static class SiteReducers
         site.Change(action.Inspection, inspection => inspection with { Report = action.Number });
 
     private static Site Change(this Site site, Guid id, Func<Inspection, Inspection> change) =>
-        site with { Inspections = [.. site.Inspections.Select(inspection => inspection.Id == id ? change(inspection) : inspection)] };
+        site with { Inspections = site.Inspections.Update(id, change) };
 
-    private static Site Change(this Site site, Guid inspection, Guid id, Func<Finding, Finding> change) => site.Change(
-        inspection, old => old with { Findings = [.. old.Findings.Select(finding => finding.Id == id ? change(finding) : finding)] });
+    private static Site Change(this Site site, IFindingEdit action, Func<Finding, Finding> change) =>
+        site with { Findings = site.Findings.Update(action.Finding, change) };
 }

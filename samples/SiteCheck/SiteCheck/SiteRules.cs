@@ -2,38 +2,33 @@ using Scuttlegen;
 
 namespace SiteCheck;
 
-/// <summary>Who may do what, and when. Devices predict with these guards, and the server decides with them.</summary>
+/// <summary>What is possible when. Devices predict with these guards, and the server decides with them.</summary>
 public static class SiteRules
 {
     public const string Inspector = "Inspector";
 
     [Guard]
-    public static bool IsByInspector(Site site, IByInspector action, ReplayContext context) =>
-        site.Access.PersonOf(context).IsInRole(Inspector);
+    public static bool IsOpen(Site site, IInspectionEdit action) => site.Inspections.Find(action.Inspection) is { IsClosed: false };
 
     [Guard]
-    public static bool IsOpen(Site site, IInspectionEdit action) => site.Find(action.Inspection) is { IsClosed: false };
+    public static bool HasFinding(Site site, IFindingEdit action) => site.Findings.Find(action.Finding)?.Inspection == action.Inspection;
 
     [Guard]
-    public static bool HasFinding(Site site, IFindingEdit action) => site.Find(action.Inspection, action.Finding) is not null;
+    public static bool IsNew(Site site, InspectionStarted action) => site.Inspections.Find(action.Inspection) is null;
 
     [Guard]
-    public static bool IsNew(Site site, InspectionStarted action) => site.Find(action.Inspection) is null;
-
-    [Guard]
-    public static bool IsNew(Site site, FindingAdded action) => site.Find(action.Inspection, action.Finding) is null;
+    public static bool IsNew(Site site, FindingAdded action) => site.Findings.Find(action.Finding) is null;
 
     [Guard]
     public static bool HasItem(Site site, ItemTicked action) =>
-        action.Item >= 0 && action.Item < site.Find(action.Inspection)?.Checklist.Count;
+        action.Item >= 0 && action.Item < site.Inspections.Find(action.Inspection)?.Checklist.Count;
 
     /// <summary>Each accepted assignment sends a mail. So if two devices make the same one, only the first counts.</summary>
     [Guard]
-    public static bool ChangesAssignee(Site site, FindingAssigned action) =>
-        site.Find(action.Inspection, action.Finding)?.Assignee != action.Assignee;
+    public static bool ChangesAssignee(Site site, FindingAssigned action) => site.Findings.Find(action.Finding)?.Assignee != action.Assignee;
 
     /// <summary>The effect that gives the number may run twice.</summary>
     [Guard]
-    public static bool IsFirstNumberByServer(Site site, ReportNumbered action, ReplayContext context) =>
-        site.Access.IsOwner(context) && site.Find(action.Inspection) is { IsClosed: true, Report: null };
+    public static bool IsFirstNumber(Site site, ReportNumbered action) =>
+        site.Inspections.Find(action.Inspection) is { IsClosed: true, Report: null };
 }

@@ -33,6 +33,7 @@ public sealed partial class ExampleTests
     [InlineData("how-to/presence.md")]
     [InlineData("how-to/protect.md")]
     [InlineData("how-to/sync-status.md")]
+    [InlineData("how-to/tables.md")]
     [InlineData("how-to/test.md", "Simulated networks")]
     [InlineData("how-to/undo.md")]
     public async Task It_compiles(string page, string? section = null)

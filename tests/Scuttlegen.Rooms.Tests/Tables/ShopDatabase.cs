@@ -39,7 +39,7 @@ internal sealed class ShopDatabase : IAsyncDisposable
     {
         var all = static (string _, ShopRow[] rows) => rows.OfType<T>();
         var differing = static (string _, ShopRow[] rows, ShopRow[] other) => rows.OfType<T>().Where(row => !other.Contains(row));
-        Tables.Add(static (Shop shop) => shop.Set<T>(), new RowSource<ShopRow[]>(all, all, KnowsChanges ? differing : null));
+        Tables.Add(static (Shop shop) => shop.Set<T>(), new RowSource<ShopRow[]>(all, KnowsChanges ? differing : null));
         read ??= static rows => rows;
         _readers.Add(shop => read(shop.Set<T>().IgnoreQueryFilters().Where(static row => row.Room == "mill")));
         return this;

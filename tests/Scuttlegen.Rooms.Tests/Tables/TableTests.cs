@@ -166,9 +166,9 @@ public abstract class TableTests : IAsyncLifetime
     public async Task Each_fault_is_named_and_stops_only_its_table_or_row()
     {
         _shop.Project<Tag>().Project<Clerk>().Execute("""DROP TABLE "Box" """);
-        _shop.Tables.Add(static (Shop shop) => shop.Set<Total>(), static (_, _) => []);
-        _shop.Tables.Add(static (Shop shop) => shop.Set<Box>(), static (_, _) => []);
-        _shop.Tables.Add(static (Shop shop) => shop.Set<Shelf>(), static (_, _) => throw new FormatException("A bug."));
+        _shop.Tables.Add(static (Shop shop) => shop.Set<Total>(), new(static (_, _) => []));
+        _shop.Tables.Add(static (Shop shop) => shop.Set<Box>(), new(static (_, _) => []));
+        _shop.Tables.Add(static (Shop shop) => shop.Set<Shelf>(), new(static (_, _) => throw new FormatException("A bug.")));
         var problem = await _shop.WriteAsync(new Tag("a"), new Tag("A"), new Clerk(0, null, ""));
         Assert.Contains("'Total' cannot be projected. Its class has no key.", problem);
         Assert.Contains("'Box' is not written. Reading it fails", problem);

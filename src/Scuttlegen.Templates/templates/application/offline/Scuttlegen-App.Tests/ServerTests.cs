@@ -34,7 +34,7 @@ public sealed class ServerTests : IDisposable
 
         Assert.Null(await DecideAsync(ann.Store, new ItemAdded("milk")));
         await bob.Store.Sync.WhenUpToDateAsync(cancel);
-        Assert.Equal("Ann", bob.Store.State.Items["milk"]);
+        Assert.Equal("Ann", bob.Store.State.Items["milk"].Person);
 
         Assert.Null(await DecideAsync(bob.Store, new ItemBought("milk")));
         Assert.Equal("ShoppingRules.IsOnList", (await DecideAsync(ann.Store, new ItemBought("milk")))?.DecidedBy);
