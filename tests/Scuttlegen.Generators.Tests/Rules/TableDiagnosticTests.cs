@@ -8,8 +8,8 @@ namespace Scuttlegen.Generators.Tests.Rules;
 /// <summary>SCUT0032 to SCUT0034, and tables in the wire contract.</summary>
 public sealed class TableDiagnosticTests
 {
-    private const string Usings = "using System.ComponentModel.DataAnnotations; using Scuttlegen.People; using Scuttlegen.Tables; "
-        + Tracking.Usings;
+    private const string Usings = "#pragma warning disable CS1591\n"
+        + "using System.ComponentModel.DataAnnotations; using Scuttlegen.People; using Scuttlegen.Tables; " + Tracking.Usings;
 
     private const string Record = "public sealed partial record R";
     private const string Plain = $"[Row] {Record}(int Id, string Name);";

@@ -135,10 +135,13 @@ public sealed class FolderTests
     /// <summary>The parts of a class are the files whose names begin with its name and a dot.</summary>
     [Fact]
     public void No_class_has_more_than_1200_lines() => Assert.Empty(
-        from file in Folders().SelectMany(static folder => Directory.GetFiles(folder, "*.cs"))
+        from file in Files()
         group File.ReadLines(file).Count() by Path.GetFileName(file).Split('.')[0] into parts
         where parts.Sum() > 1200
         select $"{parts.Key} has {parts.Sum()} lines");
+
+    private static IEnumerable<string> Files() =>
+        Folders().SelectMany(static folder => Directory.GetFiles(folder, "*.cs", SearchOption.AllDirectories));
 
     private static IEnumerable<string> Folders() => Directory.GetDirectories(Runtime).Where(static folder => Directory.EnumerateFiles(folder, "*.cs").Any() && Path.GetFileName(folder) != "build");
 
@@ -150,7 +153,7 @@ public sealed class FolderTests
         var references = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator).Where(static path => !path.Contains("Scuttlegen", StringComparison.Ordinal));
         var compilation = CSharpCompilation.Create(
             "Runtime",
-            [usings, .. Folders().SelectMany(static folder => Directory.GetFiles(folder, "*.cs")).Select(static file => CSharpSyntaxTree.ParseText(File.ReadAllText(file), path: file))],
+            [usings, .. Files().Select(static file => CSharpSyntaxTree.ParseText(File.ReadAllText(file), path: file))],
             references.Select(static path => MetadataReference.CreateFromFile(path)),
             new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, allowUnsafe: true));
         foreach (var tree in compilation.SyntaxTrees.Skip(1))
@@ -168,7 +171,7 @@ public sealed class FolderTests
         }
     }
 
-    private static string FolderOf(SyntaxTree tree) => Path.GetFileName(Path.GetDirectoryName(tree.FilePath)!);
+    private static string FolderOf(SyntaxTree tree) => Path.GetRelativePath(Runtime, tree.FilePath).Split(Path.DirectorySeparatorChar)[0];
 
     private sealed record Use(string From, string? To, string File, string Type, string? ReplicaMember = null)
     {
