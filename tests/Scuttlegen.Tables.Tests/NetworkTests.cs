@@ -59,7 +59,7 @@ public sealed class NetworkTests
     {
         var network = new SimulatedNetwork<NewStore, NewNotes>(peers: 0);
         var server = network.AddPeer<OldStore, OldNotes>();
-        var phone = network.AddPeer<OldStore, OldNotes>();
+        var phone = network.AddPeer<OldStore, OldNotes>(keeps: static (old, now) => now.Lines.Keys.All(old.Lines.ContainsKey));
         for (var id = 0; id < 80; id++) network.Dispatch(server, new Line(id, "too long").PrepareAdd());
         network.Run(TimeSpan.FromSeconds(10));
         network.Cut(server);

@@ -24,7 +24,7 @@ public sealed class UpgradeTests
         network.Dispatch(phone, new FindingAdded(started.Inspection, Guid.NewGuid(), "!"));
         network.Settle();
 
-        Assert.Equal("?", Assert.Single(network.ConfirmedStateOf(phone).Findings).Title);
+        Assert.Equal("?", Assert.Single(network.ConfirmedStateOf(phone).Defects).Title);
     }
 
     [Fact]
@@ -45,8 +45,8 @@ public sealed class UpgradeTests
     }
 }
 
-/// <summary>A next version of <see cref="Site"/>, which has renamed a property.</summary>
-public sealed record NextSite(AccessControl Access, Table<Guid, Inspection> Visits, Table<Guid, Finding> Findings);
+/// <summary>A next version of <see cref="Site"/>, which has renamed its tables.</summary>
+public sealed record NextSite(AccessControl Access, Table<Guid, Inspection> Visits, Table<Guid, Finding> Defects);
 
 /// <summary>The next version has a new rule. Of the old reducers, it repeats only those that the test needs.</summary>
 [GossipStore(typeof(NextSite), Name = "site", Version = 2, StateVersion = 2, HasAuthority = true)]
@@ -57,11 +57,11 @@ public sealed partial class NextStore
 
     [Reducer]
     public static NextSite Apply(NextSite site, InspectionStarted action) =>
-        site with { Visits = SiteReducers.Apply(new Site(site.Access, site.Visits, site.Findings), action).Inspections };
+        site with { Visits = SiteReducers.Apply(new Site(site.Access, site.Visits, site.Defects), action).Inspections };
 
     [Reducer]
     public static NextSite Apply(NextSite site, FindingAdded action, ReplayContext context) =>
-        site with { Findings = SiteReducers.Apply(new Site(site.Access, site.Visits, site.Findings), action, context).Findings };
+        site with { Defects = SiteReducers.Apply(new Site(site.Access, site.Visits, site.Defects), action, context).Findings };
 }
 
 /// <summary>The layout of version 1.</summary>

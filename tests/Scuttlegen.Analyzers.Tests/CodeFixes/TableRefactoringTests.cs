@@ -7,6 +7,7 @@ using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Analyzers.Tests.Testing;
 using Scuttlegen.CodeFixes;
 using Scuttlegen.Generators;
+using Xunit;
 
 namespace Scuttlegen.Analyzers.Tests.CodeFixes;
 
