@@ -10,7 +10,9 @@ namespace Scuttlegen.Attachments;
 /// A reference to a file, for actions and states. The bytes live beside the log, and no reducer sees them. The reference holds their hash,
 /// so nobody can replace them. It has neither a name nor a type: put these into your action.
 /// </summary>
-/// <remarks>A host keeps a file for as long as it finds the reference. It does not find one that was stored as text.</remarks>
+/// <remarks>
+/// A host keeps a file for as long as it finds the reference. It also finds the text of <see cref="ToString"/>.
+/// </remarks>
 [JsonConverter(typeof(TextJsonConverter<Attachment>))]
 public readonly record struct Attachment : ICborCodec<Attachment>, ISpanParsable<Attachment>
 {
@@ -39,6 +41,9 @@ public readonly record struct Attachment : ICborCodec<Attachment>, ISpanParsable
 
     // It cannot occur in UTF-8, so no text is taken for a reference.
     private static ReadOnlySpan<byte> Marker => [0xF5, 0x73, 0x63, 0x66, 0x69, 0x6C, 0x65, 0x01];
+
+    // No file is longer than MaxLength, so the digits of each length begin like this.
+    private static ReadOnlySpan<byte> LengthInText => "00000"u8;
 
     /// <inheritdoc/>
     public static int GetMaxSize(Attachment value) => 2 + MarkerSize + EncryptedSize;
@@ -91,11 +96,12 @@ public readonly record struct Attachment : ICborCodec<Attachment>, ISpanParsable
         return Convert.ToHexStringLower(bytes, 0, CopyTo(bytes));
     }
 
-    internal static bool MayBeIn(ReadOnlySpan<byte> bytes) => bytes.IndexOf(Marker) >= 0;
+    internal static bool MayBeIn(ReadOnlySpan<byte> bytes) => bytes.IndexOf(Marker) >= 0 || bytes.IndexOf(LengthInText) >= 0;
 
     /// <summary>Finds the references in encoded actions or states, whatever their codecs. A false match only keeps a file.</summary>
     internal static void FindAll(ReadOnlySpan<byte> bytes, ISet<Attachment> found)
     {
+        FindInText(bytes, found);
         for (int at; (at = bytes.IndexOf(Marker)) >= 0; bytes = bytes[(at + MarkerSize)..])
         {
             // The byte before the marker is the length of the byte string.
@@ -109,6 +115,28 @@ public readonly record struct Attachment : ICborCodec<Attachment>, ISpanParsable
         (_idStart, _idEnd) == (BinaryPrimitives.ReadUInt128BigEndian(id), BinaryPrimitives.ReadUInt128BigEndian(id[16..]));
 
     internal void CopyNonceTo(Span<byte> nonce) => BinaryPrimitives.WriteUInt128BigEndian(nonce, _nonce);
+
+    /// <summary>Finds references that a codec has written as JSON, or that are part of a link.</summary>
+    private static void FindInText(ReadOnlySpan<byte> bytes, ISet<Attachment> found)
+    {
+        // A CBOR head, or an escape such as \u002F, may look like further digits before a reference.
+        const int MaxDigitsBefore = 8;
+        var hexadecimal = "0123456789abcdefABCDEF"u8;
+        Span<byte> decoded = stackalloc byte[EncryptedSize];
+        while (bytes.IndexOf(LengthInText) is >= 0 and var at)
+        {
+            bytes = bytes[(bytes[..at].LastIndexOfAnyExcept(hexadecimal) + 1)..];
+            var digits = bytes.IndexOfAnyExcept(hexadecimal) is >= 0 and var end ? bytes[..end] : bytes;
+            bytes = bytes[digits.Length..];
+            for (var start = 0; start <= MaxDigitsBefore && start + (2 * PlainSize) <= digits.Length; start++)
+            {
+                var size = Math.Min(EncryptedSize, (digits.Length - start) / 2);
+                Convert.FromHexString(digits.Slice(start, 2 * size), decoded, out _, out _);
+                if (TryRead(decoded[..PlainSize]) is { } plain) found.Add(plain);
+                if (size == EncryptedSize && TryRead(decoded) is { } encrypted) found.Add(encrypted);
+            }
+        }
+    }
 
     private static Attachment? TryRead(ReadOnlySpan<byte> bytes)
     {
