@@ -21,4 +21,8 @@ internal static class HotReloadEmitter
         var shape = StableHash.Of([contract, binding.Initial, .. kinds]);
         return $"private const string RestartAfterChangingActionsOrState = \"{shape}\";";
     }
+
+    /// <summary>Hot Reload runs generators, but no analyzers. So a new use of a clock needs a restart, whose build reports it.</summary>
+    public static string ConstantOfPeerSpecificUses(int count) =>
+        FormattableString.Invariant($"private const int RestartToCheckUsesOfClocksAndRandomValues = {count};");
 }

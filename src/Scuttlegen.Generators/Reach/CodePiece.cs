@@ -13,6 +13,9 @@ namespace Scuttlegen.Generators.Reach;
 internal sealed record CodePiece(
     string[] Parts, string[] Reached, bool HasUnseen, ulong[] Mentions, ulong[] Searched, ulong[] Members, bool IsUntracked)
 {
+    /// <summary>How often it names a clock, a random generator or the like.</summary>
+    public int PeerSpecificUses { get; init; }
+
     /// <summary>Whether reading it again would give the same.</summary>
     public bool Survives(Changes changes) =>
         !IsUntracked && !changes.ConcernMembers(Members) && !changes.Concern(Mentions) && !changes.ConcernSearchFor(Searched);

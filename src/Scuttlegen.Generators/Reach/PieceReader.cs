@@ -22,6 +22,7 @@ internal sealed class PieceReader(CodeSymbols symbols, CancellationToken cancell
     private readonly HashSet<ulong> _mentions = [];
     private readonly HashSet<ulong> _searched = [];
     private readonly HashSet<ulong> _members = [];
+    private int _peerSpecificUses;
     private bool _hasUnseen;
     private bool _isUntracked;
 
@@ -55,7 +56,10 @@ internal sealed class PieceReader(CodeSymbols symbols, CancellationToken cancell
             else ReadMember(next);
         }
 
-        return new CodePiece([.. _parts], [.. _reached], _hasUnseen, Sorted(_mentions), Sorted(_searched), Sorted(_members), _isUntracked);
+        return new CodePiece([.. _parts], [.. _reached], _hasUnseen, Sorted(_mentions), Sorted(_searched), Sorted(_members), _isUntracked)
+        {
+            PeerSpecificUses = _peerSpecificUses,
+        };
     }
 
     private static ulong[] Sorted(HashSet<ulong> names)
@@ -208,6 +212,8 @@ internal sealed class PieceReader(CodeSymbols symbols, CancellationToken cancell
         if (!MayNameSymbol(node)) return;
         var found = model.GetSymbolInfo(node, cancellationToken);
         Reach(found.Symbol);
+        if (node is SimpleNameSyntax && found.Symbol is { DeclaringSyntaxReferences: [] } used && PeerSpecific.Contains(used))
+            _peerSpecificUses++;
         if (found.Symbol is IMethodSymbol called && ConditionalCalls.AreLeftOut(called, node.SyntaxTree))
             _parts.Add("leaves out " + called.GetDocumentationCommentId());
         foreach (var candidate in found.CandidateSymbols) Reach(candidate);

@@ -39,7 +39,8 @@ internal sealed class ReachedCode(Compilation compilation, Dictionary<string, Co
 
         var arithmetic = compilation.Options is CSharpCompilationOptions { CheckOverflow: true } ? "checked" : "unchecked";
         var hash = StableHash.Of(parts.OrderBy(static part => part, StringComparer.Ordinal).Prepend(arithmetic));
-        return new StoreRules(binding.Store.Declaration, binding.Store.Type, binding.Store.TableClass, hash, hasUnseen);
+        var peerSpecificUses = found.Sum(key => Pieces[key].PeerSpecificUses);
+        return new StoreRules(binding.Store.Declaration, binding.Store.Type, binding.Store.TableClass, hash, hasUnseen, peerSpecificUses);
     }
 
     /// <summary>

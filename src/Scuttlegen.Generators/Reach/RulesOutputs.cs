@@ -44,6 +44,8 @@ internal static class RulesOutputs
             .Open($"private sealed partial class {rules.TableClass}")
             .Line(Boilerplate.GeneratedCode)
             .Line($"public override string Rules => {TableEmitter.Literal(rules.Hash)}{unseen};")
+            .Line()
+            .Line(HotReloadEmitter.ConstantOfPeerSpecificUses(rules.PeerSpecificUses))
             .Close();
         return Boilerplate.End(writer, rules.Declaration);
     }

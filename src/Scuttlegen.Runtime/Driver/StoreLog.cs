@@ -62,4 +62,10 @@ internal static partial class StoreLog
         "The store is registered twice for the room '{Room}'. The last registration that sets options counts. "
         + "To replace a registration, first call RemoveAll for the store.")]
     public static partial void RegisteredTwice(this ILogger logger, string room);
+
+    [LoggerMessage(
+        1195,
+        LogLevel.Information,
+        "The store replays its log with the code that Hot Reload has edited. The analyzers check that code only in the next build.")]
+    public static partial void CodeReloaded(this ILogger logger);
 }

@@ -1,4 +1,5 @@
 using System.Reflection.Metadata;
+using Microsoft.Extensions.Logging;
 
 [assembly: MetadataUpdateHandler(typeof(Scuttlegen.HotReloadHandler))]
 
@@ -20,11 +21,12 @@ internal sealed class HotReloadHandler : IStoreService
     public static bool HasReloaded { get; private set; }
 
     /// <returns><see langword="null"/> if this process cannot be edited.</returns>
-    public static HotReloadHandler? Watch<TState>(StoreDriver<TState> driver)
+    public static HotReloadHandler? Watch<TState>(StoreDriver<TState> driver, ILogger logger)
     {
         if (!MetadataUpdater.IsSupported) return null;
         var handler = new HotReloadHandler(() => driver.Use(replica =>
         {
+            logger.CodeReloaded();
             replica.CodeReloaded();
             return driver.TakeTurnAsync();
         }));

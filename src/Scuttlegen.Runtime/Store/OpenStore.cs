@@ -164,7 +164,7 @@ public sealed class OpenStore<TState>
         }
 
         if (driver.Options.Cuts is { } cuts) yield return new CutSchedule<TState>(driver, cuts, logger);
-        if (HotReloadHandler.Watch(driver) is { } hotReload) yield return hotReload;
+        if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
     }
 
     /// <summary>Disposes of a part of a store that could not be opened. Never throws: the caller has to learn why opening failed.</summary>

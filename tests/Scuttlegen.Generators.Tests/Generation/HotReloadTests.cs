@@ -1,3 +1,5 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Scuttlegen.Generators.Tests.Support;
 
 namespace Scuttlegen.Generators.Tests.Generation;
@@ -33,6 +35,10 @@ public sealed class HotReloadTests
     [InlineData("+ action.Points", "+ 10 * action.Points", false)]
     [InlineData("< 100", "< 200", false)]
     [InlineData("=> action.Page", "=> action.Page + 1", false)]
+    [InlineData("+ action.Points", "+ System.Math.Abs(action.Points)", false)]
+    [InlineData("+ action.Points", "+ System.DateTime.UtcNow.Second", true)]
+    [InlineData("< 100;", "< Limit(); static int Limit() => System.Random.Shared.Next();", true)]
+    [InlineData("// more", "static int Unused() => System.DateTime.UtcNow.Second;", false)]
     [InlineData("> 0", "> 1", true)]
     [InlineData("{ Total = state.Total", "{ Count = 1, Total = state.Total", true)]
     [InlineData("Added(int Points)", "Added(int Points, int More = 0)", true)]
@@ -47,7 +53,10 @@ public sealed class HotReloadTests
         Assert.Equal(needsRestart, ConstantOf(edited) != Unedited.Value);
     }
 
-    private static string ConstantOf(string source) => GeneratorRun.Run(GeneratorRun.Compile(source)).Files.Values
-        .SelectMany(static file => file.Split('\n'))
-        .Single(static line => line.Contains("const string Restart", StringComparison.Ordinal));
+    private static string ConstantOf(string source) => string.Concat(CSharpGeneratorDriver
+        .Create([new GossipGenerator().AsSourceGenerator()], parseOptions: GeneratorRun.ParseOptions)
+        .RunGenerators(GeneratorRun.Compile(source))
+        .GetRunResult().GeneratedTrees
+        .SelectMany(static file => file.ToString().Split('\n'))
+        .Where(static line => line.Contains(" Restart", StringComparison.Ordinal)));
 }
