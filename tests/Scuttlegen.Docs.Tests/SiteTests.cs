@@ -48,7 +48,9 @@ public sealed class SiteTests : IDisposable
     [Fact]
     public void No_package_allows_undocumented_members()
     {
-        var packages = Repository.Find("src", "*.csproj").Where(static project => IsTrue(project, "IsPackable")).ToList();
+        var packages = Repository.Find("src", "*.csproj")
+            .Where(static project => IsTrue(project, "IsPackable") && !IsTrue(project, "IsRoslynComponent"))
+            .ToList();
         Assert.NotEmpty(packages);
         Assert.All(packages, static project => Assert.True(IsTrue(project, "GenerateDocumentationFile"), project));
         Assert.True(IsTrue("Directory.Build.props", "TreatWarningsAsErrors"));

@@ -52,6 +52,7 @@ public sealed class PackageContentTests(Packages packages)
     [
         "buildMultiTargeting/Scuttlegen.Runtime.targets",
         "buildTransitive/Scuttlegen.Runtime.targets",
+        "buildTransitive/net10.0/Scuttlegen.Analysis.targets",
         "buildTransitive/net10.0/Scuttlegen.Relaxed.globalconfig",
         "buildTransitive/net10.0/Scuttlegen.Runtime.targets",
         "buildTransitive/net10.0/Scuttlegen.Strict.globalconfig",
@@ -61,6 +62,7 @@ public sealed class PackageContentTests(Packages packages)
     [Fact]
     public void These_packages_and_no_others() => Assert.Equal(
         [
+            "Scuttlegen.Analyzers",
             "Scuttlegen.AspNetCore",
             "Scuttlegen.Blazor",
             "Scuttlegen.Browser",
@@ -83,6 +85,24 @@ public sealed class PackageContentTests(Packages packages)
             "Scuttlegen.Tool",
         ],
         packages.Names());
+
+    [Fact]
+    public void The_analyzers_come_without_a_runtime()
+    {
+        Assert.Empty(Dependencies("Scuttlegen.Analyzers"));
+        Assert.Equal(
+            [
+                "README.md",
+                "Scuttlegen.Analyzers.nuspec",
+                "analyzers/dotnet/cs/Scuttlegen.Analyzers.dll",
+                "analyzers/dotnet/cs/Scuttlegen.CodeFixes.dll",
+                "build/Scuttlegen.Analysis.targets",
+                "build/Scuttlegen.Analyzers.targets",
+                "build/Scuttlegen.Relaxed.globalconfig",
+                "build/Scuttlegen.Strict.globalconfig",
+            ],
+            packages.Files("Scuttlegen.Analyzers"));
+    }
 
     [Fact]
     public void The_solution_filter_packs_every_package() => Assert.Equal(Packages.PackableProjects(), packages.Names());
@@ -188,6 +208,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Streams")]
+    [InlineData("Scuttlegen.Analyzers")]
     [InlineData("Scuttlegen.Templates")]
     [InlineData("Scuttlegen.Testing")]
     [InlineData("Scuttlegen.Tool")]

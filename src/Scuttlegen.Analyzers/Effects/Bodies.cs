@@ -39,7 +39,8 @@ internal sealed class Bodies(Compilation compilation)
         }
     }
 
-    private static IEnumerable<SyntaxNode> RootsOf(ISymbol member, CancellationToken cancellation) => member switch
+    /// <summary>The syntax of these operations. Nothing is bound to find it.</summary>
+    public static IEnumerable<SyntaxNode> RootsOf(ISymbol member, CancellationToken cancellation) => member switch
     {
         IMethodSymbol { MethodKind: MethodKind.Constructor } constructor => ConstructorRoots(constructor, cancellation),
         IMethodSymbol { MethodKind: MethodKind.PropertyGet, IsStatic: true, AssociatedSymbol: { } property } getter

@@ -18,24 +18,23 @@ internal sealed class EffectEngine
 
     private readonly FactsReader _reader;
     private readonly Statics _statics;
-    private readonly EntryPoints? _entries;
     private readonly Suppressions _suppressions;
     private readonly Summaries _detailed;
     private readonly Summaries _quick;
     private readonly ConcurrentDictionary<Callee, MethodFacts> _facts = new();
-    private readonly ConcurrentDictionary<ISymbol, ImmutableArray<Finding>> _findings = new(SymbolEqualityComparer.Default);
+    private readonly ConcurrentDictionary<Entry, ImmutableArray<Finding>> _findings = new();
 
     private EffectEngine(Compilation compilation, AnalyzerOptions? options)
     {
         _suppressions = new Suppressions(compilation);
-        _entries = EntryPoints.For(compilation);
+        Entries = new EntryFinder(compilation, options, FactsOf);
         var bodies = Bodies.For(compilation);
         var apis = new Apis(AllowList.TableFor(options), new Libraries.LibraryCalls(compilation, options));
         var dispatch = new Dispatch(compilation, bodies);
         _reader = new FactsReader(bodies, dispatch, compilation, apis);
         _statics = new Statics(compilation, bodies, apis, dispatch);
-        var detailed = new FlowContext(compilation, bodies, new CallGraph(dispatch, FactsOf, bindsTypes: true), _statics, _entries, apis);
-        var quick = new FlowContext(compilation, bodies, new CallGraph(dispatch, FactsOf, bindsTypes: false), _statics, _entries, apis);
+        var detailed = new FlowContext(compilation, bodies, new CallGraph(dispatch, FactsOf, bindsTypes: true), _statics, Entries, apis);
+        var quick = new FlowContext(compilation, bodies, new CallGraph(dispatch, FactsOf, bindsTypes: false), _statics, Entries, apis);
         var program = new ProgramReach(quick, FactsOf);
         _detailed = new Summaries(detailed, FactsOf, program, _suppressions, isQuick: false);
         _quick = new Summaries(quick, FactsOf, program, _suppressions, isQuick: true);
@@ -45,6 +44,9 @@ internal sealed class EffectEngine
     public static EffectEngine For(Compilation compilation, AnalyzerOptions? options = null) =>
         Engines.TryGetValue(compilation, out var engine) ? engine : Engines.GetValue(compilation, key => new EffectEngine(key, options));
 
+    /// <summary>Where the analysis begins.</summary>
+    public EntryFinder Entries { get; }
+
     /// <summary>How many members were run and summaries looked at. It grows linearly with the members that are reached.</summary>
     public long Steps => _detailed.Steps + _quick.Steps;
 
@@ -52,21 +54,18 @@ internal sealed class EffectEngine
     public bool ChangesItself(ISymbol member, CancellationToken cancellation) => _statics.IsAssignedByItself(member, cancellation);
 
     /// <summary>The places in an entry point's own source that lead to effects, one per place and cause.</summary>
-    public ImmutableArray<Finding> FindingsIn(ISymbol entry, CancellationToken cancellation)
-    {
-        var member = entry is IMethodSymbol method ? Dispatch.Normalize(method) : entry.OriginalDefinition;
-        return _findings.TryGetValue(member, out var findings) ? findings : _findings.GetOrAdd(
-            member, new FindingsReader(Solve(member, cancellation), _entries, _suppressions).Read(member, cancellation));
-    }
+    public ImmutableArray<Finding> FindingsIn(Entry entry, CancellationToken cancellation) => _findings.GetOrAdd(
+        entry, _ => new FindingsReader(Solve(entry.Callee, cancellation), _suppressions).Read(entry, cancellation));
 
     /// <summary>What running the member may do, in itself or through whatever it runs.</summary>
-    public MethodSummary Summarize(ISymbol member, CancellationToken cancellation) => Solve(member, cancellation).Of(new Callee(member));
+    public MethodSummary Summarize(ISymbol member, CancellationToken cancellation) =>
+        Solve(new Callee(member), cancellation).Of(new Callee(member));
 
     /// <summary>What the member does with the objects it is given.</summary>
     public FlowSummary FlowOf(ISymbol member, CancellationToken cancellation) => Summarize(member, cancellation).Flow;
 
-    private Summaries Solve(ISymbol member, CancellationToken cancellation) =>
-        new[] { _detailed, _quick }.First(summaries => summaries.TrySolve(new Callee(member), cancellation));
+    private Summaries Solve(Callee member, CancellationToken cancellation) =>
+        new[] { _detailed, _quick }.First(summaries => summaries.TrySolve(member, cancellation));
 
     private MethodFacts FactsOf(Callee callee, CancellationToken cancellation)
     {

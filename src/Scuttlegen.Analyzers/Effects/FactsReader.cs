@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Flow;
 using Scuttlegen.Analyzers.Language;
@@ -77,6 +78,9 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
             }
 
             var replaced = setAgain is null ? [] : setAgain.Replaces(root) ? [root.Syntax] : setAgain.ReplacedIn(root, bodies).ToList();
+
+            // The value is lost, but whether it throws is not.
+            replaced.RemoveAll(static part => part.DescendantNodes().OfType<ThrowExpressionSyntax>().Any());
             if (replaced.Count == 0)
                 return;
             _effects.RemoveAll(effect => (effect.Category & Lost) != 0 && IsReplaced(effect.Sink));
@@ -230,7 +234,7 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
             if (method.IsStatic || method.MethodKind != MethodKind.Ordinary || method.ContainingType.TypeKind != TypeKind.Class
                 || method is { IsVirtual: false, ContainingType.SpecialType: SpecialType.System_Object }
                 || bodies.HasSource(method) || use.ReceiverType is not { } receiver || !bodies.IsOurs(receiver)
-                || use.Receiver is IInstanceReferenceOperation { Syntax: Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax })
+                || use.Receiver is IInstanceReferenceOperation { Syntax: BaseExpressionSyntax })
             {
                 return;
             }

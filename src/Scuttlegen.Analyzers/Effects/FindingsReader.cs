@@ -5,13 +5,14 @@ using Scuttlegen.Analyzers.Entries;
 namespace Scuttlegen.Analyzers.Effects;
 
 /// <summary>Turns summaries into places: the entry point's source, with its local functions, is searched for what leads to effects.</summary>
-internal sealed class FindingsReader(Summaries summaries, EntryPoints? entries, Suppressions suppressions)
+internal sealed class FindingsReader(Summaries summaries, Suppressions suppressions)
 {
-    public ImmutableArray<Finding> Read(ISymbol entry, CancellationToken cancellation)
+    public ImmutableArray<Finding> Read(Entry start, CancellationToken cancellation)
     {
+        var entry = start.Callee.Symbol;
         var best = new Dictionary<(SyntaxNode Site, EffectCategory Category, string Group, SyntaxNode Cause), (Trace Trace, string Path)>();
         var seen = new HashSet<Callee>();
-        var pending = new Queue<(Callee Part, string Prefix)>([(new Callee(entry), "")]);
+        var pending = new Queue<(Callee Part, string Prefix)>([(start.Callee, "")]);
         while (pending.Count > 0)
         {
             var (part, prefix) = pending.Dequeue();
@@ -46,6 +47,7 @@ internal sealed class FindingsReader(Summaries summaries, EntryPoints? entries, 
         }
 
         return best
+            .Where(pair => (pair.Key.Category & start.Kind.Allowed) == 0)
             .OrderBy(pair => pair.Key.Site.SpanStart)
             .ThenBy(pair => pair.Key.Site.Span.Length)
             .ThenBy(pair => pair.Key.Category)
@@ -82,7 +84,6 @@ internal sealed class FindingsReader(Summaries summaries, EntryPoints? entries, 
             foreach (var finding in flow.Findings.Where(finding => summaries.Runs(facts.KeeperOf(finding.Site), cancellation)))
                 Offer(finding.Site, finding.Trace.ArisingAt(finding.Site), PathOf(prefix, finding.Trace));
             // What a local function does with its arguments is told where it is called.
-            var word = entry is IMethodSymbol method ? entries?.WordFor(method) : null;
             if (!SymbolEqualityComparer.Default.Equals(part.Symbol, entry))
                 return;
             foreach (var condition in flow.Conditions)
@@ -90,9 +91,9 @@ internal sealed class FindingsReader(Summaries summaries, EntryPoints? entries, 
                 // Nobody calls an entry point who knows more of which objects are one.
                 if (condition is { Question: not null, Root.Root: not ITypeParameterSymbol })
                     Offer(condition.Site, condition.Trace.ArisingAt(condition.Site), PathOf(prefix, condition.Trace));
-                else if (word != EntryPoints.Asserted
+                else if (start.Kind != EntryKind.Asserted
                     && (condition.Root.Root is IParameterSymbol { Ordinal: < 2 }
-                    || (word == EntryPoints.Merge && condition.Root.Root is INamedTypeSymbol))
+                    || (start.Kind == EntryKind.Merge && condition.Root.Root is INamedTypeSymbol))
                     && condition.Trace.Effect.Category is EffectCategory.InputMutation or EffectCategory.Recursion)
                     Offer(condition.Site, condition.Trace.ArisingAt(condition.Site), PathOf(prefix, condition.Trace));
             }
@@ -109,7 +110,10 @@ internal sealed class FindingsReader(Summaries summaries, EntryPoints? entries, 
     private static string PathOf(string prefix, Trace trace) => $"{prefix}{NameOf(trace.Member)} → {trace.Rest?.Path ?? trace.Effect.Name}";
 
     // An accessor goes by the name of its property.
-    private static string NameOf(ISymbol member) => (member as IMethodSymbol)?.AssociatedSymbol?.Name ?? member.Name;
+    private static string NameOf(ISymbol member) =>
+        member is IMethodSymbol { MethodKind: MethodKind.Constructor or MethodKind.ExplicitInterfaceImplementation }
+            ? MemberNames.Of(member)
+            : (member as IMethodSymbol)?.AssociatedSymbol?.Name ?? member.Name;
 
     private static bool IsWithin(ISymbol member, ISymbol entry)
     {

@@ -43,7 +43,7 @@ internal sealed class ProgramReach(FlowContext context, Func<Callee, Cancellatio
     {
         var read = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
         var waiting = new Dictionary<ISymbol, List<Callee>>(SymbolEqualityComparer.Default);
-        var pending = new Stack<Callee>(EntryPointsIn(cancellation).Select(static entry => new Callee(entry)));
+        var pending = new Stack<Callee>(EntryPointsIn(cancellation));
         var seen = new HashSet<Callee>(pending);
         var given = pending.Select(static entry => entry.Symbol).OfType<IMethodSymbol>()
             .SelectMany(static entry => entry.Parameters.Select(FlowTypes.TypeOf).Append(entry.IsStatic ? null : entry.ContainingType))
@@ -95,17 +95,10 @@ internal sealed class ProgramReach(FlowContext context, Func<Callee, Cancellatio
         }
     }
 
-    private IEnumerable<ISymbol> EntryPointsIn(CancellationToken cancellation) => context.Compilation
-        .GetSymbolsWithName(static _ => true, SymbolFilter.Member, cancellation)
-        .SelectMany(static member => member is IPropertySymbol property ? [property.GetMethod, property.SetMethod]
-            : new ISymbol?[] { member })
-        .Select(member => member switch
-        {
-            IMethodSymbol method when context.Entries?.WordFor(method) is not null => Dispatch.Normalize(method),
-            IFieldSymbol field when context.Entries?.WordFor(field) is not null => member,
-            _ => null,
-        })
-        .OfType<ISymbol>();
+    private IEnumerable<Callee> EntryPointsIn(CancellationToken cancellation) => context.Compilation
+        .GetSymbolsWithName(static _ => true, SymbolFilter.TypeAndMember, cancellation)
+        .SelectMany(declared => context.Entries.In(declared, cancellation))
+        .Select(static entry => entry.Callee);
 
     /// <param name="Used">The keepers that are read, and the classes whose constructors run.</param>
     /// <param name="Given">The types that the parameters of entry points, and the statics that can be set, lead to.</param>

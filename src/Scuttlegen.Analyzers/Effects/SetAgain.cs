@@ -102,6 +102,13 @@ internal sealed class SetAgain : IEquatable<SetAgain>
         _ => null,
     };
 
+    /// <summary>The members of <paramref name="known"/>, and further ones that are set after the constructor.</summary>
+    public static SetAgain? With(SetAgain? known, IEnumerable<ISymbol> further)
+    {
+        var members = ImmutableHashSet.CreateRange<ISymbol>(SymbolEqualityComparer.Default, further.Concat(known?._members ?? []));
+        return Of(members, members);
+    }
+
     /// <summary>Whether all that the initialiser gives is set again.</summary>
     public bool Replaces(IOperation initializer) => initializer switch
     {

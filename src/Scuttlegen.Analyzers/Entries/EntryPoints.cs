@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
+using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Entries;
@@ -12,52 +13,32 @@ namespace Scuttlegen.Analyzers.Entries;
 /// </summary>
 internal sealed class EntryPoints
 {
-    public const string Reducer = "Reducer";
-
-    /// <summary>The word for a method that has no <c>ReplayContext</c> to turn to.</summary>
-    public const string Verifier = "Verifier";
-
-    /// <summary>The word for a migration, which has no <c>ReplayContext</c> either.</summary>
-    public const string Migration = "Migration";
-
-    /// <summary>The word for an upcast, which has only the old action.</summary>
-    public const string Upcast = "Upcast";
-
-    /// <summary>The word for a merge, which may change neither side.</summary>
-    public const string Merge = "Merge";
-
-    /// <summary>The word for a member that was asserted to be deterministic. What it does with its own objects is its own affair.</summary>
-    public const string Asserted = "[Deterministic]";
-
-    /// <summary>The word for the value that a state begins with, of which every peer must have the same.</summary>
-    public const string Initial = "Initial state";
-
     private const string Assertion = "Scuttlegen.DeterministicAttribute";
 
-    /// <summary>Attribute by metadata name, and the word for the method in messages. A new kind of entry point is one line here.</summary>
-    private static readonly ImmutableArray<(string Attribute, string Word)> Known =
+    /// <summary>Attribute by metadata name, and the kind of its methods. A new kind of entry point is one line here.</summary>
+    private static readonly ImmutableArray<(string Attribute, EntryKind Kind)> Known =
     [
-        ("Scuttlegen.ReducerAttribute", Reducer),
-        ("Scuttlegen.GuardAttribute", "Guard"),
-        ("Scuttlegen.VerifierAttribute", Verifier),
-        ("Scuttlegen.StateMigrationAttribute", Migration),
-        ("Scuttlegen.UpcastAttribute", Upcast),
-        (Assertion, Asserted),
+        ("Scuttlegen.ReducerAttribute", EntryKind.Reducer),
+        ("Scuttlegen.GuardAttribute", EntryKind.Guard),
+        ("Scuttlegen.VerifierAttribute", EntryKind.Verifier),
+        ("Scuttlegen.StateMigrationAttribute", EntryKind.Migration),
+        ("Scuttlegen.UpcastAttribute", EntryKind.Upcast),
+        (Assertion, EntryKind.Asserted),
     ];
 
     private static readonly ConditionalWeakTable<Compilation, EntryPoints> Found = new();
 
-    private readonly ConcurrentDictionary<IMethodSymbol, string?> _words = new(SymbolEqualityComparer.Default);
-    private readonly ImmutableArray<(INamedTypeSymbol Attribute, string Word)> _resolved;
+    private readonly ConcurrentDictionary<IMethodSymbol, EntryKind?> _kinds = new(SymbolEqualityComparer.Default);
+    private readonly ImmutableArray<(INamedTypeSymbol Attribute, EntryKind Kind)> _resolved;
     private readonly ImmutableArray<INamedTypeSymbol> _assertions;
     private readonly INamedTypeSymbol? _crdt;
     private readonly Compilation _compilation;
 
-    private EntryPoints(ImmutableArray<(INamedTypeSymbol Attribute, string Word)> resolved, Compilation compilation)
+    private EntryPoints(ImmutableArray<(INamedTypeSymbol Attribute, EntryKind Kind)> resolved, Compilation compilation)
     {
         _compilation = compilation;
         _resolved = resolved;
-        _assertions = resolved.Where(static pair => pair.Word == Asserted).Select(static pair => pair.Attribute).ToImmutableArray();
+        _assertions = resolved.Where(static pair => pair.Kind == EntryKind.Asserted).Select(static pair => pair.Attribute).ToImmutableArray();
         _crdt = compilation.GetTypeByMetadataName("Scuttlegen.Crdt.ICrdt`1");
     }
 
@@ -66,27 +47,36 @@ internal sealed class EntryPoints
 
     private static EntryPoints In(Compilation compilation)
     {
-        var resolved = ImmutableArray.CreateBuilder<(INamedTypeSymbol, string)>();
-        foreach (var (name, word) in Known)
+        var resolved = ImmutableArray.CreateBuilder<(INamedTypeSymbol, EntryKind)>();
+        foreach (var (name, kind) in Known)
         {
             foreach (var attribute in compilation.GetTypesByMetadataName(name))
-                resolved.Add((attribute, word));
+                resolved.Add((attribute, kind));
         }
 
         return new EntryPoints(resolved.ToImmutable(), compilation);
     }
 
-    /// <summary>The word for the method in messages, or <see langword="null"/> where it is no entry point.</summary>
-    public string? WordFor(IMethodSymbol method) => _words.TryGetValue(method, out var known) ? known : _words.GetOrAdd(method, FindWord(method));
+    /// <summary>The kind of the method, or <see langword="null"/> where it is no entry point.</summary>
+    public EntryKind? KindOf(IMethodSymbol method) => _kinds.TryGetValue(method, out var known) ? known : _kinds.GetOrAdd(method, FindKind(method));
 
-    /// <summary>The word for a static field that is one.</summary>
-    public string? WordFor(IFieldSymbol field) => field is { IsImplicitlyDeclared: false } && IsInitial(field) ? Initial : null;
+    /// <summary>The kind of a static field that is one.</summary>
+    public EntryKind? KindOf(IFieldSymbol field) => field is { IsImplicitlyDeclared: false } && IsInitial(field) ? EntryKind.Initial : null;
 
     /// <summary>The name of an entry point in messages: an accessor goes by its property.</summary>
-    public static string NameOf(ISymbol entry) => (entry as IMethodSymbol)?.AssociatedSymbol is { } owner ? $"{owner.ContainingType.Name}.{owner.Name}" : entry is IFieldSymbol ? $"{entry.ContainingType.Name}.{entry.Name}" : entry.Name;
+    public static string NameOf(ISymbol entry) => entry switch
+    {
+        IMethodSymbol { AssociatedSymbol: { } owner } => $"{owner.ContainingType.Name}.{owner.Name}",
+        IMethodSymbol { MethodKind: MethodKind.Ordinary } => entry.Name,
+        _ => MemberNames.Of(entry),
+    };
 
-    private string? FindWord(IMethodSymbol method) =>
-        WordOn(method) ?? WordOn(method.PartialDefinitionPart) ?? WordOn(method.PartialImplementationPart) ?? (IsMerge(method) ? Merge : IsAsserted(method) ? Asserted : method is { MethodKind: MethodKind.PropertyGet, AssociatedSymbol: { } property } && IsInitial(property) ? Initial : null);
+    private EntryKind? FindKind(IMethodSymbol method) =>
+        KindOn(method) ?? KindOn(method.PartialDefinitionPart) ?? KindOn(method.PartialImplementationPart)
+        ?? (IsMerge(method) ? EntryKind.Merge
+            : IsAsserted(method) ? EntryKind.Asserted
+            : method is { MethodKind: MethodKind.PropertyGet, AssociatedSymbol: { } property } && IsInitial(property) ? EntryKind.Initial
+            : null);
 
     /// <summary>Where a store looks for the value that a state begins with: <c>Initial</c>, or else <c>Empty</c>.</summary>
     private bool IsInitial(ISymbol member)
@@ -101,16 +91,16 @@ internal sealed class EntryPoints
         return StateTypes.For(_compilation).Contains(type);
     }
 
-    private string? WordOn(IMethodSymbol? method)
+    private EntryKind? KindOn(IMethodSymbol? method)
     {
         if (method is null)
             return null;
         foreach (var data in method.GetAttributes())
         {
-            foreach (var (attribute, word) in _resolved)
+            foreach (var (attribute, kind) in _resolved)
             {
                 if (SymbolEqualityComparer.Default.Equals(data.AttributeClass, attribute))
-                    return word;
+                    return kind;
             }
         }
 

@@ -16,7 +16,7 @@ internal sealed class EscapeChecker(MemberRun run, SummaryBuilder output)
     /// <summary>Notes what an entry point returns that must not be part of a state.</summary>
     public void NoteEscapes(Value returned, FlowState state)
     {
-        if (run.Context.Entries?.WordFor((IMethodSymbol)run.Member) is not Entries.EntryPoints.Reducer)
+        if (!run.Context.Entries.IsReducer((IMethodSymbol)run.Member))
             return;
         foreach (var node in state.Reach(returned))
         {
@@ -55,7 +55,7 @@ internal sealed class EscapeChecker(MemberRun run, SummaryBuilder output)
         && run.Bodies.ModelOf(call.SyntaxTree).GetSymbolInfo(call, run.Cancellation).Symbol is IMethodSymbol called
         && !SymbolEqualityComparer.Default.Equals(called, run.Member)
         && run.Bodies.HasSource(called)
-        && run.Context.Entries?.WordFor(called) is Entries.EntryPoints.Reducer;
+        && run.Context.Entries.IsReducer(called);
 
     private static string PlaceIn(ISymbol? member) => member is { ContainingType: { IsTupleType: false, IsAnonymousType: false } type }
         ? $"'{type.Name}.{member.Name}'" : "the state";

@@ -6,7 +6,7 @@ using Scuttlegen.Analyzers.Values;
 namespace Scuttlegen.Analyzers.Flow;
 
 /// <summary>What the interpreter needs to know beyond the member that it runs.</summary>
-internal sealed record FlowContext(Compilation Compilation, Bodies Bodies, CallGraph Calls, Statics Statics, EntryPoints? Entries,
+internal sealed record FlowContext(Compilation Compilation, Bodies Bodies, CallGraph Calls, Statics Statics, EntryFinder Entries,
     Apis Apis)
 {
     public FlowTypes Types { get; } = new(Bodies, Apis, Statics, Calls.Dispatch);

@@ -12,7 +12,8 @@ internal static class LanguageEffects
     // By kind first: nearly all operations have none, and asking every source of effects about each of them is most of what finding that out would cost.
     public static IEnumerable<LanguageEffect> Of(IOperation operation, ISymbol member, Compilation compilation) => operation.Kind switch
     {
-        OperationKind.Invocation => TextEffects.Of(operation).Concat(ComparerEffects.Of(operation)).Concat(RegexEffects.Of(operation)).Concat(DateEffects.Of(operation)).Concat(MemoryEffects.Of(operation)).Concat(StatementEffects.Of(operation, member, compilation)),
+        OperationKind.Invocation => TextEffects.Of(operation).Concat(ComparerEffects.Of(operation)).Concat(RegexEffects.Of(operation)).Concat(DateEffects.Of(operation))
+            .Concat(SerializerUses.EffectsOf(operation)).Concat(MemoryEffects.Of(operation)).Concat(StatementEffects.Of(operation, member, compilation)),
         OperationKind.ObjectCreation => ComparerEffects.Of(operation).Concat(RegexEffects.Of(operation)).Concat(StatementEffects.Of(operation, member, compilation)),
         OperationKind.FieldReference or OperationKind.PropertyReference or OperationKind.CollectionExpression => ComparerEffects.Of(operation).Concat(StatementEffects.Of(operation, member, compilation)),
         OperationKind.Interpolation or OperationKind.InterpolatedStringAppendFormatted or OperationKind.InterpolatedStringAppendLiteral or OperationKind.InterpolatedStringAppendInvalid
@@ -44,6 +45,7 @@ internal static class LanguageEffects
         EffectCategory.Culture => TextEffects.IsDoubtful(operation) || IsMessageOfHeldException(operation),
         EffectCategory.Concurrency => Locks.IsOnlyLocking(operation),
         EffectCategory.Reflection => ReflectionUses.IsDoubtful(operation),
+        EffectCategory.TimeZone => SerializerUses.ReadsOnlyOffsets(operation),
         EffectCategory.Serializer => SerializerUses.IsDoubtful(operation),
         // A weak table that is filled by a static function usually only remembers what that function returns.
         EffectCategory.Identity =>

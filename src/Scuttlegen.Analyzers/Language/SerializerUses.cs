@@ -21,41 +21,98 @@ internal static class SerializerUses
         : IsJson(call) && (IsOnlyRead(call) || WritesNoMembers(call));
 
     /// <summary>
-    /// The application's members that a call runs through generated metadata: constructors and setters if it reads, else getters.
+    /// The application's members that a call runs through generated metadata: converters, and constructors and setters if it reads, else
+    /// getters.
     /// </summary>
     public static IEnumerable<IMethodSymbol> RunBy(IOperation operation, Bodies bodies)
     {
         if (!IsJson(operation)) return [];
-        var types = new HashSet<INamedTypeSymbol>(SymbolEqualityComparer.Default);
-        foreach (var argument in ((IInvocationOperation)operation).Arguments)
-        {
-            if (argument.Parameter?.Type is INamedTypeSymbol { Name: "JsonTypeInfo" } info) Add(info, MaxDepth);
-        }
 
-        var own = types.Where(bodies.IsOurs).ToList();
+        var own = TypesOf(operation).Where(bodies.IsOurs).ToList();
+        var converters = own.SelectMany(PropertiesOf).Concat<ISymbol>(own).Select(ConverterOf)
+            .Concat(ConvertersOfContext(operation))
+            .SelectMany(converter => converter?.GetMembers(Reads(operation) ? "Read" : "Write") ?? [])
+            .Where(bodies.HasSource);
+        own.RemoveAll(static type => ConverterOf(type) is not null);
         var run = Reads(operation)
             ? own.SelectMany(PropertiesOf).Select(static property => property.SetMethod).Concat(own.SelectMany(ConstructorsOf))
             : own.SelectMany(PropertiesOf).Select(static property => property.GetMethod);
-        return run.OfType<IMethodSymbol>();
-
-        void Add(ITypeSymbol? type, int depth)
-        {
-            if (type is IArrayTypeSymbol array) Add(array.ElementType, depth);
-            if (depth == 0 || type is not INamedTypeSymbol named || !types.Add(named)) return;
-            var held = bodies.IsOurs(named) ? PropertiesOf(named).Select(static property => property.Type).Append(named.BaseType) : [];
-            foreach (var inner in held.Concat(named.TypeArguments)) Add(inner, depth - 1);
-        }
-
-        static IEnumerable<IPropertySymbol> PropertiesOf(INamedTypeSymbol type) => type.GetMembers().OfType<IPropertySymbol>()
-            .Where(static property => property is { IsStatic: false, IsIndexer: false, DeclaredAccessibility: Accessibility.Public }
-                && !property.GetAttributes().Any(static attribute => attribute is
-                    { AttributeClass.Name: "JsonIgnoreAttribute", NamedArguments.IsEmpty: true }));
+        return run.Concat(converters).OfType<IMethodSymbol>();
 
         static IEnumerable<IMethodSymbol> ConstructorsOf(INamedTypeSymbol type) => type.InstanceConstructors
             .Where(static made => made.DeclaredAccessibility == Accessibility.Public)
             .OrderBy(static made => made.Parameters.Length)
             .Take(1);
     }
+
+    /// <summary>
+    /// Reading a date through generated metadata. A <see cref="DateTime"/> whose text has an offset is converted to the machine's time
+    /// zone, and a <see cref="DateTimeOffset"/> whose text has none gets the machine's.
+    /// </summary>
+    public static IEnumerable<LanguageEffect> EffectsOf(IOperation operation) => DatesReadBy(operation).Take(1).Select(_ =>
+        new LanguageEffect(
+            EffectCategory.TimeZone,
+            ((IInvocationOperation)operation).TargetMethod.OriginalDefinition,
+            Advice: "read dates as DateTimeOffset, from text that has an offset, or give them a JsonConverter"));
+
+    /// <summary>Whether the call reads dates, and all of them are right if their text has an offset, as it usually does.</summary>
+    public static bool ReadsOnlyOffsets(IOperation operation) => DatesReadBy(operation).ToList() is [{ Name: nameof(DateTimeOffset) }];
+
+    private static IEnumerable<INamedTypeSymbol> DatesReadBy(IOperation call) => !Reads(call) ? [] : TypesOf(call).Where(type =>
+        type is { Name: nameof(DateTime) or nameof(DateTimeOffset), ContainingNamespace.Name: nameof(System) }
+        && !ConvertersOfContext(call).Any(converter =>
+            converter?.BaseType?.TypeArguments.Contains(type, SymbolEqualityComparer.Default) == true));
+
+    /// <summary>The types that a call reads or writes through generated metadata, down to those that have a converter.</summary>
+    private static HashSet<INamedTypeSymbol> TypesOf(IOperation call)
+    {
+        var types = new HashSet<INamedTypeSymbol>(SymbolEqualityComparer.Default);
+        var arguments = ((IInvocationOperation)call).Arguments;
+        if (!arguments.Any(static argument => argument.Parameter?.Type.Name is "JsonTypeInfo" or "JsonSerializerContext")) return types;
+
+        foreach (var value in arguments.Select(static argument => MemberUse.Strip(argument.Value)))
+        {
+            if (value is ITypeOfOperation given) Add(given.TypeOperand, MaxDepth);
+            if (value?.Type is INamedTypeSymbol { Name: "JsonTypeInfo", TypeArguments: [var described] }) Add(described, MaxDepth);
+        }
+
+        return types;
+
+        void Add(ITypeSymbol? type, int depth)
+        {
+            if (type is IArrayTypeSymbol array) Add(array.ElementType, depth);
+            if (depth == 0 || type is not INamedTypeSymbol named || !types.Add(named) || ConverterOf(named) is not null) return;
+
+            var isOfPlatform = named.ContainingNamespace?.FullName().Split('.')[0] == nameof(System);
+            var held = isOfPlatform ? [] : PropertiesOf(named)
+                .Where(property => ConverterOf(property) is null && (!Reads(call) || CanBeRead(property)))
+                .Select(static property => property.Type)
+                .Concat(TypesIn(named, "JsonDerivedTypeAttribute"))
+                .Append(named.BaseType);
+            foreach (var inner in held.Concat(named.TypeArguments)) Add(inner, depth - 1);
+        }
+
+        static bool CanBeRead(IPropertySymbol property) => property.SetMethod is not null || Storage.TypeOf(property) is not null;
+    }
+
+    private static IEnumerable<IPropertySymbol> PropertiesOf(INamedTypeSymbol type) => type.GetMembers().OfType<IPropertySymbol>()
+        .Where(static property => property is { IsStatic: false, IsIndexer: false, DeclaredAccessibility: Accessibility.Public }
+            && !property.GetAttributes().Any(static attribute => attribute is
+                { AttributeClass.Name: "JsonIgnoreAttribute", NamedArguments.IsEmpty: true }));
+
+    private static ITypeSymbol? ConverterOf(ISymbol marked) => TypesIn(marked, "JsonConverterAttribute").FirstOrDefault();
+
+    private static IEnumerable<ITypeSymbol?> ConvertersOfContext(IOperation call) => call.Descendants()
+        .SelectMany(static part => part.Type is { } type ? TypesIn(type, "JsonSourceGenerationOptionsAttribute") : []);
+
+    /// <summary>The types among the arguments of an attribute.</summary>
+    private static IEnumerable<ITypeSymbol> TypesIn(ISymbol marked, string attribute) => marked.GetAttributes()
+        .Where(data => data.AttributeClass?.Name == attribute)
+        .SelectMany(static data => data.ConstructorArguments.Concat(data.NamedArguments.Select(static named => named.Value)))
+        .Where(static argument => !argument.IsNull)
+        .SelectMany(static argument => argument.Kind == TypedConstantKind.Array ? argument.Values : [argument])
+        .Select(static argument => argument.Value)
+        .OfType<ITypeSymbol>();
 
     // A serializer finds the members of an object by reflection, in no fixed order. Ids, whole numbers and lists of them have none.
     private static bool WritesNoMembers(IOperation call) =>

@@ -42,7 +42,8 @@ public sealed class CommutationHintRule : DiagnosticAnalyzer
             && index.ReadingOf(method, context.CancellationToken).Touches.Any(touch => touch.Kind == TouchKind.Join)
             && CommutationProof.ObstaclesOf(reducer, index, context.CancellationToken).IsEmpty
             // Of one that other rules reject, first things first.
-            && EffectEngine.For(context.Compilation, context.Options).FindingsIn(method, context.CancellationToken).IsEmpty)
+            && EffectEngine.For(context.Compilation, context.Options)
+            .FindingsIn(new(new Callee(method), Entries.EntryKind.Reducer), context.CancellationToken).IsEmpty)
         {
             context.ReportDiagnostic(Diagnostic.Create(Descriptor, method.Locations[0], method.Name));
         }

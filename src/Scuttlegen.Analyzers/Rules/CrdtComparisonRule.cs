@@ -73,7 +73,7 @@ public sealed class CrdtComparisonRule : DiagnosticAnalyzer
         if (one is not { IsValueType: false } || other is not { IsValueType: false } || !crdts.IsCrdt(one) || !crdts.IsCrdt(other))
             return;
         // A CRDT's own code may well ask first whether it is given itself, and a view whether it has to be drawn again.
-        if (crdts.IsCrdt(context.ContainingSymbol?.ContainingType) || (isMeant && !(context.ContainingSymbol is IMethodSymbol method && entries.WordFor(method) is not null)))
+        if (crdts.IsCrdt(context.ContainingSymbol?.ContainingType) || (isMeant && !(context.ContainingSymbol is IMethodSymbol method && entries.KindOf(method) is not null)))
             return;
         context.ReportDiagnostic(Diagnostic.Create(Descriptor, context.Node.GetLocation(), one.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)));
     }

@@ -28,7 +28,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
         Foreign,
     }
 
-    public override bool Concerns(string word) => word == EntryPoints.Reducer;
+    public override bool Concerns(EntryKind kind) => kind == EntryKind.Reducer;
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {

@@ -73,52 +73,34 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.Analyze);
         context.RegisterCompilationStartAction(static start =>
         {
-            if (EntryPoints.For(start.Compilation) is not { } entries)
+            if (!EntryFinder.MayFindAny(start.Compilation, start.Options))
                 return;
             var causes = new CauseReport();
             // By symbol, not by operation: so the driver need not read every body of the program on behalf of the rules.
-            start.RegisterSymbolAction(symbol => AnalyzeSymbol(symbol, entries, causes), SymbolKind.Method, SymbolKind.Property, SymbolKind.Field);
+            start.RegisterSymbolAction(
+                symbol => Analyze(symbol, causes), SymbolKind.Method, SymbolKind.Property, SymbolKind.Field, SymbolKind.NamedType);
             start.RegisterCompilationEndAction(causes.Report);
         });
     }
 
-    private static void AnalyzeSymbol(SymbolAnalysisContext context, EntryPoints entries, CauseReport causes)
+    private static void Analyze(SymbolAnalysisContext context, CauseReport causes)
     {
-        switch (context.Symbol)
-        {
-            case IFieldSymbol field:
-                Analyze(field, entries.WordFor(field), context, causes);
-                break;
-            // An editor shows only what is reported within the symbol, and a property's initialiser is not within its accessors.
-            case IPropertySymbol { GetMethod: var getter, SetMethod: var setter }:
-                AnalyzeMethod(getter);
-                AnalyzeMethod(setter);
-                break;
-            case IMethodSymbol { AssociatedSymbol: not IPropertySymbol } method:
-                AnalyzeMethod(method);
-                break;
-        }
-
-        void AnalyzeMethod(IMethodSymbol? method)
-        {
-            // A partial method is looked at once, where its body is.
-            if (method is { PartialImplementationPart: null })
-                Analyze(method, entries.WordFor(method), context, causes);
-        }
-    }
-
-    private static void Analyze(ISymbol entry, string? word, SymbolAnalysisContext context, CauseReport causes)
-    {
-        if (word is null)
+        // A partial member is looked at once, where its body is.
+        if (context.Symbol is IMethodSymbol { PartialImplementationPart: { } } or IPropertySymbol { PartialImplementationPart: { } })
             return;
+
+        var engine = EffectEngine.For(context.Compilation, context.Options);
+        var findings = engine.Entries.In(context.Symbol, context.CancellationToken)
+            .SelectMany(
+                entry => engine.FindingsIn(entry, context.CancellationToken),
+                static (entry, finding) => new EntryFinding(finding, entry.Callee.Symbol, entry.Kind))
+            .ToList();
+
         // An editor that analyses one file shows only what is reported in it; a build sees them all.
         var isBuild = context.FilterTree is null;
-        var findings = EffectEngine.For(context.Compilation, context.Options).FindingsIn(entry, context.CancellationToken);
-        foreach (var rule in findings.IsEmpty ? [] : Rules)
+        foreach (var rule in findings.Count == 0 ? [] : Rules)
         {
-            if (!rule.Concerns(entry))
-                continue;
-            var found = findings.Where(finding => (finding.Effect.Category & rule.Category) != 0).Select(finding => new EntryFinding(finding, entry, word)).ToList();
+            var found = findings.FindAll(one => (one.Finding.Effect.Category & rule.Category) != 0 && rule.Concerns(one.Entry));
             if (isBuild)
             {
                 foreach (var one in found)

@@ -47,8 +47,16 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
         rule.HelpLinkUri);
 
     /// <summary>What the finding is reported as.</summary>
-    public virtual DiagnosticDescriptor DescriptorOf(EntryFinding found) =>
-        found.Finding.Trace.IsDoubtful ? _doubtful : SupportedDiagnostic;
+    public DiagnosticDescriptor DescriptorOf(EntryFinding found)
+    {
+        var rule = DescriptorOf(found.Finding.Trace);
+        if (found.Kind.OnlyWarns && rule.DefaultSeverity == DiagnosticSeverity.Error)
+            rule = Variant(rule, static message => message, DiagnosticSeverity.Warning);
+        return found.Kind.IsForeign ? Variant(rule, ForeignWording.OfMessage, rule.DefaultSeverity) : rule;
+    }
+
+    /// <summary>The variant of the rule that says how certain the effect is.</summary>
+    private protected virtual DiagnosticDescriptor DescriptorOf(Trace trace) => trace.IsDoubtful ? _doubtful : SupportedDiagnostic;
 
     /// <summary>
     /// Reports what is found in one entry point at its own lines: each place once, by the nearest use behind it, and no message twice on a
@@ -63,7 +71,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
             var first = same.First()[0];
             var sinks = same.SelectMany(static behind => behind).Select(static found => found.Finding.Effect.Sink.GetLocation()).Distinct().ToList();
             var properties = ImmutableDictionary<string, string?>.Empty;
-            if (first.Finding.IsDirect && first.HasContext)
+            if (first.Finding.IsDirect && first.Kind.HasContext)
                 properties = properties.Add(DirectProperty, "");
             if (sinks.Count > 1)
                 properties = properties.Add(SinksProperty, sinks.Count.ToString(CultureInfo.InvariantCulture));
@@ -109,19 +117,13 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     private string InsteadOf(EntryFinding found, string whence)
     {
         var instead = found.Finding.Effect.Advice.Length == 0 ? AdviceFor(found.Finding.Trace) : found.Finding.Effect.Advice;
+        if (found.Kind.IsForeign)
+            return ForeignWording.OfAdvice(instead, found.Kind);
         if (!instead.StartsWith("context.", StringComparison.Ordinal))
             return instead;
         // A verifier has no context; the update says when it was made, and everything else has to come in the action.
-        return found.Word switch
-        {
-            EntryPoints.Verifier when instead.StartsWith("context.Timestamp", StringComparison.Ordinal) =>
-                $"use 'update{instead["context".Length..]}'{whence}",
-            EntryPoints.Verifier => "use what the action carries",
-            EntryPoints.Initial => "write the value itself",
-            EntryPoints.Migration => "use what the earlier state holds",
-            EntryPoints.Upcast => "use what the old action holds",
-            _ when found.HasContext => $"use '{instead}'{whence}",
-            _ => "pass the value in",
-        };
+        return found.Kind == EntryKind.Verifier && instead.StartsWith("context.Timestamp", StringComparison.Ordinal)
+            ? $"use 'update{instead["context".Length..]}'{whence}"
+            : found.Kind.Instead ?? $"use '{instead}'{whence}";
     }
 }

@@ -23,7 +23,7 @@ internal sealed class ObservedFromStateRule() : ReducerRule(Descriptor, needsCrd
         description: "A reducer runs at the update's place in the one order, where the state holds more than its author had seen when it dispatched. An operation that takes back what was observed must take that from the action.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ObservedFromState));
 
-    public override bool Concerns(string word) => word == EntryPoints.Reducer;
+    public override bool Concerns(EntryKind kind) => kind == EntryKind.Reducer;
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {

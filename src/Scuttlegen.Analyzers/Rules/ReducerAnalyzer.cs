@@ -45,15 +45,15 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
     private static void Analyze(SymbolAnalysisContext context, ImmutableArray<ReducerRule> rules, EntryPoints entries, CrdtTypes? crdts)
     {
         // A partial method is looked at once, where its body is.
-        if (context.Symbol is not IMethodSymbol { PartialDefinitionPart: null } declared || entries.WordFor(declared) is not { } word)
+        if (context.Symbol is not IMethodSymbol { PartialDefinitionPart: null } declared || entries.KindOf(declared) is not { } kind)
             return;
         var method = declared.PartialImplementationPart ?? declared;
         var values = ValueReader.For(context.Compilation);
         if (values.FrameOf(method, context.CancellationToken) is not { } frame)
             return;
         var readings = rules
-            .Where(rule => rule.Concerns(word))
-            .Select(rule => (rule, new ReducerRule.Reading(context, rule.SupportedDiagnostic, $"{word} '{method.Name}'", crdts, values)))
+            .Where(rule => rule.Concerns(kind))
+            .Select(rule => (rule, new ReducerRule.Reading(context, rule.SupportedDiagnostic, $"{kind.Word} '{method.Name}'", crdts, values)))
             .ToImmutableArray();
         var frames = MaxFrames;
         Visit(frame, readings, values, entries, ref frames, context.CancellationToken);
@@ -69,7 +69,7 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
             foreach (var (rule, reading) in readings)
                 rule.Visit(operation, frame, reading);
             // An entry point that is called is reported where it is declared.
-            if (operation is IInvocationOperation call && entries.WordFor(call.TargetMethod.OriginalDefinition) is null
+            if (operation is IInvocationOperation call && entries.KindOf(call.TargetMethod.OriginalDefinition) is null
                 && values.Enter(call, frame, cancellation) is { } callee && --frames > 0)
                 Visit(callee, readings, values, entries, ref frames, cancellation);
         }

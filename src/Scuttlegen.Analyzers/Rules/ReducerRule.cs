@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.Entries;
 using Scuttlegen.Analyzers.State;
 using Scuttlegen.Analyzers.Values;
 
@@ -27,7 +28,7 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
     }
 
     /// <summary>Whether the rule is about this kind of entry point.</summary>
-    public virtual bool Concerns(string word) => true;
+    public virtual bool Concerns(EntryKind kind) => true;
 
     /// <summary>One entry point being looked at.</summary>
     public sealed class Reading(SymbolAnalysisContext context, DiagnosticDescriptor descriptor, string entry, CrdtTypes? crdts, ValueReader values)

@@ -21,7 +21,7 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
             + "It can do that only for an action with one edit, which is applied with the action's first dot.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.RejectedPlaceLost));
 
-    public override bool Concerns(string word) => word == EntryPoints.Reducer;
+    public override bool Concerns(EntryKind kind) => kind == EntryKind.Reducer;
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {

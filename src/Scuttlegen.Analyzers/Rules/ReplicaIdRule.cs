@@ -19,7 +19,7 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
         description: "CRDTs converge because each source writes only under its own name, and no two changes have one name. A name from the action, the state or a constant breaks that.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ReplicaIdMixedUp));
 
-    public override bool Concerns(string word) => word == EntryPoints.Reducer;
+    public override bool Concerns(EntryKind kind) => kind == EntryKind.Reducer;
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {

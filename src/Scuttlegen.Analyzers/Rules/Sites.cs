@@ -10,6 +10,8 @@ internal static class Sites
     public static Location LocationOf(SyntaxNode site) => site switch
     {
         MethodDeclarationSyntax method => method.Identifier.GetLocation(),
+        ConstructorDeclarationSyntax constructor => constructor.Identifier.GetLocation(),
+        TypeDeclarationSyntax type => type.Identifier.GetLocation(),
         CommonForEachStatementSyntax loop => loop.Expression.GetLocation(),
         UsingStatementSyntax { Expression: { } expression } => expression.GetLocation(),
         UsingStatementSyntax { Declaration: { } declaration } => declaration.GetLocation(),

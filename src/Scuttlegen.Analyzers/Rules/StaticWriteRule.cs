@@ -22,8 +22,8 @@ internal sealed class StaticWriteRule() : EffectRule(Descriptor, EffectCategory.
         Variant(Descriptor, static message => message.Replace(" writes ", " may write "), DiagnosticSeverity.Warning);
 
     /// <summary>An error stops the build, so only a certain write is one.</summary>
-    public override DiagnosticDescriptor DescriptorOf(EntryFinding found) =>
-        found.Finding.Trace is { IsUncertain: true, IsDoubtful: false } ? Uncertain : base.DescriptorOf(found);
+    private protected override DiagnosticDescriptor DescriptorOf(Trace trace) =>
+        trace is { IsUncertain: true, IsDoubtful: false } ? Uncertain : base.DescriptorOf(trace);
 
     /// <summary>A library's method that returns nothing is taken to change its object, unless the project says otherwise.</summary>
     private protected override string AdviceFor(Trace trace) =>

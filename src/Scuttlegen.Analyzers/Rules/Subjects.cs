@@ -16,7 +16,7 @@ internal static class Subjects
     /// <param name="findings">At least one. Entry points are named in this order, each once.</param>
     public static string Of(IReadOnlyList<EntryFinding> findings)
     {
-        var word = findings[0].Word;
+        var word = findings[0].Kind.Word;
         var entries = findings.Select(static found => found.Entry).Distinct<ISymbol>(SymbolEqualityComparer.Default).ToList();
         if (entries.Count == 1)
             return $"{word} '{EntryPoints.NameOf(entries[0])}'";

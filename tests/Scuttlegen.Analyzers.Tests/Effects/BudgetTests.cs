@@ -45,7 +45,7 @@ public sealed class BudgetTests
             Programs.Compile(("Test.cs", entries + string.Concat(Enumerable.Range(0, 12).Select(number => Costly(number, 6)))));
         var members = compilation.GetTypeByMetadataName("Entries")!;
         var exceeding = new[] { first, second, third }.Where(name => EffectEngine.For(compilation)
-            .FindingsIn(members.GetMembers(name)[0], TestContext.Current.CancellationToken)
+            .FindingsIn(new(new(members.GetMembers(name)[0]), Entries.EntryKind.Reducer), TestContext.Current.CancellationToken)
             .Any(static finding => finding.Effect.Category == EffectCategory.Unfinished));
         Assert.Equal(["Both"], exceeding);
     }

@@ -78,6 +78,17 @@ internal static class Analysis
         Assert.Equal(expected, found.Select(diagnostic => $"{LineOf(diagnostic)}: {IdAndPath(diagnostic)}"));
     }
 
+    /// <summary>Asserts one diagnostic on each line that ends with its id, as in <c>// SCUT1001</c>, and no others.</summary>
+    public static void AssertMarked(string source, IReadOnlyList<Diagnostic> found)
+    {
+        var marked = source.Split('\n')
+            .SelectMany((line, index) => line.Split("// SCUT").Skip(1).Select(number => $"{index + 1}: SCUT{number.Trim()}"))
+            .ToList();
+        Assert.True(
+            marked.SequenceEqual(found.Select(diagnostic => $"{LineOf(diagnostic)}: {diagnostic.Id}")),
+            $"Expected {string.Join(", ", marked)}, but found:\n{string.Join('\n', found)}");
+    }
+
     public static int LineOf(Diagnostic diagnostic) => diagnostic.Location.GetLineSpan().StartLinePosition.Line + 1;
 
     /// <summary>The message's path is what stands in parentheses.</summary>

@@ -1,0 +1,139 @@
+using System.Runtime.CompilerServices;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.Flow;
+using Scuttlegen.Analyzers.State;
+
+namespace Scuttlegen.Analyzers.Entries;
+
+/// <summary>
+/// Finds the calls from Scuttlegen's generated code to a member of the user's. Generated code runs on every peer, so each such member is an
+/// entry point, whatever the generator calls it for. Only generated members that name the member or its type are bound.
+/// </summary>
+internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, CancellationToken, MethodFacts> factsOf)
+{
+    private const string Copy = "with";
+
+    private static readonly ConditionalWeakTable<SyntaxTree, List<Caller>> CallersOfTrees = new();
+
+    private readonly Bodies _bodies = Bodies.For(compilation);
+
+    private readonly Lazy<ILookup<string, Caller>> _callers = new(() => compilation.SyntaxTrees
+        .Where(IsGenerated)
+        .SelectMany(static tree => CallersOfTrees.GetValue(tree, CallersIn))
+        .SelectMany(static caller => caller.Names, static (caller, name) => (caller, name))
+        .ToLookup(static pair => pair.name, static pair => pair.caller));
+
+    public static bool IsGenerated(ISymbol member) => member.Locations.All(static place => IsGenerated(place.SourceTree));
+
+    public IEnumerable<Entry> To(IMethodSymbol member, CancellationToken cancellation)
+    {
+        // Signers and admissions run on one peer, and may ask the world.
+        if (!HasCode(member, cancellation) || Marks.Has(member, "SignerAttribute") || Marks.Has(member, "AdmissionAttribute"))
+            return [];
+
+        return Candidates(member).SelectMany(caller => CallsIn(caller.Syntax, member, cancellation)).Distinct();
+    }
+
+    // The compiler names the folder of generated files after the generator's class.
+    private static bool IsGenerated(SyntaxTree? tree) => tree?.FilePath.Contains("Scuttlegen.Generators.GossipGenerator") == true;
+
+    private static List<Caller> CallersIn(SyntaxTree tree) =>
+    [
+        .. tree.GetRoot()
+            .DescendantNodes(static node => node is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax)
+            .Where(static node => node is BaseMethodDeclarationSyntax or PropertyDeclarationSyntax)
+            .Select(static member => new Caller(member, [.. member.DescendantNodesAndSelf(MayCall).Select(NameUsedBy).OfType<string>()])),
+    ];
+
+    private static bool MayCall(SyntaxNode node) => node is not AttributeListSyntax;
+
+    private static string? NameUsedBy(SyntaxNode node) => node switch
+    {
+        SimpleNameSyntax name => name.Identifier.ValueText,
+        ObjectCreationExpressionSyntax creation => "new " + NameOf(creation.Type),
+        WithExpressionSyntax => Copy,
+
+        // A reader may reach the constructor through an accessor, without a 'new'.
+        MethodDeclarationSyntax { ParameterList.Parameters: [{ Type: { } first }, ..] } reader when NameOf(first) == "CborReader" =>
+            "new " + NameOf(reader.ReturnType),
+        _ => null,
+    };
+
+    private static string? NameOf(TypeSyntax type) => type switch
+    {
+        QualifiedNameSyntax qualified => NameOf(qualified.Right),
+        AliasQualifiedNameSyntax aliased => NameOf(aliased.Name),
+        _ => (type as SimpleNameSyntax)?.Identifier.ValueText,
+    };
+
+    /// <summary>The constructor or the stored member behind an <c>UnsafeAccessor</c>; any other member is returned as it is.</summary>
+    private static ISymbol? TargetOf(ISymbol called)
+    {
+        if (called is not IMethodSymbol { IsExtern: true } accessor || accessor.GetAttributes() is not [var attribute])
+            return called;
+        if (attribute.NamedArguments is [{ Value.Value: string name }] && accessor.Parameters is [var owner])
+        {
+            var field = owner.Type.OriginalDefinition.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(one => one.Name == name);
+            return field?.AssociatedSymbol ?? field;
+        }
+
+        return (accessor.ReturnType as INamedTypeSymbol)?.InstanceConstructors
+            .FirstOrDefault(constructor => TypesOf(constructor).SequenceEqual(TypesOf(accessor), SymbolEqualityComparer.Default))?
+            .OriginalDefinition;
+
+        static IEnumerable<ISymbol> TypesOf(IMethodSymbol method) => method.Parameters.Select(static parameter => parameter.Type);
+    }
+
+    private bool HasCode(IMethodSymbol member, CancellationToken cancellation) => member.MethodKind == MethodKind.Constructor
+        ? Bodies.RootsOf(member, cancellation).Any()
+            || member.ContainingType.StaticConstructors.Any(_bodies.HasSource)
+            || (member.ContainingType.BaseType is { } parent && _bodies.IsOurs(parent) && !Bodies.IsCopyConstructor(member))
+        : _bodies.HasSource(member) && !member.IsAbstract && !AutoProperties.IsAccessor(member);
+
+    private IEnumerable<Caller> Candidates(IMethodSymbol member)
+    {
+        var type = member.ContainingType.Name;
+        var name = member.ExplicitInterfaceImplementations is [var slot] ? slot.Name : member.Name;
+        return member switch
+        {
+            { MethodKind: MethodKind.Constructor } => _callers.Value[Bodies.IsCopyConstructor(member) ? Copy : "new " + type],
+            { AssociatedSymbol: { } property } => _callers.Value[property.Name],
+
+            // Collections and operators call these without naming them.
+            { MethodKind: MethodKind.UserDefinedOperator or MethodKind.Conversion } => _callers.Value[type],
+            _ when name is "Equals" or "GetHashCode" or "CompareTo" => _callers.Value[type],
+            _ => _callers.Value[type].Where(caller => caller.Names.Contains(name)),
+        };
+    }
+
+    private IEnumerable<Entry> CallsIn(SyntaxNode caller, IMethodSymbol member, CancellationToken cancellation)
+    {
+        var declared = _bodies.ModelOf(caller.SyntaxTree).GetDeclaredSymbol(caller, cancellation);
+        var isInitial = declared is IPropertySymbol { Name: "Initial" or "InitialState" };
+
+        // A local slice may begin with a value of its peer's own.
+        if (declared is null || (isInitial && !StateTypes.For(compilation).Contains(member.ContainingType)))
+            yield break;
+
+        var kind = isInitial ? EntryKind.InitialConstructor : EntryKind.Member;
+        var calls = factsOf(new Callee((declared as IPropertySymbol)?.GetMethod ?? declared), cancellation).Calls;
+        var overwritten = calls.Select(static call => TargetOf(call.Callee.Symbol))
+            .OfType<ISymbol>()
+            .Where(static target => target is IFieldSymbol { IsStatic: false } or IPropertySymbol);
+        foreach (var call in calls)
+        {
+            foreach (var callee in call.Callee.Choice?.Members ?? [call.Callee])
+            {
+                if (!SymbolEqualityComparer.Default.Equals(TargetOf(callee.Symbol), member))
+                    continue;
+                var setAgain = member.MethodKind == MethodKind.Constructor ? SetAgain.With(callee.SetAgain, overwritten) : null;
+                yield return new Entry(new Callee(member, null, setAgain, callee.Given), kind with { Allowed = kind.Allowed | call.Told });
+            }
+        }
+    }
+
+    private sealed record Caller(SyntaxNode Syntax, HashSet<string> Names);
+}

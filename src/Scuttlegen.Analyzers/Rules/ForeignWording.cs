@@ -1,0 +1,36 @@
+using Scuttlegen.Analyzers.Entries;
+
+namespace Scuttlegen.Analyzers.Rules;
+
+/// <summary>Rewords messages for the entry points of other libraries, which have neither peers nor the runtime's API.</summary>
+internal static class ForeignWording
+{
+    private static readonly (string Own, string Foreign)[] Phrases =
+    [
+        ("every peer and every replay", "every replay"),
+        ("another peer or a replay", "a replay"),
+        ("on every peer and in", "in"),
+        ("from peer to peer", "from run to run"),
+        ("on each peer", "on each runtime"),
+        ("peers differ", "replays differ"),
+        (" and checkpoints", ""),
+        ("mark it [Deterministic] if it is yours, or ", ""),
+        ("in a subscriber", "outside of it"),
+    ];
+
+    public static string OfMessage(string message) =>
+        Phrases.Aggregate(message, static (text, phrase) => text.Replace(phrase.Own, phrase.Foreign));
+
+    public static string OfAdvice(string advice, EntryKind kind)
+    {
+        if (advice.Contains("context.") || advice.Contains("Subscribe"))
+            return kind.Instead!;
+        if (advice.Contains("SortOrder<"))
+            return "pass a comparer that compares text ordinally";
+
+        var reworded = OfMessage(advice);
+        return kind.Word == EntryKind.ApplyMethod.Word
+            ? reworded.Replace("before Dispatch", "where the event is created").Replace("the action", "the event")
+            : reworded;
+    }
+}

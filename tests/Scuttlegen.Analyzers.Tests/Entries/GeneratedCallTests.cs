@@ -1,0 +1,160 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Scuttlegen.Analyzers.Rules;
+using Scuttlegen.Analyzers.Tests.Testing;
+using Scuttlegen.Generators;
+using Xunit;
+
+namespace Scuttlegen.Analyzers.Tests;
+
+/// <summary>Code without a mark that decides a state, because generated code or the runtime calls it.</summary>
+public sealed class GeneratedCallTests
+{
+    [Fact]
+    public Task Decoding_runs_constructors_and_comparisons() => CheckAsync("""
+        [GossipAction] public sealed partial record Booked
+        {
+            public Booked(DateTime start)
+            {
+                if (start < DateTime.UtcNow) throw new ArgumentException("Too late."); // SCUT1001
+                Start = start;
+            }
+
+            public DateTime Start { get; }
+        }
+
+        [GossipAction] public sealed partial record Planned(ImmutableArray<Slot> Slots, ImmutableSortedSet<Rank> Ranks, Counted Count);
+        public sealed record Slot(int Year)
+        {
+            public int Year { get; init; } = Year < DateTime.UtcNow.Year ? throw new ArgumentException("Past.") : Year; // SCUT1001
+        }
+
+        public sealed record Rank(int Value) : IComparable<Rank>
+        {
+            public int CompareTo(Rank? other) => Random.Shared.Next(); // SCUT1002
+        }
+
+        public sealed record Counted
+        {
+            private static int _made;
+            public Counted() => _made++; // SCUT2003
+        }
+        """);
+
+    [Fact]
+    public Task Values_that_decoding_overwrites_and_code_of_the_author_are_free() => CheckAsync("""
+        [GossipAction] public sealed partial record Noted(string Text, DateTime At)
+        {
+            public Noted(string text) : this(text, DateTime.UtcNow) { }
+            public Guid Id { get; init; } = Guid.NewGuid();
+            public TimeSpan Age => DateTime.UtcNow - At;
+            public static Noted Create() => new("", DateTime.UtcNow);
+        }
+
+        [GossipAction] public sealed partial record Named(ImmutableHashSet<Tag> Tags, ImmutableSortedSet<Tag> Sorted)
+        {
+            private readonly string _name = Guid.NewGuid().ToString();
+            public string Name { get => _name; init => _name = value.Trim(); }
+        }
+
+        public sealed class Tag(string text) : IEquatable<Tag>, IComparable<Tag>
+        {
+            public string Text { get; } = text;
+            public bool Equals(Tag? other) => ReferenceEquals(this, other) || Text == other?.Text;
+            public override bool Equals(object? other) => Equals(other as Tag);
+            public override int GetHashCode() => HashCode.Combine(Text);
+            public int CompareTo(Tag? other) => string.CompareOrdinal(Text, other?.Text);
+        }
+
+        public sealed record Tab { public Guid Id { get; init; } = Guid.NewGuid(); }
+        public sealed record Notes { public int Count { get; init; } }
+        public sealed record Desk(Notes Notes, [property: LocalSlice] Tab Tab);
+        [GossipStore(typeof(Desk))] public sealed partial class DeskStore
+        {
+            [Reducer] public static Notes On(Notes notes, Noted action) => notes;
+            [Signer] public static Noted Sign(Noted action, SignerContext context) => action with { At = DateTime.UtcNow };
+        }
+        """);
+
+    [Fact]
+    public Task A_state_may_begin_with_its_constructor() => CheckAsync("""
+        [GossipAction] public sealed partial record Touched;
+        public sealed record Desk
+        {
+            public Guid Id { get; init; } = Guid.NewGuid(); // SCUT1002
+        }
+
+        [GossipStore(typeof(Desk))] public sealed partial class DeskStore
+        {
+            [Reducer] public static Desk On(Desk desk, Touched action) => desk;
+        }
+        """);
+
+    [Fact]
+    public Task Codecs_and_declared_converters_are_checked() => CheckAsync("""
+        using System.ComponentModel;
+        using System.Globalization;
+        [assembly: GossipCodec<Day, TypeConverterCodec<Day>>]
+
+        public readonly record struct Price(decimal Value) : ICborCodec<Price>
+        {
+            public static int GetMaxSize(Price value) => 40;
+            public static void Write(ref CborWriter writer, Price value) => writer.WriteString(value.Value.ToString()); // SCUT1006
+            static Price ICborCodec<Price>.Read(ref CborReader reader) => new(decimal.Parse(reader.ReadString())); // SCUT1006
+        }
+
+        public sealed class TagsCodec : ICborCodecFor<HashSet<string>>
+        {
+            public static int GetMaxSize(HashSet<string> value) => 400;
+            public static HashSet<string> Read(ref CborReader reader) => [.. reader.ReadString().Split(',')];
+            public static void Write(ref CborWriter writer, HashSet<string> tags) => writer.WriteString(string.Join(',', tags)); // SCUT1008
+        }
+
+        [TypeConverter(typeof(DayConverter))] public sealed record Day(decimal Number);
+        public sealed class DayConverter : TypeConverter
+        {
+            public override object ConvertFrom(ITypeDescriptorContext? context, CultureInfo? culture, object text) =>
+                new Day(decimal.Parse((string)text) + DateTime.UtcNow.Day); // SCUT1001
+        }
+        """);
+
+    [Fact]
+    public Task Generated_JSON_metadata_reads_local_times_unless_a_converter_reads_them() => CheckAsync("""
+        using System.Text.Json;
+        using System.Text.Json.Serialization;
+        using System.Text.Json.Serialization.Metadata;
+
+        public sealed record Visit(DateTime? At);
+        public sealed record Converted([property: JsonConverter(typeof(Lenient))] DateTime At);
+        public sealed class Lenient : JsonConverter<DateTime>
+        {
+            public override DateTime Read(ref Utf8JsonReader reader, Type type, JsonSerializerOptions options) => new(reader.GetInt64());
+            public override void Write(Utf8JsonWriter writer, DateTime value, JsonSerializerOptions options) { }
+        }
+
+        [Deterministic] public static class Imports
+        {
+            public static object? A(string text, JsonTypeInfo<Visit[]> info) => JsonSerializer.Deserialize(text, info); // SCUT1004
+            public static object? B(string text, JsonSerializerContext all) =>
+                JsonSerializer.Deserialize(text, typeof(Visit), all); // SCUT1004
+            public static object? C(string text, JsonTypeInfo<Converted> info) => JsonSerializer.Deserialize(text, info);
+            public static string D(Visit visit, JsonTypeInfo<Visit> info) => JsonSerializer.Serialize(visit, info);
+        }
+        """);
+
+    private static async Task CheckAsync(string source)
+    {
+        source = "using System.Collections.Immutable; using Scuttlegen.Wire;\n" + source;
+        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: Programs.ParseOptions)
+            .RunGeneratorsAndUpdateCompilation(
+                Programs.Compile(("Test.cs", source)), out var generated, out _, TestContext.Current.CancellationToken);
+        var program = (CSharpCompilation)generated;
+        Assert.DoesNotContain(
+            await Analysis.RunAsync(program, analyzers: [new GossipAnalyzer()]), found => found.Severity == DiagnosticSeverity.Error);
+
+        var built = await Analysis.BuildAsync(program);
+        Analysis.AssertMarked(source, built);
+        Analysis.AssertMarked(source, await Analysis.RunAsync(program, analyzers: [new EffectAnalyzer()]));
+        Assert.All(built, found => Assert.Equal(DiagnosticSeverity.Warning, found.Severity));
+    }
+}
