@@ -10,6 +10,10 @@ internal static class RuleIds
     public const string FluxorReducer = "SCUT0024";
     public const string AllowListUnknown = "SCUT0025";
     public const string FollowsCutWithAuthority = "SCUT0031";
+    public const string GuardTrustsAction = "SCUT0040";
+    public const string GuardTrustsName = "SCUT0041";
+    public const string GuardComparesDevice = "SCUT0042";
+    public const string GuardTrustsClock = "SCUT0043";
 
     public const string ClockRead = "SCUT1001";
     public const string Randomness = "SCUT1002";

@@ -17,7 +17,10 @@ internal static class CalledBack
 
     private static IEnumerable<(IMethodSymbol Method, EffectCategory Harmless)> Find(IOperation operation, Bodies bodies)
     {
-        if (ComparerEffects.ComparedBy(operation).Compared is { } compared)
+        var order = operation is IPropertyReferenceOperation { Property.ContainingType: { Name: "SortOrder", Arity: 1 } ofRuntime }
+            ? ofRuntime.TypeArguments[0]
+            : ComparerEffects.ComparedBy(operation).Compared;
+        if (order is { } compared)
         {
             foreach (var method in Members(compared, bodies, "CompareTo", 1))
                 yield return (method, EffectCategory.Pure);

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Entries;
+using Scuttlegen.Analyzers.Guards;
 using Scuttlegen.Analyzers.State;
 using Scuttlegen.Analyzers.Values;
 
@@ -16,7 +17,11 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
 
     private static readonly ImmutableArray<ReducerRule> Rules =
     [
+        new ClaimedIdentityRule(),
         new CrdtReplacedRule(),
+        new DeviceClockRule(),
+        new DeviceKeyRule(),
+        new DisplayNameRule(),
         new DroppedResultRule(),
         new FollowsCutRule(),
         new ObservedFromStateRule(),

@@ -47,11 +47,18 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
 
         public Roots RootsOf(IOperation value, Frame frame) => Values.RootsOf(value, frame, Cancellation);
 
-        public void Report(IOperation at, Frame frame, string sink, params string[] more)
+        public void Report(IOperation at, Frame frame, string sink, params string[] more) =>
+            Report(descriptor.DefaultSeverity, at, frame, sink, more);
+
+        public void Report(DiagnosticSeverity severity, IOperation at, Frame frame, string sink, params string[] more)
         {
             var site = frame.SiteOf(at).Syntax;
             if (_reported.Add((site, sink)))
-                context.ReportDiagnostic(Diagnostic.Create(descriptor, Sites.LocationOf(site), [at.Syntax.GetLocation()], [entry, sink, frame.PathTo(sink), .. more]));
+            {
+                context.ReportDiagnostic(Diagnostic.Create(
+                    descriptor, Sites.LocationOf(site), severity, [at.Syntax.GetLocation()], properties: null,
+                    [entry, sink, frame.PathTo(sink), .. more]));
+            }
         }
 
         public void Report(IOperation at, Frame frame, ISymbol sink, params string[] more) => Report(at, frame, MemberNames.Of(sink), more);

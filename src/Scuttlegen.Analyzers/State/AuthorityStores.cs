@@ -6,12 +6,20 @@ namespace Scuttlegen.Analyzers.State;
 internal static class AuthorityStores
 {
     /// <summary>Whether the method takes the state of such a store of this compilation, or a slice of that state.</summary>
-    public static bool Run(IMethodSymbol entry, StateTypes states) =>
-        entry.Parameters is [var state, ..] && states.FindStores().SelectMany(static store => store.GetAttributes()).Any(data =>
-            Marks.Is(data, "GossipStoreAttribute")
-            && data.NamedArguments.Any(static argument => argument is { Key: "HasAuthority", Value.Value: true })
-            && data.ConstructorArguments is [{ Kind: TypedConstantKind.Type, Value: ITypeSymbol root }, ..]
-            && SlicesOf(root).Prepend(root).Contains(state.Type, SymbolEqualityComparer.Default));
+    public static bool Run(IMethodSymbol entry, StateTypes states) => StoresOf(entry, states).Any(store => Sets(store, "HasAuthority"));
+
+    /// <summary>The attributes of all stores of this compilation that run the method, with or without an authority.</summary>
+    public static IEnumerable<AttributeData> StoresOf(IMethodSymbol entry, StateTypes states) =>
+        states.FindStores().SelectMany(static store => store.GetAttributes()).Where(data =>
+            Marks.Is(data, "GossipStoreAttribute") && entry.Parameters is [var state, ..]
+            && StatesOf(data).Contains(state.Type, SymbolEqualityComparer.Default));
+
+    public static bool Sets(AttributeData store, string flag) =>
+        store.NamedArguments.Any(argument => argument.Key == flag && argument.Value.Value is true);
+
+    /// <summary>The root state of a store, and its slices.</summary>
+    public static IEnumerable<ITypeSymbol> StatesOf(AttributeData store) =>
+        store.ConstructorArguments is [{ Kind: TypedConstantKind.Type, Value: ITypeSymbol root }, ..] ? SlicesOf(root).Prepend(root) : [];
 
     private static IEnumerable<ITypeSymbol> SlicesOf(ITypeSymbol state)
     {

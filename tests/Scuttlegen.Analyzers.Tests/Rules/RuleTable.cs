@@ -69,7 +69,7 @@ public sealed class RuleTable
                 var severity = preset == "Strict" ? Presets.Strict(rule) : Presets.Relaxed(rule);
                 // A line here would hold for the suggestions of such a rule, too, and make them warnings.
                 var isLeft = preset == "Relaxed" && severity == "warning" && rule.DefaultSeverity == DiagnosticSeverity.Warning;
-                text.Append(isLeft && Suggesting.Contains(rule.Id)
+                text.Append((isLeft && Suggesting.Contains(rule.Id)) || OnGuards.Contains(rule.Id)
                     ? $"# {rule.Id}: as without a preset\n"
                     : $"dotnet_diagnostic.{rule.Id}.severity = {severity}\n");
             }
@@ -77,6 +77,10 @@ public sealed class RuleTable
 
         Repository.Match($"src/Scuttlegen.Runtime/build/Scuttlegen.{preset}.globalconfig", text.ToString());
     }
+
+    /// <summary>The store decides how severe these are, so no preset names them.</summary>
+    private static readonly HashSet<string> OnGuards =
+        [RuleIds.GuardTrustsAction, RuleIds.GuardTrustsName, RuleIds.GuardComparesDevice, RuleIds.GuardTrustsClock];
 
     /// <summary>The rules that give suggestions where they are not sure.</summary>
     private static readonly HashSet<string> Suggesting = [.. new EffectAnalyzer().SupportedDiagnostics.Select(static rule => rule.Id)];
@@ -135,7 +139,7 @@ public sealed class RuleTable
         /// <summary>What is told of work that remains, not of a mistake, stays as it is.</summary>
         private static readonly HashSet<string> Reminders = ["SCUT0003", "SCUT0006", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared];
 
-        public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id)
+        public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)
             ? Word(rule.DefaultSeverity)
             : Word(rule.DefaultSeverity == DiagnosticSeverity.Info ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error);
 
