@@ -25,7 +25,7 @@ internal sealed class EffectSet
         if (known.Count == MaxOfCategory && known[MaxOfCategory - 1].CompareTo(trace) <= 0)
             return false;
         var (cause, group) = (trace.CauseKey, new Sym(trace.Effect.Group));
-        var same = known.FindIndex(other => new Sym(other.Effect.Group) == group && other.CauseKey == cause);
+        var same = known.FindIndex(other => other.CauseKey == cause && new Sym(other.Effect.Group) == group);
         if (same >= 0 && known[same].CompareTo(trace) <= 0)
             return false;
         if (same >= 0 || known.Count == MaxOfCategory)

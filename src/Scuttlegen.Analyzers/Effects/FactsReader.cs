@@ -274,10 +274,21 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
         {
             var api = use.Member is IMethodSymbol { AssociatedSymbol: { } owner } ? owner : use.Member;
             var listed = apis.Judge(api);
+            if (listed is { Category: EffectCategory.Randomness } && use.IsVirtual
+                && apis.Libraries.IsOwnGenerator(use.Receiver, cancelled))
+                listed = null;
             if (listed is not { Category: not EffectCategory.Pure } verdict)
             {
-                var inside = apis.Libraries.EffectsOf(use, listed is not null, site, operation, cancelled);
-                _effects.AddRange(inside.Where(effect => (Told(told, operation) & effect.Category) == 0));
+                foreach (var effect in apis.Libraries.EffectsOf(use, listed is not null, site, operation, cancelled))
+                {
+                    if ((Told(told, operation) & effect.Category) == 0)
+                        _effects.Add(effect);
+
+                    // Creating an object and calling it are one cause.
+                    if (use.Receiver is IObjectCreationOperation { Type: { } made } && !bodies.IsOurs(made))
+                        _told[use.Receiver] = Told(use.Receiver) | effect.Category;
+                }
+
                 return;
             }
 

@@ -176,16 +176,17 @@ internal sealed class Summaries(
                 OfferOwn(finding.Trace.ArisingAt(finding.Site), finding.Site, facts, own);
         }
 
-        // In a cycle, a member inherits again only after one of its callees has grown.
+        // In a cycle, a member inherits again only after one of its callees has grown. With callees first, few rounds are needed.
+        var order = isCycle ? SourceOrder.CalleesFirst(component, callee => context.Calls.CalleesOf(callee, cancellation)) : component;
         var grown = new HashSet<Callee>(component);
         for (var isFirst = true; grown.Count > 0 && (isFirst || isCycle); isFirst = false)
         {
             var before = grown;
             grown = [];
-            foreach (var caller in component)
+            foreach (var caller in order)
             {
                 cancellation.ThrowIfCancellationRequested();
-                if (Inherit(caller, effects, callee => isFirst || before.Contains(callee), cancellation))
+                if (Inherit(caller, effects, callee => isFirst || before.Contains(callee) || grown.Contains(callee), cancellation))
                     grown.Add(caller);
             }
         }

@@ -7,6 +7,7 @@ namespace Scuttlegen.Analyzers.Effects;
 internal sealed class Trace : IComparable<Trace>
 {
     private string? _path;
+    private SyntaxNode? _causeKey;
 
     /// <summary>The member has the effect itself.</summary>
     public Trace(ISymbol member, Effect effect)
@@ -34,6 +35,7 @@ internal sealed class Trace : IComparable<Trace>
         IsDoubtful = rest.IsDoubtful || isAssumed;
         IsUncertain = rest.IsUncertain;
         Target = rest.Target;
+        _causeKey = rest.CauseKey;
     }
 
     private Trace(Trace trace, SyntaxNode cause, bool isDoubtful, string? target)
@@ -74,7 +76,7 @@ internal sealed class Trace : IComparable<Trace>
     public bool IsUncertain { get; private init; }
 
     /// <summary>Tells causes apart. If the table condemns a whole type, all its uses in one member are one cause.</summary>
-    public SyntaxNode CauseKey => Effect.Group is ITypeSymbol && Effect.Api is not ITypeSymbol
+    public SyntaxNode CauseKey => _causeKey ??= Effect.Group is ITypeSymbol && Effect.Api is not ITypeSymbol
         ? Cause.FirstAncestorOrSelf<MemberDeclarationSyntax>() ?? Cause
         : Cause;
 

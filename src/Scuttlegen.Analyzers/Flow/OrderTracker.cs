@@ -337,7 +337,8 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
         foreach (var node in value.Nodes)
         {
             if (node is { Kind: NodeKind.Fresh, Type: { } type } && CultureTypes.IsFormatted(type))
-                output.Report(EffectCategory.Culture, type, site, rest, "use ToString(CultureInfo.InvariantCulture)", inner);
+                output.Report(EffectCategory.Culture, type, site, rest, "use ToString(CultureInfo.InvariantCulture)", inner,
+                    target: MemberNames.Of(type) + ".ToString");
             else if (node.Kind == NodeKind.Root)
                 output.ReportIf(node, EffectCategory.Culture, MemberUse.Strip(place)?.Type ?? rest?.Effect.Api ?? run.Member, inner ?? site,
                     rest);

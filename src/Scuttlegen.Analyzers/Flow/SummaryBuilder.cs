@@ -78,8 +78,16 @@ internal sealed class SummaryBuilder(MemberRun run)
     {
         run.Budget.Spend(16);
         var used = api.OriginalDefinition;
+
+        // Where no member is written, the API is a type. Its name alone would not say what happens.
+        var name = (used, category) switch
+        {
+            (ITypeSymbol, EffectCategory.Culture) => MemberNames.Of(used) + ".ToString",
+            (ITypeSymbol, EffectCategory.Identity) => MemberNames.Of(used) + ".operator ==",
+            _ => null,
+        };
         return rest is null
-            ? new Trace(run.Member, new Effect(category, used, used, advice, site) { MadeInHelper = madeInHelper })
+            ? new Trace(run.Member, new Effect(category, used, used, advice, site, name) { MadeInHelper = madeInHelper })
             : new Trace(run.Member, rest);
     }
 

@@ -92,7 +92,8 @@ internal sealed class TypeInitializers(Compilation compilation, Bodies bodies, D
         || method.ContainingType.AllInterfaces.Any(slot => !slot.GetMembers(method.Name).IsEmpty)
             ? [null]
             : TreesThatSee(method)
-                .SelectMany(tree => tree.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>())
+                .SelectMany(tree =>
+                    method.Arity == 0 ? Statics.NamesIn(tree, method.Name) : tree.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>())
                 .Where(name => name.Identifier.ValueText == method.Name && Names(name, method))
                 .Select(static name =>
                 (name.Parent as MemberAccessExpressionSyntax ?? (SyntaxNode)name).Parent as InvocationExpressionSyntax);

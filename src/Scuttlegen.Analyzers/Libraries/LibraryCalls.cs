@@ -17,6 +17,10 @@ internal sealed class LibraryCalls
     /// <summary>A longer chain of calls is shown without its middle.</summary>
     private const int MaxShown = 6;
 
+    /// <summary>The effects that a given culture or seed does not rule out.</summary>
+    private const EffectCategory Grave = EffectCategory.Clock | EffectCategory.Randomness | EffectCategory.InputOutput
+        | EffectCategory.TimeZone | EffectCategory.InputMutation;
+
     private static readonly ApiFlow Unordered = new(ApiFlows.Unordered, []);
 
     private readonly Compilation _compilation;
@@ -51,8 +55,17 @@ internal sealed class LibraryCalls
         var trust = isListed ? Trust.Some : Assertions.TrustIn(api, _compilation);
         if (trust == Trust.Full)
             return [];
+
+        var given = IsWritten(use.Member, operation) ? ArgumentsOf(operation!).Select(static one => one.Value).ToList() : [];
+        var isInvariant = given.Exists(IsInvariantCulture);
+        var isSeeded = IsOwnGenerator(operation, cancellation)
+            && given.Exists(static seed => seed.Type?.SpecialType is >= SpecialType.System_Int32 and <= SpecialType.System_UInt64);
         if (Ask(use, operation, 0, cancellation) is not { } outcome)
             return trust == Trust.None ? [Describe(new Chain(EffectCategory.UnverifiedCall, ""), isCertain: false)] : [];
+
+        // Iterators and fields that can be set lose track of an argument. The draws behind them most likely use the given generator.
+        if (given.Exists(argument => IsOwnGenerator(argument, cancellation)))
+            outcome = outcome.Map(static one => one.Names.Last().StartsWith("Random.Next", StringComparison.Ordinal) ? one.Doubted() : one);
 
         var chains = outcome.Chains.Where(Matters).OrderBy(static chain => chain.Length).ThenBy(static chain => chain.Category).ToList();
         var certain = chains.FindAll(chain => IsCertain(chain, outcome));
@@ -63,6 +76,8 @@ internal sealed class LibraryCalls
         bool Matters(Chain chain) => chain.Category switch
         {
             EffectCategory.Recursion => false,
+            // The caller has asked for a fixed result. Doubts about fallbacks, settings, caches and other languages are then noise.
+            _ when (isInvariant || isSeeded) && !IsCertain(chain, outcome) && (chain.Category & Grave) == 0 => false,
             EffectCategory.HashCode when ShowsHashCode(outcome) => !HashUses.IsHidden(operation, _compilation),
             // A hash table shows its hash codes only in its order, and the rule on order follows that.
             EffectCategory.HashCode =>
@@ -81,7 +96,8 @@ internal sealed class LibraryCalls
             if (names.Count > MaxShown)
                 names = [.. names.Take(2), "…", .. names.Skip(names.Count - 3)];
             var advice = isCertain && chain.Category == EffectCategory.Culture
-                ? "pass CultureInfo.InvariantCulture if an overload takes a culture, or call it before Dispatch"
+                ? (isInvariant ? "it does not use the given culture there, so "
+                    : "pass CultureInfo.InvariantCulture if an overload takes a culture, or ") + "call it before Dispatch"
                 : "";
             return new Effect(isCertain ? chain.Category : EffectCategory.UnverifiedCall, api, api, advice, site, name)
             {
@@ -94,6 +110,21 @@ internal sealed class LibraryCalls
     /// Says that a collection of a library is unordered, if it finds its elements by their hash codes in code of its own.
     /// </summary>
     public ApiFlow? FlowOf(ISymbol symbol) => IsHashed(symbol as ITypeSymbol, CancellationToken.None) ? Unordered : null;
+
+    /// <summary>
+    /// Whether the value is a new object of a library's subclass of <see cref="Random"/>. Its code decides whether its draws repeat, and
+    /// its seed is judged where it is created.
+    /// </summary>
+    public bool IsOwnGenerator(IOperation? value, CancellationToken cancellation) =>
+        SourceOf(value) is IObjectCreationOperation { Type: var type }
+        && Subtypes.Bases(type).Any(static parent => parent is { Name: nameof(Random), ContainingNamespace.Name: nameof(System) })
+        && LibraryOf(type, cancellation) is not null;
+
+    private static bool IsInvariantCulture(IOperation value) =>
+        SourceOf(value) is IPropertyReferenceOperation { Property: { Name: "InvariantCulture" or "InvariantInfo", IsStatic: true } };
+
+    private static IOperation? SourceOf(IOperation? value) =>
+        MemberUse.Strip(MemberUse.Strip(value) is ILocalReferenceOperation local ? Locals.OnlyValueOf(local) : value);
 
     /// <summary>Whether a library may have overridden what the table judges, as it may <c>object.ToString</c>.</summary>
     private bool FillsSlotOfPlatform(MemberUse use, IOperation? operation, CancellationToken cancellation)
@@ -141,7 +172,7 @@ internal sealed class LibraryCalls
     private Outcome? Ask(MemberUse use, IOperation? operation, int depth, CancellationToken cancellation)
     {
         var library = LibraryOf(use.Member.ContainingType, cancellation)
-            ?? (use.IsVirtual ? LibraryOf(use.ReceiverType, cancellation) : null);
+            ?? (use.IsVirtual ? LibraryOf(ClassOf(use), cancellation) : null);
         if (library is null || Symbols.MemberOf(use.Member) is not { Signature: var signature } member)
             return null;
         List<IlValue> arguments = [.. signature.Parameters.Select(type => IlValue.Of(member.Close(type)))];
@@ -163,6 +194,9 @@ internal sealed class LibraryCalls
 
         return _answers.Of(library, new Question(member, use.IsVirtual, [.. arguments]), cancellation);
     }
+
+    private static ITypeSymbol? ClassOf(MemberUse use) =>
+        use.ReceiverType?.Name == nameof(Random) && SourceOf(use.Receiver) is IObjectCreationOperation made ? made.Type : use.ReceiverType;
 
     /// <summary>Whether the operation names the member itself, so that its operands are the member's arguments.</summary>
     private static bool IsWritten(ISymbol member, IOperation? operation) =>

@@ -7,6 +7,7 @@ namespace Scuttlegen.Analyzers.Libraries;
 internal sealed class PlatformCalls(Exploration exploration, Tables tables)
 {
     public const string Nullable = "System.Nullable`1";
+    public const string Random = "System.Random";
 
     /// <summary>
     /// The effects that are named. Any other verdict, such as reflection or threads, means that the code cannot be judged.
@@ -26,6 +27,11 @@ internal sealed class PlatformCalls(Exploration exploration, Tables tables)
     {
         if (Evaluate(callee, arguments) is { } known)
             return Outcome.Of(known);
+        // In a subclass, this only returns what Sample does.
+        if (callee is { Owner.Name: Random, Name: "NextDouble" } && arguments is [{ IsExact: true } generator]
+            && exploration.Linker.Override(generator.Type, SampleOf(callee)) is { } sample)
+            return exploration.Call(sample, arguments, isVirtual: false, caller);
+
         if (isVirtual && callee is { Name: "GetHashCode" or "CompareTo", Signature.HasThis: true }
             && exploration.Linker.Lineage(arguments[0].Type).Last().Type is var simple
             && (simple.IsPrimitiveOrString || simple.Name == "System.Enum"))
@@ -43,6 +49,9 @@ internal sealed class PlatformCalls(Exploration exploration, Tables tables)
             outcome = outcome.Having(new Chain(Named.HasFlag(category) ? category : Undecided, callee.Title, isDoubtful));
         return WithCallbacks(outcome, callee, arguments, caller).And(FlowOf(callee, arguments, caller));
     }
+
+    private static IlMember SampleOf(IlMember draw) =>
+        new(draw.Owner, new Signature(Random, "Sample", false, true, 0, draw.Returns, []), []);
 
     /// <summary>The results that decide branches.</summary>
     private static IlValue? Evaluate(IlMember callee, IlValue[] arguments) => (callee.Owner.Name, callee.Name, arguments) switch

@@ -20,6 +20,9 @@ internal sealed class CauseReport
     /// <summary>If more calls than this lead to one use in a helper, the use is reported instead of the calls.</summary>
     private const int MaxCallsOfUse = 3;
 
+    /// <summary>If one call leads to more uses of a member than this, one message stands for all of them.</summary>
+    private const int MaxRepetitions = 3;
+
     private readonly ConcurrentQueue<(EffectRule Rule, EntryFinding Found)> _findings = [];
 
     /// <summary>What is reported in entry points themselves, and whether only with doubt.</summary>
@@ -53,7 +56,7 @@ internal sealed class CauseReport
         var causes = CausesIn(context);
         var shown = ShownSeverities.Of(
             causes.Select(static cause => Diagnostic.Create(cause.Descriptor, cause.Place, cause.Severity, null, null)), context);
-        var told = new HashSet<(EffectRule, SyntaxTree?, int, string)>();
+        var untold = new List<Cause>();
         foreach (var cause in causes)
         {
             // Generated code shows nothing, and an .editorconfig may say other things of the helper's folder than of the reducers'.
@@ -61,12 +64,34 @@ internal sealed class CauseReport
             if (isShown && _reported.TryGetValue((cause.Rule, cause.Place), out var isToldWithDoubt)
                 && (!isToldWithDoubt || cause.Findings[0].Finding.Trace.IsDoubtful))
                 continue;
-            var place = isShown ? cause.Place : cause.Links[0];
-            var diagnostic = cause.Rule.AtCause(cause.Findings, place, cause.Severity, cause.Links.Where(link => !link.Equals(place)).Take(MaxLinks));
+            untold.Add(isShown ? cause : cause with { Place = cause.Links[0] });
+        }
+
+        var told = new HashSet<(EffectRule, SyntaxTree?, int, string)>();
+        foreach (var same in Repetitions(untold))
+        {
+            var cause = same[0];
+            var place = cause.Place;
+            var diagnostic = cause.Rule.AtCause(
+                cause.Findings, place, cause.Severity, cause.Links.Where(link => !link.Equals(place)).Take(MaxLinks),
+                [.. same.Skip(1).Select(static other => other.Findings[0].Finding.Effect.Sink.GetLocation())]);
             if (told.Add((cause.Rule, place.SourceTree, place.GetLineSpan().StartLinePosition.Line, diagnostic.GetMessage(null))))
                 context.ReportDiagnostic(diagnostic);
         }
     }
+
+    /// <summary>
+    /// Joins the causes that name one member and lie behind the same calls in entry points, if there are many. Others stay alone.
+    /// </summary>
+    private static IEnumerable<List<Cause>> Repetitions(List<Cause> causes) => causes
+        .GroupBy(static cause => (
+            cause.Descriptor,
+            cause.Severity,
+            Name: cause.Findings[0].Finding.Trace.Target ?? cause.Findings[0].Finding.Effect.Name,
+            Links: string.Join(" ", cause.Links)))
+        .SelectMany(static same => same.Select(static cause => cause.Place).Distinct().Count() > MaxRepetitions
+            ? [same.ToList()]
+            : same.Select(static cause => new List<Cause> { cause }));
 
     private List<Cause> CausesIn(CompilationAnalysisContext context)
     {

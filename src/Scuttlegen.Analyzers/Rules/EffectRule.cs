@@ -91,17 +91,27 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     /// <param name="place">The cause, or a finding where the cause cannot be shown.</param>
     /// <param name="severity">The severity that the findings have where they stand.</param>
     /// <param name="others">Where else a reader may want to look.</param>
-    public Diagnostic AtCause(IReadOnlyList<EntryFinding> findings, Location place, DiagnosticSeverity severity, IEnumerable<Location> others)
+    /// <param name="repetitions">Further uses of the same member that the diagnostic stands for.</param>
+    public Diagnostic AtCause(
+        IReadOnlyList<EntryFinding> findings, Location place, DiagnosticSeverity severity, IEnumerable<Location> others,
+        IReadOnlyList<Location> repetitions)
     {
         var first = findings[0].Finding;
         // A helper has no context of its own.
         var instead = InsteadOf(findings[0], place.Equals(Sites.LocationOf(first.Site)) ? "" : ", passed in by the caller");
+        var properties = ImmutableDictionary<string, string?>.Empty;
+        if (repetitions.Count > 0)
+        {
+            instead += $"; the same holds for {repetitions.Count} more places";
+            properties = properties.Add(SinksProperty, (1 + repetitions.Count).ToString(CultureInfo.InvariantCulture));
+        }
+
         return Diagnostic.Create(
             DescriptorOf(findings[0]),
             place,
             severity,
-            [first.Effect.Sink.GetLocation(), .. others],
-            properties: null,
+            [first.Effect.Sink.GetLocation(), .. repetitions, .. others],
+            properties,
             Subjects.Of(findings),
             NameOf(first.Trace),
             first.Path,

@@ -119,6 +119,29 @@ internal static class Toolbox
         public abstract class Rule { public abstract int Apply(); public static Rule Steady { get; } = new SteadyRule(); }
         public sealed class SteadyRule : Rule { public override int Apply() => 1; }
         public sealed class LuckyRule : Rule { public override int Apply() => Random.Shared.Next(); }
+        public class Dice(int seed) : Random(Shared.Next())
+        {
+            public Dice() : this(Shared.Next()) { }
+            public override int Next() => seed = (seed * 75) % 65537;
+            protected override double Sample() => Next() / 65537.0;
+        }
+        public sealed class LoadedDice : Random
+        {
+            private readonly int _bias = Shared.Next();
+            public override int Next() => _bias;
+        }
+        public sealed class Cup(int seed)
+        {
+            private readonly Random _random = new(seed);
+            public int Roll() => _random.Next();
+        }
+        public static class Words
+        {
+            public static bool IsShort { get; set; }
+            public static string Of(int n, CultureInfo culture) => n.ToString(IsShort ? "D" : "N", culture);
+            public static string Loud(int n, CultureInfo culture) => Of(n, culture).ToUpper();
+            public static string Ago(DateTime? now, CultureInfo culture) => (now ?? DateTime.UtcNow).ToString(culture);
+        }
         public sealed class Engine(Rule rule) { public int Run() => rule.Apply(); }
 
         public interface IStep<T> { T Take(); }
@@ -232,6 +255,15 @@ internal static class Toolbox
         new Engine(new SteadyRule()).Run() //
         new Engine(new LuckyRule()).Run() // SCUT1002 Random.Shared
         count.Take() //
+        new Dice(n).Next() //
+        new Dice(n).NextDouble() //
+        new Dice(n).NextInt64() // SCUT1002 Random.NextInt64
+        new Dice().Next() // SCUT1002 Random.Shared
+        new LoadedDice().Next() // SCUT1002 Random.Shared
+        new Cup(n).Roll() // SCUT1002 Random.Next
+        Words.Of(n, CultureInfo.InvariantCulture) //
+        Words.Loud(n, CultureInfo.InvariantCulture) // SCUT1006 String.ToUpper
+        Words.Ago(n > 0 ? at : null, CultureInfo.InvariantCulture) // SCUT2007 DateTime.UtcNow
         Seeds.Of<FixedSeed>() //
         Seeds.Of<TimedSeed>() // SCUT1001 Environment.TickCount
         new Switch { IsLive = true }.Read() // SCUT1001 DateTime.UtcNow
