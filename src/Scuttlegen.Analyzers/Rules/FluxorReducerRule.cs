@@ -30,24 +30,27 @@ public sealed class FluxorReducerRule : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(static start =>
         {
-            if (start.Compilation.GetTypeByMetadataName("Fluxor.ReducerMethodAttribute") is not { } attribute
+            if (start.Compilation.GetTypeByMetadataName("Fluxor.ReducerMethodAttribute") is null
                 || start.Compilation.GetTypeByMetadataName("Scuttlegen.ReducerAttribute") is null)
             {
                 return;
             }
 
-            var baseClass = start.Compilation.GetTypeByMetadataName("Fluxor.Reducer`2");
-            start.RegisterSymbolAction(symbol => Analyze(symbol, attribute, baseClass), SymbolKind.Method);
+            start.RegisterSymbolAction(Analyze, SymbolKind.Method);
         });
     }
 
-    private static void Analyze(SymbolAnalysisContext context, INamedTypeSymbol attribute, INamedTypeSymbol? baseClass)
+    internal static bool CanBeConverted(IMethodSymbol method) => !Marks.Has(method, "ReducerAttribute")
+        && (method.GetAttributes().Any(static data => IsOfFluxor(data.AttributeClass, "ReducerMethodAttribute"))
+            || (method is { Name: "Reduce", IsOverride: true } && IsOfFluxor(method.ContainingType.BaseType, "Reducer")));
+
+    private static bool IsOfFluxor(INamedTypeSymbol? type, string name) =>
+        type is { ContainingNamespace: { Name: "Fluxor", ContainingNamespace.IsGlobalNamespace: true } } && type.Name == name;
+
+    private static void Analyze(SymbolAnalysisContext context)
     {
         var method = (IMethodSymbol)context.Symbol;
-        var isMarked = method.GetAttributes().Any(data => SymbolEqualityComparer.Default.Equals(data.AttributeClass, attribute));
-        var isOverride = method is { Name: "Reduce", IsOverride: true }
-            && SymbolEqualityComparer.Default.Equals(method.ContainingType.BaseType?.OriginalDefinition, baseClass);
-        if ((isMarked || isOverride) && !Marks.Has(method, "ReducerAttribute"))
+        if (CanBeConverted(method))
             context.ReportDiagnostic(Diagnostic.Create(Descriptor, method.Locations[0], $"{method.ContainingType.Name}.{method.Name}"));
     }
 }

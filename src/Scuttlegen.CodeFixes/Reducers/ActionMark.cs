@@ -26,17 +26,35 @@ internal static class ActionMark
         var attribute = TypeReference.At(declaration.SpanStart, "Scuttlegen", "GossipActionAttribute", there);
         var isSealable = action is { TypeKind: TypeKind.Class, IsSealed: false }
             && !BaseNames.GetValue(model.Compilation, ReadBaseNames).Contains(action.Name);
+        var kind = DistinctKindOf(action, model.Compilation, cancellation);
         yield return NodeEdit.Of(declaration, old =>
         {
             var marked = isSealable ? Modifiers.Added(old, SyntaxKind.SealedKeyword) : old;
             marked = marked.Modifiers.Any(SyntaxKind.PartialKeyword) ? marked : Modifiers.Added(marked, SyntaxKind.PartialKeyword);
-            return AttributeMark.Add(marked, attribute.Name);
+            return AttributeMark.Add(marked, attribute.Name, kind);
         }).With(attribute);
         foreach (var outer in declaration.Ancestors().OfType<TypeDeclarationSyntax>())
         {
             if (!outer.Modifiers.Any(SyntaxKind.PartialKeyword))
                 yield return Modifiers.Add(outer, SyntaxKind.PartialKeyword);
         }
+    }
+
+    /// <summary>
+    /// A kind that tells the action from other types of its name, such as <c>Items.Saved</c>; <see langword="null"/> if there are none.
+    /// </summary>
+    private static string? DistinctKindOf(INamedTypeSymbol action, Compilation compilation, CancellationToken cancellation)
+    {
+        var others = compilation.GetSymbolsWithName(action.Name, SymbolFilter.Type, cancellation)
+            .Where(other => !SymbolEqualityComparer.Default.Equals(other, action))
+            .Select(static other => other.ToDisplayString().Split('.'))
+            .ToList();
+
+        // For each namesake, the first part of the full name that differs.
+        var parts = action.ToDisplayString().Split('.');
+        var differing = others.ConvertAll(other => parts.Zip(other, string.Equals).TakeWhile(static isSame => isSame).Count());
+        var kept = parts.Where((_, index) => differing.Contains(index) || index == parts.Length - 1);
+        return others.Count == 0 ? null : string.Join(".", kept);
     }
 
     private static bool IsActionAttribute(AttributeData data) =>

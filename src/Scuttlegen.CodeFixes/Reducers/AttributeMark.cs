@@ -9,12 +9,13 @@ internal static class AttributeMark
 {
     private const string Suffix = "Attribute";
 
-    /// <summary>The declaration with the attribute before its others.</summary>
-    public static T Add<T>(T declaration, string attribute)
+    /// <summary>The declaration with the attribute before its others. A text becomes its argument.</summary>
+    public static T Add<T>(T declaration, string attribute, string? text = null)
         where T : MemberDeclarationSyntax
     {
         var leading = declaration.GetLeadingTrivia();
-        var list = SyntaxFactory.AttributeList([SyntaxFactory.Attribute(SyntaxFactory.ParseName(Short(attribute)))])
+        var arguments = text is null ? null : SyntaxFactory.ParseAttributeArgumentList($"({SyntaxFactory.Literal(text)})");
+        var list = SyntaxFactory.AttributeList([SyntaxFactory.Attribute(SyntaxFactory.ParseName(Short(attribute)), arguments)])
             .WithLeadingTrivia(leading)
             .WithTrailingTrivia(Layout.NewLineOf(declaration), Layout.IndentationOf(declaration));
         var first = declaration.GetFirstToken();

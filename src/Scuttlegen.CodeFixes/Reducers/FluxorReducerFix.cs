@@ -1,8 +1,10 @@
 using System.Composition;
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.CodeFixes;
+using Scuttlegen.Analyzers.Rules;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -13,16 +15,44 @@ public sealed class FluxorReducerFix() : SinkFix(FluxorReducer)
 {
     private const string FluxorReducer = "SCUT0024";
 
+    private static readonly ConditionalWeakTable<Compilation, ILookup<ISymbol?, NodeEdit>> EditsOfFeatures = new();
+
     private protected override Location PlaceOf(Diagnostic diagnostic) => diagnostic.Location;
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
         if (sink.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method
             || model.GetDeclaredSymbol(method, cancellation) is not { } symbol
-            || (!symbol.IsStatic && ReducerForm.UsesInstance(method, model, cancellation)))
+            || EditsFor(method, model, cancellation) is not { } edits)
         {
             yield break;
         }
+
+        yield return new Offer($"Make '{symbol.Name}' a [Reducer] of Scuttlegen", "Scuttlegen.FromFluxor", [.. edits]);
+
+        // A state can have only one owner, so a feature moves with all its reducers.
+        var ofFeature = EditsOfFeatures.GetValue(model.Compilation, key => FindEditsOfFeatures(key, cancellation))[symbol.ReturnType];
+        yield return new Offer(
+            $"Move all reducers of '{symbol.ReturnType.Name}' to Scuttlegen", "Scuttlegen.FeatureFromFluxor", [.. ofFeature]);
+    }
+
+    private static ILookup<ISymbol?, NodeEdit> FindEditsOfFeatures(Compilation compilation, CancellationToken cancellation)
+    {
+        var edits =
+            from reducer in compilation.GetSymbolsWithName(static _ => true, SymbolFilter.Member, cancellation).OfType<IMethodSymbol>()
+            where FluxorReducerRule.CanBeConverted(reducer)
+            from method in reducer.DeclaringSyntaxReferences.Select(part => part.GetSyntax(cancellation)).OfType<MethodDeclarationSyntax>()
+            from edit in EditsFor(method, compilation.GetSemanticModel(method.SyntaxTree), cancellation) ?? []
+            select (State: (ISymbol?)reducer.ReturnType, Edit: edit);
+        return edits.ToLookup(static one => one.State, static one => one.Edit, SymbolEqualityComparer.Default);
+    }
+
+    /// <returns><see langword="null"/> if the reducer needs its object.</returns>
+    private static List<NodeEdit>? EditsFor(MethodDeclarationSyntax method, SemanticModel model, CancellationToken cancellation)
+    {
+        var symbol = model.GetDeclaredSymbol(method, cancellation)!;
+        if (!symbol.IsStatic && ReducerForm.UsesInstance(method, model, cancellation))
+            return null;
 
         var edits = new List<NodeEdit>();
         var reducer = TypeReference.At(method.SpanStart, "Scuttlegen", "ReducerAttribute", model);
@@ -34,7 +64,8 @@ public sealed class FluxorReducerFix() : SinkFix(FluxorReducer)
             if (attribute.ArgumentList?.Arguments is [{ Expression: TypeOfExpressionSyntax { Type: var type } }])
             {
                 action = model.GetTypeInfo(type, cancellation).Type;
-                edits.Add(NodeEdit.Of(method.ParameterList, old => AddParameter(old, type)));
+                if (symbol.Parameters.Length == 1)
+                    edits.Add(NodeEdit.Of(method.ParameterList, old => AddParameter(old, type)));
             }
 
             if (!symbol.IsStatic)
@@ -50,7 +81,7 @@ public sealed class FluxorReducerFix() : SinkFix(FluxorReducer)
         }
 
         edits.AddRange(ActionMark.EditsFor(action, model, cancellation));
-        yield return new Offer($"Make '{symbol.Name}' a [Reducer] of Scuttlegen", "Scuttlegen.FromFluxor", [.. edits]);
+        return edits;
     }
 
     private static AttributeSyntax? FluxorAttributeOf(MethodDeclarationSyntax method, SemanticModel model, CancellationToken cancellation) =>

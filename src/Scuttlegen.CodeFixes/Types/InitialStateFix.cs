@@ -25,10 +25,13 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
 
         // A state that is made of others begins as they do.
         var parts = PartsOf(state).Where(part => IsWithoutInitial(part) && IsOwn(part, model)).ToList();
-        if (parts.Count == 0 && IsOwn(state, model))
-            parts.Add(state);
+        if (IsOwn(state, model) && (parts.Count == 0 || InitialValues.OfFeature(state, model.Compilation, cancellation) is not null))
+            parts = [state];
+
+        // A part that needs its author must not hold up the others.
+        parts.RemoveAll(part => !EditsFor(part, model.Compilation, cancellation).Any());
         var edits = parts.Select(part => EditsFor(part, model.Compilation, cancellation).ToList()).ToList();
-        if (edits.Count == 0 || edits.Exists(static ways => ways.Count == 0))
+        if (edits.Count == 0)
             yield break;
 
         var names = string.Join(", ", parts.Select(static part => $"'{part.Name}'"));

@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Text;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -12,7 +13,7 @@ internal static class InitialValues
     /// <summary>The best first: what a Fluxor feature begins with, a constructor without parameters, one with empty values.</summary>
     public static IEnumerable<string> Of(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
     {
-        if (FeatureValue(state, compilation, cancellation) is { } feature)
+        if (OfFeature(state, compilation, cancellation) is { } feature)
             yield return feature;
         var constructors = state.InstanceConstructors
             .Where(constructor => constructor.Parameters is not [{ Type: var only }] || !SymbolEqualityComparer.Default.Equals(only, state))
@@ -30,7 +31,7 @@ internal static class InitialValues
     }
 
     /// <summary>The value that <c>Feature&lt;TState&gt;.GetInitialState</c> returns, if it is one expression.</summary>
-    private static string? FeatureValue(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
+    public static string? OfFeature(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
     {
         if (compilation.GetTypeByMetadataName("Fluxor.Feature`1") is not { } feature)
             return null;
@@ -47,11 +48,63 @@ internal static class InitialValues
             var value = method.ExpressionBody?.Expression
                 ?? (method.Body?.Statements is [ReturnStatementSyntax only] ? only.Expression : null);
             if (value is BaseObjectCreationExpressionSyntax)
-                return value.WithoutTrivia().ToString();
+                return MovedInto(state, value, compilation, cancellation);
         }
 
         return null;
     }
+
+    /// <summary>
+    /// A feature's expression as it is written inside the state. All peers must begin alike, so an argument that needs a service of the
+    /// feature becomes an empty value, with the old expression in a comment.
+    /// </summary>
+    private static string? MovedInto(
+        INamedTypeSymbol state, ExpressionSyntax value, Compilation compilation, CancellationToken cancellation)
+    {
+        var model = compilation.GetSemanticModel(value.SyntaxTree);
+        var target = state.DeclaringSyntaxReferences[0];
+        var there = compilation.GetSemanticModel(target.SyntaxTree);
+        var changes = new Dictionary<SyntaxNode, string>();
+        foreach (var name in value.DescendantNodes().OfType<SimpleNameSyntax>().Where(IsUnqualified))
+        {
+            switch (model.GetSymbolInfo(name, cancellation).Symbol)
+            {
+                case INamedTypeSymbol type:
+                    changes[name] = NameOf(type);
+                    break;
+                case IFieldSymbol { IsConst: true, DeclaredAccessibility: Accessibility.Private } constant
+                    when constant.DeclaringSyntaxReferences[0].GetSyntax(cancellation)
+                        is VariableDeclaratorSyntax { Initializer.Value: LiteralExpressionSyntax literal }:
+                    changes[name] = literal.ToString();
+                    break;
+                case { IsStatic: true, ContainingType: { } owner } member when compilation.IsSymbolAccessibleWithin(member, state):
+                    changes[name] = $"{NameOf(owner)}.{name}";
+                    break;
+                case IFieldSymbol or IPropertySymbol or IMethodSymbol or IParameterSymbol { ContainingSymbol.Name: ".ctor" }:
+                    if (name.AncestorsAndSelf().FirstOrDefault(IsGivenToObject) is not { } given
+                        || model.GetTypeInfo(given, cancellation).ConvertedType is not { } needed || ValueOf(needed) is not { } empty)
+                        return null;
+                    changes[given] = $"{empty} /* TODO: dispatch an action with {given} */";
+                    break;
+            }
+        }
+
+        var outermost = changes.Where(change => !change.Key.Ancestors().Any(changes.ContainsKey)).Select(change =>
+            new TextChange(new TextSpan(change.Key.SpanStart - value.SpanStart, change.Key.Span.Length), change.Value));
+        return SourceText.From(value.ToString()).WithChanges(outermost).ToString();
+
+        string NameOf(INamedTypeSymbol type) => type.ToMinimalDisplayString(there, target.Span.Start);
+    }
+
+    private static bool IsUnqualified(SimpleNameSyntax name) => name.Parent switch
+    {
+        MemberAccessExpressionSyntax access => access.Expression == name || access.Expression is InstanceExpressionSyntax,
+        AssignmentExpressionSyntax assignment => assignment.Right == name,
+        _ => name.Parent is not (NameColonSyntax or QualifiedNameSyntax or MemberBindingExpressionSyntax),
+    };
+
+    private static bool IsGivenToObject(SyntaxNode value) =>
+        value.Parent is ArgumentSyntax or AssignmentExpressionSyntax && value.Parent.Parent?.Parent is BaseObjectCreationExpressionSyntax;
 
     private static string? ValueOf(ITypeSymbol type)
     {

@@ -82,7 +82,7 @@ internal static class StoreBinder
             else if (!kinds.TryGetValue(action.Kind, out var sameKind)) kinds.Add(action.Kind, action);
             else if (sameKind.Type != action.Type)
             {
-                report?.Invoke(new(RuleIds.DuplicateKind, store, [sameKind.ShortName, action.ShortName, action.Kind, store.Identifier]));
+                report?.Invoke(new(RuleIds.DuplicateKind, store, [.. NamesOf(sameKind, action), action.Kind, store.Identifier]));
                 continue;
             }
 
@@ -93,7 +93,7 @@ internal static class StoreBinder
         {
             if (!slots.Of(upcasts.TodayOf(old).Type).Any()) continue;
             if (!kinds.TryGetValue(old.Kind, out var sameKind)) kinds.Add(old.Kind, old);
-            else report?.Invoke(new(RuleIds.DuplicateKind, store, [sameKind.ShortName, old.ShortName, old.Kind, store.Identifier]));
+            else report?.Invoke(new(RuleIds.DuplicateKind, store, [.. NamesOf(sameKind, old), old.Kind, store.Identifier]));
         }
 
         if (!isSound) return null;
@@ -241,4 +241,8 @@ internal static class StoreBinder
 
         return types.Values;
     }
+
+    private static string[] NamesOf(ActionFacts first, ActionFacts second) => first.ShortName == second.ShortName
+        ? [first.Type.Replace("global::", ""), second.Type.Replace("global::", "")]
+        : [first.ShortName, second.ShortName];
 }

@@ -80,6 +80,21 @@ internal sealed class Application
         return found.Length;
     }
 
+    /// <summary>Applies the offer with this title, at the first finding of the rule that has it.</summary>
+    public async Task FixAsync(string rule, string title)
+    {
+        var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule));
+        var offers = new List<CodeAction>();
+        foreach (var found in (await FindAsync()).Where(diagnostic => diagnostic.Id == rule))
+        {
+            var document = _solution.GetDocument(found.Location.SourceTree)!;
+            await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found, (action, _) => offers.Add(action), Cancel));
+        }
+
+        var operations = await offers.First(offer => offer.Title == title).GetOperationsAsync(Cancel);
+        _solution = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution;
+    }
+
     /// <summary>Runs a static method of the compiled application.</summary>
     public async Task<object?> RunAsync(string type, string method)
     {
@@ -117,7 +132,8 @@ internal sealed class Application
     private sealed class GeneratorReference : AnalyzerReference
     {
         // The workspace knows a generator by its object.
-        private static readonly ImmutableArray<ISourceGenerator> Generators = [new GossipGenerator().AsSourceGenerator()];
+        private static readonly ImmutableArray<ISourceGenerator> Generators =
+            [new GossipGenerator().AsSourceGenerator(), new FluxorGenerator().AsSourceGenerator()];
 
         public override string? FullPath => null;
 
