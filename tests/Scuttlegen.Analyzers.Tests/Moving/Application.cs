@@ -26,7 +26,9 @@ internal sealed class Application
 
     public Application(IEnumerable<(string Name, string Text)> files, params MetadataReference[] references)
     {
-        var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable);
+        var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable)
+            // As in the SDK: Fluxor is built for an earlier framework.
+            .WithSpecificDiagnosticOptions([new("CS1701", ReportDiagnostic.Suppress)]);
         var project = ProjectInfo.Create(
             _id, VersionStamp.Default, "App", "App", LanguageNames.CSharp, compilationOptions: options, parseOptions: Programs.ParseOptions,
             metadataReferences: [.. Programs.References, .. references], analyzerReferences: [new GeneratorReference()]);

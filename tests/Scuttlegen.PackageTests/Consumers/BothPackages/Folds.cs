@@ -5,7 +5,11 @@ using Scuttlegen;
 [GossipAction]
 public sealed partial record Booked
 {
-    public Booked(int year) => Year = year < DateTime.UtcNow.Year ? throw new ArgumentException("Too late.") : year; // SCUT1001
+    public Booked(int year)
+    {
+        if (year < DateTime.UtcNow.Year) throw new ArgumentException("Too late."); // SCUT1001
+        Year = year;
+    }
 
     public int Year { get; }
 }
