@@ -32,7 +32,7 @@ internal sealed class ForeignEntries
     private readonly ConcurrentDictionary<string, Regex> _patterns = new();
     private readonly AnalyzerConfigOptionsProvider? _settings;
     private readonly bool _knowsLibraries;
-    private readonly Lazy<ILookup<ISymbol?, string>> _librariesOfAggregates;
+    private readonly Lazy<ILookup<ISymbol, string>> _librariesOfAggregates;
 
     private ForeignEntries(Compilation compilation, AnalyzerConfigOptionsProvider? settings, bool knowsLibraries)
     {
@@ -90,7 +90,7 @@ internal sealed class ForeignEntries
         ? LibraryOf(outer)
         : symbol.Name == "JasperFx" ? "Marten" : symbol.Name;
 
-    private static ILookup<ISymbol?, string> FindAggregates(Compilation compilation)
+    private static ILookup<ISymbol, string> FindAggregates(Compilation compilation)
     {
         var found =
             from tree in compilation.SyntaxTrees
@@ -99,8 +99,9 @@ internal sealed class ForeignEntries
             let user = model.GetSymbolInfo(use).Symbol
             where user is not null
             from type in Subtypes.Bases(model.GetTypeInfo(use.TypeArgumentList.Arguments[0]).Type)
-            select (Type: (ISymbol?)type.OriginalDefinition, Library: LibraryOf(user));
-        return found.ToLookup(static use => use.Type, static use => use.Library, SymbolEqualityComparer.Default);
+            select (Type: (ISymbol)type.OriginalDefinition, Library: LibraryOf(user));
+        return found.ToLookup(
+            static use => use.Type, static use => use.Library, (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default);
 
         static List<GenericNameSyntax> UsesIn(SyntaxTree tree) =>
             [.. tree.GetRoot().DescendantNodes().OfType<GenericNameSyntax>().Where(name => TakesAggregate.IsMatch(name.Identifier.Text))];

@@ -15,7 +15,7 @@ public sealed class FluxorReducerFix() : SinkFix(FluxorReducer)
 {
     private const string FluxorReducer = "SCUT0024";
 
-    private static readonly ConditionalWeakTable<Compilation, ILookup<ISymbol?, NodeEdit>> EditsOfFeatures = new();
+    private static readonly ConditionalWeakTable<Compilation, ILookup<ISymbol, NodeEdit>> EditsOfFeatures = new();
 
     private protected override Location PlaceOf(Diagnostic diagnostic) => diagnostic.Location;
 
@@ -36,15 +36,16 @@ public sealed class FluxorReducerFix() : SinkFix(FluxorReducer)
             $"Move all reducers of '{symbol.ReturnType.Name}' to Scuttlegen", "Scuttlegen.FeatureFromFluxor", [.. ofFeature]);
     }
 
-    private static ILookup<ISymbol?, NodeEdit> FindEditsOfFeatures(Compilation compilation, CancellationToken cancellation)
+    private static ILookup<ISymbol, NodeEdit> FindEditsOfFeatures(Compilation compilation, CancellationToken cancellation)
     {
         var edits =
             from reducer in compilation.GetSymbolsWithName(static _ => true, SymbolFilter.Member, cancellation).OfType<IMethodSymbol>()
             where FluxorReducerRule.CanBeConverted(reducer)
             from method in reducer.DeclaringSyntaxReferences.Select(part => part.GetSyntax(cancellation)).OfType<MethodDeclarationSyntax>()
             from edit in EditsFor(method, compilation.GetSemanticModel(method.SyntaxTree), cancellation) ?? []
-            select (State: (ISymbol?)reducer.ReturnType, Edit: edit);
-        return edits.ToLookup(static one => one.State, static one => one.Edit, SymbolEqualityComparer.Default);
+            select (State: (ISymbol)reducer.ReturnType, Edit: edit);
+        return edits.ToLookup(
+            static one => one.State, static one => one.Edit, (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default);
     }
 
     /// <returns><see langword="null"/> if the reducer needs its object.</returns>
