@@ -33,6 +33,9 @@ public sealed class GuardRuleTests
 
     [Theory]
     [InlineData("[Guard]", "[Guard(Since = 2)]", DiagnosticSeverity.Info)]
+    [InlineData("HasAuthority = true", "HasAuthority = true, RequireRights = true", DiagnosticSeverity.Warning)]
+    [InlineData("[GossipAction]", "[GossipAction, DispatchedBy(AccessRole.Writer)]", DiagnosticSeverity.Info)]
+    [InlineData("[GossipAction]", "[GossipAction, DispatchedBy(AccessRole.Owner)]", null)]
     [InlineData("[Guard]", "[Guard(Until = 1)]", null)]
     [InlineData("[GossipAction]", "[LocalAction]", null)]
     [InlineData("HasAuthority = true", "HasAuthority = false", null)]
