@@ -18,6 +18,9 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1), RetryAfter = TimeSpan.FromMinutes(10);
 
+    // A busy host may never be settled. After this time, it has decided the bytes that have made a checkpoint due.
+    private static readonly TimeSpan LongestSettling = TimeSpan.FromSeconds(5);
+
     // To prune, a device has to rewrite its file. So the limit of pruning moves in steps.
     private static readonly TimeSpan PruningStep = TimeSpan.FromDays(7);
 
@@ -25,13 +28,22 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
 
     // This needs no deadline, because each heartbeat interval ends with a turn.
     private TimeSpan _nextCheck;
+    private TimeSpan? _dueSince;
 
     private (CutAttempt Attempt, TimeSpan Began)? _running;
 
     /// <summary>Why the last attempt has failed; <see langword="null"/> if the log was cut since.</summary>
     public string? Problem { get; private set; }
 
-    public override void CutBegun() => Problem = null;
+    /// <summary>Whether a checkpoint would cover all of the host's feeds, which are the measure of the tail.</summary>
+    private bool IsSettled =>
+        _order.IsShown && !replica.Authority!.Confirmer.HasUnread && !_order.Pending.Has(replica.Self.Peer, ulong.MaxValue);
+
+    public override void CutBegun()
+    {
+        Problem = null;
+        _dueSince = null;
+    }
 
     public override void TurnStored(TimeSpan now)
     {
@@ -45,7 +57,9 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
             }
             if (_running is not null || now < _nextCheck || replica.Context.IsClosing) return;
 
-            if (!IsDue(now)) _nextCheck = now + CheckInterval;
+            _dueSince = IsDue(now) ? _dueSince ?? now : null;
+            if (_dueSince is null) _nextCheck = now + CheckInterval;
+            else if (!IsSettled && now - _dueSince < LongestSettling) return;
             else if (replica.CutMaker.TryBegin(CreateOptions(), wallClock(), written: 0) is { } begun) _running = (begun, now);
         }
         catch (Exception failure)

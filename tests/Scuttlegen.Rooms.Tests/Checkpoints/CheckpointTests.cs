@@ -45,10 +45,6 @@ public sealed class CheckpointTests(PostgreSqlServer server) : IAsyncDisposable
             Assert.Equal(300, bob.Store.State.Findings.Count);
             Assert.DoesNotContain(bob.Store.History, static update => update.GetParts().Any(static part => part.Action is Found));
             Assert.InRange(bob.Store.Statistics.BytesReceived, 300_000, 400_000);
-
-            // Leave no tail. Otherwise the next large update may cause two checkpoints: one while it is pending, and one after it.
-            await FillAsync(kilobytes: 30);
-            await FollowsCheckpointAsync(bob.Store);
         }
 
         await FillAsync(kilobytes: 30);
