@@ -86,6 +86,22 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         Volatile.Write(ref _receipt, new Receipt(ProjectionMark.Checksum(stored.Marks), stored.Rows.Count));
     }
 
+    public async Task DeleteAsync(IServiceProvider services, CancellationToken cancellationToken)
+    {
+        var database = tables.Open(services);
+        var layout = tables.LayoutOf(database);
+        var none = new WantedRows(room, capacity: 0);
+        foreach (var table in layout.Tables.Keys) none.Add(table, []);
+        var stored = await ReadMarksAsync(database, layout.Marks, cancellationToken).ConfigureAwait(false);
+        await stored.ReadAsync(database, none, cancellationToken).ConfigureAwait(false);
+        await SaveAsync(new BatchWriter(database, stored, cancellationToken), stored, none.Rows, updates: 0).ConfigureAwait(false);
+        none.Problems.AddRange(_refused.Select(static row => new Problem($"{row.Key} cannot be deleted.", row.Value.Cause)));
+        if (none.Problems.Count > 0) throw Report(none.Problems);
+        database.ChangeTracker.Clear();
+        database.RemoveRange(stored.Marks);
+        await database.SaveChangesAsync(cancellationToken).ConfigureAwait(false);
+    }
+
     private static IncompleteProjectionException Report(List<Problem> problems)
     {
         var named = problems.Take(MostProblemsNamed).ToList();

@@ -69,6 +69,9 @@ internal interface IInstance : IGrainService
 
     [Alias("HasTicket")]
     Task<bool> HasTicketAsync(byte[] person, string ticket);
+
+    [Alias("NoteErased")]
+    Task NoteErasedAsync(string room, bool isDeleted);
 }
 
 /// <summary>What one end of a seat tells the other.</summary>

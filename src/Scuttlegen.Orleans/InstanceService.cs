@@ -102,6 +102,8 @@ internal sealed class InstanceService<TState>(
 
     public Task<bool> HasTicketAsync(byte[] person, string ticket) => local.HasTicketAsync(new(person), ticket);
 
+    public Task NoteErasedAsync(string room, bool isDeleted) => RunAsync(() => local.NoteErasedAsync(room, isDeleted));
+
     private static Task<bool> RunAsync(Func<Task> work, CancellationToken cancellationToken = default) => RunAsync(
         async () =>
         {

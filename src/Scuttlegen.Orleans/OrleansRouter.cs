@@ -128,6 +128,9 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         return isKnown;
     }
 
+    public Task NoteErasedAsync(string room, bool isDeleted) =>
+        Task.WhenAll(_local.NoteErasedAsync(room, isDeleted), TellOthersAsync(other => other.NoteErasedAsync(room, isDeleted)));
+
     private static async Task<bool> DoneAsync(Task call)
     {
         await call.ConfigureAwait(false);

@@ -14,6 +14,8 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
     private static readonly (string Table, string Columns, string? Flag)[] Tables =
     [
         ("room", "name, genesis, version, due, updates, resumes, epoch", "resumes"),
+        ("deleted_room", "name, nonce, state, since, epoch", null),
+        ("erasure", "room, mark", null),
         ("person", "id, claims, removed_at", null),
         ("device", "key, person, connected_at, is_removed", "is_removed"),
         ("member", "person, room", null),

@@ -43,6 +43,8 @@ internal sealed class PostgresDatabase : Database
 
     public override bool StoresVersions => true;
 
+    public override string RoomVersion => "coalesce((SELECT version FROM log WHERE log.room = room.name), room.version)";
+
     public GroupCommit Commits { get; }
 
     /// <summary>The logs that are open or opening in this process, by room.</summary>
@@ -114,10 +116,14 @@ internal sealed class PostgresDatabase : Database
     public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>
         InTransactionAsync([], connection => LogCopy.CopyAsync(connection, room, path, store, isMoved: false, cancellationToken));
 
-    public override async Task<byte[]?> FindVersionAsync(string room) => (await QueryAsync(
-        "SELECT coalesce(log.version, room.version) FROM room LEFT JOIN log ON log.room = name WHERE name = @0",
-        static row => (byte[])row[0],
-        room).ConfigureAwait(false)).SingleOrDefault();
+    // The log's own row goes first. That waits for running writes, and fences later ones.
+    public override async Task DeleteLogAsync(DbConnection connection, string room)
+    {
+        const string Sql = "DELETE FROM log WHERE room = @0 RETURNING id";
+        if (await connection.QueryAsync(Sql, static row => row.GetInt64(0), room).ConfigureAwait(false) is not [var id]) return;
+        foreach (var table in (string[])["batch", "proof", "cut", "saved_state", "local_value"])
+            await connection.ExecuteAsync($"DELETE FROM {table} WHERE log = @0", id).ConfigureAwait(false);
+    }
 
     public override async Task<List<string>> PollAsync()
     {

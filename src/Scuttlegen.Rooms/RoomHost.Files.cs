@@ -30,7 +30,10 @@ public sealed partial class RoomHost<TState>
         return keys.OpenFile(pieces);
     }
 
-    /// <summary>Deletes an attachment from the host at once, and refuses further uploads of it. Copies on devices stay.</summary>
+    /// <summary>
+    /// Deletes an attachment from the host at once, and refuses further uploads of it. Each <see cref="RoomSet{TStore}"/> deletes its copy,
+    /// now or when it next connects.
+    /// </summary>
     /// <param name="room">The room's name.</param>
     /// <param name="file">The file.</param>
     /// <param name="cancellationToken">Ends the wait. An erasure that has begun is finished later.</param>
@@ -46,6 +49,7 @@ public sealed partial class RoomHost<TState>
         var files = Files;
         if ((await Router.FindFilesAsync(room, cancellationToken).ConfigureAwait(false)).Files?.Contains(file) != false) return false;
         await files.List.BeginErasingAsync(room, file).ConfigureAwait(false);
+        await NoteErasedAsync(room).WaitAsync(cancellationToken).ConfigureAwait(false);
         await files.DeleteAsync(room, file, cancellationToken).ConfigureAwait(false);
         return true;
     }

@@ -12,7 +12,7 @@ public sealed partial class RoomHost<TState>
     /// The store's genesis, whose owner is the host's key; <see langword="null"/> if the state has no <see cref="AccessControl"/>.
     /// </param>
     /// <param name="cancellationToken">Cancels the call. There is then no such room.</param>
-    /// <returns>Whether the room is new. If not, it stays as it is, so a server can call this method at each start.</returns>
+    /// <returns>Whether the room is new. If not, it stays as it is, or deleted. So a server can call this at each start.</returns>
     /// <exception cref="ArgumentException">No room can have this name, or the genesis does not suit the host.</exception>
     /// <exception cref="IOException">The log is missing, open, damaged, or that of another store or room.</exception>
     public async Task<bool> ImportAsync(string room, string path, Genesis? genesis = null, CancellationToken cancellationToken = default)
@@ -24,6 +24,7 @@ public sealed partial class RoomHost<TState>
         if (Parts.Settings.HasOwner && genesis?.Owner != Parts.Key)
             throw new ArgumentException($"Pass the store's genesis. Its owner must be the host's key, {Parts.Key}.", nameof(genesis));
         if (await Rooms.ExistsAsync(room).ConfigureAwait(false)) return false;
+        if (await WasDeletedAsync(room, genesis).ConfigureAwait(false)) return false;
 
         // The id depends on the store's name, which only an open store tells.
         var empty = (await EmptyRoom<TState>.OpenAsync(Parts, room, genesis, cancellationToken).ConfigureAwait(false)).Store;

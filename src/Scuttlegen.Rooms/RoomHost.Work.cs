@@ -29,7 +29,7 @@ public sealed partial class RoomHost<TState>
 
     /// <summary>
     /// Lets an effect go on without the action at which it is stuck, for good. A running call is cancelled. For a report of missed updates,
-    /// it ends that report.
+    /// or of a deleted room that a restore has brought back, it ends that report.
     /// </summary>
     /// <param name="room">The room's name.</param>
     /// <param name="key">The <see cref="StuckWork.Key"/>.</param>
@@ -40,6 +40,7 @@ public sealed partial class RoomHost<TState>
     {
         ArgumentNullException.ThrowIfNull(room);
         ArgumentNullException.ThrowIfNull(key);
+        if (key == DeletionList.UndoneKey) return await Parts.Deletions.KeepAsync(room).ConfigureAwait(false);
         return await Router.SkipAsync(room, key, cancellationToken).ConfigureAwait(false);
     }
 }

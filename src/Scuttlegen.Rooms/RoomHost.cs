@@ -22,6 +22,7 @@ public sealed partial class RoomHost<TState>
         Sessions = services.GetRequiredService<Sessions<TState>>();
         Router = services.GetRequiredService<IRoomRouter<TState>>();
         Progress = services.GetRequiredService<HostProgress<TState>>();
+        Deleter = new RoomDeleter<TState>(Parts, Router);
     }
 
     internal HostParts<TState> Parts { get; }
@@ -34,6 +35,8 @@ public sealed partial class RoomHost<TState>
 
     internal HostProgress<TState> Progress { get; }
 
+    internal RoomDeleter<TState> Deleter { get; }
+
     /// <summary>
     /// Whether a room can have this name: 1 to 64 of the characters <c>a</c> to <c>z</c>, <c>0</c> to <c>9</c>, <c>-</c> and <c>_</c>,
     /// beginning with a letter or a digit. If a name comes from a request, check it before <see cref="CreateAsync"/>.
@@ -42,7 +45,7 @@ public sealed partial class RoomHost<TState>
     [SuppressMessage("Performance", "CA1822", Justification = "Callers have a host, and would have to name its state for a static call.")]
     public bool IsValidName([NotNullWhen(true)] string? room) => RoomMessage.IsName(room);
 
-    /// <summary>Whether a room was created. This does not open it. Rooms are never deleted, so a positive answer stays true.</summary>
+    /// <summary>Whether a room was created, and not deleted since. This does not open it.</summary>
     /// <param name="room">Any text.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     public Task<bool> ExistsAsync(string? room, CancellationToken cancellationToken = default) =>
@@ -69,6 +72,8 @@ public sealed partial class RoomHost<TState>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>Whether the room is new. If not, it stays as it is.</returns>
     /// <exception cref="ArgumentException">No room can have this name.</exception>
+    /// <exception cref="InvalidOperationException">The state has no access control, and a room with this name was deleted.</exception>
+    /// <exception cref="IOException">The database fails, or the deletion of a room with this name cannot be finished.</exception>
     public Task<bool> CreateAsync(string room, CancellationToken cancellationToken = default)
     {
         RoomMessage.CheckName(room);
@@ -117,7 +122,11 @@ public sealed partial class RoomHost<TState>
     public async Task<LogCut?> CutAsync(string room, CutOptions? options = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(room);
-        return await Router.CutAsync(room, options, cancellationToken).ConfigureAwait(false);
+        var cut = await Router.CutAsync(room, options, cancellationToken).ConfigureAwait(false);
+
+        // Also without a new cut: an earlier call may have ended before this step.
+        if (options?.Remember == TimeSpan.Zero) await NoteErasedAsync(room).WaitAsync(cancellationToken).ConfigureAwait(false);
+        return cut;
     }
 
     /// <summary>
@@ -143,6 +152,8 @@ public sealed partial class RoomHost<TState>
 
     private async Task<bool> AddAsync(string room, Genesis genesis)
     {
+        if (await WasDeletedAsync(room, genesis).ConfigureAwait(false))
+            throw new InvalidOperationException($"The room '{room}' was deleted, and its peers would fill it again. Use another name.");
         var isNew = await Parts.Rooms.AddAsync(room, genesis, isDue: Parts.Settings.Projections.Count > 0).ConfigureAwait(false);
         if (isNew) Sessions.NoteChanged(room);
         return isNew;

@@ -61,6 +61,39 @@ public sealed class RoomsBuilder<TState>
     }
 
     /// <summary>
+    /// Says which rooms a user has, for <see cref="RoomSet{TStore}.FollowListedAsync"/>. The host asks when a device connects, after
+    /// <see cref="RoomHost{TState}.RecheckUserAsync"/>, and every five minutes. The device learns the names, and when each room changes.
+    /// <see cref="Authorize"/> still decides whether it may enter.
+    /// </summary>
+    /// <param name="list">
+    /// Gets the user and a scope of the application's services, and returns up to 20,000 names. If it throws, the last list stays.
+    /// </param>
+    public RoomsBuilder<TState> ListRooms(Func<ClaimsPrincipal, IServiceProvider, Task<IEnumerable<string>>> list)
+    {
+        ArgumentNullException.ThrowIfNull(list);
+        Settings.ListRooms = list;
+        return this;
+    }
+
+    /// <summary>
+    /// Serves these rooms at the endpoint of other rooms, under its authorization policy, so that a device needs one WebSocket for both.
+    /// The device calls <see cref="RoomSet{TStore}.AddKind"/>. Each host keeps its own rooms, users and devices.
+    /// </summary>
+    /// <typeparam name="TOther">The state for which the application calls <c>MapRooms</c>.</typeparam>
+    /// <param name="kind">Names these rooms on the connection, with the characters of a room's name.</param>
+    /// <exception cref="ArgumentException">The name is invalid or in use.</exception>
+    /// <exception cref="InvalidOperationException">The state has no <see cref="AccessControl"/>.</exception>
+    public RoomsBuilder<TState> ServeWith<TOther>(string kind)
+    {
+        RoomMessage.CheckKind(kind);
+        if (!Settings.HasOwner) throw new InvalidOperationException("Only rooms with AccessControl can share a connection.");
+        if (Services.Any(service => (service.ImplementationInstance as RoomKind<TOther>)?.Name == kind))
+            throw new ArgumentException($"The kind '{kind}' is served with '{typeof(TOther).Name}' already.", nameof(kind));
+        Services.AddSingleton<RoomKind<TOther>>(new RoomKind<TOther, TState>(kind));
+        return this;
+    }
+
+    /// <summary>
     /// Adds a side effect. It runs for each accepted action of a type: in order, one at a time in each room, at least once, and never in a
     /// replay. If it throws, it is tried again for ever, with growing pauses. The store needs an authority.
     /// </summary>

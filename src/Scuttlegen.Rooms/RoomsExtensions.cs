@@ -90,6 +90,7 @@ public static class RoomsExtensions
         var group = endpoints.MapGroup(pattern);
         group.Map("", pipeline.Build()).WithDisplayName($"Rooms at {pattern}");
         new FilesEndpoint<TState>(host).MapAt(group, hasOwner ? "{room}/files" : "files");
+        foreach (var kind in endpoints.ServiceProvider.GetServices<RoomKind<TState>>()) kind.MapFilesAt(group);
         return group;
     }
 

@@ -46,6 +46,16 @@ internal static partial class StreamLog
     [LoggerMessage(2012, LogLevel.Warning, "The room '{Room}' was not synced in the background. It is tried again in a minute.")]
     public static partial void RoomNotSynced(this ILogger logger, Exception exception, string room);
 
-    [LoggerMessage(2013, LogLevel.Error, "A handler of RoomClosed threw. The room set goes on.")]
+    [LoggerMessage(2013, LogLevel.Error, "A handler of an event threw. The room set goes on.")]
     public static partial void HandlerThrew(this ILogger logger, Exception exception);
+
+    [LoggerMessage(2020, LogLevel.Warning, "Data of the room '{Room}' was not erased. It is tried again within five minutes online.")]
+    public static partial void RoomNotErased(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(
+        2021, LogLevel.Warning, "The room '{Room}' is deleted or lost, but has unsent work. Set SaveUnsentWork, or call ForgetAsync.")]
+    public static partial void RoomKept(this ILogger logger, string room);
+
+    [LoggerMessage(2022, LogLevel.Warning, "Another tab has asked this one to close rooms, and that has failed.")]
+    public static partial void TabNotClosed(this ILogger logger, Exception exception);
 }

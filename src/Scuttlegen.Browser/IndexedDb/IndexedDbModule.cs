@@ -18,7 +18,19 @@ internal static partial class IndexedDbModule
         string? movedFrom,
         string store,
         string newSource,
-        [JSMarshalAs<JSType.Function>] Action onAppended);
+        [JSMarshalAs<JSType.Function<JSType.String>>] Action<string?> onMessage);
+
+    [JSImport("erase", Name)]
+    public static partial Task EraseAsync(string database, string name, string? movedFrom);
+
+    [JSImport("announce", Name)]
+    public static partial void Announce(JSObject log, string message);
+
+    [JSImport("lock", Name)]
+    public static partial Task<JSObject> LockAsync(JSObject log, string name);
+
+    [JSImport("unlock", Name)]
+    public static partial Task UnlockAsync(JSObject held);
 
     /// <summary>Asks the browser not to evict the data of this site. Completes when the browser or the user has answered.</summary>
     [JSImport("persist", Name)]

@@ -11,7 +11,7 @@ namespace Scuttlegen.Browser;
 /// <param name="movedFrom">The database whose content moves in, if any.</param>
 /// <param name="logger">Is told if the browser may evict the database.</param>
 internal sealed class IndexedDbStorage(string database, string name, string? movedFrom, ILogger logger)
-    : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage, ISharedStorage
+    : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage, ISharedStorage, IErasableStorage
 {
     // A database may hold a thousand rooms, and one warning is enough.
     private static readonly HashSet<string> AskedToPersist = [];
@@ -19,6 +19,8 @@ internal sealed class IndexedDbStorage(string database, string name, string? mov
     private JSObject? _log;
 
     public event EventHandler? Appended;
+
+    public event EventHandler<string>? Heard;
 
     private JSObject Log => _log ?? throw new InvalidOperationException($"The database '{database}' is not open.");
 
@@ -29,8 +31,7 @@ internal sealed class IndexedDbStorage(string database, string name, string? mov
         var id = new byte[StoreId.Size];
         store.CopyTo(id);
         var source = ToHex(Source.NewIncarnation(PeerId.NewRandom()));
-        var opening = IndexedDbModule.OpenAsync(
-            database, name, movedFrom, Convert.ToHexStringLower(id), source, () => Appended?.Invoke(this, EventArgs.Empty));
+        var opening = IndexedDbModule.OpenAsync(database, name, movedFrom, Convert.ToHexStringLower(id), source, Receive);
         _log = await Try(opening).ConfigureAwait(false);
 
         // The browser may ask the user, so the store does not wait for the answer.
@@ -126,6 +127,30 @@ internal sealed class IndexedDbStorage(string database, string name, string? mov
         return ToLines(await Try(IndexedDbModule.ListKeysAsync(Log, prefix)).ConfigureAwait(false));
     }
 
+    public void Broadcast(string message) => IndexedDbModule.Announce(Log, message);
+
+    public async ValueTask<IAsyncDisposable> LockAsync(string lockName, CancellationToken cancellationToken = default)
+    {
+        var taking = IndexedDbModule.LockAsync(Log, lockName);
+        try
+        {
+            await Try(taking.WaitAsync(cancellationToken)).ConfigureAwait(false);
+            return new WebLock(taking);
+        }
+        catch (OperationCanceledException)
+        {
+            _ = WebLock.ReleaseAsync(taking);
+            throw;
+        }
+    }
+
+    public async ValueTask DeleteAsync(CancellationToken cancellationToken = default)
+    {
+        if (_log is not null) throw IndexedDbErrors.OpenAlready(database);
+        await IndexedDbModule.LoadAsync(cancellationToken).ConfigureAwait(false);
+        await Try(IndexedDbModule.EraseAsync(database, name, movedFrom)).ConfigureAwait(false);
+    }
+
     public async ValueTask DisposeAsync()
     {
         using var log = _log;
@@ -142,6 +167,12 @@ internal sealed class IndexedDbStorage(string database, string name, string? mov
         Span<byte> bytes = stackalloc byte[Source.Size];
         source.CopyTo(bytes);
         return Convert.ToHexStringLower(bytes);
+    }
+
+    private void Receive(string? message)
+    {
+        if (message is null) Appended?.Invoke(this, EventArgs.Empty);
+        else Heard?.Invoke(this, message);
     }
 
     private ValueTask Try(Task call) => new(IndexedDbErrors.Try(database, call));
@@ -168,5 +199,16 @@ internal sealed class IndexedDbStorage(string database, string name, string? mov
     private async Task AskForPersistenceAsync()
     {
         if (!await IndexedDbModule.PersistAsync().ConfigureAwait(false)) logger.StorageNotPersistent(database);
+    }
+
+    private sealed class WebLock(Task<JSObject> taken) : IAsyncDisposable
+    {
+        public static async Task ReleaseAsync(Task<JSObject> taking)
+        {
+            using var held = await taking.ConfigureAwait(false);
+            await IndexedDbModule.UnlockAsync(held).ConfigureAwait(false);
+        }
+
+        public ValueTask DisposeAsync() => new(ReleaseAsync(taken));
     }
 }

@@ -167,7 +167,7 @@ export function attach(name, log) {
   let connection = shared.get(name);
   if (!connection || connection.ended) {
     connection = { name, version: VERSION, logs: new Set(), channel: new BroadcastChannel(`scuttlegen database ${name}`) };
-    connection.channel.onmessage = ({ data }) => notify(connection, data);
+    connection.channel.onmessage = ({ data }) => notify(connection, ...data);
     shared.set(name, connection);
   }
   connection.logs.add(log);
@@ -182,14 +182,14 @@ export function detach(connection, log) {
   disconnect(connection);
 }
 
-// Tells the other users of a log, in all tabs, that it has grown.
-export function announce(log) {
-  if (!log.connection.ended) log.connection.channel.postMessage(log.name);
-  notify(log.connection, log.name, log);
+// Sends a message to the other users of a log, in all tabs. Null says that the log has grown.
+export function announce(log, message = null) {
+  if (!log.connection.ended) log.connection.channel.postMessage([log.name, message]);
+  notify(log.connection, log.name, message, log);
 }
 
-function notify(connection, name, writer) {
+function notify(connection, name, message, sender) {
   for (const log of connection.logs) {
-    if (log.name === name && log !== writer) log.onAppended();
+    if (log.name === name && log !== sender) log.onMessage?.(message);
   }
 }

@@ -1,18 +1,18 @@
 // The storage of one store in one tab. All tabs share the log, and each writes under the source of a slot that it has locked.
 
 import { VALUES, announce, attach, checkBrowser, completed, detach, enqueue, transact, using } from './database.js';
-import { moveIn } from './moving.js';
+import { discard, moveIn } from './moving.js';
 import { BatchSet, covers, hash, join, peerOf, readCovered, split, total } from './records.js';
-import { add, inLog, isBetterCut, putCut, putHead, readRecords, valueKey, valueRange } from './storedLog.js';
+import { add, inLog, isBetterCut, putCut, putHead, readRecords, valueKey, valueRange, wholeRange } from './storedLog.js';
 
 // How many bytes of batches .NET gets at a time.
 const PAGE_BYTES = 256 * 1024;
 
 const lockName = (log, slot) => `scuttlegen ${JSON.stringify([log.connection.name, log.name, slot])}`;
 
-// Returns the function that releases the lock, or null if another tab holds it. The browser releases it when the tab closes or crashes.
-const tryLock = name => new Promise((resolve, reject) => {
-  const released = navigator.locks.request(name, { ifAvailable: true }, held =>
+// Returns the function that releases the lock, or null if it is not available. The browser releases it when the tab closes or crashes.
+const takeLock = (name, ifAvailable) => new Promise((resolve, reject) => {
+  const released = navigator.locks.request(name, { ifAvailable }, held =>
     held ? new Promise(release => resolve(() => (release(), released))) : resolve(null));
   released.catch(reject);
 });
@@ -20,14 +20,14 @@ const tryLock = name => new Promise((resolve, reject) => {
 // Calls that change what this tab knows of the log take turns.
 const inTurn = (log, work) => log.turn = log.turn.then(work, work);
 
-export async function open(database, name, movedFrom, store, newSource, onAppended) {
+export async function open(database, name, movedFrom, store, newSource, onMessage) {
   checkBrowser();
 
   // 'foreign' has the batches of other tabs that this tab's store has not appended yet, and 'unread' those that it has not been given.
-  const log = { name, store, onAppended, slot: 0, foreign: new BatchSet(), unread: [], turn: Promise.resolve() };
+  const log = { name, store, onMessage, slot: 0, foreign: new BatchSet(), unread: [], turn: Promise.resolve() };
   log.connection = attach(database, log);
   try {
-    while (!(log.unlock = await tryLock(lockName(log, log.slot)))) log.slot++;
+    while (!(log.unlock = await takeLock(lockName(log, log.slot), true))) log.slot++;
     if (movedFrom) await moveIn(log, movedFrom);
 
     // One transaction reads all that the store opens with, so that a cut of another tab cannot come between.
@@ -41,7 +41,7 @@ export async function open(database, name, movedFrom, store, newSource, onAppend
       return readStart(data, log, head);
     });
     const { head } = log.opening;
-    return Object.assign(log, { self: head.sources[log.slot], end: head.end, cut: head.cut, forgotten: head.forgotten });
+    return Object.assign(log, { id: head.id, self: head.sources[log.slot], end: head.end, cut: head.cut, forgotten: head.forgotten });
   } catch (error) {
     await close(log);
     throw error;
@@ -51,6 +51,25 @@ export async function open(database, name, movedFrom, store, newSource, onAppend
 export async function close(log) {
   detach(log.connection, log);
   await log.unlock?.();
+}
+
+export { announce };
+
+export const lock = async (log, name) => ({ release: await takeLock(lockName(log, name), false) });
+
+export const unlock = held => held.release();
+
+// A tab that still has the log open fails at its next write.
+export async function erase(database, name, movedFrom) {
+  checkBrowser();
+  const log = { name };
+  log.connection = attach(database, log);
+  try {
+    await enqueue(log.connection, name, 'strict', data => void data.delete(wholeRange(log)));
+    if (movedFrom) await discard(log, movedFrom);
+  } finally {
+    await close(log);
+  }
 }
 
 async function readStart(data, log, head) {
@@ -151,7 +170,7 @@ export const append = (log, bytes) => inTurn(log, async () => {
   });
   for (const batch of batches) log.foreign.delete(batch);
   if (hasAdded) announce(log);
-  if (log.unread.length > 0) log.onAppended();
+  if (log.unread.length > 0) log.onMessage(null);
 });
 
 export async function readCut(log) {
@@ -175,7 +194,7 @@ export const writeCut = (log, bytes, forgotten) => inTurn(log, async () => {
 
   // The cut may close a gap before batches that the store could not take.
   log.unread = log.foreign.keep(batch => !covers(cut.covered, batch));
-  log.onAppended();
+  log.onMessage(null);
 });
 
 export const readState = async log => ({ bytes: (await start(log)).state ?? null });

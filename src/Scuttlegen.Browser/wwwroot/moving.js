@@ -4,7 +4,7 @@
 
 import { DATA, ID, LOG, VALUES, VERSION, announce, completed, transact, using } from './database.js';
 import { BatchSet, covers, hash, peerOf, readCovered, readIdentity, split } from './records.js';
-import { add, inLog, isBetterCut, putCut, putHead, readHead, readRecords, valueKey, valueRange } from './storedLog.js';
+import { add, inLog, isBetterCut, putCut, putHead, readHead, readRecords, valueKey, valueRange, wholeRange } from './storedLog.js';
 
 const TAB = '#tab-', UNNAMED = { name: '' }, SIGNING_KEY = 'key';
 
@@ -37,6 +37,14 @@ export const moveIn = (log, from) => navigator.locks.request(`scuttlegen moving 
   for (const name of tabs) await change(name, clearTab);
   if (log.name !== UNNAMED.name && names.includes(from)) await moveUnnamed(log, from);
   for (const name of names.filter(name => name !== log.connection.name)) await deleteIfEmpty(name);
+});
+
+// Deletes what has not moved in yet.
+export const discard = (log, from) => navigator.locks.request(`scuttlegen moving ${from}`, async () => {
+  for (const name of await findDatabases(log, from)) {
+    await change(name, open => (open(DATA).delete(wholeRange(UNNAMED)), clearTab(open)));
+    if (name !== log.connection.name) await deleteIfEmpty(name);
+  }
 });
 
 async function findDatabases(log, from) {
@@ -76,7 +84,7 @@ async function moveUnnamed(log, from) {
   if (!old) return;
   await merge(log, old);
   await moveValues(log, from, DATA, valueRange(UNNAMED, ''), key => key[2]);
-  await change(from, open => void open(DATA).delete(IDBKeyRange.bound([UNNAMED.name], [UNNAMED.name, []])));
+  await change(from, open => void open(DATA).delete(wholeRange(UNNAMED)));
 }
 
 // Adds what the log lacks.

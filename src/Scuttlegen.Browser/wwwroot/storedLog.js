@@ -5,6 +5,7 @@ import { covers, join, split, total } from './records.js';
 
 const newHead = store => ({
   store,
+  id: crypto.randomUUID(), // tells the log from a deleted one of its name
   peer: null,    // of all sources
   sources: [],   // by slot
   replays: [],   // unfinished ones, by slot
@@ -15,6 +16,8 @@ const newHead = store => ({
   covered: {},
   forgotten: {}, // the sum of these sequences is the log's generation
 });
+
+export const wholeRange = log => IDBKeyRange.bound([log.name], [log.name, []]);
 
 export const valueKey = (log, key) => [log.name, 'value', key];
 
@@ -36,6 +39,7 @@ export async function readHead(data, log) {
 export function inLog(log, mode, work, owner = log.name) {
   return enqueue(log.connection, owner, mode, async data => {
     const head = await readHead(data, log);
+    if (log.self && (head ? head.id !== log.id : log.name)) throw new DOMException('The log was deleted.', 'RemovedError');
     if (head ? head.isMoving : log.self) throw new DOMException('The log has moved to another database.', 'ReplacedError');
     if (head && head.store !== log.store) throw new DOMException('', 'OtherStoreError');
     return work(data, head ?? newHead(log.store));

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.AspNetCore;
 using Scuttlegen.Streams;
 
@@ -8,6 +9,7 @@ namespace Scuttlegen.Rooms;
 /// <summary>Turns the requests of signed-in users into sessions.</summary>
 internal sealed class RoomsEndpoint<TState>(RoomHost<TState> host, ImmutableArray<string> allowedOrigins, IServiceProvider services)
 {
+    private readonly RoomKind<TState>[] _kinds = [.. services.GetServices<RoomKind<TState>>()];
     private readonly WebSocketGate _gate = new(
         "This address is for a RoomSet of Scuttlegen, which connects to it with a WebSocket.",
         [.. allowedOrigins, .. host.Parts.Options.ListOrigins()],
@@ -81,7 +83,8 @@ internal sealed class RoomsEndpoint<TState>(RoomHost<TState> host, ImmutableArra
 
     private async Task ServeAsync(HttpContext context, Admission admission, SignedInUser user)
     {
-        var session = new Session<TState>(host, user, admission.Remote);
+        var session = new Session<TState>(host, user, admission.Remote) { Kinds = [.. _kinds.Select(static kind => kind.Name)] };
+        List<Task> others = [];
         try
         {
             if (!user.Persons.All(person => host.Sessions.TryAdd(person, session)))
@@ -93,12 +96,18 @@ internal sealed class RoomsEndpoint<TState>(RoomHost<TState> host, ImmutableArra
 
             var socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
             var hostName = new UriBuilder("ws", context.Request.Host.Host).Uri.IdnHost;
+            foreach (var kind in _kinds)
+                others.Add(await kind.StartAsync(context, admission, session.Transport, hostName).ConfigureAwait(false));
             await session.RunAsync(socket.ToStream(), hostName, admission.Ended).ConfigureAwait(false);
         }
         finally
         {
+            admission.End();
+            await Task.WhenAll(others).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await session.DisposeAsync().ConfigureAwait(false);
             foreach (var person in user.Persons) host.Sessions.Remove(person, session);
         }
+
+        await Task.WhenAll(others).ConfigureAwait(false);
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using System.Threading.Channels;
@@ -13,9 +12,9 @@ namespace Scuttlegen.Rooms;
 internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 {
     // Enough for a device that asks for all its rooms at once, and then changes its mind.
-    private const int MaxWaiting = 4 * RoomMessage.MaxWatched;
+    private const int MaxWaiting = 4096;
 
-    private static readonly TimeSpan ProofTimeout = TimeSpan.FromSeconds(10), VersionInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ProofTimeout = TimeSpan.FromSeconds(10);
 
     private readonly HostParts<TState> _host;
     private readonly Sessions<TState> _sessions;
@@ -26,30 +25,42 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly SessionRooms<TState> _rooms;
     private readonly byte[] _challenge = RandomNumberGenerator.GetBytes(RoomMessage.ChallengeSize);
     private readonly Channel<Func<Task>> _work = Channel.CreateBounded<Func<Task>>(MaxWaiting);
-    private readonly StandingRequests _standing = new();
-    private readonly ConcurrentQueue<RoomMessage> _urgent = [];
+    private readonly bool _ownsTransport;
+
+    // The rooms that the device wants to have open, whether or not it may.
+    private readonly HashSet<string> _wanted = [];
+    private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<RoomMessage> _proof = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
-    private readonly HashSet<string> _changed = [];
-    private readonly ITimer _versions;
     private ITransportLink _link = null!;
     private volatile bool _isAccepted;
 
-    public Session(RoomHost<TState> rooms, SignedInUser user, string remote)
+    public Session(RoomHost<TState> rooms, SignedInUser user, string remote, StreamTransport? shared = null)
     {
         var host = rooms.Parts;
         (_host, _sessions, _user, _remote) = (host, rooms.Sessions, user, remote);
-        _transport = new StreamTransport(new() { Referrals = false, TimeProvider = host.Time, LoggerFactory = host.Loggers });
+        _ownsTransport = shared is null;
+        _transport = shared ?? new StreamTransport(new() { Referrals = false, TimeProvider = host.Time, LoggerFactory = host.Loggers });
         _budgeted = host.Sending.Add(_transport);
         _rooms = new SessionRooms<TState>(host, rooms.Rooms, rooms.Router, this, user, _budgeted, _stop.Token);
-        _versions = host.Time.CreateTimer(_ => Add(SendVersionsAsync), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        Watches = new SessionWatches<TState>(host, rooms.Rooms, this, user, _stop.Token);
     }
 
     /// <summary>The key that the device has proved; the default value before that.</summary>
     public PeerId Key { get; private set; }
 
     public string Remote => _remote;
+
+    public StreamTransport Transport => _transport;
+
+    public SessionWatches<TState> Watches { get; }
+
+    /// <summary>The other kinds of rooms on this connection.</summary>
+    public string[] Kinds { get; init; } = [];
+
+    /// <summary>Whether the device may hold the only copy of what a restore has lost.</summary>
+    public bool MayHaveToReturn => _rooms.IsReturning || _host.Restores.AwaitsDevices;
 
     /// <summary>The secret with which the device's requests for files name this connection.</summary>
     public string Ticket => Convert.ToHexStringLower(_challenge);
@@ -67,7 +78,21 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     {
         _link = await _transport.JoinAsync(RoomMessage.Store, Source.NewIncarnation(_host.Key), this, CancellationToken.None)
             .ConfigureAwait(false);
-        var closed = _transport.AddConnection(stream, remote: _remote).Closed;
+        await RunUntilAsync(_transport.AddConnection(stream, remote: _remote).Closed, hostName, ended).ConfigureAwait(false);
+    }
+
+    /// <summary>Serves a further kind of rooms on a shared connection, from when the device first uses it.</summary>
+    /// <returns>Whether the session was ended, and has neither failed nor refused the device.</returns>
+    public async Task<bool> RunAsKindAsync(string kind, string hostName, CancellationToken ended)
+    {
+        _link = await _transport.JoinAsync(RoomMessage.StoreOf(kind), Source.NewIncarnation(_host.Key), this, CancellationToken.None)
+            .ConfigureAwait(false);
+        await using var leaving = _link.ConfigureAwait(false);
+        return await RunUntilAsync(_ended.Task, hostName, ended).ConfigureAwait(false);
+    }
+
+    private async Task<bool> RunUntilAsync(Task closed, string hostName, CancellationToken ended)
+    {
         await using var ending = ended.Register(End).ConfigureAwait(false);
         var serving = ServeAsync(hostName);
         await Task.WhenAny(closed, serving).ConfigureAwait(false);
@@ -82,6 +107,8 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         {
             await serving.ConfigureAwait(false);
         }
+
+        return serving.IsCanceled;
     }
 
     public void Send(RoomMessageType type, string room, ReadOnlyMemory<byte> content) =>
@@ -89,24 +116,15 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
     public void Watch(string room, bool watches) => _sessions.Watch(room, this, watches);
 
-    /// <summary>Notes that a watched room has a new version. The device hears of it within two seconds.</summary>
-    public void NoteChanged(string room)
-    {
-        lock (_changed)
-        {
-            if (_changed.Add(room) && _changed.Count == 1) _versions.Change(VersionInterval, Timeout.InfiniteTimeSpan);
-        }
-    }
-
     /// <summary>Answers the device's requests for a room again, unless the session ends first.</summary>
     public Task RecheckAsync(string room)
     {
-        RoomMessage[] requests = [new(RoomMessageType.Open, room), new(RoomMessageType.Watch, room)];
-        if (!requests.Any(_standing.Contains)) return Task.CompletedTask;
+        Watches.Recheck(room);
+        if (!Wants(room)) return Task.CompletedTask;
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Add(async () =>
         {
-            foreach (var request in requests.Where(_standing.Contains)) await _rooms.HandleAsync(request).ConfigureAwait(false);
+            if (Wants(room)) await _rooms.EnterAsync(room).ConfigureAwait(false);
             done.SetResult();
         });
         return Task.WhenAny(done.Task, _ended.Task);
@@ -125,18 +143,18 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         // The source of cancellation is not disposed, because others may still call End.
-        await _versions.DisposeAsync().ConfigureAwait(false);
+        Watches.Dispose();
         await _rooms.LeaveAllAsync().ConfigureAwait(false);
         _ended.TrySetResult();
-        await _transport.DisposeAsync().ConfigureAwait(false);
+        if (_ownsTransport) await _transport.DisposeAsync().ConfigureAwait(false);
         await _budgeted.DisposeAsync().ConfigureAwait(false);
     }
 
-    void ITransportReceiver.OnConnected() => Send(RoomMessageType.Challenge, "", _challenge);
+    void ITransportReceiver.OnConnected() => _joined.TrySetResult();
 
     void ITransportReceiver.OnFrame(ReadOnlySpan<byte> frame)
     {
-        if (RoomMessage.TryRead(frame) is not { } message || !_standing.Note(message)) End();
+        if (RoomMessage.TryRead(frame) is not { } message) End();
         else if (!_proof.TrySetResult(message)) Add(message);
     }
 
@@ -144,12 +162,21 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
     void ITransportReceiver.OnFramesLost(string reason) => End();
 
-    // A user waits for a room that opens, so that goes before the checks of watched rooms. The empty work wakes the loop.
+    private bool Wants(string room)
+    {
+        lock (_wanted) return _wanted.Contains(room);
+    }
+
     private void Add(RoomMessage message)
     {
-        var isUrgent = message.Type is RoomMessageType.Open or RoomMessageType.Close;
-        if (isUrgent) _urgent.Enqueue(message);
-        Add(() => isUrgent ? Task.CompletedTask : _rooms.HandleAsync(message));
+        if (_stop.IsCancellationRequested || Watches.TryHandle(message)) return;
+        lock (_wanted)
+        {
+            if (message.Type == RoomMessageType.Open && _wanted.Count < MaxWaiting) _wanted.Add(message.Room);
+            if (message.Type == RoomMessageType.Close) _wanted.Remove(message.Room);
+        }
+
+        Add(() => _rooms.HandleAsync(message));
     }
 
     private void Add(Func<Task> work)
@@ -168,12 +195,21 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
         _isAccepted = true;
         await _rooms.AskForReturnAsync().ConfigureAwait(false);
+
+        // A user waits for a room that opens, so the checks of closed rooms have a loop of their own.
+        Task[] loops = [WorkAsync(), Task.Run(Watches.RunAsync)];
+        await Task.WhenAny(loops).ConfigureAwait(false);
+        End();
+        await Task.WhenAll(loops).ConfigureAwait(false);
+    }
+
+    private async Task WorkAsync()
+    {
         var interval = HostParts<TState>.RecheckInterval;
         using var rechecks = _host.Time.CreateTimer(_ => Add(_rooms.RecheckAsync), null, interval, interval);
         await foreach (var work in _work.Reader.ReadAllAsync(_stop.Token).ConfigureAwait(false))
         {
             _stop.Token.ThrowIfCancellationRequested();
-            if (_urgent.TryDequeue(out var urgent)) await _rooms.HandleAsync(urgent).ConfigureAwait(false);
             await work().ConfigureAwait(false);
         }
     }
@@ -183,6 +219,9 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         RoomMessage proof;
         try
         {
+            await _joined.Task.WaitAsync(_ownsTransport ? ProofTimeout : Timeout.InfiniteTimeSpan, _host.Time, _stop.Token)
+                .ConfigureAwait(false);
+            Send(RoomMessageType.Challenge, "", _challenge);
             proof = await _proof.Task.WaitAsync(ProofTimeout, _host.Time, _stop.Token).ConfigureAwait(false);
         }
         catch (TimeoutException)
@@ -198,7 +237,9 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
         // A removal that comes after the next line finds this session by its key.
         Key = key;
-        return await _host.Devices.ConnectAsync(key, _user, _host.Time.GetUtcNow()).ConfigureAwait(false) switch
+        var refusal = await _host.Devices.ConnectAsync(key, _user, _host.Time.GetUtcNow()).ConfigureAwait(false);
+        if (refusal == DeviceRefusal.Removed) Send(RoomMessageType.Denied, "", default);
+        return refusal switch
         {
             null => null,
             DeviceRefusal.Removed => (RoomMessageType.Forbidden, "This device was removed."),
@@ -216,17 +257,5 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         var names = _host.Options.PublicAddresses.Select(static address => new Uri(address).IdnHost).Append(hostName);
         var isProved = names.Any(name => _host.Verify(key, RoomMessage.ToSign(_challenge, name), content.Span[PeerId.Size..]));
         return key != _host.Key && isProved ? key : null;
-    }
-
-    private async Task SendVersionsAsync()
-    {
-        string[] rooms;
-        lock (_changed)
-        {
-            rooms = [.. _changed];
-            _changed.Clear();
-        }
-
-        foreach (var room in rooms) await _rooms.SendVersionAsync(room).ConfigureAwait(false);
     }
 }

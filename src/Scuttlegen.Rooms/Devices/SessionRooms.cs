@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>The rooms that one connection has open or watches. Its session makes one call at a time.</summary>
+/// <summary>The rooms that one connection has open. Its session makes one call at a time.</summary>
 internal sealed class SessionRooms<TState>(
     HostParts<TState> host,
     OpenRooms<TState> rooms,
@@ -12,16 +12,15 @@ internal sealed class SessionRooms<TState>(
     ITransport transport,
     CancellationToken stop)
 {
-    // A device may have lost all the rooms that it can name. Refusals of further names are delayed, which slows guessing.
-    private const int FreeRefusals = RoomMessage.MaxWatched + RoomMessage.MaxOpen;
+    // A device may have lost many rooms at once. Refusals of further names are delayed, which slows guessing.
+    private const int FreeRefusals = 1088;
     private static readonly TimeSpan RefusalDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly Dictionary<string, ISeat> _open = [];
-
-    // The watched rooms, and whether the user may enter each.
-    private readonly Dictionary<string, bool> _watched = [];
     private readonly HashSet<string> _refused = [];
     private SessionReturn<TState>? _return;
+
+    public bool IsReturning => _return is not null;
 
     /// <summary>Asks the device for all its rooms, if it has not returned them since the last restore.</summary>
     public async Task AskForReturnAsync()
@@ -34,12 +33,14 @@ internal sealed class SessionRooms<TState>(
     public Task HandleAsync(RoomMessage message) => message switch
     {
         { Type: RoomMessageType.Returned } => Interlocked.Exchange(ref _return, null)?.FinishAsync() ?? Task.CompletedTask,
+        { Type: RoomMessageType.Hello } => SayHello(),
         { Room: "" } => Task.CompletedTask,
         { Type: RoomMessageType.Open } => EnterAsync(message.Room),
         { Type: RoomMessageType.Return } when _return is not null => ReturnAsync(_return, message),
         { Type: RoomMessageType.Close } => LeaveAsync(message.Room),
-        { Type: RoomMessageType.Watch } when _watched.Count < RoomMessage.MaxWatched => WatchAsync(message.Room),
-        { Type: RoomMessageType.Unwatch } => Unwatch(message.Room),
+        { Type: RoomMessageType.Deleted } when _return is not null && DeletionProof.Verify(host, message) is { } nonce =>
+            host.Deletions.NoteReturnedAsync(message.Room, nonce),
+        { Type: RoomMessageType.ErasedFile } => SendErasedFilesAsync(message.Room),
         _ => Task.CompletedTask,
     };
 
@@ -47,23 +48,16 @@ internal sealed class SessionRooms<TState>(
     {
         _refused.Clear();
         foreach (var room in _open.Keys.ToList()) await EnterAsync(room).ConfigureAwait(false);
-        foreach (var room in _watched.Keys.ToList()) await WatchAsync(room).ConfigureAwait(false);
-    }
-
-    public async Task SendVersionAsync(string room)
-    {
-        if (_watched.GetValueOrDefault(room) && await rooms.FindVersionAsync(room).ConfigureAwait(false) is { } version)
-            session.Send(RoomMessageType.Version, room, version);
+        session.Watches.RecheckAll();
     }
 
     public async Task LeaveAllAsync()
     {
         foreach (var room in _open.Keys.ToList()) await LeaveAsync(room).ConfigureAwait(false);
-        foreach (var room in _watched.Keys) session.Watch(room, watches: false);
     }
 
     /// <summary>Lets the device into a room, changes what it may do there, or puts it out.</summary>
-    private async Task EnterAsync(string room)
+    public async Task EnterAsync(string room)
     {
         Decision? decision = null;
         try
@@ -75,6 +69,7 @@ internal sealed class SessionRooms<TState>(
             await LeaveAsync(room).ConfigureAwait(false);
             await DelayRefusalAsync(room).ConfigureAwait(false);
             session.Send(RoomMessageType.Forbidden, room, "The user may not enter this room, or it does not exist."u8.ToArray());
+            session.Watches.Recheck(room);
         }
         catch (Exception failure) when (!stop.IsCancellationRequested)
         {
@@ -122,6 +117,7 @@ internal sealed class SessionRooms<TState>(
         seat = await router.EnterAsync(room, session.Key, decision, transport, session.End, stop).ConfigureAwait(false);
         if (seat is null) return false;
         _open.Add(room, seat);
+        await session.Watches.NoteEnteredAsync(room, seat.Genesis).ConfigureAwait(false);
         session.Send(RoomMessageType.Opened, room, seat.Genesis.Bytes);
         return true;
     }
@@ -131,29 +127,22 @@ internal sealed class SessionRooms<TState>(
         if (_open.Remove(room, out var seat)) await seat.DisposeAsync().ConfigureAwait(false);
     }
 
-    private async Task WatchAsync(string room)
+    private Task SayHello()
     {
-        var mayEnter = false;
-        try
-        {
-            mayEnter = (await host.AuthorizeAsync(user, room, stop).ConfigureAwait(false)).Access is not null;
-        }
-        catch (Exception failure) when (!stop.IsCancellationRequested)
-        {
-            // The next recheck asks again.
-            host.Logger.AccessNotChecked(failure, room);
-        }
-
-        session.Watch(room, _watched[room] = mayEnter);
-        await SendVersionAsync(room).ConfigureAwait(false);
-        if (!mayEnter) await DelayRefusalAsync(room).ConfigureAwait(false);
+        session.Send(RoomMessageType.Hello, "", Encoding.ASCII.GetBytes(string.Join(' ', session.Kinds)));
+        return Task.CompletedTask;
     }
 
-    private Task Unwatch(string room)
+    private async Task SendErasedFilesAsync(string room)
     {
-        _watched.Remove(room);
-        session.Watch(room, watches: false);
-        return Task.CompletedTask;
+        if (!_open.ContainsKey(room))
+        {
+            session.Send(RoomMessageType.ErasedFile, room, new byte[1]);
+            return;
+        }
+
+        var erased = host.Files is { } files ? await files.List.FindErasedAsync(room).ConfigureAwait(false) : [];
+        foreach (var reference in erased.Append("")) session.Send(RoomMessageType.ErasedFile, room, Encoding.ASCII.GetBytes(reference));
     }
 
     private Task DelayRefusalAsync(string room)

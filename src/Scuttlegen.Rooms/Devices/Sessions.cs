@@ -57,7 +57,7 @@ internal sealed class Sessions<TState>
 
     public void NoteChanged(string room)
     {
-        foreach (var session in _watching.GetValueOrDefault(room, [])) session.NoteChanged(room);
+        foreach (var session in _watching.GetValueOrDefault(room, [])) session.Watches.NoteChanged(room);
     }
 
     /// <summary>Lets all devices connect again.</summary>

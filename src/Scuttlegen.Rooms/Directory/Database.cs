@@ -13,6 +13,16 @@ internal abstract class Database : IDisposable
     /// </summary>
     /// <param name="collation">That of the rooms' names. A join uses an index only if both sides have the same one.</param>
     public static string ReportTables(string collation = "BINARY") => $"""
+        CREATE TABLE IF NOT EXISTS deleted_room (
+          name text COLLATE "{collation}" NOT NULL,
+          nonce bytea NOT NULL,
+          state integer NOT NULL,
+          since bigint NOT NULL,
+          epoch bigint NOT NULL,
+          PRIMARY KEY (name, nonce),
+          UNIQUE (state, name, nonce)
+        );
+        CREATE TABLE IF NOT EXISTS erasure (room text COLLATE "{collation}" PRIMARY KEY, mark bytea NOT NULL);
         CREATE TABLE IF NOT EXISTS backlog (
           room text COLLATE "{collation}" NOT NULL,
           consumer text NOT NULL,
@@ -54,6 +64,9 @@ internal abstract class Database : IDisposable
     /// <summary>Whether each write to a log stores the room's version with it. If not, an open room knows its version alone.</summary>
     public virtual bool StoresVersions => false;
 
+    /// <summary>The expression for the stored version of a row of the table <c>room</c>.</summary>
+    public virtual string RoomVersion => "version";
+
     /// <summary>Lends a connection to some work.</summary>
     public abstract Task<T> UseAsync<T>(Func<DbConnection, Task<T>> work);
 
@@ -70,9 +83,12 @@ internal abstract class Database : IDisposable
     /// <summary>Copies a SQLite log for a room that is not listed yet. An earlier copy may hold newer updates, so it stays.</summary>
     public abstract Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken);
 
+    /// <summary>Deletes the log of a room that is closed on this instance, during a transaction.</summary>
+    public abstract Task DeleteLogAsync(DbConnection connection, string room);
+
     /// <summary>The stored version of a room; <see langword="null"/> if there is no such room.</summary>
-    public virtual async Task<byte[]?> FindVersionAsync(string room) =>
-        (await QueryAsync("SELECT version FROM room WHERE name = @0", static row => (byte[])row[0], room).ConfigureAwait(false))
+    public async Task<byte[]?> FindVersionAsync(string room) =>
+        (await QueryAsync($"SELECT {RoomVersion} FROM room WHERE name = @0", static row => (byte[])row[0], room).ConfigureAwait(false))
         .SingleOrDefault();
 
     /// <summary>Looks for what other processes have done since the last call. The host calls it every second.</summary>

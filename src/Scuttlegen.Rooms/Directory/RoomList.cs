@@ -23,6 +23,13 @@ internal sealed record ListedRoom(string Name, Genesis Genesis, byte[] Version, 
 /// <param name="Resumes">Whether the operator has resumed all rooms since it was last open.</param>
 internal sealed record DueRoom(string Name, bool IsAbandoned, long Due, bool Resumes);
 
+/// <summary>What devices may hear of a closed room.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Nonce">Tells it from other rooms that have had its name.</param>
+/// <param name="Version">Random bytes that change with each write.</param>
+/// <param name="Erasure">Random bytes that change with each erasure, if there was one.</param>
+internal sealed record RoomNews(string Name, ReadOnlyMemory<byte> Nonce, byte[] Version, byte[]? Erasure);
+
 /// <summary>The rooms of a host. A room is <em>due</em> if it may have unfinished work; the host then opens it by itself.</summary>
 /// <param name="database">The database.</param>
 /// <param name="build">Identifies the effects and projections of this instance.</param>
@@ -39,22 +46,39 @@ internal sealed class RoomList(Database database, string build)
     public static byte[] NewVersion() => RandomNumberGenerator.GetBytes(16);
 
     /// <returns>Whether the name was free.</returns>
-    public async Task<bool> AddAsync(string name, Genesis genesis, bool isDue)
+    /// <exception cref="IOException">A room with this name is being deleted.</exception>
+    public Task<bool> AddAsync(string name, Genesis genesis, bool isDue) => database.InTransactionAsync([name], async connection =>
     {
+        var epoch = database.HasReportTables ? await DeletionList.FindFirstEpochAsync(connection, name).ConfigureAwait(false) : 0;
+
         // Write even if the room exists: a failed attempt may have left a row that no standby has, and only a write waits for that.
         var version = NewVersion();
-        var stored = await database.QueryAsync(
+        var stored = await connection.QueryAsync(
             """
-            INSERT INTO room (name, genesis, version, due) VALUES (@0, @1, @2, @3)
+            INSERT INTO room (name, genesis, version, due, epoch) VALUES (@0, @1, @2, @3, @4)
             ON CONFLICT (name) DO UPDATE SET version = room.version RETURNING version
             """,
             static row => (byte[])row[0],
             name,
             genesis.Bytes.ToArray(),
             version,
-            isDue ? 1 : 0).ConfigureAwait(false);
+            isDue ? 1 : 0,
+            epoch).ConfigureAwait(false);
         return stored[0].AsSpan().SequenceEqual(version);
-    }
+    });
+
+    /// <summary>Looks some rooms up in one query.</summary>
+    public Task<List<RoomNews>> FindNewsAsync(List<string> names) => database.QueryAsync(
+        $"""
+        SELECT name, genesis, {database.RoomVersion}, {(database.HasReportTables ? "(SELECT mark FROM erasure WHERE room = name)" : "NULL")}
+        FROM room WHERE name IN ({Statements.ListOf(names.Count)})
+        """,
+        static row => new RoomNews(row.GetString(0), Genesis.FromBytes((byte[])row[1]).Nonce, (byte[])row[2], row[3] as byte[]),
+        [.. names]);
+
+    /// <summary>Gives a room a new <see cref="RoomNews.Erasure"/>.</summary>
+    public Task NoteErasedAsync(string name) => !database.HasReportTables ? Task.CompletedTask : database.ExecuteAsync(
+        "INSERT INTO erasure SELECT name, @1 FROM room WHERE name = @0 ON CONFLICT (room) DO UPDATE SET mark = @1", name, NewVersion());
 
     public async Task<Genesis?> FindGenesisAsync(string name) => (await database.QueryAsync(
         "SELECT genesis FROM room WHERE name = @0", static row => Genesis.FromBytes((byte[])row[0]), name).ConfigureAwait(false))
@@ -63,7 +87,7 @@ internal sealed class RoomList(Database database, string build)
     /// <summary>Marks a room as due, and gives it a version that nobody has heard. Both stay if the process is killed.</summary>
     public async Task<ListedRoom> BeginOpeningAsync(string name)
     {
-        var version = (await database.FindVersionAsync(name).ConfigureAwait(false))!;
+        var version = await database.FindVersionAsync(name).ConfigureAwait(false) ?? throw new RoomDeletedException(name);
         if (IsOfOpening(version)) version = NewVersion();
         var marks = await database.QueryAsync("SELECT version FROM room WHERE name = @0", static row => IsOfOpening((byte[])row[0]), name)
             .ConfigureAwait(false);
@@ -78,7 +102,7 @@ internal sealed class RoomList(Database database, string build)
             name,
             opening,
             Instance).ConfigureAwait(false);
-        return rooms[0] with { WasInterrupted = marks[0] };
+        return rooms is [var room] ? room with { WasInterrupted = marks is [true] } : throw new RoomDeletedException(name);
     }
 
     /// <summary>

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Scuttlegen.Sqlite;
+using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -132,6 +133,12 @@ internal sealed class SqliteFolder : Database
 
     // With secure_delete, the free pages that 0.3.0 has left would stay as they are.
     public override Task ScrubAsync() => ExecuteAsync("VACUUM; PRAGMA wal_checkpoint(TRUNCATE)");
+
+    public override async Task DeleteLogAsync(DbConnection connection, string room)
+    {
+        var log = new SqliteFeedStorage(PathOf(_folder, room));
+        await using (log.ConfigureAwait(false)) await ((IErasableStorage)log).DeleteAsync().ConfigureAwait(false);
+    }
 
     public override void Dispose()
     {

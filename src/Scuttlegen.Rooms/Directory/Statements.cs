@@ -26,6 +26,9 @@ internal static class Statements
         return rows;
     }
 
+    /// <summary>Names the first parameters, for <c>IN (…)</c>.</summary>
+    public static string ListOf(int count) => string.Join(", ", Enumerable.Range(0, count).Select(static index => $"@{index}"));
+
     public static byte[] ToBytes(this Source source)
     {
         var bytes = new byte[Source.Size];

@@ -32,16 +32,20 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
             }
         }
 
-        while (await files.List.FindDeletionsAsync(MostAtOnce).ConfigureAwait(false) is [_, ..] deletions)
-        {
-            foreach (var (room, file) in deletions) await files.DeleteAsync(room, file, stop).ConfigureAwait(false);
-        }
+        foreach (var room in await files.List.FindRoomsWithDeletionsAsync().ConfigureAwait(false))
+            await TryAsync(room, () => files.DeleteMarkedAsync(room, stop), stop).ConfigureAwait(false);
     }
 
     private async Task ScanAsync(FileScan scan, CancellationToken stop)
     {
         var began = files.Now;
-        var version = (await host.Rooms.FindVersionAsync(scan.Room).ConfigureAwait(false))!;
+        if (await host.Rooms.FindVersionAsync(scan.Room).ConfigureAwait(false) is not { } version)
+        {
+            // An upload has begun while the room was being deleted.
+            await files.List.AbandonAsync(scan.Room).ConfigureAwait(false);
+            return;
+        }
+
         if (scan.HasExpired || !scan.Version.AsSpan().SequenceEqual(version))
         {
             var (named, isQuiet) = await host.Router.FindFilesAsync(scan.Room, stop).ConfigureAwait(false);

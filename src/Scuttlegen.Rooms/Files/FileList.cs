@@ -38,6 +38,8 @@ internal sealed class FileList(Database database)
     // For each room. A device asks again for a file that it still wants to upload.
     private const int MostRefusals = 1024;
 
+    private const string IsRoomGone = "NOT EXISTS (SELECT 1 FROM room WHERE name = @0)";
+
     public Task<FileState?> FindAsync(string room, Attachment file) => database.UseAsync(connection => FindAsync(connection, room, file));
 
     /// <summary>The limit for which an upload of a file was refused, if one was. A later reservation outdates it.</summary>
@@ -144,14 +146,38 @@ internal sealed class FileList(Database database)
             file.ToString(),
             Array.Empty<byte>()));
 
+    /// <summary>Marks the files of a room as deleting, if there is no such room.</summary>
+    public static Task<int> AbandonAsync(DbConnection connection, string room) => connection.ExecuteAsync(
+        $"""
+        DELETE FROM file WHERE room = @0 AND state > 2 AND {IsRoomGone};
+        UPDATE file SET state = 1, unnamed_since = 0 WHERE room = @0 AND {IsRoomGone};
+        DELETE FROM file_scan WHERE room = @0 AND {IsRoomGone}
+        """,
+        room);
+
+    /// <inheritdoc cref="AbandonAsync(DbConnection, string)"/>
+    public Task AbandonAsync(string room) => database.InTransactionAsync([room], connection => AbandonAsync(connection, room));
+
+    public Task<List<string>> FindErasedAsync(string room) =>
+        database.QueryAsync("SELECT reference FROM file WHERE room = @0 AND state IN (2, 4)", static row => row.GetString(0), room);
+
+    public async Task<IEnumerable<string>> FindRoomsWithDeletionsAsync() =>
+        (await database.QueryAsync("SELECT room FROM file WHERE state IN (1, 2)", static row => row.GetString(0)).ConfigureAwait(false))
+        .Distinct();
+
     /// <summary>The files whose pieces still have to be deleted.</summary>
-    public Task<List<(string Room, Attachment File)>> FindDeletionsAsync(int count) => database.QueryAsync(
-        "SELECT room, reference FROM file WHERE state IN (1, 2) LIMIT @0",
-        static row => (row.GetString(0), Attachment.Parse(row.GetString(1), provider: null)),
-        count);
+    public Task<List<Attachment>> FindDeletionsAsync(string room) => database.QueryAsync(
+        "SELECT reference FROM file WHERE room = @0 AND state IN (1, 2)",
+        static row => Attachment.Parse(row.GetString(0), provider: null),
+        room);
 
     public Task NoteDeletedAsync(string room, Attachment file) => database.ExecuteAsync(
-        "UPDATE file SET state = state + 2 WHERE room = @0 AND reference = @1 AND state IN (1, 2)", room, file.ToString());
+        $"""
+        DELETE FROM file WHERE room = @0 AND reference = @1 AND {IsRoomGone};
+        UPDATE file SET state = state + 2 WHERE room = @0 AND reference = @1 AND state IN (1, 2)
+        """,
+        room,
+        file.ToString());
 
     private static async Task<FileState?> FindAsync(DbConnection connection, string room, Attachment file) =>
         (await connection.QueryAsync<FileState?>(

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.ExceptionServices;
 using Scuttlegen.Attachments;
 using Scuttlegen.Storage;
 
@@ -63,11 +64,37 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, RoomHos
 
         // An earlier deletion may have ended, and the file may have been reserved again.
         if (await list.FindAsync(room, file).ConfigureAwait(false) is not (FileState.Deleting or FileState.Erasing)) return false;
-        foreach (var key in await storage.ListKeysAsync(PrefixOf(room, file), cancellationToken).ConfigureAwait(false))
-            await storage.DeleteValueAsync(key, cancellationToken).ConfigureAwait(false);
+        var keys = await storage.ListKeysAsync(PrefixOf(room, file), cancellationToken).ConfigureAwait(false);
+        await TryEachAsync(keys, key => storage.DeleteValueAsync(key, cancellationToken).AsTask(), cancellationToken).ConfigureAwait(false);
         await list.NoteDeletedAsync(room, file).ConfigureAwait(false);
         return true;
     });
+
+    /// <summary>Deletes all files of a room that the list has marked.</summary>
+    public async Task DeleteMarkedAsync(string room, CancellationToken cancellationToken)
+    {
+        var files = await list.FindDeletionsAsync(room).ConfigureAwait(false);
+        await TryEachAsync(files, file => DeleteAsync(room, file, cancellationToken), cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Throws the first failure only at the end, because a storage may keep single objects, as under a retention rule.</summary>
+    private static async Task TryEachAsync<T>(IEnumerable<T> items, Func<T, Task> delete, CancellationToken cancellationToken)
+    {
+        ExceptionDispatchInfo? first = null;
+        foreach (var item in items)
+        {
+            try
+            {
+                await delete(item).ConfigureAwait(false);
+            }
+            catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+            {
+                first ??= ExceptionDispatchInfo.Capture(failure);
+            }
+        }
+
+        first?.Throw();
+    }
 
     private static string PrefixOf(string room, Attachment file) => $"{room}/{file}/";
 

@@ -11,7 +11,7 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
 
     private static readonly TimeSpan DatabaseTimeout = TimeSpan.FromSeconds(5);
 
-    private volatile List<RoomBacklog> _stored = [];
+    private volatile List<RoomBacklog> _stored = [], _deletions = [];
 
     /// <summary>How often stuck work is stored, and read for the metrics.</summary>
     public static TimeSpan Interval { get; } = TimeSpan.FromSeconds(5);
@@ -36,12 +36,17 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
         try
         {
             // The time-out is in real time, because the database is real.
-            return _stored = await Task.Run(() => host.Backlogs.FindWorstAsync(MostStored), cancellationToken)
-                .WaitAsync(DatabaseTimeout, cancellationToken).ConfigureAwait(false);
+            return await Task.Run(ReadAsync, cancellationToken).WaitAsync(DatabaseTimeout, cancellationToken).ConfigureAwait(false);
         }
         catch (Exception failure) when (failure is DbException or TimeoutException)
         {
             throw new IOException($"The host's database does not answer: {failure.Message}", failure);
+        }
+
+        async Task<List<RoomBacklog>> ReadAsync()
+        {
+            _deletions = await host.Deletions.FindBacklogsAsync(MostStored).ConfigureAwait(false);
+            return _stored = await host.Backlogs.FindWorstAsync(MostStored).ConfigureAwait(false);
         }
     }
 
@@ -66,6 +71,7 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
         var names = open.Select(static room => room.Name).ToHashSet();
         var all = open.SelectMany(static room => room.Progress.Find().Select(backlog => new RoomBacklog(room.Name, backlog)))
             .Concat(stored.Where(work => !names.Contains(work.Room)))
+            .Concat(_deletions)
             .ToList();
         foreach (var (room, cause, since) in rooms.ListFailures())
             Add(room, since, $"It cannot be opened: {cause.Message}", hasFailed: true);

@@ -41,6 +41,7 @@ internal sealed class HostParts<TState> : IDisposable
         Users = new UserList(Database, settings.IdentifyUser, Logger);
         SignIns = new SignInList(Database);
         (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database, Users));
+        Deletions = new DeletionList(Database, Time);
         Backlogs = new BacklogList(Database);
         Restores = new RestoreList(Database, Users);
         Files = settings.CreateFileStorage is { } create
@@ -80,6 +81,8 @@ internal sealed class HostParts<TState> : IDisposable
 
     public DeviceList Devices { get; }
 
+    public DeletionList Deletions { get; }
+
     public BacklogList Backlogs { get; }
 
     public RestoreList Restores { get; }
@@ -113,6 +116,13 @@ internal sealed class HostParts<TState> : IDisposable
     public bool Verify(PeerId key, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)
     {
         lock (_signer) return _signer.Verify(key, message, signature);
+    }
+
+    public byte[] Sign(ReadOnlySpan<byte> message)
+    {
+        var signature = new byte[_signer.SignatureSize];
+        lock (_signer) _signer.Sign(message, signature);
+        return signature;
     }
 
     /// <summary>Asks the application what a user may do in a room.</summary>

@@ -54,6 +54,7 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
         _host.Router.RunAsync(stoppingToken),
         PollAsync(TimeSpan.FromSeconds(1), ReadChangesAsync, stoppingToken),
         PollAsync(HostProgress<TState>.Interval, _host.Progress.ReadStoredAsync, stoppingToken),
+        PollAsync(TimeSpan.FromSeconds(30), _host.Deleter.FinishAllAsync, stoppingToken),
         _sweeper.RunAsync(stoppingToken),
         _host.Parts.Files is { } files ? new FileCollector<TState>(_host, files).RunAsync(stoppingToken) : Task.CompletedTask);
 

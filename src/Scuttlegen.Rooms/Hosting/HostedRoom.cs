@@ -18,6 +18,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     private Task[] _loops = [];
     private ImmutableList<PeerId> _returning = [];
     private (PoisonUpdateRejected? Update, long At) _poison;
+    private readonly Lock _versionGate = new();
+    private Action<string> _changed = null!;
     private volatile byte[] _version;
 
     // The number of updates that the version stands for.
@@ -116,8 +118,26 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         };
     }
 
-    public Task<LogCut?> CutAsync(CutOptions? options, CancellationToken cancellationToken) =>
-        _consumers.CutAsync(options ?? new CutOptions(), cancellationToken);
+    public async Task<LogCut?> CutAsync(CutOptions? options, CancellationToken cancellationToken)
+    {
+        var cut = await _consumers.CutAsync(options ?? new CutOptions(), cancellationToken).ConfigureAwait(false);
+        if (cut is not null) ChangeVersion();
+        return cut;
+    }
+
+    /// <summary>Lets the version stand for all updates.</summary>
+    /// <inheritdoc cref="FinalLog{TState}.PeekStateAsync" path="/param"/>
+    public async Task RenewVersionAsync(long known, CancellationToken cancellationToken)
+    {
+        var updates = (await _log.PeekStateAsync(known, cancellationToken).ConfigureAwait(false)).Position.Updates;
+        lock (_versionGate)
+        {
+            // A slow caller may have an older number than the loop has seen.
+            if (updates == _updates || (known < 0 && updates < _updates)) return;
+            ChangeVersion();
+            Volatile.Write(ref _updates, updates);
+        }
+    }
 
     public async Task<UnappliedCause?> DispatchAsync(IGossipAction action, CancellationToken cancellationToken)
     {
@@ -193,6 +213,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     private async Task StartAsync(Task lost, Action<string> changed)
     {
         var stop = _stop.Token;
+        _changed = changed;
         _members.IsAuthority = _log.HasAuthority;
         _updates = (await _log.PeekStateAsync(known: -1, stop).ConfigureAwait(false)).Position.Updates;
 
@@ -201,20 +222,20 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         await _members.ApplyRemovalsAsync(Store, stop).ConfigureAwait(false);
         _loops =
         [
-            lost.WaitAsync(stop), RenewVersionAsync(changed, stop), _members.RunAsync(Store, stop), _consumers.RunAsync(stop),
+            lost.WaitAsync(stop), FollowUpdatesAsync(stop), _members.RunAsync(Store, stop), _consumers.RunAsync(stop),
             Progress.RunAsync(stop),
         ];
     }
 
-    private async Task RenewVersionAsync(Action<string> changed, CancellationToken stop)
+    private async Task FollowUpdatesAsync(CancellationToken stop)
     {
-        while (true)
-        {
-            var updates = (await _log.PeekStateAsync(_updates, stop).ConfigureAwait(false)).Position.Updates;
-            _version = RoomList.NewVersion();
-            changed(Name);
-            Volatile.Write(ref _updates, updates);
-        }
+        while (true) await RenewVersionAsync(Volatile.Read(ref _updates), stop).ConfigureAwait(false);
+    }
+
+    private void ChangeVersion()
+    {
+        _version = RoomList.NewVersion();
+        _changed(Name);
     }
 
     private string? FindProblem()

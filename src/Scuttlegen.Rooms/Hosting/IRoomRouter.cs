@@ -61,6 +61,9 @@ internal interface IRoomRouter<TState>
 
     /// <inheritdoc cref="Session{TState}.HasTicket"/>
     Task<bool> HasTicketAsync(PeerId person, string ticket);
+
+    /// <summary>Lets all connections look at a room again after an erasure. If the room is deleted, closes it first.</summary>
+    Task NoteErasedAsync(string room, bool isDeleted);
 }
 
 /// <summary>The place of one connection in a room. It keeps the room open.</summary>

@@ -20,6 +20,9 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         {
             if (key is not null) use.Room.Members.AddSeat(use, key.Value, decision.User, dropped);
             if (await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
+
+            // A new member changes the room. The device is about to get that, and need not sync again for it.
+            await use.Room.RenewVersionAsync(known: -1, cancellationToken).ConfigureAwait(false);
             var visitor = await use.Room.Transport.AddAsync(connection, key, role == AccessRole.Writer, dropped).ConfigureAwait(false);
             if (key is { } device) visitor.IsReturning = () => use.Room.IsReturning(device);
             return seat = new Seat(use, visitor, key);
@@ -103,6 +106,12 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
 
     public Task<bool> HasTicketAsync(PeerId person, string ticket) =>
         Task.FromResult(sessions.Of(person).Exists(session => session.HasTicket(ticket)));
+
+    public async Task NoteErasedAsync(string room, bool isDeleted)
+    {
+        if (isDeleted) await rooms.DropAsync(room).ConfigureAwait(false);
+        foreach (var session in sessions.List()) session.Watches.Review(room);
+    }
 
     private static async Task<AccessRole?> FindRoleAsync(
         HostedRoom<TState> room, PeerId? key, Decision decision, CancellationToken cancellationToken) => key is { } device

@@ -101,6 +101,15 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             ? Task.FromResult<byte[]?>(room.Version)
             : host.Database.FindVersionAsync(name);
 
+    /// <summary>Looks up those of some rooms that exist.</summary>
+    public async Task<Dictionary<string, RoomNews>> FindNewsAsync(List<string> names)
+    {
+        var stored = await host.Rooms.FindNewsAsync(names).ConfigureAwait(false);
+        return stored.ToDictionary(
+            static news => news.Name,
+            news => !host.Database.StoresVersions && Find(news.Name) is { } room ? news with { Version = room.Version } : news);
+    }
+
     public async Task<bool> ExistsAsync(string name) =>
         Find(name) is not null || (RoomMessage.IsName(name) && await FindVersionAsync(name).ConfigureAwait(false) is not null);
 
@@ -150,6 +159,13 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     public Task CloseAsync(string name)
     {
         lock (_gate) return _slots.TryGetValue(name, out var slot) ? Close(slot) : Task.CompletedTask;
+    }
+
+    /// <summary>Closes a deleted room, and forgets its failures.</summary>
+    public async Task DropAsync(string name)
+    {
+        await CloseAsync(name).ConfigureAwait(false);
+        lock (_gate) _failures.Remove(name);
     }
 
     public Task StopAsync()
@@ -226,6 +242,11 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
         {
             throw new ObjectDisposedException(typeof(RoomHost<TState>).FullName);
+        }
+        catch (RoomDeletedException)
+        {
+            _ = CloseAsync(slot.Name);
+            throw;
         }
         catch (Exception failure)
         {

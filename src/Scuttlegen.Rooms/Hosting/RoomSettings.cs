@@ -25,6 +25,8 @@ internal sealed record RoomSettings<TState>(
 
     public Func<ClaimsPrincipal, string, IServiceProvider, Task<RoomAccess?>>? Authorize { get; set; }
 
+    public Func<ClaimsPrincipal, IServiceProvider, Task<IEnumerable<string>>>? ListRooms { get; set; }
+
     public List<(string Name, Type Action, Func<string, EffectCall<TState>, IServiceProvider, Task> Handle)> Effects { get; } = [];
 
     public List<(string Build, Func<string, IRoomProjection<TState>> Create)> Projections { get; } = [];

@@ -96,4 +96,16 @@ internal static partial class RoomsLog
 
     [LoggerMessage(4151, LogLevel.Error, "The projection '{Name}' has failed. It is tried again.")]
     public static partial void TableNotWritten(this ILogger logger, Exception exception, string name);
+
+    [LoggerMessage(4160, LogLevel.Error, "The deleted room '{Room}' is not gone yet. It is tried again.")]
+    public static partial void RoomNotDeleted(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(4161, LogLevel.Warning, "An instance has not heard of an erasure in the room '{Room}'. Its devices do so later.")]
+    public static partial void ErasureNotAnnounced(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(4162, LogLevel.Error, "The rooms of {Remote} were not listed. It is tried again.")]
+    public static partial void RoomsNotListed(this ILogger logger, Exception exception, string remote);
+
+    [LoggerMessage(4163, LogLevel.Warning, "ListRooms has returned invalid names, or more than {Limit}, for {Remote}. They are left out.")]
+    public static partial void RoomsLeftOut(this ILogger logger, int limit, string remote);
 }

@@ -17,4 +17,9 @@ public interface IRoomProjection<in TState>
     /// <param name="services">A scope of the application's services, for this call alone.</param>
     /// <param name="cancellationToken">Cancelled when the room has to close.</param>
     Task WriteAsync(TState state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken);
+
+    /// <summary>Removes a deleted room from the mirror. After an exception, the host calls again. The default does nothing.</summary>
+    /// <param name="services">A scope of the application's services, for this call alone.</param>
+    /// <param name="cancellationToken">Cancelled when the host gives this attempt up.</param>
+    Task DeleteAsync(IServiceProvider services, CancellationToken cancellationToken) => Task.CompletedTask;
 }

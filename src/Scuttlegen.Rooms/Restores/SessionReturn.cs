@@ -3,6 +3,8 @@ namespace Scuttlegen.Rooms;
 /// <summary>Takes back the rooms of one connected device after a restore. Its session makes one call at a time.</summary>
 internal sealed class SessionReturn<TState>(HostParts<TState> host, IRoomRouter<TState> router, Session<TState> session, long restore)
 {
+    private const int MostRefused = 1024;
+
     private readonly SortedSet<string> _refused = new(StringComparer.Ordinal);
     private readonly List<Task> _fetching = [];
 
@@ -19,7 +21,7 @@ internal sealed class SessionReturn<TState>(HostParts<TState> host, IRoomRouter<
     /// <summary>Notes a room that the host cannot take, for the operator.</summary>
     public void Refuse(string room)
     {
-        if (_refused.Count < RoomMessage.MaxWatched) _refused.Add(room);
+        if (_refused.Count < MostRefused) _refused.Add(room);
         session.Send(RoomMessageType.Returned, room, default);
     }
 

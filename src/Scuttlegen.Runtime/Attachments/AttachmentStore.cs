@@ -106,6 +106,20 @@ public sealed class AttachmentStore
         await _uploader.DismissRefusedAsync().ConfigureAwait(false);
     }
 
+    /// <summary>
+    /// Deletes this device's copies of files, even if they are pinned or not uploaded yet. A <c>RoomSet</c> calls it for the files that its
+    /// host has erased.
+    /// </summary>
+    /// <exception cref="IOException">The storage has failed.</exception>
+    /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
+    public async Task EraseAsync(IEnumerable<Attachment> files, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        await WhenReadyAsync(cancellationToken).ConfigureAwait(false);
+        await _cache.EraseAsync([.. files], cancellationToken).ConfigureAwait(false);
+        _uploader.Reload();
+    }
+
     internal Task WhenLoadedAsync(CancellationToken cancellationToken) => _uploader.Loaded.WaitAsync(cancellationToken);
 
     private Task WhenReadyAsync(CancellationToken cancellationToken)

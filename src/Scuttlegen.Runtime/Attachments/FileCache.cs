@@ -175,6 +175,16 @@ internal sealed class FileCache(IKeyValueStorage storage, long maxBytes, TimePro
     /// <summary>Deletes a file unless it is pinned, owed or in use.</summary>
     public Task EvictAsync(CachedFile cached) => InTurnAsync(() => TryEvictAsync(cached), CancellationToken.None);
 
+    /// <summary>Deletes files even if they are pinned, owed or in use, and leaves none of their bytes in the storage.</summary>
+    public async Task EraseAsync(HashSet<Attachment> files, CancellationToken cancellationToken)
+    {
+        await LoadAsync(cancellationToken).ConfigureAwait(false);
+        var copies = List().FindAll(cached => cached.Record.File is { } file && files.Contains(file));
+        foreach (var cached in copies) await InTurnAsync(() => RemoveAsync(cached), cancellationToken).ConfigureAwait(false);
+        if (copies.Count > 0 && storage is IErasableStorage erasable)
+            await erasable.RemoveRemainsAsync(CancellationToken.None).ConfigureAwait(false);
+    }
+
     public IOException NoRoom() => new(
         $"This file, with those that are pinned, in use or not uploaded yet, would take more than {maxBytes} bytes on this device. "
         + $"Choose a shorter file, go online, unpin files, or raise {nameof(StoreOptions)}.{nameof(StoreOptions.MaxAttachmentBytes)}.");

@@ -16,6 +16,15 @@ public interface ISharedStorage
     /// <summary>Raised on any thread when <see cref="ReadNewAsync"/> may return batches.</summary>
     event EventHandler? Appended;
 
+    /// <summary>Raised on any thread with a message that another open store has passed to <see cref="Broadcast"/>.</summary>
+    event EventHandler<string>? Heard;
+
+    /// <summary>Sends a message to the other stores that have the log open. It is not stored.</summary>
+    void Broadcast(string message);
+
+    /// <summary>Takes a lock that all stores of the log share, until the result is disposed or its process ends.</summary>
+    ValueTask<IAsyncDisposable> LockAsync(string lockName, CancellationToken cancellationToken = default);
+
     /// <summary>Reads what other stores have appended since the opening or the last call. Other calls may run meanwhile.</summary>
     /// <exception cref="IOException">The batches cannot be read. The store stops.</exception>
     IAsyncEnumerable<StoredBatch> ReadNewAsync(CancellationToken cancellationToken = default);

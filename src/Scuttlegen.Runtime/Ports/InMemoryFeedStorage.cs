@@ -8,7 +8,7 @@ namespace Scuttlegen;
 /// The default storage. It keeps feeds in memory, so they are lost when the process ends. A store that is opened later on the same instance
 /// continues where the previous one stopped.
 /// </summary>
-public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueStorage
+public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueStorage, IErasableStorage
 {
     private readonly List<StoredBatch> _batches = [];
     private readonly Dictionary<Source, StoredProof> _proofs = [];
@@ -175,6 +175,22 @@ public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueSt
             return ValueTask.FromResult<IReadOnlyList<string>>(
                 [.. Values.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal)]);
         }
+    }
+
+    ValueTask IErasableStorage.DeleteAsync(CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            if (_isOpen) throw new IOException("This in-memory storage is open, so it cannot be deleted.");
+            _batches.Clear();
+            _proofs.Clear();
+            _values.Clear();
+            _store = null;
+            _cut = null;
+            _unfinishedReplays = 0;
+        }
+
+        return ValueTask.CompletedTask;
     }
 
     /// <summary>Closes the storage. Its data stays for the next <see cref="OpenAsync"/>.</summary>

@@ -27,16 +27,7 @@ internal sealed partial class NamedLog
             await RecordAsync(_self, proofs, cancellationToken).ConfigureAwait(false);
         }
 
-        try
-        {
-            new StateFile(from).Delete();
-            using (LogLock.Take(from)) File.Delete(from);
-            File.Delete(from + "-lock");
-        }
-        catch (UnauthorizedAccessException refused)
-        {
-            throw SqliteErrors.Refused(from, refused);
-        }
+        SqliteFeedStorage.Delete(from);
     }
 
     private async Task CopyAsync(SqliteFeedStorage old, CancellationToken cancellationToken)

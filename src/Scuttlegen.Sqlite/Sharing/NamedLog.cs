@@ -8,7 +8,7 @@ namespace Scuttlegen.Sqlite;
 /// <param name="name">The store's name in it.</param>
 /// <param name="movedFrom">The full path of the log that moves in, if any.</param>
 internal sealed partial class NamedLog(string path, string name, string? movedFrom)
-    : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage, ICopyAware, IHighWaterMarks
+    : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage, ICopyAware, IHighWaterMarks, IErasableStorage
 {
     private const string Head = "head", Replays = "replays", Proofs = "proof/", Values = "value/";
 
@@ -136,6 +136,27 @@ internal sealed partial class NamedLog(string path, string name, string? movedFr
         if (prefix is not "") IKeyValueStorage.CheckKey(prefix);
         return UseAsync<IReadOnlyList<string>>(
             log => log.List(Values + prefix).ConvertAll(static key => key[Values.Length..]), cancellationToken);
+    }
+
+    // Many logs may be deleted in a row, so their remains stay until a caller asks, or until the next opening.
+    public async ValueTask DeleteAsync(CancellationToken cancellationToken = default)
+    {
+        _file = await SharedFile.EnterAsync(path, name, cancellationToken).ConfigureAwait(false);
+        await using var leaving = this.ConfigureAwait(false);
+        if (File.Exists(movedFrom)) SqliteFeedStorage.Delete(movedFrom);
+        await ChangeAsync(
+            static log =>
+            {
+                log.List("").ForEach(log.Delete);
+                log.Table.Write(SharedFile.RemainsKey, default);
+            },
+            cancellationToken).ConfigureAwait(false);
+    }
+
+    public async ValueTask RemoveRemainsAsync(CancellationToken cancellationToken = default)
+    {
+        await ChangeAsync(static log => log.Table.Write(SharedFile.RemainsKey, default), cancellationToken).ConfigureAwait(false);
+        Shared.RemoveRemains();
     }
 
     public ValueTask DisposeAsync() => new(Interlocked.Exchange(ref _file, null)?.LeaveAsync(name) ?? Task.CompletedTask);

@@ -19,7 +19,6 @@ internal sealed class BackgroundSync<TStore>
     private readonly DeviceRooms<TStore> _rooms;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
-    private readonly ConcurrentDictionary<string, byte[]> _versions = [];
     private readonly ConcurrentDictionary<string, (long At, TimeSpan Pause)> _failures = [];
     private readonly ConcurrentDictionary<string, Action<RoomMessageType>> _onRefusal = [];
     private readonly Channel<bool> _news =
@@ -34,16 +33,14 @@ internal sealed class BackgroundSync<TStore>
         (_connection, _rooms, _time, _logger) = (connection, rooms, time, logger);
         connection.Connected += () =>
         {
-            _versions.Clear();
             _failures.Clear();
             Volatile.Write(ref _hasConnected, true);
             Wake();
         };
         connection.RoomRefused += (room, type) => _onRefusal.GetValueOrDefault(room)?.Invoke(type);
-        connection.VersionHeard += (room, version) =>
+        connection.Heard += message =>
         {
-            _versions[room] = version;
-            Check(room);
+            if (message.Type == RoomMessageType.Version) Check(message.Room);
         };
     }
 
@@ -53,6 +50,9 @@ internal sealed class BackgroundSync<TStore>
         _changed.Enqueue(room);
         Wake();
     }
+
+    /// <summary>Ends the pause of a room that was forgotten. A new room may have its name.</summary>
+    public void Reset(string room) => _failures.TryRemove(room, out _);
 
     /// <summary>Runs until it is stopped. Never fails.</summary>
     public async Task RunAsync(CancellationToken stop)
@@ -121,14 +121,11 @@ internal sealed class BackgroundSync<TStore>
         if (!_connection.IsConnected || room.Store is not null) return false;
         if (_failures.TryGetValue(room.Name, out var failed) && _time.GetElapsedTime(failed.At) < failed.Pause) return false;
         return room.MayHaveUnsentWork
-            || (_versions.TryGetValue(room.Name, out var version) && !version.AsSpan().SequenceEqual(room.Record?.Version));
+            || (_connection.Watched.VersionOf(room.Name) is { } version && !version.AsSpan().SequenceEqual(room.Record?.Version));
     }
 
     private async Task SyncAsync(DeviceRoom<TStore> room, CancellationToken stop)
     {
-        // The version must be one from before catching up. A later one could hide a change.
-        var version = _versions.GetValueOrDefault(room.Name);
-
         // It is not disposed, because a subscriber may still be running.
         var stalled = new CancellationTokenSource(Patience, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, stalled.Token);
@@ -146,7 +143,7 @@ internal sealed class BackgroundSync<TStore>
             // Another tab may have caught up already.
             await room.LoadAsync().ConfigureAwait(false);
             if (!IsDue(room)) return;
-            var lease = await room.LeaseAsync(either.Token).ConfigureAwait(false);
+            var lease = await room.LeaseAsync(dispatches: false, either.Token).ConfigureAwait(false);
             await using (lease.ConfigureAwait(false))
             {
                 using var watch = lease.Store.Sync.Subscribe(status => stalled.CancelAfter(status.Phase switch
@@ -157,11 +154,15 @@ internal sealed class BackgroundSync<TStore>
                     SyncPhase.Stalled => Patience / 10,
                     _ => Patience,
                 }));
-                await lease.Store.Sync.WhenUpToDateAsync(either.Token).ConfigureAwait(false);
+
+                // A store that has just opened compares itself with the host anyway. Only unsent work needs further questions.
+                await lease.WaitUntilAsync(static status => status.Phase == SyncPhase.UpToDate, either.Token).ConfigureAwait(false);
+                if (lease.Ended.IsCompleted) return;
+                if (lease.Store.Sync.Status.HasUnsentWork()) await lease.Store.Sync.WhenUpToDateAsync(either.Token).ConfigureAwait(false);
 
                 // A refused file stays pending, and would open the room again at once.
                 if (lease.Store.Sync.Status.FileRefusal is not null) _failures[room.Name] = (_time.GetTimestamp(), rest);
-                if (version is not null) await room.CaughtUpAsync(version).ConfigureAwait(false);
+                room.NoteCaughtUp();
             }
         }
         catch (Exception failure)

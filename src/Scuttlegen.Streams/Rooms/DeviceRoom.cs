@@ -6,10 +6,13 @@ namespace Scuttlegen.Rooms;
 /// <param name="name">The room's name.</param>
 /// <param name="connection">The connection to the host.</param>
 /// <param name="index">Where the device keeps its records.</param>
-/// <param name="open">Opens the store with a genesis and a transport.</param>
+/// <param name="open">Opens the store with a genesis, and with a seat unless it is to stay offline.</param>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
 internal sealed class DeviceRoom<TStore>(
-    string name, HostConnection connection, RoomIndex index, Func<Genesis, ITransport, CancellationToken, ValueTask<TStore>> open)
+    string name,
+    HostConnection connection,
+    RoomIndex index,
+    Func<Genesis, HostConnection.Seat?, CancellationToken, ValueTask<TStore>> open)
 #pragma warning restore CA1001
     where TStore : class, IGossipStore
 {
@@ -23,11 +26,16 @@ internal sealed class DeviceRoom<TStore>(
     // The marks of tabs that have ended, and whether this tab or another open one has marked the room.
     private ImmutableHashSet<string> _leftMarks = [];
     private volatile bool _isMarked;
-    private byte[]? _caughtUpWith;
+    private bool _hasOwnMark;
+
+    // The host's version from before the store has opened. A later one could hide a change.
+    private byte[]? _openedAt;
+    private volatile bool _hasCaughtUp, _isForgetting;
+    private TaskCompletionSource _ended = new();
     private int _leases;
     private bool _isDisposed;
 
-    /// <summary>Raised after the store has closed.</summary>
+    /// <summary>Raised after the store has closed, and after the room was forgotten.</summary>
     public event Action? Closed;
 
     public string Name => name;
@@ -68,27 +76,56 @@ internal sealed class DeviceRoom<TStore>(
     }
 
     /// <summary>Takes a lease, once the record is loaded. The first opening on this device waits for the host.</summary>
-    public async Task<RoomLease<TStore>> LeaseAsync(CancellationToken cancellationToken)
-    {
-        await _turn.WaitAsync(cancellationToken).ConfigureAwait(false);
-        try
-        {
-            ObjectDisposedException.ThrowIf(_isDisposed, typeof(RoomSet<TStore>));
-            _store ??= await OpenAsync(cancellationToken).ConfigureAwait(false);
-            _leases++;
-            return new RoomLease<TStore>(_store, () => InTurnAsync(() => --_leases == 0 ? CloseAsync() : Task.CompletedTask));
-        }
-        finally
-        {
-            _turn.Release();
-        }
-    }
+    /// <param name="dispatches">Whether the holder may add work.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public async Task<RoomLease<TStore>> LeaseAsync(bool dispatches, CancellationToken cancellationToken) =>
+        (await LeaseAsync(dispatches, fetches: true, cancellationToken).ConfigureAwait(false))!;
 
-    /// <summary>Notes that the store has all that the host had at a version. Closing stores it.</summary>
-    public Task CaughtUpAsync(byte[] version) => InTurnAsync(() =>
+    /// <summary>Takes a lease for reading, unless the device does not hold the room.</summary>
+    public Task<RoomLease<TStore>?> TryLeaseHeldAsync(CancellationToken cancellationToken) =>
+        LeaseAsync(dispatches: false, fetches: false, cancellationToken);
+
+    /// <summary>Notes that the open store has been up to date. Closing then stores the version.</summary>
+    public void NoteCaughtUp() => _hasCaughtUp = true;
+
+    /// <summary>Closes the store even if it has leases, and deletes the room.</summary>
+    /// <param name="mayDelete">Gets an offline store if the room may have unsent or rejected work. Without it, no store opens.</param>
+    /// <param name="deleteStorage">Deletes the log.</param>
+    /// <param name="cancellationToken">Cancels opening that store.</param>
+    public Task ForgetAsync(Func<TStore, Task<bool>>? mayDelete, Func<ValueTask> deleteStorage, CancellationToken cancellationToken) =>
+        InTurnAsync(async () =>
+        {
+            await CloseAsync().ConfigureAwait(false);
+            await LoadAsync().ConfigureAwait(false);
+            if (_record is not { } record) return;
+            if (mayDelete is not null && (MayHaveUnsentWork || record.Rejected > 0))
+            {
+                var store = await open(record.Genesis, null, cancellationToken).ConfigureAwait(false);
+                try
+                {
+                    _isForgetting = true;
+                    if (!await mayDelete(store).ConfigureAwait(false)) return;
+                }
+                finally
+                {
+                    _isForgetting = false;
+                    await store.DisposeAsync().ConfigureAwait(false);
+                }
+            }
+
+            // The record goes last, so a crash leaves no data that the device does not know of.
+            await deleteStorage().ConfigureAwait(false);
+            await index.DeleteAsync(name).ConfigureAwait(false);
+            NoteForgotten();
+        });
+
+    /// <summary>Keeps the store closed while another tab may forget the room.</summary>
+    public Task MakeWayAsync(Func<Task> waitForTab) => InTurnAsync(async () =>
     {
-        _caughtUpWith = version;
-        return Task.CompletedTask;
+        await CloseAsync().ConfigureAwait(false);
+        await waitForTab().ConfigureAwait(false);
+        await LoadAsync().ConfigureAwait(false);
+        if (_record is null) NoteForgotten();
     });
 
     /// <summary>Closes the store for good, even if it has leases.</summary>
@@ -98,7 +135,31 @@ internal sealed class DeviceRoom<TStore>(
         return CloseAsync();
     });
 
-    private async Task<TStore> OpenAsync(CancellationToken cancellationToken)
+    private async Task<RoomLease<TStore>?> LeaseAsync(bool dispatches, bool fetches, CancellationToken cancellationToken)
+    {
+        // The caller may be the application's code that saves the unsent work. It would wait for itself.
+        if (_isForgetting && !fetches) return null;
+        if (_isForgetting && dispatches) throw new UnauthorizedAccessException($"The room '{name}' is being deleted from this device.");
+        await _turn.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            ObjectDisposedException.ThrowIf(_isDisposed, typeof(RoomSet<TStore>));
+            if (_record is null && !fetches) return null;
+            if (_store is null) _store = await OpenAsync(dispatches, cancellationToken).ConfigureAwait(false);
+            else if (dispatches && !_hasOwnMark) await MarkAsync().ConfigureAwait(false);
+            _leases++;
+            var ended = _ended.Task;
+            return new(_store, ended, () => ended.IsCompleted ? ended : InTurnAsync(Release));
+
+            Task Release() => !ended.IsCompleted && --_leases == 0 ? CloseAsync() : Task.CompletedTask;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<TStore> OpenAsync(bool dispatches, CancellationToken cancellationToken)
     {
         var seat = connection.Enter(name, _record?.Genesis);
         try
@@ -111,12 +172,10 @@ internal sealed class DeviceRoom<TStore>(
                 await WriteAsync(new RoomRecord(genesis, _record?.Version ?? [], pending, Rejected: 0)).ConfigureAwait(false);
             }
 
-            if (index.IsShared)
-            {
-                _isMarked = true;
-                await index.MarkAsync(name, Interlocked.Exchange(ref _leftMarks, [])).ConfigureAwait(false);
-            }
-
+            if (dispatches || MayHaveUnsentWork) await MarkAsync().ConfigureAwait(false);
+            _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _openedAt = connection.Watched.VersionOf(name);
+            _hasCaughtUp = false;
             return await open(genesis, seat, cancellationToken).ConfigureAwait(false);
         }
         catch
@@ -126,17 +185,34 @@ internal sealed class DeviceRoom<TStore>(
         }
     }
 
+    private async Task MarkAsync()
+    {
+        if (!index.IsShared) return;
+        _isMarked = true;
+        await index.MarkAsync(name, Interlocked.Exchange(ref _leftMarks, [])).ConfigureAwait(false);
+        _hasOwnMark = true;
+    }
+
     private async Task CloseAsync()
     {
         if (_store is not { } store) return;
         var sync = store.Sync;
+        _leases = 0;
+        _ended.TrySetResult();
         await store.DisposeAsync().ConfigureAwait(false);
         try
         {
             var status = sync.Status;
             var pending = status.PendingCount + status.PendingFiles;
-            var version = Interlocked.Exchange(ref _caughtUpWith, null) ?? _record!.Version;
-            await WriteAsync(new RoomRecord(_record!.Genesis, version, pending, status.Rejected.Length)).ConfigureAwait(false);
+
+            // Another tab may have forgotten the room while this one was frozen.
+            await LoadAsync().ConfigureAwait(false);
+            if (_record is { } record)
+            {
+                var version = (_hasCaughtUp ? _openedAt : null) ?? record.Version;
+                await WriteAsync(new RoomRecord(record.Genesis, version, pending, status.Rejected.Length)).ConfigureAwait(false);
+            }
+
             if (_isMarked && pending == 0)
             {
                 await index.UnmarkAsync(name).ConfigureAwait(false);
@@ -145,9 +221,18 @@ internal sealed class DeviceRoom<TStore>(
         }
         finally
         {
+            _hasOwnMark = false;
             _store = null;
         }
 
+        Closed?.Invoke();
+    }
+
+    private void NoteForgotten()
+    {
+        _isMarked = false;
+        _leftMarks = [];
+        Note(null, index.Tick());
         Closed?.Invoke();
     }
 

@@ -12,17 +12,21 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 
     private readonly StreamTransport _transport;
     private readonly ISigner _signer;
-    private readonly string _host;
+    private readonly StreamTransportOptions _options;
+    private readonly string _host, _kind;
     private readonly TimeProvider _time;
     private readonly TimeSpan _nextAttempt;
 
     // The transport calls the receiver under its own lock. So only links are used under this one.
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Seat> _seats = [];
-    private HashSet<string> _watched = [];
     private ITransportLink? _link;
     private byte[]? _challenge;
     private string? _ticket;
+
+    // The further kinds of rooms that the host has named last. Only the owner of the socket learns them.
+    private readonly HostConnection _owner;
+    private volatile string[]? _kinds;
 
     // The transport reports a refusal only once, however often the host repeats it.
     private (ConnectionRefusal Refusal, string Reason)? _refused;
@@ -32,22 +36,50 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     /// <param name="host">The name of that host.</param>
     /// <param name="signer">The device's key. The connection owns it.</param>
     public HostConnection(StreamTransportOptions options, string host, ISigner signer)
+        : this(options, host, signer, owner: null, kind: "")
     {
-        (_transport, _host, _signer, _time) = (new StreamTransport(options), host, signer, options.TimeProvider);
+    }
+
+    /// <summary>Connects a further kind of rooms over the socket of another connection.</summary>
+    public HostConnection(HostConnection owner, string kind, ISigner signer)
+        : this(owner._options, owner._host, signer, owner, kind)
+    {
+    }
+
+    private HostConnection(StreamTransportOptions options, string host, ISigner signer, HostConnection? owner, string kind)
+    {
+        (_options, _host, _signer, _time, _kind) = (options, host, signer, options.TimeProvider, kind);
+        _owner = owner ?? this;
+        _transport = owner?._transport ?? new StreamTransport(options);
+        owner?.Heard += ShareRefusal;
+        Watched = new WatchedRooms(_gate, Send);
         _nextAttempt = options.ReconnectDelayMax + TimeSpan.FromSeconds(1);
     }
 
     /// <summary>Raised under the lock after each connect.</summary>
     public event Action? Connected;
 
-    /// <summary>Raised under the lock with a watched room and its version.</summary>
-    public event Action<string, byte[]>? VersionHeard;
-
     /// <summary>Raised under the lock with a room that is forbidden, or that the host cannot open now.</summary>
     public event Action<string, RoomMessageType>? RoomRefused;
 
-    /// <summary>Raised under the lock with the host's messages about a restore.</summary>
-    public event Action<RoomMessage>? RestoreHeard;
+    /// <summary>Raised under the lock with each message of the host, after the connection has handled it.</summary>
+    public event Action<RoomMessage>? Heard;
+
+    public WatchedRooms Watched { get; }
+
+    /// <summary>Whether the host is to say when the user has lost a room.</summary>
+    public bool WantsDenials
+    {
+        get;
+        set
+        {
+            lock (_gate)
+            {
+                field = value;
+                SayHello();
+            }
+        }
+    }
 
     /// <summary>Whether the key was proved on the present connection, and the host has not refused it.</summary>
     public bool IsConnected { get; private set; }
@@ -63,7 +95,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 
     public async Task StartAsync()
     {
-        var link = await _transport.JoinAsync(RoomMessage.Store, Source.NewIncarnation(_signer.Peer), this).ConfigureAwait(false);
+        var link = await _transport.JoinAsync(RoomMessage.StoreOf(_kind), Source.NewIncarnation(_signer.Peer), this).ConfigureAwait(false);
         lock (_gate)
         {
             // The challenge may have come before the link was known.
@@ -83,22 +115,11 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             if (_seats.Count == RoomMessage.MaxOpen)
                 throw new InvalidOperationException($"At most {RoomMessage.MaxOpen} rooms can be open at a time. Dispose some leases.");
             var seat = _seats[room] = new Seat(this, room, known);
-            Send(new RoomMessage(RoomMessageType.Open, room));
+            seat.Ask();
 
             // The user may just have signed in, so an earlier refusal counts only if the next attempt does not end it.
-            if (_refused is not null) seat.Retry.Change(_nextAttempt, Timeout.InfiniteTimeSpan);
+            if (_refused is not null || (_owner != this && !IsConnected)) seat.Retry.Change(_nextAttempt, Timeout.InfiniteTimeSpan);
             return seat;
-        }
-    }
-
-    /// <summary>Replaces the watched rooms.</summary>
-    public void Watch(HashSet<string> rooms)
-    {
-        lock (_gate)
-        {
-            foreach (var room in _watched.Except(rooms)) Send(new RoomMessage(RoomMessageType.Unwatch, room));
-            foreach (var room in rooms.Except(_watched)) Send(new RoomMessage(RoomMessageType.Watch, room));
-            _watched = rooms;
         }
     }
 
@@ -114,13 +135,26 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         lock (_gate) (_isDisposed, IsConnected) = (true, false);
-        await _transport.DisposeAsync().ConfigureAwait(false);
+        _owner.Heard -= ShareRefusal;
+        if (_owner == this) await _transport.DisposeAsync().ConfigureAwait(false);
+        else if (_link is not null) await _link.DisposeAsync().ConfigureAwait(false);
         _signer.Dispose();
     }
 
     void ITransportReceiver.OnFrame(ReadOnlySpan<byte> frame)
     {
-        if (RoomMessage.TryRead(frame) is not var (type, room, content)) return;
+        if (RoomMessage.TryRead(frame) is { } message) Handle(message);
+    }
+
+    /// <summary>If the host refuses the owner of the socket, it may close that before it has answered this kind.</summary>
+    private void ShareRefusal(RoomMessage message)
+    {
+        if (message is { Room: "", Type: RoomMessageType.Forbidden or RoomMessageType.SignIn or RoomMessageType.Denied }) Handle(message);
+    }
+
+    private void Handle(RoomMessage message)
+    {
+        var (type, room, content) = message;
         lock (_gate)
         {
             if (_isDisposed) return;
@@ -134,11 +168,15 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                 case RoomMessageType.Opened:
                     seat?.Opened(content.Span);
                     break;
-                case RoomMessageType.Restored or RoomMessageType.Returned:
-                    RestoreHeard?.Invoke(new RoomMessage(type, room));
+                case RoomMessageType.Hello:
+                    _kinds = Encoding.ASCII.GetString(content.Span).Split(' ');
+                    Watched.NoteHello();
                     break;
-                case RoomMessageType.Version when _watched.Contains(room):
-                    VersionHeard?.Invoke(room, content.ToArray());
+                case RoomMessageType.Version when room.Length > 0:
+                    Watched.NoteVersion(room, content.Span);
+                    break;
+                case RoomMessageType.Deleted:
+                    seat?.Deleted(content.Span);
                     break;
                 case RoomMessageType.Forbidden or RoomMessageType.SignIn when room.Length == 0:
                     var refusal = type == RoomMessageType.SignIn ? ConnectionRefusal.Unauthenticated : ConnectionRefusal.Forbidden;
@@ -159,6 +197,8 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                     RoomRefused?.Invoke(room, type);
                     break;
             }
+
+            Heard?.Invoke(message);
         }
     }
 
@@ -195,10 +235,13 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         _signer.Sign(RoomMessage.ToSign(challenge, _host), proof.AsSpan(PeerId.Size));
         (IsConnected, _refused, _ticket) = (true, null, Convert.ToHexStringLower(challenge));
         Send(new RoomMessage(RoomMessageType.Proof, Content: proof));
-        foreach (var room in _seats.Keys) Send(new RoomMessage(RoomMessageType.Open, room));
-        foreach (var room in _watched) Send(new RoomMessage(RoomMessageType.Watch, room));
+        SayHello();
+        foreach (var seat in _seats.Values) seat.Ask();
+        Watched.NoteConnected();
         Connected?.Invoke();
     }
+
+    private void SayHello() => Send(new RoomMessage(RoomMessageType.Hello, Content: new[] { Convert.ToByte(WantsDenials) }));
 
     private void Send(RoomMessage message)
     {
@@ -213,6 +256,8 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         private readonly TaskCompletionSource<Genesis> _genesis = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private (ConnectionRefusal Refusal, string Reason)? _refused;
         private (string? Reason, long Since) _unavailable;
+        private TaskCompletionSource _answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private volatile bool _isReplaced;
 
         public Seat(HostConnection connection, string room, Genesis? known)
         {
@@ -229,17 +274,44 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 
         public ITimer Retry { get; }
 
+        private ReadOnlyMemory<byte> Nonce => Genesis.IsCompletedSuccessfully ? Genesis.Result.Nonce : default;
+
+        public void Ask()
+        {
+            if (_answered.Task.IsCompleted) _answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _connection.Send(new RoomMessage(RoomMessageType.Open, _room, Nonce));
+        }
+
+        /// <summary>Whether the host is connected, and has no other room under this name. Needs no lock.</summary>
+        public async Task<bool> MayUploadAsync(CancellationToken cancellationToken)
+        {
+            if (_connection.Ticket is null) return false;
+            await _answered.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
+            return !_isReplaced;
+        }
+
         public void Opened(ReadOnlySpan<byte> bytes)
         {
             _refused = null;
             var genesis = Scuttlegen.Genesis.FromBytes(bytes);
-            if (_genesis.TrySetResult(genesis) || !Genesis.IsCompletedSuccessfully || genesis.Equals(Genesis.Result)) return;
-            Refused(ConnectionRefusal.Forbidden, $"The host has another room with the name '{_room}' than this device.");
+            _isReplaced = !_genesis.TrySetResult(genesis) && Genesis.IsCompletedSuccessfully && !genesis.Equals(Genesis.Result);
+            _answered.TrySetResult();
+            if (!_isReplaced) return;
+            var reason = $"The host has another room with the name '{_room}' than this device. To enter it, call ForgetAsync first.";
+            Refused(ConnectionRefusal.Forbidden, reason);
+        }
+
+        public void Deleted(ReadOnlySpan<byte> content)
+        {
+            if (Nonce.IsEmpty || !content.StartsWith(Nonce.Span)) return;
+            _isReplaced = true;
+            Refused(ConnectionRefusal.Forbidden, "The room was deleted.");
         }
 
         public void Refused(ConnectionRefusal refusal, string reason)
         {
             _refused = (refusal, reason);
+            _answered.TrySetResult();
             if (!Genesis.IsCompleted) _genesis.SetException(new UnauthorizedAccessException($"The room '{_room}' is not open. {reason}"));
             Receiver?.OnRefused(refusal, reason);
         }
@@ -282,13 +354,22 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             return default;
         }
 
+        /// <summary>A host that lacks this kind of rooms never answers.</summary>
+        private void CheckKind()
+        {
+            if (_connection._owner._kinds?.Contains(_connection._kind) == false)
+                Refused(ConnectionRefusal.Forbidden, $"The host has no kind '{_connection._kind}' here. Call ServeWith on the server.");
+            else Retry.Change(_connection._nextAttempt, Timeout.InfiniteTimeSpan);
+        }
+
         private void AskAgain()
         {
             lock (_connection._gate)
             {
                 if (_connection._seats.GetValueOrDefault(_room) != this) return;
                 if (_connection._refused is var (refusal, reason)) Refused(refusal, reason);
-                else _connection.Send(new RoomMessage(RoomMessageType.Open, _room));
+                else if (_connection.IsConnected) _connection.Send(new RoomMessage(RoomMessageType.Open, _room, Nonce));
+                else if (_connection._owner != _connection) CheckKind();
             }
         }
     }

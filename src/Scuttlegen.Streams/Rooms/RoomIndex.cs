@@ -14,14 +14,19 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     /// <summary>The name of the storage. No room can have it.</summary>
     public const string Name = "_rooms";
 
-    private const string Records = "rooms/", Marks = "unsent/";
+    private const string Records = "rooms/", Marks = "unsent/", Erasures = "erased/", Deletions = "deleted/";
+
+    // Only a restore needs them, and it undoes the latest deletions.
+    private const int MostDeletions = 1024;
 
     // A later tab may get the same source.
     private readonly string _ownMarks = $"{Marks}{self}/{RandomNumberGenerator.GetHexString(16)}/";
     private long _clock;
 
     /// <summary>Whether other tabs may use the storage at the same time.</summary>
-    public bool IsShared => values is ISharedStorage;
+    public bool IsShared => Shared is not null;
+
+    public ISharedStorage? Shared => values as ISharedStorage;
 
     public static async Task<RoomIndex> OpenAsync(StoreOptions options)
     {
@@ -43,7 +48,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public async Task<List<(string Room, RoomRecord Record)>> ReadAsync(Func<string, bool> isWanted)
     {
         List<(string, RoomRecord)> records = [];
-        foreach (var (key, bytes) in await ReadAllAsync().ConfigureAwait(false))
+        foreach (var (key, bytes) in await ReadAllAsync(Records).ConfigureAwait(false))
         {
             var room = key[Records.Length..];
             if (isWanted(room) || !RoomRecord.IsSettled(bytes)) records.Add((room, Read(room, bytes)));
@@ -53,6 +58,42 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     }
 
     public ValueTask WriteAsync(string room, RoomRecord record) => values.WriteValueAsync(Records + room, record.ToBytes());
+
+    public async Task<List<(string Room, byte[] Nonce)>> ListNoncesAsync() =>
+    [
+        .. (await ReadAllAsync(Records).ConfigureAwait(false)).Select(static pair => (RoomOf(pair.Key), RoomRecord.ReadNonce(pair.Value))),
+    ];
+
+    /// <summary>Deletes a room's record, and the marks of all tabs.</summary>
+    public async Task DeleteAsync(string room)
+    {
+        var marks = (await values.ListKeysAsync(Marks).ConfigureAwait(false)).Where(key => RoomOf(key) == room);
+        foreach (var key in marks.Concat([Erasures + room, Records + room])) await values.DeleteValueAsync(key).ConfigureAwait(false);
+    }
+
+    /// <summary>Reads the content of the last <see cref="RoomMessageType.Erased"/> that the device has carried out.</summary>
+    public ValueTask<byte[]?> ReadErasureAsync(string room) => values.ReadValueAsync(Erasures + room);
+
+    public ValueTask WriteErasureAsync(RoomMessage erased) => values.WriteValueAsync(Erasures + erased.Room, erased.Content);
+
+    /// <summary>Keeps the host's signed message that it has deleted a room.</summary>
+    public async Task AddDeletionAsync(RoomMessage deleted, DateTimeOffset now)
+    {
+        await values.WriteValueAsync($"{Deletions}{now.UtcTicks:x16}/{deleted.Room}", deleted.Content).ConfigureAwait(false);
+        await TrimDeletionsAsync(MostDeletions).ConfigureAwait(false);
+    }
+
+    public async Task<IEnumerable<RoomMessage>> ListDeletionsAsync() => (await ReadAllAsync(Deletions).ConfigureAwait(false))
+        .Select(static pair => new RoomMessage(RoomMessageType.Deleted, RoomOf(pair.Key), pair.Value));
+
+    public async Task TrimDeletionsAsync(int kept)
+    {
+        foreach (var key in (await values.ListKeysAsync(Deletions).ConfigureAwait(false)).SkipLast(kept))
+            await values.DeleteValueAsync(key).ConfigureAwait(false);
+    }
+
+    /// <summary>The rooms may share their file with the index.</summary>
+    public ValueTask RemoveRemainsAsync() => (values as IErasableStorage)?.RemoveRemainsAsync() ?? default;
 
     /// <summary>Marks a room, in place of the marks of tabs that have ended.</summary>
     public async Task MarkAsync(string room, IEnumerable<string> replaced)
@@ -72,20 +113,21 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
         if (keys.Count == 0) return [];
         var sources = await shared.ListOpenSourcesAsync().ConfigureAwait(false);
         var open = sources.Where(source => source != self).Select(static source => $"{Marks}{source}/").ToList();
-        return keys.ConvertAll(key =>
-            (key[(key.LastIndexOf('/') + 1)..], key, !open.Exists(tab => key.StartsWith(tab, StringComparison.Ordinal))));
+        return keys.ConvertAll(key => (RoomOf(key), key, !open.Exists(tab => key.StartsWith(tab, StringComparison.Ordinal))));
     }
 
     public ValueTask DisposeAsync() => ((IFeedStorage)values).DisposeAsync();
 
-    private async Task<IReadOnlyDictionary<string, byte[]>> ReadAllAsync()
+    private async Task<IReadOnlyDictionary<string, byte[]>> ReadAllAsync(string prefix)
     {
-        if (values is ISharedStorage shared) return await shared.ReadValuesAsync(Records).ConfigureAwait(false);
+        if (values is ISharedStorage shared) return await shared.ReadValuesAsync(prefix).ConfigureAwait(false);
         var all = new Dictionary<string, byte[]>();
-        foreach (var key in await values.ListKeysAsync(Records).ConfigureAwait(false))
+        foreach (var key in await values.ListKeysAsync(prefix).ConfigureAwait(false))
             all.Add(key, await values.ReadValueAsync(key).ConfigureAwait(false) ?? []);
         return all;
     }
+
+    private static string RoomOf(string key) => key[(key.LastIndexOf('/') + 1)..];
 
     private static RoomRecord Read(string room, byte[] bytes)
     {

@@ -11,7 +11,7 @@ internal enum RoomMessageType : uint
     /// <summary>The device's first message. The content is its key, and its signature of <see cref="RoomMessage.ToSign"/>.</summary>
     Proof = 2,
 
-    /// <summary>The device asks to take part in a room.</summary>
+    /// <summary>The device asks to take part in a room. The content is the nonce of the genesis that it holds, if any.</summary>
     Open = 3,
 
     /// <summary>The device takes part in the room now. The content is the genesis.</summary>
@@ -26,7 +26,7 @@ internal enum RoomMessageType : uint
     /// <summary>The device wants no more versions of a room.</summary>
     Unwatch = 7,
 
-    /// <summary>The content is 16 bytes that change with each write to the room.</summary>
+    /// <summary>The content is 16 bytes that change with each write to the room; nothing once the room is out of reach.</summary>
     Version = 8,
 
     /// <summary>The user may not enter the room, or it does not exist. Without a room, the host refuses the device.</summary>
@@ -37,6 +37,33 @@ internal enum RoomMessageType : uint
 
     /// <summary>The host cannot open the room now. The device tries again.</summary>
     Unavailable = 11,
+
+    /// <summary>
+    /// The sender knows the types from here to <see cref="ErasedFile"/>. The device's content is 1 if it wants <see cref="Denied"/>. The
+    /// host answers with the other kinds of rooms on this connection, separated by spaces.
+    /// </summary>
+    Hello = 12,
+
+    /// <summary>The content is 1 if the device wants the versions of the rooms that the application lists for its user, or 0.</summary>
+    WatchListed = 13,
+
+    /// <summary>The device names rooms that it holds: see <see cref="RoomMessage.Held"/>.</summary>
+    Held = 14,
+
+    /// <summary>The content is a deleted room's nonce, then the host's signature. After a restore, the device sends it back.</summary>
+    Deleted = 15,
+
+    /// <summary>The application keeps the user out of the held room with this nonce. Without a room, the device was removed.</summary>
+    Denied = 16,
+
+    /// <summary>The content is 16 bytes that change with each erasure in a held room.</summary>
+    Erased = 17,
+
+    /// <summary>
+    /// The device asks for the erased files of a room. The host sends the reference of each, and then no content. If the device is not in
+    /// the room, the host sends only a zero byte.
+    /// </summary>
+    ErasedFile = 18,
 
     /// <summary>The host was restored from a backup, and this device has not returned its rooms since.</summary>
     Restored = 20,
@@ -61,20 +88,40 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     public const string TicketHeader = "Scuttlegen-Connection";
 
     /// <summary>How many rooms one connection may have open, and how many it may watch.</summary>
-    public const int MaxOpen = 64, MaxWatched = 1024;
+    public const int MaxOpen = 64, MaxWatched = 20_000;
+
+    /// <summary>How many rooms a host of 0.3.0 lets a connection watch. Many more requests would end the connection.</summary>
+    public const int MaxWatchedWithoutHello = 1024;
 
     /// <summary>Ends the sentence of <see cref="RoomMessageType.Unavailable"/> if that is the cause.</summary>
     public const string HostIsFull = "It has too many rooms in use.";
 
     public const int ChallengeSize = 32;
 
-    private const int MaxBytes = 2048, MaxNameLength = 64;
+    private const int MaxBytes = 2048, MaxNameLength = 64, HeldPerMessage = 24;
 
     /// <summary>How long one attempt to return a room may take. The next attempt goes on where it has ended.</summary>
     public static TimeSpan ReturnTimeout { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The store whose frames are these messages.</summary>
-    public static StoreId Store { get; } = StoreId.Create("scuttlegen rooms 1", "");
+    public static StoreId Store { get; } = StoreOf("");
+
+    /// <summary>The store for the messages about a further kind of rooms.</summary>
+    public static StoreId StoreOf(string kind) => StoreId.Create("scuttlegen rooms 1", kind);
+
+    /// <summary>Names rooms in few messages. Each content is a CBOR array in which names and nonces alternate.</summary>
+    public static IEnumerable<RoomMessage> Held(List<(string Room, byte[] Nonce)> rooms) => rooms.Chunk(HeldPerMessage).Select(some =>
+    {
+        var writer = new CborWriter(stackalloc byte[MaxBytes]);
+        writer.WriteArrayHeader(2 * some.Length);
+        foreach (var (room, nonce) in some)
+        {
+            writer.WriteString(room);
+            writer.WriteBytes(nonce);
+        }
+
+        return new RoomMessage(RoomMessageType.Held, Content: writer.Written.ToArray());
+    });
 
     /// <summary>Begins the text of <see cref="RoomMessageType.Unavailable"/>. The cause follows, if the host knows it.</summary>
     public static string CannotOpen(string room) => $"The host cannot open the room '{room}' now.";
@@ -93,12 +140,18 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
             nameof(room));
     }
 
+    /// <exception cref="ArgumentException">No kind of rooms can have this name.</exception>
+    public static void CheckKind(string kind)
+    {
+        if (!IsName(kind)) throw new ArgumentException("A kind is named like a room, such as 'chats'.", nameof(kind));
+    }
+
     /// <summary>What a device signs to prove its key. Without the host's name, another site could pass a challenge on.</summary>
-    public static byte[] ToSign(ReadOnlySpan<byte> challenge, string host)
+    public static byte[] ToSign(ReadOnlySpan<byte> challenge, string host, string purpose = "scuttlegen device 1")
     {
         var writer = new CborWriter(new byte[MaxBytes + CborSize.OfText(host)]);
         writer.WriteArrayHeader(3);
-        writer.WriteString("scuttlegen device 1");
+        writer.WriteString(purpose);
         writer.WriteBytes(challenge);
         writer.WriteString(host);
         return writer.Written.ToArray();
@@ -114,6 +167,22 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
             reader.ReadArrayHeader(3);
             var message = new RoomMessage((RoomMessageType)reader.ReadUInt32(), reader.ReadString(), reader.ReadBytes().ToArray());
             return message.Room.Length == 0 || IsName(message.Room) ? message : null;
+        }
+        catch (WireFormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <returns>The rooms of <see cref="Held"/>; <see langword="null"/> if the content is malformed.</returns>
+    public List<(string Room, byte[] Nonce)>? TryReadHeld()
+    {
+        try
+        {
+            var reader = new CborReader(Content.Span);
+            List<(string Room, byte[] Nonce)> rooms = [];
+            for (var left = reader.ReadArrayHeader(); left > 0; left -= 2) rooms.Add((reader.ReadString(), reader.ReadBytes().ToArray()));
+            return rooms.TrueForAll(static held => IsName(held.Room) && held.Nonce.Length == Genesis.NonceSize) ? rooms : null;
         }
         catch (WireFormatException)
         {

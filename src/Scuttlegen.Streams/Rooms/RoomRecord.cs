@@ -37,6 +37,19 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
         }
     }
 
+    /// <summary>Reads only the nonce of the genesis, which is its third field.</summary>
+    /// <exception cref="WireFormatException">The bytes are malformed.</exception>
+    public static byte[] ReadNonce(ReadOnlySpan<byte> bytes)
+    {
+        var reader = new CborReader(bytes);
+        reader.ReadArrayHeader(4);
+        reader = new CborReader(reader.ReadBytes());
+        reader.ReadArrayHeader();
+        reader.ReadString();
+        reader.ReadBytes();
+        return reader.ReadBytes().ToArray();
+    }
+
     public byte[] ToBytes()
     {
         var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + 32]);

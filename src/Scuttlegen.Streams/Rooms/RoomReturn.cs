@@ -40,10 +40,10 @@ internal sealed class RoomReturn<TStore>
         {
             if (type == RoomMessageType.Unavailable) Answer(room, isReturned: false);
         };
-        connection.RestoreHeard += message =>
+        connection.Heard += message =>
         {
             if (message.Type == RoomMessageType.Returned) Answer(message.Room, isReturned: true);
-            else if (connection.Ticket is { } ticket) _asked.Writer.TryWrite(ticket);
+            else if (message.Type == RoomMessageType.Restored && connection.Ticket is { } ticket) _asked.Writer.TryWrite(ticket);
         };
     }
 
@@ -56,6 +56,7 @@ internal sealed class RoomReturn<TStore>
             try
             {
                 await _rooms.LoadAsync(all: true).ConfigureAwait(false);
+                foreach (var deleted in await _rooms.Index.ListDeletionsAsync().ConfigureAwait(false)) _connection.Send(deleted, ticket);
             }
             catch (Exception failure)
             {
@@ -88,7 +89,8 @@ internal sealed class RoomReturn<TStore>
         var answer = _answers[room.Name] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
-            var lease = await room.LeaseAsync(stop).ConfigureAwait(false);
+            var lease = await room.TryLeaseHeldAsync(stop).ConfigureAwait(false);
+            if (lease is null) return true;
             await using var closing = lease.ConfigureAwait(false);
             byte[] content = [.. new byte[Source.Size], .. room.Record!.Genesis.Bytes.Span];
             lease.Store.Source.CopyTo(content);

@@ -10,7 +10,7 @@ namespace Scuttlegen.Rooms;
 /// sends the pending updates and files of closed rooms by itself. It connects when it is first used. Any thread may call its members.
 /// </summary>
 /// <typeparam name="TStore">The store of a room.</typeparam>
-public sealed class RoomSet<TStore> : IAsyncDisposable
+public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     where TStore : class, IGossipStore
 {
     private readonly Func<Func<StoreOptions, StoreOptions>, CancellationToken, ValueTask<TStore>> _open;
@@ -21,10 +21,18 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     private readonly AttachmentClient _files;
     private readonly BackgroundSync<TStore> _background;
     private readonly RoomReturn<TStore> _return;
+    private readonly RoomForgetter<TStore> _forgetter;
+    private readonly RoomEraser<TStore> _eraser;
     private readonly DeviceRooms<TStore> _rooms;
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
-    private Task? _starting;
+
+    // A further kind of rooms uses the socket of its owner.
+    private readonly Dictionary<string, IRoomSet> _kinds = [];
+    private readonly IRoomSet? _owner;
+    private readonly string _kind;
+    private readonly Func<HostConnection, AttachmentClient> _createFiles;
+    private Task? _loading, _starting;
     private Task _syncing = Task.CompletedTask;
     private Task? _disposing;
 
@@ -47,28 +55,74 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         Func<string, StoreOptions, StoreOptions> configure,
         Func<CancellationToken, Task<string?>>? accessToken = null,
         Func<StreamTransportOptions, StreamTransportOptions>? configureConnection = null)
+        : this(open, configure, (index, createSigner) => Dial(address, accessToken, configureConnection, index, createSigner))
+    {
+    }
+
+    private RoomSet(
+        Func<Func<StoreOptions, StoreOptions>, CancellationToken, ValueTask<TStore>> open,
+        Func<string, StoreOptions, StoreOptions> configure,
+        Func<StoreOptions, Func<ISigner>, (HostConnection, Func<HostConnection, AttachmentClient>)> connect,
+        IRoomSet? owner = null,
+        string kind = "")
     {
         ArgumentNullException.ThrowIfNull(open);
-        ArgumentNullException.ThrowIfNull(address);
         ArgumentNullException.ThrowIfNull(configure);
         (_open, _configure, _indexOptions) = (open, configure, configure(RoomIndex.Name, new StoreOptions()));
-        var host = new WebSocketEndPoint(TcpAddress.ParseWebSocket(address, nameof(address))) { AccessTokenProvider = accessToken };
-        var (time, loggers) = (_indexOptions.TimeProvider, _indexOptions.LoggerFactory);
-        var options = new StreamTransportOptions { Dial = [host], Referrals = false, TimeProvider = time, LoggerFactory = loggers };
-        options = configureConnection?.Invoke(options) ?? options;
-        options.Validate();
-        var signer = _indexOptions.SignerFactory?.Invoke(_indexOptions) ?? throw new ArgumentException(
-            "A device proves its key to the host. Give it one, with UseEd25519 or UseBrowserKey.", nameof(configure));
-        _connection = new HostConnection(options, host.Address.IdnHost, signer);
-        _files = new AttachmentClient(host.Address, accessToken, options.ConfigureWebSocket, time) { GetTicket = () => _connection.Ticket };
-        _logger = loggers.CreateLogger("Scuttlegen.Rooms");
+        _owner = owner;
+        _kind = kind;
+        (_connection, _createFiles) = connect(_indexOptions, () => _indexOptions.SignerFactory?.Invoke(_indexOptions)
+            ?? throw new ArgumentException(
+                "A device proves its key to the host. Give it one, with UseEd25519 or UseBrowserKey.", nameof(configure)));
+        var time = _indexOptions.TimeProvider;
+        _files = _createFiles(_connection);
+        _logger = _indexOptions.LoggerFactory.CreateLogger("Scuttlegen.Rooms");
         _rooms = new DeviceRooms<TStore>(Create);
         _background = new BackgroundSync<TStore>(_connection, _rooms, time, _logger);
         _return = new RoomReturn<TStore>(_connection, _rooms, time, _logger);
+        _eraser = new RoomEraser<TStore>(_connection, _rooms, time, _logger);
+        _forgetter = new RoomForgetter<TStore>(_connection, _rooms, room => configure(room, new() { Room = room }), time, _logger);
     }
 
-    /// <summary>Raised on any thread after a room has closed, also after a sync in the background.</summary>
+    /// <summary>Raised on any thread after a room has closed or was forgotten, also after a sync in the background.</summary>
     public event EventHandler? RoomClosed;
+
+    private IRoomSet[] Sets
+    {
+        get
+        {
+            lock (_gate) return [this, .. _kinds.Values];
+        }
+    }
+
+    /// <summary>
+    /// Creates the set of a further kind of rooms, which shares this set's WebSocket and sign-in, and is disposed with it. The server calls
+    /// <c>ServeWith</c> for that kind. Add all kinds at the start, so that a sign-out covers them.
+    /// </summary>
+    /// <typeparam name="TOther">The store of those rooms.</typeparam>
+    /// <param name="kind">The name that the server has given the kind.</param>
+    /// <param name="open">The store's generated method <c>OpenAsync</c>.</param>
+    /// <param name="configure">As in the constructor. By default, this set's function gets the name <c>KIND.ROOM</c>.</param>
+    /// <exception cref="ArgumentException">The name is invalid or in use, or <paramref name="configure"/> sets no key.</exception>
+    /// <exception cref="InvalidOperationException">This set is a further kind itself.</exception>
+    public RoomSet<TOther> AddKind<TOther>(
+        string kind,
+        Func<Func<StoreOptions, StoreOptions>, CancellationToken, ValueTask<TOther>> open,
+        Func<string, StoreOptions, StoreOptions>? configure = null)
+        where TOther : class, IGossipStore
+    {
+        RoomMessage.CheckKind(kind);
+        if (_owner is not null) throw new InvalidOperationException("Add each kind to the set that has the address.");
+        configure ??= (room, options) => _configure($"{kind}.{room}", options);
+        lock (_gate)
+        {
+            ObjectDisposedException.ThrowIf(_disposing is not null, this);
+            if (_kinds.ContainsKey(kind)) throw new ArgumentException($"The kind '{kind}' was added already.", nameof(kind));
+            var set = new RoomSet<TOther>(open, configure, (_, signer) => (new(_connection, kind, signer()), _createFiles), this, kind);
+            _kinds.Add(kind, set);
+            return set;
+        }
+    }
 
     /// <summary>Opens a room, or shares its store if it is open. The first time on a device, this waits for the first sync.</summary>
     /// <param name="room">The room's name.</param>
@@ -100,12 +154,12 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         await found.LoadAsync().ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
         var isNew = found.Record is null;
-        var lease = await found.LeaseAsync(either.Token).ConfigureAwait(false);
+        var lease = await found.LeaseAsync(dispatches: true, either.Token).ConfigureAwait(false);
         try
         {
             // Until then the state does not say that this device may write.
             if (isNew || _connection.IsConnected)
-                await WaitForFirstSyncAsync(lease.Store.Sync, progress, either.Token).ConfigureAwait(false);
+                await WaitForFirstSyncAsync(lease, progress, either.Token).ConfigureAwait(false);
             return lease;
         }
         catch
@@ -119,7 +173,7 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
     /// Keeps these rooms up to date while they are closed, in place of those that were followed before. Completes at once, also offline.
     /// Rooms that the user may not enter are left out.
     /// </summary>
-    /// <param name="rooms">The names of at most 1,024 rooms.</param>
+    /// <param name="rooms">The names of at most 20,000 rooms.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ArgumentException">There are too many names, or no room can have one of them.</exception>
     /// <exception cref="IOException">The storage cannot be opened.</exception>
@@ -131,7 +185,18 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
             throw new ArgumentException($"A device can follow {RoomMessage.MaxWatched} rooms, not {names.Count}.", nameof(rooms));
         foreach (var name in names) RoomMessage.CheckName(name);
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
-        _connection.Watch(names);
+        _connection.Watched.Follow(names, followsList: false);
+    }
+
+    /// <summary>
+    /// Follows the rooms that the server lists for this user with <c>ListRooms</c>, also as that list changes, in place of those that were
+    /// followed before. Completes at once, also offline. Each room appears in <see cref="ListAsync"/> when it arrives.
+    /// </summary>
+    /// <exception cref="IOException">The storage cannot be opened.</exception>
+    public async Task FollowListedAsync(CancellationToken cancellationToken = default)
+    {
+        await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+        _connection.Watched.Follow([], followsList: true);
     }
 
     /// <summary>
@@ -148,8 +213,9 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         foreach (var room in _rooms.Loaded.OrderBy(static room => room.Name, StringComparer.Ordinal))
         {
             // After a crash, only the log knows the numbers.
-            if (room is { Store: null, IsUncounted: true, Record: not null })
-                await (await room.LeaseAsync(cancellationToken).ConfigureAwait(false)).DisposeAsync().ConfigureAwait(false);
+            if (room is { Store: null, IsUncounted: true, Record: not null }
+                && await room.TryLeaseHeldAsync(cancellationToken).ConfigureAwait(false) is { } lease)
+                await lease.DisposeAsync().ConfigureAwait(false);
             if (room.Store?.Sync.Status is { } status)
                 list.Add((room.Name, status.PendingCount + status.PendingFiles, status.Rejected.Length));
             else if (room.Record is { } record)
@@ -165,26 +231,63 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         lock (_gate) return new ValueTask(_disposing ??= CloseAsync());
     }
 
-    /// <summary>Waits for the first sync, unless the status shows that it will not come soon.</summary>
-    private static async Task WaitForFirstSyncAsync(StoreSync sync, IProgress<double>? progress, CancellationToken cancellationToken)
+    Task IRoomSet.StartAsync(bool connects) => StartAsync(connects);
+
+    async Task IRoomSet.StopAsync()
     {
-        if (sync.Status.HasSynced) return;
-        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var watch = sync.Subscribe(status =>
-        {
-            if (status.Progress is { } share) progress?.Report(share);
-            if (status.HasSynced || status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp)) ended.TrySetResult();
-            if (status.Cause is SyncCause.ServerFull or SyncCause.ServerFailure) ended.TrySetResult();
-        });
-        await ended.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
+        await _stop.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        Task starting;
+        lock (_gate) starting = Task.WhenAll(new[] { _loading, _starting }.OfType<Task>());
+        await starting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _syncing.ConfigureAwait(false);
+        await Task.WhenAll(_rooms.Loaded.Select(static room => room.EndAsync())).ConfigureAwait(false);
     }
 
-    private Task StartAsync()
+    void IRoomSet.RemoveKind(string kind)
+    {
+        lock (_gate) _kinds.Remove(kind);
+    }
+
+    private static (HostConnection, Func<HostConnection, AttachmentClient>) Dial(
+        string address,
+        Func<CancellationToken, Task<string?>>? accessToken,
+        Func<StreamTransportOptions, StreamTransportOptions>? configureConnection,
+        StoreOptions index,
+        Func<ISigner> createSigner)
+    {
+        ArgumentNullException.ThrowIfNull(address);
+        var host = new WebSocketEndPoint(TcpAddress.ParseWebSocket(address, nameof(address))) { AccessTokenProvider = accessToken };
+        var (time, loggers) = (index.TimeProvider, index.LoggerFactory);
+        var options = new StreamTransportOptions { Dial = [host], Referrals = false, TimeProvider = time, LoggerFactory = loggers };
+        options = configureConnection?.Invoke(options) ?? options;
+        options.Validate();
+        return (new HostConnection(options, host.Address.IdnHost, createSigner()), CreateFiles);
+
+        AttachmentClient CreateFiles(HostConnection connection) =>
+            new(host.Address, accessToken, options.ConfigureWebSocket, time) { GetTicket = () => connection.Ticket };
+    }
+
+    /// <summary>Waits for the first sync, unless the status shows that it will not come soon.</summary>
+    private static Task WaitForFirstSyncAsync(RoomLease<TStore> lease, IProgress<double>? progress, CancellationToken cancellationToken)
+    {
+        return lease.Store.Sync.Status.HasSynced ? Task.CompletedTask : lease.WaitUntilAsync(HasEnded, cancellationToken);
+
+        bool HasEnded(SyncStatus status)
+        {
+            if (status.Progress is { } share) progress?.Report(share);
+            return status.HasSynced || status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp)
+                || status.Cause is SyncCause.ServerFull or SyncCause.ServerFailure;
+        }
+    }
+
+    private Task StartAsync(bool connects = true)
     {
         lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(_disposing is not null, this);
-            return _starting = _starting is null or { IsFaulted: true } ? Task.Run(LoadAsync) : _starting;
+            ObjectDisposedException.ThrowIf(_disposing is not null || _stop.IsCancellationRequested, this);
+            var loading = _loading = _loading is null or { IsFaulted: true } ? Task.Run(LoadAsync) : _loading;
+            if (!connects) return loading;
+            return _starting = _starting is null or { IsFaulted: true } ? Task.Run(() => ConnectAsync(loading)) : _starting;
         }
     }
 
@@ -201,41 +304,54 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
             throw;
         }
 
+        _forgetter.Tabs.Listen(CloseForTabAsync, _logger, _stop.Token);
+    }
+
+    private async Task ConnectAsync(Task loading)
+    {
+        await loading.ConfigureAwait(false);
+        if (_owner is not null) await _owner.StartAsync(connects: true).ConfigureAwait(false);
         await _connection.StartAsync().ConfigureAwait(false);
-        _syncing = Task.WhenAll(_background.RunAsync(_stop.Token), _return.RunAsync(_stop.Token));
+        var stop = _stop.Token;
+        _syncing = Task.WhenAll(_background.RunAsync(stop), _return.RunAsync(stop), _forgetter.RunAsync(stop), _eraser.RunAsync(stop));
     }
 
     private DeviceRoom<TStore> Create(string name, RoomIndex index)
     {
         var room = new DeviceRoom<TStore>(name, _connection, index, Open);
-        room.Closed += () => _background.Check(name);
+        room.Closed += () =>
+        {
+            if (room.Record is null) _background.Reset(name);
+            _background.Check(name);
+        };
 
         // A handler may open the room again, so it must not run while the room closes.
-        room.Closed += () => Task.Run(RaiseRoomClosed);
+        room.Closed += () => Task.Run(() => Raise(RoomClosed));
         return room;
 
-        ValueTask<TStore> Open(Genesis genesis, ITransport transport, CancellationToken cancellationToken) => _open(
-            o => Add(_configure(name, o with { Room = name }), transport) with
+        ValueTask<TStore> Open(Genesis genesis, HostConnection.Seat? seat, CancellationToken cancellationToken) => _open(
+            o => Add(_configure(name, o with { Room = name }), seat) with
             {
                 Room = name,
                 Genesis = genesis,
-                AttachmentServer = _files.ForRoom(name),
+                AttachmentServer = new SeatFiles(_files.ForRoom(_owner is null ? name : $"_{_kind}/{name}"), seat),
             },
             cancellationToken);
     }
 
-    /// <summary>Adds the host to the transport that the application has set, if any.</summary>
-    private static StoreOptions Add(StoreOptions options, ITransport host) => options.TransportFactory is null
-        ? options.UseTransport(_ => host)
+    /// <summary>Adds the host to the transport that the application has set, if any. Without the host, the store is offline.</summary>
+    private static StoreOptions Add(StoreOptions options, ITransport? host) =>
+        host is null ? options with { TransportFactory = null }
+        : options.TransportFactory is null ? options.UseTransport(_ => host)
         : options.UseTransports(
             o => o with { TransportFactory = options.TransportFactory, OwnsTransport = options.OwnsTransport },
             o => o.UseTransport(_ => host));
 
-    private void RaiseRoomClosed()
+    private void Raise(EventHandler? handlers)
     {
         try
         {
-            RoomClosed?.Invoke(this, EventArgs.Empty);
+            handlers?.Invoke(this, EventArgs.Empty);
         }
         catch (Exception failure)
         {
@@ -243,20 +359,23 @@ public sealed class RoomSet<TStore> : IAsyncDisposable
         }
     }
 
-    private async Task CloseAsync()
+    private async Task CloseAsync(Func<Task>? afterStopping = null)
     {
-        await _stop.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        await (_starting ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var sets = Sets;
         try
         {
-            await _syncing.ConfigureAwait(false);
-            await Task.WhenAll(_rooms.Loaded.Select(static room => room.EndAsync())).ConfigureAwait(false);
+            await Task.WhenAll(sets.Select(static set => set.StopAsync())).ConfigureAwait(false);
+            if (afterStopping is not null) await afterStopping().ConfigureAwait(false);
         }
         finally
         {
+            var kinds = Task.WhenAll(sets.Skip(1).Select(static set => set.DisposeAsync().AsTask()));
+            await kinds.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await _connection.DisposeAsync().ConfigureAwait(false);
             _files.Dispose();
-            if (_starting is { IsCompletedSuccessfully: true }) await _rooms.Index.DisposeAsync().ConfigureAwait(false);
+            if (_loading is { IsCompletedSuccessfully: true }) await _rooms.Index.DisposeAsync().ConfigureAwait(false);
+            _owner?.RemoveKind(_kind);
+            await kinds.ConfigureAwait(false);
         }
     }
 }

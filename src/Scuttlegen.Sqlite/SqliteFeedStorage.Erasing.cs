@@ -1,0 +1,33 @@
+using Scuttlegen.Storage;
+
+namespace Scuttlegen.Sqlite;
+
+/// <content>Deletes the log.</content>
+public sealed partial class SqliteFeedStorage : IErasableStorage
+{
+    ValueTask IErasableStorage.DeleteAsync(CancellationToken cancellationToken) =>
+        new(Task.Run(() => Delete(LogPath.Resolve(Path)), cancellationToken));
+
+    ValueTask IErasableStorage.RemoveRemainsAsync(CancellationToken cancellationToken) =>
+        new(Task.Run(() => Use(_ => new LogRewrite(File).Run()), cancellationToken));
+
+    /// <summary>Deletes the files of a closed log, apart from those that a recovery has put aside.</summary>
+    internal static void Delete(string path)
+    {
+        if (!Directory.Exists(System.IO.Path.GetDirectoryName(path))) return;
+        try
+        {
+            using (LogLock.Take(path))
+            {
+                new StateFile(path).Delete();
+                foreach (var suffix in (string[])["-vacuum", "-vacuum-journal", "-wal", "-shm", ""]) System.IO.File.Delete(path + suffix);
+            }
+
+            System.IO.File.Delete(path + "-lock");
+        }
+        catch (UnauthorizedAccessException refused)
+        {
+            throw SqliteErrors.Refused(path, refused);
+        }
+    }
+}

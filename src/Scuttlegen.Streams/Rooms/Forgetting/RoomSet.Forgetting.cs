@@ -1,0 +1,116 @@
+namespace Scuttlegen.Rooms;
+
+/// <content>Forgets rooms, and signs out.</content>
+public sealed partial class RoomSet<TStore>
+{
+    /// <summary>Raised on any thread after <see cref="SignOutAsync"/>, in this tab or another one, has disposed the set.</summary>
+    public event EventHandler? SignedOut;
+
+    /// <summary>
+    /// Gets a room's name and store before the device deletes unsent or rejected work. Read it from the store's sync status, state and
+    /// attachments. The store is offline, and the room cannot be opened meanwhile. If the function throws, the room stays. Without a
+    /// function, a deleted or lost room stays while it has pending work.
+    /// </summary>
+    public Func<string, TStore, CancellationToken, Task>? SaveUnsentWork { get => _forgetter.Save; set => _forgetter.Save = value; }
+
+    /// <summary>
+    /// Whether the device forgets a room when <c>Authorize</c> keeps the user out, and all rooms when the host has removed the device. An
+    /// expired sign-in or a failure of the host never counts. Deleted rooms are forgotten in any case. Default <see langword="false"/>.
+    /// </summary>
+    public bool ForgetsLostRooms { get => _connection.WantsDenials; set => _connection.WantsDenials = value; }
+
+    /// <summary>
+    /// Deletes a room from this device, and stops following it. Its leases end in all tabs. A room in the host's list comes back when it
+    /// changes, or with the next connection. Works offline.
+    /// </summary>
+    /// <param name="room">The room's name.</param>
+    /// <param name="unsent">What to do if the room has unsent work.</param>
+    /// <param name="cancellationToken">Cancels the call, unless deleting has begun.</param>
+    /// <returns>Whether the room is gone. If not, it has unsent work.</returns>
+    /// <exception cref="ArgumentException">No room can have this name, or <paramref name="unsent"/> is not defined.</exception>
+    /// <exception cref="IOException">A storage fails.</exception>
+    public async Task<bool> ForgetAsync(string room, UnsentWork unsent, CancellationToken cancellationToken = default)
+    {
+        RoomMessage.CheckName(room);
+        Check(unsent);
+        await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
+        if (unsent == UnsentWork.Send) await _forgetter.SendAsync(room, either.Token).ConfigureAwait(false);
+        _connection.Watched.Drop(room);
+        return await _forgetter.ForgetAsync(room, unsent, either.Token).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Disposes this set in all tabs, with the sets that share its connection, and deletes their rooms from the device. The device's key
+    /// stays. Works offline. End the application's own sign-in afterwards.
+    /// </summary>
+    /// <param name="unsent">What to do with rooms that have unsent work.</param>
+    /// <param name="cancellationToken">Ends the wait for <see cref="UnsentWork.Send"/>. The user is then still signed in.</param>
+    /// <returns>Whether all rooms are gone. The user is signed out in either case.</returns>
+    /// <exception cref="ArgumentException"><paramref name="unsent"/> is not defined.</exception>
+    /// <exception cref="IOException">Rooms stay because a storage or <see cref="SaveUnsentWork"/> has failed.</exception>
+    public async Task<bool> SignOutAsync(UnsentWork unsent, CancellationToken cancellationToken = default)
+    {
+        Check(unsent);
+        if (_owner is not null) return await _owner.SignOutAsync(unsent, cancellationToken).ConfigureAwait(false);
+
+        // Connect only to send. The browser may have the cookie of the next user already.
+        var sets = Sets;
+        foreach (var set in sets)
+        {
+            await set.StartAsync(connects: unsent == UnsentWork.Send).WaitAsync(cancellationToken).ConfigureAwait(false);
+            if (unsent == UnsentWork.Send) await set.SendAllAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        var isEmpty = true;
+        List<Exception> failures = [];
+        var tabs = _forgetter.Tabs;
+        var ending = TrySignOut(() => tabs.InTurnAsync(OtherTabs.AllRooms, CloseTabsAsync, CancellationToken.None));
+        await (ending ?? throw new ObjectDisposedException(GetType().Name)).ConfigureAwait(false);
+        return failures is [var first, ..]
+            ? throw new IOException($"The user is signed out, but rooms stay here: {first.Message}", new AggregateException(failures))
+            : isEmpty;
+
+        Task CloseTabsAsync() => tabs.WhileClosedAsync(OtherTabs.AllRooms, ForgetAllAsync, CancellationToken.None);
+
+        async Task ForgetAllAsync()
+        {
+            foreach (var set in sets) isEmpty &= await set.ForgetAllAsync(unsent, failures, CancellationToken.None).ConfigureAwait(false);
+        }
+    }
+
+    Task IRoomSet.SendAllAsync(CancellationToken cancellationToken) => _forgetter.SendAsync(OtherTabs.AllRooms, cancellationToken);
+
+    Task<bool> IRoomSet.ForgetAllAsync(UnsentWork unsent, List<Exception> failures, CancellationToken cancellationToken) =>
+        _forgetter.ForgetAllAsync(unsent, failures, cancellationToken);
+
+    void IRoomSet.RaiseSignedOut() => Raise(SignedOut);
+
+    private static void Check(UnsentWork unsent) =>
+        ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)unsent, (uint)UnsentWork.Discard, nameof(unsent));
+
+    private async Task CloseForTabAsync(string room, Func<Task> answer)
+    {
+        if (room == OtherTabs.AllRooms)
+        {
+            await (TrySignOut(answer) ?? answer()).ConfigureAwait(false);
+            return;
+        }
+
+        await _rooms[room].MakeWayAsync(answer).ConfigureAwait(false);
+    }
+
+    /// <returns><see langword="null"/> if the set is being disposed already.</returns>
+    private Task? TrySignOut(Func<Task> afterStopping)
+    {
+        var sets = Sets;
+        lock (_gate) return _disposing is null ? RaiseAfterAsync(_disposing = CloseAsync(afterStopping)) : null;
+
+        async Task RaiseAfterAsync(Task closing)
+        {
+            await closing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+            foreach (var set in sets) set.RaiseSignedOut();
+            await closing.ConfigureAwait(false);
+        }
+    }
+}
