@@ -41,6 +41,7 @@ internal static class DemoSignIn
         app.MapPost("/demo/cookie/{user}", (string user, int seconds = 3600) =>
             SignIn(user, Cookie, new() { ExpiresUtc = DateTimeOffset.UtcNow.AddSeconds(seconds), AllowRefresh = false }));
         app.MapPost("/demo/token/{user}", (string user) => SignIn(user, Bearer, new()));
+        app.MapPost("/demo/sign-out", () => Results.SignOut(authenticationSchemes: [Cookie]));
     }
 
     /// <returns>What the user may do on the site, or null if the user may not enter it.</returns>

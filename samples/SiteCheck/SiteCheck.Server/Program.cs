@@ -14,6 +14,7 @@ builder.Services.AddRooms<SiteStore, Site>(SiteStore.OpenAsync, o => o.UseEd2551
     .UseAttachmentFolder($"{folder}/photos")
     .Configure(o => o with { Checkpoints = true, MaxStateBytes = 16 << 20 })
     .Authorize((user, site, _) => Task.FromResult(user.AccessTo(site)))
+    .ListRooms(async (user, services) => await services.GetRequiredService<Office>().SitesOf(user).ToListAsync())
     .OnConfirmed<FindingAssigned>("assignment-mail", Effects.MailAsync)
     .OnConfirmed<InspectionClosed>("report-number", Effects.NumberAsync)
     .Project((Office office) => office.Sites, (room, _) => [new SiteRow(room)])

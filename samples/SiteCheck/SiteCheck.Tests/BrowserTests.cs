@@ -78,10 +78,17 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await ClickAsync(tab, site);
         await AddAsync(tab, "Open shaft");
         await page.GetByText("Open shaft").WaitForAsync();
-        await tab.CloseAsync();
         await ClickAsync(page, "Close for good");
         await laptop.UntilAsync(() => laptop.Store.State.Inspections[inspection].Report is not null);
         await page.GetByText($"Report {laptop.Inspection.Report}").WaitForAsync();
+
+        // Another user signs in, so the other tab stops. That user signs out.
+        await ClickAsync(tab, "subcontractor");
+        await page.GetByLabel("Sites").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await tab.GetByRole(AriaRole.Button, new() { Name = "subcontractor", Pressed = true }).WaitForAsync();
+        await ClickAsync(tab, "Sign out");
+        await tab.GetByText("You are signed out.").WaitForAsync();
+        Assert.Empty(await browser.CookiesAsync());
     }
 
     private async Task UndoBesideAColleagueAsync(IPage page, string site)

@@ -32,8 +32,8 @@ public static class DevelopmentSignIn
         }
 
         app.MapGet(Path, () => Results.Content(Page, "text/html"));
-        app.MapPost(Path, (string name) => Results.SignIn(
+        app.MapPost(Path, (string name, HttpRequest request) => Results.SignIn(
             new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.NameIdentifier, name), new(ClaimTypes.Name, name)], "development")),
-            new() { IsPersistent = true, RedirectUri = "/" }));
+            new() { IsPersistent = true, RedirectUri = $"{request.PathBase}/" }));
     }
 }

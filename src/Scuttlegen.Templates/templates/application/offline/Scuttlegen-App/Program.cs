@@ -26,6 +26,7 @@ builder.Services.AddHealthChecks().AddRoomsCheck<ShoppingList>();
 var app = builder.Build();
 app.MapDevelopmentSignIn();
 app.MapGet("/sign-in", (HttpRequest request) => Results.Challenge(new() { IsPersistent = true, RedirectUri = $"{request.PathBase}/" }));
+app.MapPost("/sign-out", (ClaimsPrincipal user) => user.Identity?.IsAuthenticated == true ? Results.SignOut() : Results.Ok());
 app.MapGet("/me", (ClaimsPrincipal user) => user.FindFirstValue(ClaimTypes.NameIdentifier) ?? "");
 app.MapRooms<ShoppingList>("/lists");                                // only for users who are signed in
 app.MapHealthChecks("/health");
