@@ -42,11 +42,11 @@ public sealed class ManyRoomsFigures(Chromium chromium) : IDisposable
             await browser.SendAsync("Performance.enable", new() { ["timeDomain"] = "threadTicks" });
             var watch = Stopwatch.StartNew();
             var before = Environment.CpuUsage.TotalTime;
-            await CallAsync<object>(page, call);
+            var result = await CallAsync<object>(page, call);
             var tasks = (await browser.SendAsync("Performance.getMetrics"))!.Value.GetProperty("metrics").EnumerateArray()
                 .Single(static metric => metric.GetProperty("name").GetString() == "TaskDuration").GetProperty("value").GetDouble();
             TestContext.Current.TestOutputHelper!.WriteLine(
-                $"{count} rooms, {call[0]}: {watch.Elapsed.TotalSeconds:F2} s; processor time of the page {tasks:F2} s, "
+                $"{count} rooms, {call[0]} ({result}): {watch.Elapsed.TotalSeconds:F2} s; processor time of the page {tasks:F2} s, "
                 + $"of the host {(Environment.CpuUsage.TotalTime - before).TotalSeconds:F2} s");
             await page.CloseAsync();
         }

@@ -1,6 +1,8 @@
 using System.IO.Compression;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using ReleaseProgram;
+using Scuttlegen.Rooms;
 
 namespace Scuttlegen.Browser.Tests;
 
@@ -133,6 +135,56 @@ public sealed class OneDeviceTests(Chromium chromium) : IAsyncLifetime
         _host.IsReachable = true;
         await CallAsync<object>(tab, "Step", "sync");
         await AssertHostHasAsync(offline);
+    }
+
+    [Fact]
+    public async Task Erasing_deleting_forgetting_and_signing_out_reach_all_tabs()
+    {
+        RoomHost<Site> rooms = null!;
+        _host.ConfigureApplication = application => rooms = application.Services.GetRequiredService<RoomHost<Site>>();
+        var earlier = await BeginAsync(await ReleasedRoomsTests.StartAsync(_host, _user));
+        var cancel = TestContext.Current.CancellationToken;
+        string[] names = ["deleted", "forgotten", "left"];
+        foreach (var room in names)
+        {
+            await rooms.CreateAsync(room, cancel);
+            await CallAsync<string>(earlier, "Peek", room);
+        }
+
+        var file = await CallAsync<string>(earlier, "Upload", "harbour", "PORTRAIT");
+        _host.IsReachable = false;
+        await earlier.CloseAsync();
+        IPage[] tabs = [await OpenTabAsync(), await OpenTabAsync()];
+        foreach (var (tab, room) in tabs.SelectMany(tab => names.Select(room => (tab, room))))
+            await CallAsync<object>(tab, "Write", room, $"Text of {room}");
+        await WaitForAsync(tabs[0], $"{Holds("PORTRAIT")} && {Holds("Text of forgotten")}");
+
+        Assert.False(await CallAsync<bool>(tabs[0], "Forget", "forgotten", "Keep"));
+        Assert.Empty(await CallAsync<string[]>(tabs[1], "Events"));
+        Assert.True(await CallAsync<bool>(tabs[0], "Forget", "forgotten", "Discard"));
+        Assert.Equal(["forgotten ended"], await CallAsync<string[]>(tabs[1], "Events"));
+
+        await rooms.DeleteAsync("deleted", cancel);
+        await rooms.CreateAsync("deleted", cancel);
+        Assert.True(await _host.EraseAsync("harbour", file));
+        _host.IsReachable = true;
+        await WaitForAsync(tabs[0], $"!{Holds("PORTRAIT")} && !{Holds("Text of deleted")} && !{Holds("Text of forgotten")}");
+        foreach (var tab in tabs) await CallAsync<object>(tab, "Write", "deleted", "Text of the new room");
+
+        Assert.True(await CallAsync<bool>(tabs[1], "SignOut", "Send"));
+        await WaitForAsync(tabs[0], $"!{Holds("Text of")}");
+        await WaitForAsync(tabs[0], "(await DotNet.invokeMethodAsync('ReleasePage', 'Events')).includes('signed out')");
+        await Assert.ThrowsAsync<PlaywrightException>(() => CallAsync<object>(tabs[0], "Write", "left", "Late"));
+        var events = (await Task.WhenAll(tabs.Select(static tab => CallAsync<string[]>(tab, "Events")))).SelectMany(static some => some);
+        Assert.Equal(["saved 2 of deleted", "saved 2 of forgotten"], events.Where(static line => line.Contains(" of ")).Order());
+        Assert.Equal(["Text of the new room", "Text of the new room"], (await rooms.ReadAsync("deleted", cancel)).Findings);
+
+        static string Holds(string text) => $$"""
+            (await new Promise(resolve => indexedDB.open('ann').onsuccess = ({ target: { result } }) => {
+              result.transaction('data').objectStore('data').getAll().onsuccess = event => resolve(event.target.result);
+              result.close();
+            })).some(value => value.buffer && new TextDecoder().decode(value).includes('{{text}}'))
+            """;
     }
 
     internal static Task<T> CallAsync<T>(IPage tab, params object[] call) =>

@@ -126,6 +126,15 @@ public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposabl
     }
 
     [Fact]
+    public async Task The_name_of_a_deleted_room_stays_closed_to_its_peers()
+    {
+        await StartAsync();
+        await Host.DeleteAsync("hall", Soon);
+        await Assert.ThrowsAsync<InvalidOperationException>(() => Host.CreateAsync("hall", Soon));
+        Assert.Equal(HttpStatusCode.NotFound, await KnockAsync("hall"));
+    }
+
+    [Fact]
     public async Task A_path_without_the_room_says_what_is_missing()
     {
         var mistake = await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync("/walls"));

@@ -143,7 +143,7 @@ internal sealed class BackgroundSync<TStore>
             // Another tab may have caught up already.
             await room.LoadAsync().ConfigureAwait(false);
             if (!IsDue(room)) return;
-            var lease = await room.LeaseAsync(dispatches: false, either.Token).ConfigureAwait(false);
+            if (await room.TryLeaseForSyncAsync(either.Token).ConfigureAwait(false) is not { } lease) return;
             await using (lease.ConfigureAwait(false))
             {
                 using var watch = lease.Store.Sync.Subscribe(status => stalled.CancelAfter(status.Phase switch

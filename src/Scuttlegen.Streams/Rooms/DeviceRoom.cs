@@ -30,7 +30,10 @@ internal sealed class DeviceRoom<TStore>(
 
     // The host's version from before the store has opened. A later one could hide a change.
     private byte[]? _openedAt;
-    private volatile bool _hasCaughtUp, _isForgetting;
+    private volatile bool _hasCaughtUp;
+
+    // Whether the application is saving the unsent work. If it asked for a lease, it would wait for itself.
+    private volatile bool _isForgetting;
     private TaskCompletionSource _ended = new();
     private int _leases;
     private bool _isDisposed;
@@ -76,14 +79,17 @@ internal sealed class DeviceRoom<TStore>(
     }
 
     /// <summary>Takes a lease, once the record is loaded. The first opening on this device waits for the host.</summary>
-    /// <param name="dispatches">Whether the holder may add work.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    public async Task<RoomLease<TStore>> LeaseAsync(bool dispatches, CancellationToken cancellationToken) =>
-        (await LeaseAsync(dispatches, fetches: true, cancellationToken).ConfigureAwait(false))!;
+    public async Task<RoomLease<TStore>> LeaseAsync(CancellationToken cancellationToken) => _isForgetting
+        ? throw new UnauthorizedAccessException($"The room '{name}' is being deleted from this device.")
+        : (await LeaseAsync(dispatches: true, fetches: static () => true, cancellationToken).ConfigureAwait(false))!;
 
-    /// <summary>Takes a lease for reading, unless the device does not hold the room.</summary>
-    public Task<RoomLease<TStore>?> TryLeaseHeldAsync(CancellationToken cancellationToken) =>
-        LeaseAsync(dispatches: false, fetches: false, cancellationToken);
+    /// <summary>Takes a lease that adds no work, if the device holds the room.</summary>
+    public async Task<RoomLease<TStore>?> TryLeaseHeldAsync(CancellationToken cancellationToken) =>
+        _isForgetting ? null : await LeaseAsync(dispatches: false, fetches: static () => false, cancellationToken).ConfigureAwait(false);
+
+    /// <summary>Takes a lease that adds no work, if the device holds or follows the room.</summary>
+    public Task<RoomLease<TStore>?> TryLeaseForSyncAsync(CancellationToken cancellationToken) =>
+        LeaseAsync(dispatches: false, fetches: () => connection.Watched.VersionOf(name) is not null, cancellationToken);
 
     /// <summary>Notes that the open store has been up to date. Closing then stores the version.</summary>
     public void NoteCaughtUp() => _hasCaughtUp = true;
@@ -135,16 +141,19 @@ internal sealed class DeviceRoom<TStore>(
         return CloseAsync();
     });
 
-    private async Task<RoomLease<TStore>?> LeaseAsync(bool dispatches, bool fetches, CancellationToken cancellationToken)
+    private async Task<RoomLease<TStore>?> LeaseAsync(bool dispatches, Func<bool> fetches, CancellationToken cancellationToken)
     {
-        // The caller may be the application's code that saves the unsent work. It would wait for itself.
-        if (_isForgetting && !fetches) return null;
-        if (_isForgetting && dispatches) throw new UnauthorizedAccessException($"The room '{name}' is being deleted from this device.");
         await _turn.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
             ObjectDisposedException.ThrowIf(_isDisposed, typeof(RoomSet<TStore>));
-            if (_record is null && !fetches) return null;
+            if (_record is null && !fetches())
+            {
+                _isMarked = false;
+                _leftMarks = [];
+                return null;
+            }
+
             if (_store is null) _store = await OpenAsync(dispatches, cancellationToken).ConfigureAwait(false);
             else if (dispatches && !_hasOwnMark) await MarkAsync().ConfigureAwait(false);
             _leases++;

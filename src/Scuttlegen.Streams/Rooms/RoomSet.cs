@@ -154,7 +154,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         await found.LoadAsync().ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
         var isNew = found.Record is null;
-        var lease = await found.LeaseAsync(dispatches: true, either.Token).ConfigureAwait(false);
+        var lease = await found.LeaseAsync(either.Token).ConfigureAwait(false);
         try
         {
             // Until then the state does not say that this device may write.

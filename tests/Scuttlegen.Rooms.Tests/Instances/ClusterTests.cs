@@ -67,6 +67,22 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_room_is_deleted_and_created_again_through_another_instance()
+    {
+        await StartAsync();
+        await using var ann = _holder.Device("ann-laptop");
+        await using (var old = await ann.OpenAsync(Room, Soon)) await old.Store.DecideAsync(new Found("rust"));
+
+        await _other.Host.DeleteAsync(Room, Soon);
+
+        Assert.False(await _holder.Host.ExistsAsync(Room, Soon));
+        await Waiting.UntilAsync(async () => await ann.ListAsync(Soon) is []);
+        await _other.Host.CreateAsync(Room, Soon);
+        await (await ann.OpenAsync(Room, Soon)).Store.DecideAsync(new Found("leak"));
+        Assert.Equal("leak by ann", $"{await _other.Host.ReadAsync(Room, Soon)}");
+    }
+
+    [Fact]
     public async Task A_checkpoint_and_its_history_reach_a_device_through_another_instance_and_outlive_the_holder()
     {
         await StartAsync(hasCheckpoints: true);
