@@ -53,6 +53,23 @@ public sealed class ReleasedDeviceTests
         Assert.Empty((await host.DescribeAsync()).Except(expected));
     }
 
+    [Fact]
+    public async Task A_device_that_follows_more_rooms_than_its_host_allows_stays_connected()
+    {
+        await using var peers = new SitePeers(database: null);
+        string address = (await peers.StartHostAsync("0.3.0")).Address;
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        var connects = 0;
+        await using var device = new Rooms.RoomSet<SiteStore>(
+            SiteStore.OpenAsync,
+            address,
+            (_, o) => o.UseEd25519(Path.Combine(peers.Folder, "device.key")),
+            _ => Task.FromResult(++connects == 1 ? "ann" : null));
+        await device.FollowAsync(Enumerable.Range(0, 20_000).Select(static i => $"r{i}"), patience.Token);
+        await (await device.OpenAsync("harbour", patience.Token)).Store.Sync.WhenUpToDateAsync(patience.Token);
+        Assert.Equal(1, connects);
+    }
+
     [Theory]
     [MemberData(nameof(Pairs))]
     public async Task Devices_of_both_versions_see_each_other(string? ofHost, string? ofDevice)

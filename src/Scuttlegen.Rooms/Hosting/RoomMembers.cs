@@ -131,7 +131,8 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
             var check = _checks[key] = new Check();
             try
             {
-                foreach (var action in actions) await store.DispatchAsync([action], CancellationToken.None).ConfigureAwait(false);
+                await Task.WhenAll(actions.Select(action => store.DispatchAsync([action], CancellationToken.None).AsTask()))
+                    .ConfigureAwait(false);
             }
             catch
             {

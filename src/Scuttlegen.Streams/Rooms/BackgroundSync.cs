@@ -12,6 +12,9 @@ internal sealed class BackgroundSync<TStore>
 {
     private const int MostRoomsAtOnce = 8;
 
+    // If more rooms wait, reading all records in one step is quicker. Most of them are usually up to date.
+    private const int MostSingleReads = 64;
+
     // How long a room may make no progress, and how long it is left alone then.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10), Rest = TimeSpan.FromMinutes(1);
 
@@ -26,7 +29,7 @@ internal sealed class BackgroundSync<TStore>
 
     // The rooms that may have become due. Looking at all rooms after each event would take quadratic time.
     private readonly ConcurrentQueue<string> _changed = [];
-    private bool _hasConnected, _hasTicked, _mustLoad;
+    private bool _hasConnected, _hasTicked, _mustLoad, _hasLoadedAll;
 
     public BackgroundSync(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
@@ -66,6 +69,7 @@ internal sealed class BackgroundSync<TStore>
         await foreach (var news in _news.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
             await FindWorkAsync(retries: waiting[2].Count == 0).ConfigureAwait(false);
+            if (!_hasLoadedAll && _changed.Count + waiting[1].Count > MostSingleReads) await LoadAllAsync().ConfigureAwait(false);
             while (_changed.TryDequeue(out var name))
             {
                 if (running.TryGetValue(name, out var sync) && sync.IsCompleted) running.Remove(name);
@@ -109,6 +113,19 @@ internal sealed class BackgroundSync<TStore>
             await _rooms.LoadAsync(all: false).ConfigureAwait(false);
             foreach (var room in _rooms.Loaded) _changed.Enqueue(room.Name);
             _mustLoad = false;
+        }
+        catch (Exception failure)
+        {
+            _logger.RoomNotSynced(failure, RoomIndex.Name);
+        }
+    }
+
+    private async Task LoadAllAsync()
+    {
+        _hasLoadedAll = true;
+        try
+        {
+            await _rooms.LoadAsync(all: true).ConfigureAwait(false);
         }
         catch (Exception failure)
         {

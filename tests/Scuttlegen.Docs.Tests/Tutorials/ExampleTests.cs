@@ -75,6 +75,8 @@ public sealed partial class ExampleTests
             """;
         var pages = Repository.Read("docs/how-to/host-rooms.md") + Repository.Read("docs/how-to/effects-and-projections.md");
         var examples = Example().Matches(pages).Select(static example => example.Groups[1].Value).ToList();
+        var deleting = Example().Matches(Repository.Read("docs/how-to/delete-data.md")).Select(static example => example.Groups[1].Value);
+        examples.Add($"RoomHost<Site> host = null!; RoomSet<SiteStore> sites = null!;\n{string.Concat(deleting)}");
         foreach (var program in examples.Skip(2).Select(static example => Opening + example).Append(examples[1]))
         {
             var files = new Dictionary<string, string> { ["Globals.cs"] = Globals, ["Site.cs"] = examples[0], ["Program.cs"] = program };

@@ -89,15 +89,16 @@ public sealed partial class RoomSet<TStore>
     private static void Check(UnsentWork unsent) =>
         ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)unsent, (uint)UnsentWork.Discard, nameof(unsent));
 
-    private async Task CloseForTabAsync(string room, Func<Task> answer)
+    private Task CloseForTabAsync(string room, Func<Task> answer)
     {
-        if (room == OtherTabs.AllRooms)
-        {
-            await (TrySignOut(answer) ?? answer()).ConfigureAwait(false);
-            return;
-        }
+        return room == OtherTabs.AllRooms ? TrySignOut(answer) ?? AnswerWhenStoppedAsync() : _rooms[room].MakeWayAsync(answer);
 
-        await _rooms[room].MakeWayAsync(answer).ConfigureAwait(false);
+        // This tab may be signing out too, and waiting for the other one.
+        async Task AnswerWhenStoppedAsync()
+        {
+            await Task.WhenAll(Sets.Select(static set => set.StopAsync())).ConfigureAwait(false);
+            await answer().ConfigureAwait(false);
+        }
     }
 
     /// <returns><see langword="null"/> if the set is being disposed already.</returns>
