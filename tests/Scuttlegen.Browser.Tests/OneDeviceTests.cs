@@ -161,7 +161,14 @@ public sealed class OneDeviceTests(Chromium chromium) : IAsyncLifetime
 
         Assert.False(await CallAsync<bool>(tabs[0], "Forget", "forgotten", "Keep"));
         Assert.Empty(await CallAsync<string[]>(tabs[1], "Events"));
+        await tabs[0].EvaluateAsync("""
+            () => new Promise(resolve => Object.assign(indexedDB.open('forgotten#tab-2', 1), {
+              onupgradeneeded: event => ['log', 'values'].forEach(name => event.target.result.createObjectStore(name).put('old', 1)),
+              onsuccess: event => resolve(event.target.result.close()),
+            }))
+            """);
         Assert.True(await CallAsync<bool>(tabs[0], "Forget", "forgotten", "Discard"));
+        Assert.Equal(2, await CountDatabasesAsync(tabs[0]));
         Assert.Equal(["forgotten ended"], await CallAsync<string[]>(tabs[1], "Events"));
 
         await rooms.DeleteAsync("deleted", cancel);
@@ -171,10 +178,18 @@ public sealed class OneDeviceTests(Chromium chromium) : IAsyncLifetime
         await WaitForAsync(tabs[0], $"!{Holds("PORTRAIT")} && !{Holds("Text of deleted")} && !{Holds("Text of forgotten")}");
         foreach (var tab in tabs) await CallAsync<object>(tab, "Write", "deleted", "Text of the new room");
 
+        // The first tab misses a request, as if it were frozen. It must not write into the next log of that name.
+        await tabs[1].EvaluateAsync("() => { window.post = BroadcastChannel.prototype.postMessage; }");
+        await tabs[1].EvaluateAsync("() => { BroadcastChannel.prototype.postMessage = () => {}; }");
+        Assert.True(await CallAsync<bool>(tabs[1], "Forget", "left", "Send"));
+        await CallAsync<object>(tabs[1], "Write", "left", "Text of the next log");
+        await Assert.ThrowsAsync<PlaywrightException>(() => CallAsync<object>(tabs[0], "Write", "left", "Late"));
+        await tabs[1].EvaluateAsync("() => { BroadcastChannel.prototype.postMessage = post; }");
+
         Assert.True(await CallAsync<bool>(tabs[1], "SignOut", "Send"));
         await WaitForAsync(tabs[0], $"!{Holds("Text of")}");
         await WaitForAsync(tabs[0], "(await DotNet.invokeMethodAsync('ReleasePage', 'Events')).includes('signed out')");
-        await Assert.ThrowsAsync<PlaywrightException>(() => CallAsync<object>(tabs[0], "Write", "left", "Late"));
+        await Assert.ThrowsAsync<PlaywrightException>(() => CallAsync<object>(tabs[0], "Write", "deleted", "Late"));
         var events = (await Task.WhenAll(tabs.Select(static tab => CallAsync<string[]>(tab, "Events")))).SelectMany(static some => some);
         Assert.Equal(["saved 2 of deleted", "saved 2 of forgotten"], events.Where(static line => line.Contains(" of ")).Order());
         Assert.Equal(["Text of the new room", "Text of the new room"], (await rooms.ReadAsync("deleted", cancel)).Findings);

@@ -1,16 +1,21 @@
 using Scuttlegen.Rooms.Tests.Attachments;
+using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Storage;
+using ServerPeer.Tests;
 
 namespace Scuttlegen.Rooms.Tests.Deleting;
 
-public sealed class ErasureTests : DeletionRig
+public sealed class ErasureTests(PostgreSqlServer server) : DeletionRig
 {
     /// <summary>Takes the steps of <c>docs/how-to/delete-data.md</c>. The user's id, name, text and photo all begin with SECRET.</summary>
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task After_the_steps_of_the_guide_no_byte_of_host_or_devices_has_the_person(bool hasCheckpoints)
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public async Task After_the_steps_of_the_guide_no_byte_of_host_or_devices_has_the_person(bool hasCheckpoints, bool inPostgres)
     {
+        // PostgreSQL's own files are not searched.
+        if (inPostgres) Company.Database = await server.CreateDatabaseAsync();
         await StartAsync(rooms => rooms.Configure(o => o with { Checkpoints = hasCheckpoints }).Settings.CheckpointBytes = 1);
         await using var own = Phone("SECRET");
         own.ForgetsLostRooms = true;
