@@ -232,6 +232,27 @@ public sealed class CheckpointTests(PostgreSqlServer server) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_large_update_of_the_host_causes_one_checkpoint()
+    {
+        // The clock moves only between the updates, so the turn that stores the large one also checks the tail.
+        var time = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(DateTimeOffset.UtcNow);
+        var rare = new GossipOptions { HeartbeatInterval = TimeSpan.FromMinutes(1), PeerTimeout = TimeSpan.FromHours(1) };
+        _company.ConfigureRooms = options => options with { TimeProvider = time, Gossip = rare };
+        await _company.StartAsync(Room);
+        await _company.Host.DispatchAsync(Room, new Dropped("a short tail"), Soon);
+        time.Advance(TimeSpan.FromSeconds(2));
+        await _company.Host.DispatchAsync(Room, new Found(new('x', 30_000)), Soon);
+        await Waiting.UntilAsync(() =>
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return !HostStore.History.InitialState.Findings.IsEmpty;
+        });
+
+        await _company.Host.DispatchAsync(Room, new Dropped("more"), Soon);
+        Assert.Equal(2, (await _company.Host.CutAsync(Room, new CutOptions { OlderThan = TimeSpan.Zero }, Soon))!.Number);
+    }
+
+    [Fact]
     public async Task A_store_without_an_authority_is_refused_at_the_start()
     {
         _company.HasAuthority = false;
