@@ -102,7 +102,7 @@ public abstract class WatcherTests : IAsyncLifetime
         await _company.StartAsync("mill");
         _company.Host.Parts.Database.HasReportTables = false;
         await _company.Host.Parts.Database.ExecuteAsync("DROP TABLE receipt");
-        Assert.Contains("The work of closed rooms is not watched", await _company.CheckHealthAsync());
+        Assert.Contains("The host cannot use the tables", await _company.CheckHealthAsync());
         await _company.Host.DispatchAsync("mill", new Found("rust"), Soon);
         await ShowsAsync("mill 0");
     }
