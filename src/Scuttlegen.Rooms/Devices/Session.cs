@@ -34,7 +34,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
     private ITransportLink _link = null!;
-    private volatile bool _isAccepted;
+    private volatile bool _isAccepted, _mayBeRemoved;
 
     public Session(RoomHost<TState> rooms, SignedInUser user, string remote, StreamTransport? shared = null)
     {
@@ -133,6 +133,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     /// <summary>Ends the session, and completes when the device has left all rooms.</summary>
     public Task EndAsync()
     {
+        _mayBeRemoved = true;
         End();
         return _ended.Task;
     }
@@ -200,7 +201,13 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         Task[] loops = [WorkAsync(), Task.Run(Watches.RunAsync)];
         await Task.WhenAny(loops).ConfigureAwait(false);
         End();
-        await Task.WhenAll(loops).ConfigureAwait(false);
+        var ending = Task.WhenAll(loops);
+        await ending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // Tell a removed device now. If its sign-in was revoked too, it cannot connect again to hear that.
+        if (_mayBeRemoved && await _host.Devices.FindAsync(Key).ConfigureAwait(false) is { IsRemoved: true })
+            Send(RoomMessageType.Denied, "", default);
+        await ending.ConfigureAwait(false);
     }
 
     private async Task WorkAsync()

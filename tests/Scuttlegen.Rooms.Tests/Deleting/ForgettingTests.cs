@@ -31,6 +31,45 @@ public sealed class ForgettingTests : DeletionRig
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_connected_device_hears_of_its_removal_although_its_sign_in_has_ended(bool deletesUser)
+    {
+        await StartAsync();
+        var hasAccount = true;
+        await using var ann = Company.Device("ann-laptop", token: () => hasAccount ? Company.Token("ann") : null);
+        ann.ForgetsLostRooms = true;
+        await VisitAsync(ann, "harbour");
+        var key = (await ann.OpenAsync("mill", Soon)).Store.Source.Peer;
+
+        hasAccount = false;
+        if (deletesUser) await Host.DeleteUserAsync("ann", Soon);
+        else await Host.RemoveDeviceAsync(key, Soon);
+
+        await HoldsAsync(ann);
+    }
+
+    [Fact]
+    public async Task A_room_that_stays_for_its_work_is_still_followed()
+    {
+        await StartAsync();
+        await LeaveUnsentAsync("mill");
+        var isOnline = false;
+        await using var ann = Company.Device("ann-laptop", token: () => isOnline ? Company.Token("ann") : null);
+        await ann.FollowAsync(["mill"], Soon);
+        Assert.False(await ann.ForgetAsync("mill", UnsentWork.Keep, Soon));
+        isOnline = true;
+        await VisitAsync(ann, "mill");
+
+        // Only a follower fetches the new room. The old one may still be open for its upload.
+        await Host.DeleteAsync("mill", Soon);
+        await Host.CreateAsync("mill", Soon);
+        await Host.DispatchAsync("mill", new Found("NEWS"), Soon);
+
+        await Waiting.UntilAsync(() => FilesWith("NEWS", "ann-laptop") is not []);
+    }
+
+    [Theory]
     [InlineData(UnsentWork.Keep, false, "UNSENT by ann")]
     [InlineData(UnsentWork.Send, true, "UNSENT by ann")]
     [InlineData(UnsentWork.Discard, true, "")]

@@ -10,6 +10,7 @@ internal sealed class RoomForgetter<TStore>
     where TStore : class, IGossipStore
 {
     private readonly DeviceRooms<TStore> _rooms;
+    private readonly WatchedRooms _watched;
     private readonly Func<string, StoreOptions> _optionsOf;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
@@ -20,6 +21,7 @@ internal sealed class RoomForgetter<TStore>
         HostConnection connection, DeviceRooms<TStore> rooms, Func<string, StoreOptions> optionsOf, TimeProvider time, ILogger logger)
     {
         _rooms = rooms;
+        _watched = connection.Watched;
         _optionsOf = optionsOf;
         _time = time;
         _logger = logger;
@@ -55,6 +57,9 @@ internal sealed class RoomForgetter<TStore>
     public async Task<bool> ForgetAsync(string name, UnsentWork unsent, CancellationToken cancellationToken)
     {
         var isGone = await ForgetAsync(name, notice: null, KeepsFor(unsent), cancellationToken).ConfigureAwait(false);
+
+        // The device may follow a room that it does not hold yet.
+        if (isGone) _watched.Drop(name);
         await RemoveRemainsAsync().ConfigureAwait(false);
         return isGone;
     }
@@ -150,6 +155,8 @@ internal sealed class RoomForgetter<TStore>
 
         async ValueTask DeleteStorageAsync()
         {
+            // Stop following only now, so that a room which stays is kept up to date.
+            if (notice is null) _watched.Drop(room.Name);
             await storage.DeleteAsync(CancellationToken.None).ConfigureAwait(false);
             Volatile.Write(ref _hasRemains, true);
             if (notice is { Type: RoomMessageType.Deleted } deleted)

@@ -36,7 +36,6 @@ public sealed partial class RoomSet<TStore>
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
         if (unsent == UnsentWork.Send) await _forgetter.SendAsync(room, either.Token).ConfigureAwait(false);
-        _connection.Watched.Drop(room);
         return await _forgetter.ForgetAsync(room, unsent, either.Token).ConfigureAwait(false);
     }
 
