@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -22,6 +23,9 @@ public sealed class Confirmed<TAction, TState>
     /// <summary>Who has written the action, and when.</summary>
     public Update Update => _call.Update;
 
+    /// <summary>When the host accepted the action. Its guards saw this time, and it stays the same however late the effect runs.</summary>
+    public DateTimeOffset ServerTime => _call.ServerTime;
+
     /// <summary>The state right after the action's update. If that is a group, all its actions have taken effect.</summary>
     public TState State => _call.State;
 
@@ -42,6 +46,11 @@ public sealed class Confirmed<TAction, TState>
 
     /// <summary>Cancelled when the room has to close, or an operator retries or skips the call.</summary>
     public CancellationToken CancellationToken => _call.CancellationToken;
+
+    /// <summary>Finds the application's id of the user who has written the action.</summary>
+    /// <inheritdoc cref="RoomHost{TState}.FindUserIdAsync" path="/returns|/exception"/>
+    public Task<string?> FindUserIdAsync() =>
+        Services.GetRequiredService<RoomHost<TState>>().FindUserIdAsync(Update.Source.Peer, CancellationToken);
 
     /// <summary>
     /// Dispatches an action in this room as the host, and waits for its verdict. If an earlier call with this <see cref="Key"/> has had an

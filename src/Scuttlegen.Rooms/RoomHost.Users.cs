@@ -22,6 +22,14 @@ public sealed partial class RoomHost<TState>
         return found.ToImmutable();
     }
 
+    /// <summary>Finds the application's id of the user to whom a device belongs, even if the device was removed.</summary>
+    /// <param name="key">The device's key, such as the <c>Source.Peer</c> of an update.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <returns><see langword="null"/> for the host itself, for an unknown device, and for a deleted user.</returns>
+    /// <exception cref="IOException">The database fails.</exception>
+    public Task<string?> FindUserIdAsync(PeerId key, CancellationToken cancellationToken = default) =>
+        Task.Run(() => Parts.Users.FindOwnerAsync(key), cancellationToken).WaitAsync(cancellationToken);
+
     /// <summary>The devices with which a user has connected and that are not removed, the last connected one first.</summary>
     /// <param name="user">The user. If you have only an id, call <see cref="FindUserAsync"/>.</param>
     /// <param name="cancellationToken">Cancels the call.</param>

@@ -36,6 +36,23 @@ public sealed class EffectTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_effect_knows_the_user_and_the_time_of_the_verdict()
+    {
+        var seen = new ConcurrentQueue<(string? User, DateTimeOffset Time)>();
+        _company.Configure = (rooms, _) =>
+            rooms.OnConfirmed<Found>("who", async found => seen.Enqueue((await found.FindUserIdAsync(), found.ServerTime)));
+        await _company.StartAsync("harbour");
+        await using var ann = _company.Device("ann-laptop");
+        await using var harbour = await ann.OpenAsync("harbour", Soon);
+        await _company.Host.DispatchAsync("harbour", new Found("a"), Soon);
+        await harbour.Store.DecideAsync(new Found("b"));
+
+        await Waiting.UntilAsync(() => seen.Count == 2);
+        Assert.Equal([null, "ann"], seen.Select(static call => call.User));
+        Assert.Equal((await harbour.Store.Sync.ReadHistoryAsync(Soon).FirstAsync(Soon)).DecidedAt, seen.Last().Time);
+    }
+
+    [Fact]
     public async Task A_failing_effect_is_reported_and_goes_on_after_a_restart_without_a_visitor()
     {
         _isMailDown = true;

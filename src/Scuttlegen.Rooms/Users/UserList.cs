@@ -78,6 +78,11 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
         "SELECT claims FROM member JOIN person ON id = member.person WHERE room = @0", row => IdOf((byte[])row[0]), room)
         .ConfigureAwait(false)).OfType<string>().Distinct().Order(StringComparer.Ordinal);
 
+    /// <summary>The id of the user to whom a device belongs, if any.</summary>
+    public async Task<string?> FindOwnerAsync(PeerId key) => (await database.QueryAsync(
+        "SELECT claims FROM device JOIN person ON id = device.person WHERE key = @0", row => IdOf((byte[])row[0]), key)
+        .ConfigureAwait(false)).SingleOrDefault();
+
     /// <summary>Stores who a person is.</summary>
     public async Task StoreAsync(DbConnection connection, PeerId person, ClaimsPrincipal user)
     {

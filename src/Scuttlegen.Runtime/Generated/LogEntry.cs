@@ -30,6 +30,7 @@ public readonly struct LogEntry
     {
         Action = action;
         Time = time;
+        ServerTime = wallClock;
         _sequenceAndSource = (sequence << SourceBits) | (uint)source;
         _wallClockAndKind = ((ulong)wallClock << KindBits) | (ushort)kind;
     }
@@ -62,6 +63,9 @@ public readonly struct LogEntry
     /// The time at which the author wrote the update, in milliseconds since the Unix epoch. The author's clock may be wrong.
     /// </summary>
     internal long WallClock => (long)(_wallClockAndKind >> KindBits);
+
+    /// <summary>The date of the update's confirmation, in milliseconds since the Unix epoch; without one, its <see cref="WallClock"/>.</summary>
+    internal long ServerTime { get; init; }
 
     /// <summary>The index of the update's source in this peer's <see cref="SourceTable"/>.</summary>
     internal int Source => (int)_sequenceAndSource & (SourceTable.MaxSources - 1);

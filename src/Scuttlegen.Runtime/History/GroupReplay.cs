@@ -60,5 +60,8 @@ internal static class GroupReplay
 
     /// <summary>An entry that holds only one action of an update.</summary>
     public static LogEntry PartOf(in LogEntry entry, ActionGroup group, int index) =>
-        new(group.Parts[index].Action, group.Parts[index].Kind, entry.Time, entry.Sequence, entry.WallClock, entry.Source);
+        new(group.Parts[index].Action, group.Parts[index].Kind, entry.Time, entry.Sequence, entry.WallClock, entry.Source)
+        {
+            ServerTime = entry.ServerTime,
+        };
 }

@@ -30,6 +30,7 @@ public sealed class ReplayContext
     private ulong _time;
     private ulong _sequence;
     private long _wallClock;
+    private long _serverTime;
     private int _source;
     private int _version = WriterVersion.Default;
     private int _part;
@@ -49,6 +50,16 @@ public sealed class ReplayContext
     /// may be wrong, and it may go backwards from one update to the next. To compare the order of updates, use <see cref="Stamp"/>.
     /// </summary>
     public DateTimeOffset Timestamp => DateTimeOffset.FromUnixTimeMilliseconds(_wallClock);
+
+    /// <summary>
+    /// The time at which the authority decides the update, by its own clock, in UTC, to the millisecond. Use it for deadlines. Every replay
+    /// of a confirmed update gets the same value, on every peer.
+    /// </summary>
+    /// <remarks>
+    /// While the update is pending, and in a store without an authority, this is only the author's <see cref="Timestamp"/>. A running
+    /// authority never lets it go backwards, unless its clock is corrected by more than ten minutes.
+    /// </remarks>
+    public DateTimeOffset ServerTime => DateTimeOffset.FromUnixTimeMilliseconds(_serverTime);
 
     /// <summary>The source that wrote the update.</summary>
     public Source Source => _sources[_source];
@@ -207,6 +218,7 @@ public sealed class ReplayContext
         _time = entry.Time;
         _sequence = entry.Sequence;
         _wallClock = entry.WallClock;
+        _serverTime = entry.ServerTime;
         _source = entry.Source;
         _reducer = reducer;
         _seeded = false;

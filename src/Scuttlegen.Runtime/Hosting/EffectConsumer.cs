@@ -5,6 +5,7 @@ namespace Scuttlegen.Hosting;
 
 /// <summary>One call of an effect's handler.</summary>
 /// <param name="Update">The update, or one action of a group, after its upcasts.</param>
+/// <param name="ServerTime">When the update was decided.</param>
 /// <param name="State">The state after the whole update.</param>
 /// <param name="StateAfterAction">The state after this action.</param>
 /// <param name="Key">Identifies this action for this effect, for good.</param>
@@ -12,6 +13,7 @@ namespace Scuttlegen.Hosting;
 /// <param name="CancellationToken">Cancelled when the call is given up.</param>
 internal sealed record EffectCall<TState>(
     Update Update,
+    DateTimeOffset ServerTime,
     TState State,
     TState StateAfterAction,
     string Key,
@@ -98,17 +100,18 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
                 if (!route.Takes(part.Action)) continue;
                 states ??= updates.StatesAfter(update);
                 var key = KeyOf(update.Key, index);
-                yield return new Work(key, token => CallAsync(part, states[^1], states[index], key, token));
+                yield return new Work(key, token => CallAsync(part, update.ServerTime, states[^1], states[index], key, token));
             }
 
             log.Leases.Advance(_lease, update.After);
         }
     }
 
-    private async Task CallAsync(Update part, TState state, TState afterAction, string key, CancellationToken cancellationToken)
+    private async Task CallAsync(
+        Update part, DateTimeOffset decided, TState state, TState afterAction, string key, CancellationToken cancellationToken)
     {
         var dispatch = _answers.BeginCall(key, cancellationToken);
-        var call = new EffectCall<TState>(route.Convert(part), state, afterAction, key, dispatch, cancellationToken);
+        var call = new EffectCall<TState>(route.Convert(part), decided, state, afterAction, key, dispatch, cancellationToken);
 
         // The handler may block its thread, or ignore the cancellation.
         await Task.Run(() => handle(call), cancellationToken).WaitAsync(cancellationToken).ConfigureAwait(false);

@@ -7,7 +7,8 @@ namespace Scuttlegen.Hosting;
 /// <param name="Update">The update. It has no action if it was rejected, or if it is older than the effect.</param>
 /// <param name="Key">Identifies the update, also if it is decided again.</param>
 /// <param name="After">The cursor after it.</param>
-internal readonly record struct FinalUpdate(Update Update, Origin Key, EffectCursor After);
+/// <param name="ServerTime">The date of its confirmation.</param>
+internal readonly record struct FinalUpdate(Update Update, Origin Key, EffectCursor After, DateTimeOffset ServerTime);
 
 /// <summary>The next confirmations after a cursor, with a history that shows them. One thread may read it, without the lock.</summary>
 internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, History<TState> history, EffectCursor start, ulong shown)
@@ -45,7 +46,8 @@ internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, His
                 var position = confirmation.Position + (uint)index;
                 if (position < start.Position) continue;
                 var update = position < start.First ? default : history[(int)(position - _first)];
-                yield return new FinalUpdate(update, decision.Key, start with { Position = position + 1, Hash = confirmation.End.Hash });
+                var after = start with { Position = position + 1, Hash = confirmation.End.Hash };
+                yield return new FinalUpdate(update, decision.Key, after, DateTimeOffset.FromUnixTimeMilliseconds(decision.ServerTime));
             }
         }
     }

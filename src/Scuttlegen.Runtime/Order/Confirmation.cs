@@ -43,7 +43,7 @@ internal sealed class Confirmation
     /// <summary>The end of a chain that ends with this confirmation.</summary>
     public ChainEnd End { get; }
 
-    /// <summary>When the authority wrote it, in milliseconds since the Unix epoch.</summary>
+    /// <summary>When the authority decided its updates, in milliseconds since the Unix epoch. Reducers may read it.</summary>
     public long WallClock { get; }
 
     /// <summary>The first 16 bytes of the SHA-256 of a payload.</summary>
@@ -113,6 +113,7 @@ internal sealed class Confirmation
             var (kind, payload) = isRejected ? default : (ReadKind(ref reader, kinds), ReadMemory(ref reader));
             decisions?.Add(new(key with { Sequence = key.Sequence + i }, new Stamp(time, source), sequence + i, wallClock, version)
             {
+                ServerTime = WallClock,
                 Kind = kind,
                 Payload = payload,
                 Cause = cause,

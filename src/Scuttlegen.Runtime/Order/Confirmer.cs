@@ -26,6 +26,9 @@ internal sealed class Confirmer<TState>(
 {
     private const int MostUpdatesInTurn = 64, MostUpdatesInRound = 4096, MostBytesInRound = 1024 * 1024;
 
+    // A clock that goes back further was wrong. Keeping its date would let all deadlines stay passed.
+    private const long LongestWaitForClock = 10 * TimeSpan.MillisecondsPerMinute;
+
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
 
     private readonly JobLane _lane = context.Jobs.AddLane();
@@ -34,6 +37,7 @@ internal sealed class Confirmer<TState>(
     private (Tip<TState> Tip, SignedCut? Cut)? _last;
     private Round<TState>? _finished;
     private TimeSpan? _retryAt;
+    private long _date;
 
     // The least term: the time of opening or resuming. The term itself is chosen when the first round begins.
     private ulong _since;
@@ -75,7 +79,7 @@ internal sealed class Confirmer<TState>(
         // The chain may have changed while a job decided. Its updates are still pending then.
         if (round is null || round.From != order.Chain.End.Hash || round.Tip.End.Term != _term || pause.HoldsBack) round = TryDecide();
         if (round is null) return false;
-        foreach (var payload in round.Payloads) own.WriteConfirmation(payload, wallClock());
+        foreach (var payload in round.Payloads) own.WriteConfirmation(payload, round.Date);
         (_last, HasUnread) = ((round.Tip, order.Start.Cut), true);
         foreach (var happened in round.Events) context.Raise(happened);
         pause.Confirmed();
@@ -87,6 +91,7 @@ internal sealed class Confirmer<TState>(
         if (FindWork() is not { } tip) return null;
         _term ??= Math.Min(Math.Max(_since, order.Chain.HighestRank.Term + 1), Confirmation.MaxNumber);
         var term = (_term = Math.Max(_term.Value, tip.End.Term)).Value;
+        var date = ChooseDate();
         var bytes = 0;
         var updates = PendingOrder.Arrange(order.Pending, feeds, order.Decided)
             .TakeWhile((update, index) => index < MostUpdatesInRound && (bytes += update.Payload?.Length ?? 0) < MostBytesInRound)
@@ -95,7 +100,7 @@ internal sealed class Confirmer<TState>(
         {
             if (probation.CrashesOf(first.Key) < IProbation.CrashesToReject)
             {
-                _lane.Start(DecideSingly(probation, tip, term, updates));
+                _lane.Start(DecideSingly(probation, tip, term, date, updates));
                 return null;
             }
 
@@ -104,13 +109,13 @@ internal sealed class Confirmer<TState>(
 
         if (updates.Count > MostUpdatesInTurn)
         {
-            _lane.Start(new Job<Round<TState>>(_ => new(judge.Decide(tip, term, updates)), round => _finished = round, Postpone));
+            _lane.Start(new Job<Round<TState>>(_ => new(judge.Decide(tip, term, date, updates)), round => _finished = round, Postpone));
             return null;
         }
 
         try
         {
-            return judge.Decide(tip, term, updates);
+            return judge.Decide(tip, term, date, updates);
         }
         catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
         {
@@ -119,11 +124,17 @@ internal sealed class Confirmer<TState>(
         }
     }
 
+    private long ChooseDate()
+    {
+        var now = Math.Max(wallClock(), 0);
+        return _date = _date - now is > 0 and <= LongestWaitForClock ? _date : now;
+    }
+
     /// <summary>A round on probation. An update during which the process has died gets a round of its own.</summary>
-    private Job<Round<TState>> DecideSingly(IProbation probation, Tip<TState> tip, ulong term, List<PendingUpdate> updates)
+    private Job<Round<TState>> DecideSingly(IProbation probation, Tip<TState> tip, ulong term, long date, List<PendingUpdate> updates)
     {
         var unsuspected = updates.Take(MostUpdatesInTurn).TakeWhile(update => probation.CrashesOf(update.Key) == 0).Count();
-        var round = new Round<TState>(tip.End.Hash, Payloads: [], tip, Events: []);
+        var round = new Round<TState>(tip.End.Hash, Payloads: [], tip, Events: [], date);
         return new Job<Round<TState>>(DecideAsync, decided => _finished = decided, Postpone) { WritesToStorage = true };
 
         async ValueTask<Round<TState>> DecideAsync(IJobContext job)
@@ -134,8 +145,8 @@ internal sealed class Confirmer<TState>(
 
         bool Decide(PendingUpdate update)
         {
-            var next = judge.Decide(round.Tip, term, [update]);
-            round = new Round<TState>(round.From, [.. round.Payloads, .. next.Payloads], next.Tip, [.. round.Events, .. next.Events]);
+            var next = judge.Decide(round.Tip, term, date, [update]);
+            round = new(round.From, [.. round.Payloads, .. next.Payloads], next.Tip, [.. round.Events, .. next.Events], date);
             return !judge.IsHandedOver(next.Tip.State);
         }
     }

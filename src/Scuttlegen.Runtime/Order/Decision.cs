@@ -12,6 +12,9 @@ namespace Scuttlegen.Sync;
 /// <param name="Version">The version of the application that wrote it.</param>
 internal sealed record Decision(Origin Key, Stamp Stamp, ulong Sequence, long WallClock, int Version)
 {
+    /// <summary>The date of the confirmation from which it was read.</summary>
+    public long ServerTime { get; init; }
+
     /// <summary>The kind of an accepted update.</summary>
     public string? Kind { get; init; }
 
@@ -28,7 +31,7 @@ internal sealed record Decision(Origin Key, Stamp Stamp, ulong Sequence, long Wa
     /// <param name="decoder">Decodes the action.</param>
     /// <param name="source">The index of the stamp's source.</param>
     public LogEntry ToEntry<TState>(UpdateDecoder<TState> decoder, int source) => Cause is null
-        ? decoder.DecodeAccepted(Kind!, Payload.Span, Stamp, Sequence, WallClock, source, Version)
+        ? decoder.DecodeAccepted(Kind!, Payload.Span, Stamp, Sequence, WallClock, source, Version) with { ServerTime = ServerTime }
         : new LogEntry(Cause, LogEntry.NoKind, Stamp.Time, Sequence, WallClock, source);
 }
 

@@ -13,7 +13,8 @@ internal sealed record Tip<TState>(ChainEnd End, TState State, RejectedPlaces Pl
 /// <param name="Payloads">The confirmations to write.</param>
 /// <param name="Tip">The end of the chain after them.</param>
 /// <param name="Events">The events to raise when they are written.</param>
-internal sealed record Round<TState>(UInt128 From, List<byte[]> Payloads, Tip<TState> Tip, StoreEvent[] Events);
+/// <param name="Date">The server time that guards and reducers have seen. The confirmations must carry it.</param>
+internal sealed record Round<TState>(UInt128 From, List<byte[]> Payloads, Tip<TState> Tip, StoreEvent[] Events, long Date);
 
 /// <summary>Runs the guards and reducers of pending updates on the confirmed state, and so accepts or rejects each.</summary>
 /// <param name="table">The store's guards and reducers.</param>
@@ -35,7 +36,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
 
     /// <summary>Decides updates in the given order. Stops after one that makes another peer the root owner.</summary>
     /// <exception cref="InsufficientMemoryException">The machine is short of memory.</exception>
-    public Round<TState> Decide(Tip<TState> from, ulong term, List<PendingUpdate> updates)
+    public Round<TState> Decide(Tip<TState> from, ulong term, long date, List<PendingUpdate> updates)
     {
         var (end, state, places) = from;
         var context = new ReplayContext(store, sources) { Places = places };
@@ -46,7 +47,8 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         foreach (var update in updates)
         {
             var (entry, before) = (update.Entry, state);
-            var cause = FindUnfit(update, latestVersion) ?? Fold(judge, update, ref state);
+            var cause = FindUnfit(update, latestVersion)
+                ?? Fold(judge, update with { Entry = entry with { ServerTime = date } }, ref state);
             if (cause is null && !canHandOver && IsHandedOver(state)) (cause, state) = (Rejects(update, CannotHandOver), before);
             var stamp = new Stamp(entry.Time, sources[entry.Source]);
             if (cause is null && Limit?.Refuse(update, before, state) is { } full) (cause, state) = (Rejects(update, full), before);
@@ -62,7 +64,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         var payloads = ConfirmationWriter.Write(ref end, term, CollectionsMarshal.AsSpan(decisions));
         var events = decisions.Where(static decision => decision.Cause?.IsPoison == true)
             .Select(static decision => new PoisonUpdateRejected(decision.Stamp, decision.Cause!.Kind, decision.Cause.Detail!));
-        return new Round<TState>(from.End.Hash, payloads, new Tip<TState>(end, state, places), [.. events]);
+        return new Round<TState>(from.End.Hash, payloads, new Tip<TState>(end, state, places), [.. events], date);
     }
 
     private UnappliedCause? Fold(UpdateJudge<TState> judge, PendingUpdate update, ref TState state)

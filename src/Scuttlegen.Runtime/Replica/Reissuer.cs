@@ -117,7 +117,9 @@ internal sealed class Reissuer<TState>(
             if (own.Outbox.IsFull) return;
             var former = header.Place?.After(i) ?? new FormerPlace(source, updates.Sequence, updates.Time);
             var isRestamped = WallClock is not null && feeds.IsTooFarAhead(former.Time, own.LastTime);
-            var wallClock = isRestamped ? Math.Clamp(WallClock!(), 0, updates.WallClock) : updates.WallClock;
+
+            // The date of a confirmation is the server time that its updates were reduced with.
+            var wallClock = isRestamped && kind != Confirmation.Kind ? Math.Clamp(WallClock!(), 0, updates.WallClock) : updates.WallClock;
             var time = own.NextTime(wallClock);
             var formerStamp = former.Stamp;
             if (isRestamped) former = former with { Time = time };

@@ -42,7 +42,8 @@ internal static class UpdateRecording
         foreach (var place in recorded)
         {
             ref readonly var entry = ref history.EntryAt(place);
-            writer.WriteArrayHeader(7);
+            var hasServerTime = entry.ServerTime != entry.WallClock;
+            writer.WriteArrayHeader(hasServerTime ? 8 : 7);
             writer.WriteString(table.NameOf(entry.Kind));
             if (entry.Action is ActionGroup group)
             {
@@ -59,6 +60,7 @@ internal static class UpdateRecording
             writer.WriteSource(history[place].Source);
             writer.WriteUInt64(entry.Sequence);
             writer.WriteInt64(entry.WallClock);
+            if (hasServerTime) writer.WriteInt64(entry.ServerTime);
         }
 
         writer.WriteBytes(Hash(table, history.StateAfter(start + count)));
@@ -85,11 +87,13 @@ internal static class UpdateRecording
         var entries = new LogEntry[reader.ReadArrayHeader()];
         for (var i = 0; i < entries.Length; i++)
         {
-            reader.ReadArrayHeader(7);
+            var fields = reader.ReadArrayHeader();
+            if (fields is not (7 or 8)) throw new WireFormatException(WireFormatError.OutOfRange, reader.Position, "An update has 7 or 8 fields");
             var (kind, action) = ReadAction(table, kinds, versions, ref reader);
             var time = reader.ReadUInt64();
             var source = sources.GetOrAdd(reader.ReadSource());
             entries[i] = new LogEntry(action, kind, time, reader.ReadUInt64(), reader.ReadInt64(), source);
+            if (fields == 8) entries[i] = entries[i] with { ServerTime = reader.ReadInt64() };
         }
 
         var after = before;
