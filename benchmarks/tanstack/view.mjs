@@ -5,7 +5,7 @@ import { BTreeIndex, configureIndexDevMode, createCollection, createLiveQueryCol
 
 configureIndexDevMode({ enabled: false });
 
-const rounds = 21, changes = 200;
+const rounds = 7, changes = 20;
 let seed = 1;
 const next = limit => (seed = seed * 48271 % 2147483647) % limit;
 

@@ -55,8 +55,11 @@ public sealed partial record Survey(
     [Range(typeof(decimal), "0.5", "1.5")] decimal? Exact = null,
     [Range(typeof(DateOnly), "2030-01-01", "2030-01-02")] DateOnly? Day = null,
     [RegularExpression("a|[a-c]{2,3}$")] string? Matched = null,
+    [RegularExpression("^[^@]{1,1999}$")] string? Longest = null,
     [EmailAddress] string? Mail = null,
     [Url] string? Link = null,
     [Phone] string? Phone = null,
     [AllowedValues("a", null)] string? Allowed = null,
-    [DeniedValues(DayOfWeek.Sunday)] DayOfWeek? Denied = null);
+    [DeniedValues(DayOfWeek.Sunday)] DayOfWeek? Denied = null) : Questions(Sized);
+
+public abstract record Questions(string? Sized);

@@ -25,7 +25,8 @@ public static class SiteRules
 
     /// <summary>Each accepted assignment sends a mail. So if two devices make the same one, only the first counts.</summary>
     [Guard]
-    public static bool ChangesAssignee(Site site, FindingAssigned action) => site.Findings.Find(action.Finding)?.Assignee != action.Assignee;
+    public static bool ChangesAssignee(Site site, FindingAssigned action) =>
+        site.Findings.Find(action.Finding)?.Assignee != action.Assignee;
 
     /// <summary>The effect that gives the number may run twice.</summary>
     [Guard]

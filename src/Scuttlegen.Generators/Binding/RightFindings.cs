@@ -8,9 +8,7 @@ internal static class RightFindings
 {
     public static IEnumerable<(ActionFacts Action, string Reason)> Of(StoreBinding binding) =>
         from kind in binding.Kinds
-
-        // An old action has the rights of the action that it becomes.
-        where kind.Upcasts.Count == 0
+        where kind.Upcasts.Count == 0 // An old action has the rights of the action that it becomes.
         let reason = FindFault(kind.Action, binding.Store)
         where reason is not null
         select (kind.Action, reason);

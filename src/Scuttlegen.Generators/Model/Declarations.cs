@@ -12,7 +12,8 @@ internal sealed record Declarations(
     EquatableArray<SeenModel> Seen)
 {
     /// <summary>Whether there is anything that a store of another assembly could reduce or call.</summary>
-    public bool MayServeStores => Actions.Count + Reducers.Count + Hooks.Guards.Count + Hooks.Hooks.Count + CrdtStates.Count + Rows.Count > 0;
+    public bool MayServeStores =>
+        Actions.Count + Reducers.Count + Hooks.Guards.Count + Hooks.Hooks.Count + CrdtStates.Count + Rows.Count > 0;
 }
 
 /// <summary>The stores of one compilation that are generated.</summary>

@@ -126,7 +126,8 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor DuplicateKind = Error(
         RuleIds.DuplicateKind, Wire,
         "Two actions of a store have the same kind",
-        "'{0}' and '{1}' have one kind, \"{2}\", in the store '{3}': give one of them another with [GossipAction(\"…\")]",
+        "'{0}' and '{1}' have one kind, \"{2}\", in the store '{3}': give one of them another with [GossipAction(\"…\")], "
+            + "or its row with [Row(\"…\")]",
         "Peers identify an action's type by its kind. By default, that is the type's simple name.");
 
     public static readonly DiagnosticDescriptor InvalidKind = Error(

@@ -7,7 +7,7 @@ namespace Scuttlegen.Generators.Tables;
 internal static class AttributeCode
 {
     public static IEnumerable<string> ForForm(ShapeMember member) =>
-        from attribute in Attributes.OfMember(member.Symbol)
+        from attribute in RowShape.AttributesOf(member)
         let type = attribute.AttributeClass
         where attribute.AttributeConstructor is not null
         where ValidationRules.IsValidation(type)

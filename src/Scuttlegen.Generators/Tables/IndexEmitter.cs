@@ -27,7 +27,7 @@ internal sealed class IndexEmitter(IndentedWriter writer, string row, RowIndex i
     {
         var steps = comparisons.ToList();
         return string.Concat(steps.Select((step, i) =>
-            i == steps.Count - 1 ? step : $"{step} is not 0 and var order_{Literal(i)} ? order_{Literal(i)}\n    : "));
+            i == steps.Count - 1 ? step : $"{step} is not 0 and var __order{Literal(i)} ? __order{Literal(i)}\n    : "));
     }
 
     public void EmitSchema(CodecEmitter code)

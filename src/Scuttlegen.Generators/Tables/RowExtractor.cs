@@ -47,6 +47,7 @@ internal sealed class RowExtractor
         }
 
         ValidationRules.ReportOthers(_row, layout.Types, _problems);
+        SkippedCode.Report(_row, _shape, _problems);
         var isLazy = !layout.IsRecursive && !layout.Types.Any(type => RowShape.RunsCodeWhenRead(type, _compilation));
         var parts = new RowParts(
             TableTypes.NameOf(_row),
@@ -78,6 +79,12 @@ internal sealed class RowExtractor
         if (_shape.Members.Count == 0) return "it has no members; declare its key as the first one";
         if (_shape.Members.FirstOrDefault(static member => !IsPlain(member.Symbol)) is { } odd)
             return $"'{odd.Symbol.Name}' is not a plain member; make it a positional parameter, or a public property {{ get; init; }}";
+        if (!_shape.Members.Any(IsMarkedAsKey) && _shape.Members.Skip(1).Any(static member => member.Symbol.Name is "Id" or "ID"))
+        {
+            return $"its key is its first member, '{_shape.Members[0].Symbol.Name}', but it also has an id; "
+                + "make the id its first parameter, or mark the first with [property: Key]";
+        }
+
         return _shape.Members.Skip(1).FirstOrDefault(IsMarkedAsKey) is { } key
             ? $"its key is its first member, but '{key.Symbol.Name}' has [Key]; move it to the front, as a tuple if the key has parts"
             : null;

@@ -41,6 +41,18 @@ internal sealed class RowShape(INamedTypeSymbol row, Compilation compilation)
     public bool MustBeginWithDefault(int position) =>
         position > 0 && FindLock(Members[position]) is { } attribute && attribute.Named("AllowInitialValue") is not true;
 
+    /// <summary>The attributes of a member, with those of the parameters that pass it on to a base record.</summary>
+    public static IEnumerable<AttributeData> AttributesOf(ShapeMember member) => WithBases(member.Parameter?.ContainingType)
+        .TakeWhile(type => !SymbolEqualityComparer.Default.Equals(type, member.Symbol.ContainingType))
+        .SelectMany(static type => type.InstanceConstructors).SelectMany(static constructor => constructor.Parameters)
+        .Where(parameter => parameter.Name == member.Symbol.Name).SelectMany(static parameter => parameter.GetAttributes())
+        .Concat(Attributes.OfMember(member.Symbol));
+
+    public static IEnumerable<INamedTypeSymbol> WithBases(ITypeSymbol? type)
+    {
+        for (var part = type as INamedTypeSymbol; part is not null; part = part.BaseType) yield return part;
+    }
+
     /// <summary>Whether creating a value runs code of the application, which may refuse data that an earlier build has stored.</summary>
     public static bool RunsCodeWhenRead(ITypeSymbol type, Compilation compilation)
     {
@@ -71,7 +83,7 @@ internal sealed class RowShape(INamedTypeSymbol row, Compilation compilation)
 
     private static string Place(int position) => "@" + position.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
-    private static AttributeData? FindLock(ShapeMember member) => Attributes.OfMember(member.Symbol).FirstOrDefault(static attribute =>
+    private static AttributeData? FindLock(ShapeMember member) => AttributesOf(member).FirstOrDefault(static attribute =>
         attribute is { AttributeClass: var type, ConstructorArguments: [{ Kind: TypedConstantKind.Primitive, Value: bool isOn }] }
         && (isOn ? type.Is("System.ComponentModel", "ReadOnlyAttribute") : type.Is(Annotations, "EditableAttribute")));
 

@@ -16,16 +16,13 @@ internal static class ValidationRules
 {
     private const string Expressions = "global::System.Text.RegularExpressions.";
 
-    // Lookarounds, atomic and balancing groups, conditionals and backreferences. Without them, matching takes linear time.
-    private static readonly Regex NeedsBacktracking = new(@"(?<!\\)(\\\\)*(\(\?([=!>(]|<[=!]|[<']\w*-)|\\[1-9kG])");
-
     public static bool IsValidation(ITypeSymbol? type) =>
         type is not null && (type.Is(RowShape.Annotations, "ValidationAttribute") || IsValidation(type.BaseType));
 
     public static List<ValidationRule> Of(ShapeMember member, Problems problems)
     {
         var rules = new List<ValidationRule>();
-        foreach (var attribute in Attributes.OfMember(member.Symbol).Where(Decides))
+        foreach (var attribute in RowShape.AttributesOf(member).Where(Decides))
         {
             var name = NameOf(attribute);
             var pattern = "_patternOf" + member.Symbol.Name + Literal(rules.Count);
@@ -39,7 +36,8 @@ internal static class ValidationRules
 
             problems.Add(Descriptors.UncheckedValidation, Attributes.LocationOf(attribute), $"[{name}]", member.Symbol.Name, name switch
             {
-                "RegularExpression" => "only strings are matched, with valid patterns that have no lookarounds or backreferences",
+                "RegularExpression" => "only strings are matched, with valid patterns that have no lookarounds or backreferences, "
+                    + "and count fewer than 2,000 characters; limit the length with [StringLength]",
                 "Range" => "only numbers and dates are compared, with bounds such as 1, \"0.5\" or \"2030-12-31\"",
                 _ => "there is no deterministic check of this attribute for this type",
             });
@@ -52,10 +50,11 @@ internal static class ValidationRules
     /// <summary>Reports the rules that stand elsewhere than on the members of a row.</summary>
     public static void ReportOthers(INamedTypeSymbol row, IEnumerable<ITypeSymbol> types, Problems problems)
     {
-        const string Reason = "only the attributes of a row's own members become guards";
+        const string Reason = "only the attributes of a row's own stored members become guards";
         foreach (var type in types.Where(static type => !TypeNames.Assembly(type).IsPlatform))
         {
-            var members = TableTypes.IsRow(type) ? [] : type.GetMembers().OfType<IPropertySymbol>();
+            var members = RowShape.WithBases(type).SelectMany(static part => part.GetMembers()).OfType<IPropertySymbol>()
+                .Where(property => property.SetMethod is null || !TableTypes.IsRow(type));
             foreach (var symbol in members.Append<ISymbol>(type))
             {
                 foreach (var attribute in Attributes.OfMember(symbol).Where(Decides))
@@ -158,16 +157,7 @@ internal static class ValidationRules
 
     private static string? Matches(string pattern, string field)
     {
-        try
-        {
-            if (NeedsBacktracking.IsMatch(new Regex(pattern).ToString())) return null;
-        }
-        catch (ArgumentException)
-        {
-            // The caller reports the pattern.
-            return null;
-        }
-
+        if (!LinearPatterns.IsSupported(pattern)) return null;
         const string Options = $"{Expressions}RegexOptions.NonBacktracking | {Expressions}RegexOptions.CultureInvariant";
         return $"string.IsNullOrEmpty(value) || ({field} ??= new({Literal(pattern)}, {Options}, {Expressions}Regex.InfiniteMatchTimeout))"
             + ".Match(value).Length == value.Length";

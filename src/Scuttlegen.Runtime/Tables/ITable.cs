@@ -12,6 +12,6 @@ internal interface ITable<TRow>
 
     IEnumerable<RowChange<TRow>> ChangesSince(ITable<TRow> older);
 
-    /// <summary>The action that removes a row; <see langword="null"/> if the row is gone or has changed.</summary>
-    IGossipAction? PrepareRemoveIfSame(TRow row);
+    /// <summary>The action that removes a row; <see langword="null"/> if the row is gone or differs in an older table.</summary>
+    IGossipAction? PrepareRemoveIfSame(TRow row, ITable<TRow> older);
 }

@@ -128,8 +128,10 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
 
     IEnumerable<RowChange<TRow>> ITable<TRow>.ChangesSince(ITable<TRow> older) => ChangesSince((Table<TKey, TRow>)older);
 
-    IGossipAction? ITable<TRow>.PrepareRemoveIfSame(TRow row) =>
-        Find(KeyOf(row)) is { } now && TRow.Schema.AreSame(row, now) ? new RowRemoved<TKey, TRow>(KeyOf(row)) : null;
+    IGossipAction? ITable<TRow>.PrepareRemoveIfSame(TRow row, ITable<TRow> older) =>
+        Find(KeyOf(row)) is { } now && ((Table<TKey, TRow>)older).Find(KeyOf(row)) is { } then && TRow.Schema.AreSame(then, now)
+            ? new RowRemoved<TKey, TRow>(KeyOf(row))
+            : null;
 
     internal static TKey KeyOf(TRow row)
     {

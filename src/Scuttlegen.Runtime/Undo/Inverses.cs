@@ -74,6 +74,6 @@ internal sealed class Inverses<TState>(ReplayTable<TState> table)
         return action is IRowEdit ? InvertEdit : null;
     }
 
-    private IGossipAction? InvertEdit(IGossipAction action, UndoStep<TState> step) =>
-        ((IRowEdit)action).Invert(table.EditedTableIn(step.Before, action)!, table.EditedTableIn(step.Now, action)!);
+    private IGossipAction? InvertEdit(IGossipAction action, UndoStep<TState> step) => ((IRowEdit)action).Invert(
+        table.EditedTableIn(step.Before, action)!, table.EditedTableIn(step.After, action)!, table.EditedTableIn(step.Now, action)!);
 }

@@ -44,6 +44,12 @@ public sealed class TableDiagnosticTests
     [InlineData($"[Row] {Record}(int Id, [Range(typeof(decimal), \"0,5\", \"9\")] decimal N);", "SCUT0033", "bounds such as")]
     [InlineData($"[Row] {Record}(int Id, [property: Compare(\"Id\")] int N);", "SCUT0033", "[Compare] of 'N'")]
     [InlineData($"[Row] {Record}(int Id, A N); public sealed record A([Required] string City);", "SCUT0033", "[Required] of 'City'")]
+    [InlineData($"[Row] {Record}(int N) {{ public int Id {{ get; init; }} }}", "SCUT0032", "also has an id")]
+    [InlineData($"[Row] {Record}(int Id) {{ [Range(0, 1)] public int N => Id; }}", "SCUT0033", "[Range] of 'N'")]
+    [InlineData($"[Row] {Record}(int Id, [RegularExpression(\"^.{{1,2000}}$\")] string N);", "SCUT0033", "fewer than 2,000")]
+    [InlineData($"[Row] {Record}(int Id, [RegularExpression(\"^(a[)]{{99}}){{19,}}\")] string N);", "SCUT0033", "fewer than 2,000")]
+    [InlineData($"[Row] {Record}(int Id, int N) {{ public int M {{ get; init; }} = N * 2; }}", "SCUT0033", "initializer of 'M'")]
+    [InlineData($"[Row] {Record}(int Id, int N) {{ public int N {{ get; init; }} = int.Abs(N); }}", "SCUT0033", "initializer of 'N'")]
     public Task A_wrong_row_gets_one_finding(string source, string id, string text) => Finds(source, id, text);
 
     [Theory]

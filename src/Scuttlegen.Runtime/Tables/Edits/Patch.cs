@@ -130,8 +130,11 @@ public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Pa
     internal Patch<TRow> Except(TRow row) => new(Array.FindAll(_entries, entry => !entry.IsIn(row)));
 
     /// <summary>The patch that restores the earlier values, except of the members that have changed again since.</summary>
-    internal Patch<TRow> Invert(TRow before, TRow now) => new Patch<TRow>(
-        [.. _entries.Where(entry => entry.IsIn(now)).Select(entry => entry with { Value = entry.Member.Get(before) })]).Except(now);
+    internal static Patch<TRow> Invert(TRow before, TRow after, TRow now)
+    {
+        var restored = Members.Where(member => member.IsEditable && !member.IsSameIn(before, after) && member.IsSameIn(after, now));
+        return new([.. restored.Select(member => new Entry(member, member.Get(before)))]);
+    }
 
     private static string CannotChange(string member) =>
         $"A patch of '{typeof(TRow).Name}' cannot change '{member}'. It can change: {string.Join(", ", EditableMembers)}.";

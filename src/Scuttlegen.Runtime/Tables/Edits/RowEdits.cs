@@ -6,9 +6,10 @@ namespace Scuttlegen.Tables;
 internal interface IRowEdit
 {
     /// <param name="before">The table before the action.</param>
+    /// <param name="after">The table after the action, and after the application's reducers of it.</param>
     /// <param name="now">The table to which the inverse will be applied.</param>
     /// <returns><see langword="null"/> if others have left nothing to undo.</returns>
-    IGossipAction? Invert(object before, object now);
+    IGossipAction? Invert(object before, object after, object now);
 }
 
 /// <summary>Adds a row to a table with <see cref="EditedByAttribute"/>, unless its key is taken: <c>row.PrepareAdd()</c>.</summary>
@@ -37,7 +38,8 @@ public sealed record RowAdded<TRow>(TRow Row) : IGossipAction<RowAdded<TRow>>, I
         return action;
     }
 
-    IGossipAction? IRowEdit.Invert(object before, object now) => ((ITable<TRow>)now).PrepareRemoveIfSame(Row);
+    IGossipAction? IRowEdit.Invert(object before, object after, object now) =>
+        ((ITable<TRow>)now).PrepareRemoveIfSame(Row, (ITable<TRow>)after);
 }
 
 /// <summary>
@@ -73,8 +75,10 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
         return action;
     }
 
-    IGossipAction? IRowEdit.Invert(object before, object now) =>
-        ((Table<TKey, TRow>)now).Find(Key) is { } row && Patch.Invert(((Table<TKey, TRow>)before)[Key], row) is { IsEmpty: false } inverse
+    IGossipAction? IRowEdit.Invert(object before, object after, object now) =>
+        ((Table<TKey, TRow>)now).Find(Key) is { } row
+        && ((Table<TKey, TRow>)after).Find(Key) is { } patched
+        && Patch<TRow>.Invert(((Table<TKey, TRow>)before)[Key], patched, row) is { IsEmpty: false } inverse
             ? this with { Patch = inverse }
             : null;
 }
@@ -107,6 +111,6 @@ public sealed record RowRemoved<TKey, TRow>(TKey Key) : IGossipAction<RowRemoved
         return action;
     }
 
-    IGossipAction? IRowEdit.Invert(object before, object now) =>
+    IGossipAction? IRowEdit.Invert(object before, object after, object now) =>
         ((Table<TKey, TRow>)now).ContainsKey(Key) ? null : new RowAdded<TRow>(((Table<TKey, TRow>)before)[Key]);
 }
