@@ -133,7 +133,9 @@ public sealed partial record LaterLine(int Id, string Text, int Weight = 7);
 internal sealed partial record Number(int Id, int Value);
 
 [Row]
+#pragma warning disable SCUT0033 // The test needs a row whose decoding can fail.
 internal sealed partial record Picky(int Id, string Text)
+#pragma warning restore SCUT0033
 {
     public string Text { get; init; } = Text[0] == 't' ? Text : throw new ArgumentException("It must begin with t.", nameof(Text));
 }
