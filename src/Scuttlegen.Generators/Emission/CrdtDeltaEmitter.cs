@@ -10,15 +10,15 @@ internal static class CrdtDeltaEmitter
     {
         const string Name = CrdtStateModel.DeltaName;
         writer.Line()
-            .Line($"/// <summary>What changed of a <c>{state.Name}</c>: the deltas of its members, most of which are empty.</summary>")
+            .Line($"/// <summary>The changes of a <c>{state.Name}</c>: the deltas of its members, most of which are empty.</summary>")
             .Line(Boilerplate.GeneratedCode)
             .Open($"public sealed record {Name} : global::Scuttlegen.Crdt.ICrdt<{state.Delta}>, {CodecOf(state.Delta)}")
-            .Line("/// <summary>The delta of nothing.</summary>")
+            .Line("/// <summary>The delta that changes nothing.</summary>")
             .Line($"public static {state.Delta} Empty {{ get; }} = new();");
         foreach (var member in state.Members)
         {
             writer.Line()
-                .Line($"/// <summary>What changed of <c>{member.Name}</c>; empty if nothing did.</summary>")
+                .Line($"/// <summary>The changes of <c>{member.Name}</c>; empty if there are none.</summary>")
                 .Line($"{member.Accessibility} {member.Delta} {member.Access} {{ get; init; }} = {Member}.Empty<{member.Delta}>();");
         }
 
@@ -40,9 +40,9 @@ internal static class CrdtDeltaEmitter
     private static void EmitDeltaOperations(IndentedWriter writer, CrdtStateModel state)
     {
         writer.Line()
-            .Line("/// <summary>The least delta that has the effect of both.</summary>")
+            .Line("/// <summary>Combines two deltas into one that has the effect of both.</summary>")
             .Line("/// <param name=\"other\">The other delta.</param>")
-            .Line("/// <returns>This instance if it has the effect of <paramref name=\"other\"/> already, as far as that is cheap to see.</returns>")
+            .Line("/// <returns>The combined delta. It may be this instance, if that has the effect of <paramref name=\"other\"/> already.</returns>")
             .Line("/// <exception cref=\"global::System.ArgumentNullException\"><paramref name=\"other\"/> is <see langword=\"null\"/>.</exception>")
             .Open($"public {state.Delta} Merge({state.Delta} other)")
             .Line($"{RequireNotNull}(other);");

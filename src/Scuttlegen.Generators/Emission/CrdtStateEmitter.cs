@@ -53,9 +53,9 @@ internal static class CrdtStateEmitter
             .Line(Boilerplate.GeneratedCode)
             .Line($"public static {self} Empty => {state.Code}.Empty;")
             .Line()
-            .Line("/// <summary>The least state that subsumes both: member by member.</summary>")
+            .Line("/// <summary>Merges two states, member by member.</summary>")
             .Line("/// <param name=\"other\">The other state.</param>")
-            .Line("/// <returns>This instance if it subsumes <paramref name=\"other\"/> already, as far as that is cheap to see.</returns>")
+            .Line("/// <returns>The merged state. It may be this instance, if that contains <paramref name=\"other\"/> already.</returns>")
             .Line("/// <exception cref=\"global::System.ArgumentNullException\"><paramref name=\"other\"/> is <see langword=\"null\"/>.</exception>")
             .Line(Boilerplate.GeneratedCode)
             .Open($"public {self} Merge({self} other)")
@@ -65,7 +65,7 @@ internal static class CrdtStateEmitter
             .Line()
             .Line("/// <summary>This state with the effect of <paramref name=\"delta\"/>.</summary>")
             .Line("/// <param name=\"delta\">What changed elsewhere.</param>")
-            .Line("/// <returns>This instance if the delta says nothing new.</returns>")
+            .Line("/// <returns>The new state, or this instance if the delta changes nothing.</returns>")
             .Line("/// <exception cref=\"global::System.ArgumentNullException\"><paramref name=\"delta\"/> is <see langword=\"null\"/>.</exception>")
             .Line(Boilerplate.GeneratedCode)
             .Open($"public {self} MergeDelta({state.Delta} delta)")
@@ -73,7 +73,7 @@ internal static class CrdtStateEmitter
             .Line($"return {state.Code}.MergeDelta(this, delta);")
             .Close()
             .Line()
-            .Line("/// <summary>Whether <paramref name=\"other\"/> holds everything that this state holds: every member does.</summary>")
+            .Line("/// <summary>Whether <paramref name=\"other\"/> holds everything that this state holds, in each member.</summary>")
             .Line("/// <param name=\"other\">The other state.</param>")
             .Line("/// <returns>Whether it does.</returns>")
             .Line("/// <exception cref=\"global::System.ArgumentNullException\"><paramref name=\"other\"/> is <see langword=\"null\"/>.</exception>")
@@ -87,7 +87,7 @@ internal static class CrdtStateEmitter
     private static void EmitWith(IndentedWriter writer, CrdtStateModel state)
     {
         var accessibility = state.Members.All(m => m.Accessibility == "public") ? "public" : "internal";
-        writer.Line().Line("/// <summary>Changes members. What is not named stays as it is.</summary>");
+        writer.Line().Line("/// <summary>Changes members. The members that you leave out stay as they are.</summary>");
         foreach (var member in state.Members)
         {
             var what = member.ChangeIsMutation ? "what one of its operations returned" : "a value that is merged into it";

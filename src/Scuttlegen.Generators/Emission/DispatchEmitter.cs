@@ -17,7 +17,7 @@ internal sealed class DispatchEmitter
 
     private const string ActionText = "<param name=\"action\">The action.</param>";
     private const string PrepareText = "<param name=\"prepare\">Makes the action from the current state.</param>";
-    private const string ReturnsText = "<returns>Its place in the one order that every peer agrees on.</returns>";
+    private const string ReturnsText = "<returns>The stamp, which identifies the update on every peer.</returns>";
 
     private readonly IndentedWriter _writer;
     private readonly StoreModel _store;
@@ -50,58 +50,58 @@ internal sealed class DispatchEmitter
     private void EmitSigned(HookModel signer) => Method(
         $"{LaterStamp} DispatchAsync({_action.Type} action, {Token})",
         $"DispatchSignedCoreAsync({_index}, action, cancellationToken)",
-        $"Signs {Cref} with <c>{signer.DisplayName}</c>, then reduces it here, and completes when it is durable, "
+        $"Signs {Cref} with <c>{signer.DisplayName}</c>, and dispatches it. Completes when it is stored, "
         + "before any other peer can see it.",
-        "<remarks>Actions that are signed asynchronously are reduced in the order of the calls, whichever is signed first.</remarks>",
+        "<remarks>Actions that are signed asynchronously are applied in the order of the calls, whichever is signed first.</remarks>",
         ActionText,
-        "<param name=\"cancellationToken\">Gives up signing, or waiting; once it is reduced, the update may be stored all the same."
+        "<param name=\"cancellationToken\">Cancels the signing or the wait. An action that was applied may still be stored."
         + "</param>",
         ReturnsText);
 
     private void EmitGossiped()
     {
-        const string TokenText = "<param name=\"cancellationToken\">Gives up waiting; the update may be stored all the same.</param>";
-        var makes = $"Makes {Cref} from the state it will be reduced on here, with nothing in between";
+        const string TokenText = "<param name=\"cancellationToken\">Cancels the wait. The update may still be stored.</param>";
+        var makes = $"Makes {Cref} from the current state, and dispatches it before any other update is applied";
         Method(
             $"{Stamp} Dispatch({_action.Type} action)", $"DispatchCore({_index}, action)",
-            $"Reduces {Cref} here at once, and on every peer soon, in one order everywhere.", ActionText, ReturnsText);
+            $"Applies {Cref} to the state at once. It is stored and sent to other peers in the background.", ActionText, ReturnsText);
         EmitCanDispatch();
         Method(
             $"{LaterStamp} DispatchAsync({_action.Type} action, {Token})", $"DispatchCoreAsync({_index}, action, cancellationToken)",
-            $"Reduces {Cref} here at once, and completes when it is durable, before any other peer can see it.",
+            $"Applies {Cref} to the state at once. Completes when it is stored, before any other peer can see it.",
             ActionText, TokenText, ReturnsText);
         Method(
             $"{Stamp} Dispatch({Prepare})", $"DispatchCore<{_action.Type}>({_index}, prepare)",
-            $"{makes}, and reduces it.", PrepareText, ReturnsText);
+            $"{makes}.", PrepareText, ReturnsText);
         Method(
             $"{LaterStamp} DispatchAsync({Prepare}, {Token})", $"DispatchCoreAsync<{_action.Type}>({_index}, prepare, cancellationToken)",
-            $"{makes}, reduces it, and completes when it is durable.", PrepareText, TokenText, ReturnsText);
+            $"{makes}. Completes when it is stored.", PrepareText, TokenText, ReturnsText);
     }
 
     private void EmitLocal()
     {
-        const string Returns = "<returns>Its place in this peer's order; no other peer knows of it.</returns>";
+        const string Returns = "<returns>The stamp of the action. Only this peer knows it.</returns>";
         Method(
             $"{Stamp} Dispatch({_action.Type} action)", $"DispatchCore({_index}, action)",
-            $"Reduces {Cref} on this peer only: it is neither gossiped nor stored.", ActionText, Returns);
+            $"Applies {Cref} on this peer only. It is neither sent nor stored.", ActionText, Returns);
         EmitCanDispatch();
         Method(
             $"{Stamp} Dispatch({Prepare})", $"DispatchCore<{_action.Type}>({_index}, prepare)",
-            $"Makes {Cref} from the state it will be reduced on, with nothing in between, and reduces it on this peer only.",
+            $"Makes {Cref} from the current state, and applies it before any other update. It is neither sent nor stored.",
             PrepareText, Returns);
     }
 
     private void EmitCanDispatch()
     {
         if (_store.DeclaresCanDispatch) return;
-        var wouldCount = $"Whether {Cref} would count if it were dispatched now";
+        var wouldCount = $"Whether {Cref} would take effect now";
         Method(
             $"bool CanDispatch({_action.Type} action)", $"CanDispatchCore({_index}, action, out _)",
             $"{wouldCount}: no verifier or guard refuses it, and no reducer throws. Nothing is logged.", ActionText);
         Method(
             $"bool CanDispatch({_action.Type} action, {Cause})", $"CanDispatchCore({_index}, action, out cause)",
-            $"{wouldCount}, and why not. A late update of somebody else may still change that.",
-            ActionText, "<param name=\"cause\">What keeps it from counting: the guard that refuses it, for one.</param>");
+            $"{wouldCount}, and if not, why. A late update from another peer may still change that.",
+            ActionText, "<param name=\"cause\">Why it would have no effect, such as the guard that refuses it.</param>");
     }
 
     private void Method(string signature, string call, string summary, params string[] documentation)

@@ -18,8 +18,8 @@ internal static class RegistrationEmitter
             .Line(Boilerplate.GeneratedFor(store.Marks))
             .Open($"{access} static class {store.Name}ServiceCollectionExtensions")
             .Line("/// <summary>")
-            .Line($"/// Registers {cref} as a singleton. The host opens it when it starts and closes it after its services have stopped. Registered again for")
-            .Line("/// the same room it is one store, for another room another one.")
+            .Line($"/// Registers {cref} as a singleton. The host opens it when it starts and closes it after its services have stopped.")
+            .Line("/// Each room has one store, however often it is registered.")
             .Line("/// </summary>");
         EmitMethod(writer, store, "Add" + store.Name, isKeyed: false);
 
@@ -33,7 +33,7 @@ internal static class RegistrationEmitter
     {
         writer.Line("/// <param name=\"services\">The services of the application.</param>");
         if (isKeyed) writer.Line("/// <param name=\"serviceKey\">The key.</param>");
-        writer.Line("/// <param name=\"configure\">Sets the options, with the application's services at hand.</param>")
+        writer.Line("/// <param name=\"configure\">Sets the options. It can use the application's services.</param>")
             .Line("/// <returns><paramref name=\"services\"/>.</returns>")
             .Line($"public static {Services} {name}(")
             .Indent()

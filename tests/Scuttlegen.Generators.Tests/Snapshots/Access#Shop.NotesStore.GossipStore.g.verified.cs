@@ -14,9 +14,9 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
     {
     }
 
-    /// <summary>Opens the store: reads back what was stored, and joins the peers of its room.</summary>
-    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>; by default the store is in memory and gossips with nobody.</param>
-    /// <param name="cancellationToken">Gives up opening.</param>
+    /// <summary>Opens the store: loads its log, and connects to the peers of its room.</summary>
+    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>. By default, the store is in memory and has no peers.</param>
+    /// <param name="cancellationToken">Cancels the opening.</param>
     /// <exception cref="global::System.OperationCanceledException"><paramref name="cancellationToken"/> was canceled.</exception>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public static async global::System.Threading.Tasks.ValueTask<global::Shop.NotesStore> OpenAsync(
@@ -30,359 +30,359 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.Notes> global::Scuttlegen.Runtime.ITableSource<global::Shop.Notes>.CreateTable() => new GossipTable();
 
-    /// <summary>Reduces <see cref="global::Shop.Knocked"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Knocked"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Knocked action) =>
         DispatchCore(0, action);
 
-    /// <summary>Whether <see cref="global::Shop.Knocked"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Knocked"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Knocked action) =>
         CanDispatchCore(0, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Knocked"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Knocked"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Knocked action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(0, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Knocked"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Knocked"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Knocked action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(0, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Knocked"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Knocked"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Knocked> prepare) =>
         DispatchCore<global::Shop.Knocked>(0, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Knocked"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Knocked"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Shop.Knocked> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Knocked>(0, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Noted"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Noted"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Noted action) =>
         DispatchCore(1, action);
 
-    /// <summary>Whether <see cref="global::Shop.Noted"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Noted"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Noted action) =>
         CanDispatchCore(1, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Noted"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Noted"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Noted action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(1, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Noted"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Noted"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Noted action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(1, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Noted"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Noted"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Noted> prepare) =>
         DispatchCore<global::Shop.Noted>(1, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Noted"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Noted"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Shop.Noted> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Noted>(1, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Wiped"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Wiped"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Wiped action) =>
         DispatchCore(2, action);
 
-    /// <summary>Whether <see cref="global::Shop.Wiped"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Wiped"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Wiped action) =>
         CanDispatchCore(2, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Wiped"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Wiped"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Wiped action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(2, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Wiped"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Wiped"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Wiped action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(2, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Wiped"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Wiped"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Wiped> prepare) =>
         DispatchCore<global::Shop.Wiped>(2, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Wiped"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Wiped"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Shop.Wiped> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Wiped>(2, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.People.DeviceAdded"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceAdded"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.People.DeviceAdded action) =>
         DispatchCore(3, action);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceAdded"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceAdded"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Scuttlegen.People.DeviceAdded action) =>
         CanDispatchCore(3, action, out _);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceAdded"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceAdded"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Scuttlegen.People.DeviceAdded action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(3, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.People.DeviceAdded"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceAdded"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.People.DeviceAdded action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(3, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceAdded"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceAdded"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceAdded> prepare) =>
         DispatchCore<global::Scuttlegen.People.DeviceAdded>(3, prepare);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceAdded"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceAdded"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceAdded> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Scuttlegen.People.DeviceAdded>(3, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.People.DeviceRemoved"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceRemoved"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.People.DeviceRemoved action) =>
         DispatchCore(4, action);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceRemoved"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceRemoved"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Scuttlegen.People.DeviceRemoved action) =>
         CanDispatchCore(4, action, out _);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceRemoved"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceRemoved"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Scuttlegen.People.DeviceRemoved action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(4, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.People.DeviceRemoved"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceRemoved"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.People.DeviceRemoved action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(4, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceRemoved"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceRemoved"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceRemoved> prepare) =>
         DispatchCore<global::Scuttlegen.People.DeviceRemoved>(4, prepare);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceRemoved"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceRemoved"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceRemoved> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Scuttlegen.People.DeviceRemoved>(4, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.AccessGranted"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.AccessGranted"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.AccessGranted action) =>
         DispatchCore(5, action);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessGranted"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.AccessGranted"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Scuttlegen.AccessGranted action) =>
         CanDispatchCore(5, action, out _);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessGranted"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.AccessGranted"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Scuttlegen.AccessGranted action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(5, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.AccessGranted"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.AccessGranted"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.AccessGranted action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(5, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessGranted"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.AccessGranted"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessGranted> prepare) =>
         DispatchCore<global::Scuttlegen.AccessGranted>(5, prepare);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessGranted"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.AccessGranted"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessGranted> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Scuttlegen.AccessGranted>(5, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.People.PersonSet"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.People.PersonSet"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.People.PersonSet action) =>
         DispatchCore(6, action);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.PersonSet"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.People.PersonSet"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Scuttlegen.People.PersonSet action) =>
         CanDispatchCore(6, action, out _);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.PersonSet"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.People.PersonSet"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Scuttlegen.People.PersonSet action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(6, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.People.PersonSet"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.People.PersonSet"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.People.PersonSet action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(6, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.PersonSet"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.People.PersonSet"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.PersonSet> prepare) =>
         DispatchCore<global::Scuttlegen.People.PersonSet>(6, prepare);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.PersonSet"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.People.PersonSet"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.PersonSet> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Scuttlegen.People.PersonSet>(6, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.AccessRevoked"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.AccessRevoked"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.AccessRevoked action) =>
         DispatchCore(7, action);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessRevoked"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.AccessRevoked"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Scuttlegen.AccessRevoked action) =>
         CanDispatchCore(7, action, out _);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessRevoked"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.AccessRevoked"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Scuttlegen.AccessRevoked action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(7, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.AccessRevoked"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.AccessRevoked"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.AccessRevoked action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(7, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessRevoked"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.AccessRevoked"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessRevoked> prepare) =>
         DispatchCore<global::Scuttlegen.AccessRevoked>(7, prepare);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessRevoked"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.AccessRevoked"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessRevoked> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Scuttlegen.AccessRevoked>(7, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.OwnershipTransferred"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.OwnershipTransferred"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.OwnershipTransferred action) =>
         DispatchCore(8, action);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.OwnershipTransferred"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.OwnershipTransferred"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Scuttlegen.OwnershipTransferred action) =>
         CanDispatchCore(8, action, out _);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.OwnershipTransferred"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Scuttlegen.OwnershipTransferred"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Scuttlegen.OwnershipTransferred action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(8, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Scuttlegen.OwnershipTransferred"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Scuttlegen.OwnershipTransferred"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.OwnershipTransferred action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(8, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.OwnershipTransferred"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.OwnershipTransferred"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.OwnershipTransferred> prepare) =>
         DispatchCore<global::Scuttlegen.OwnershipTransferred>(8, prepare);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.OwnershipTransferred"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Scuttlegen.OwnershipTransferred"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.OwnershipTransferred> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Scuttlegen.OwnershipTransferred>(8, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Turned"/> on this peer only: it is neither gossiped nor stored.</summary>
+    /// <summary>Applies <see cref="global::Shop.Turned"/> on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Turned action) =>
         DispatchCore(9, action);
 
-    /// <summary>Whether <see cref="global::Shop.Turned"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Turned"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Turned action) =>
         CanDispatchCore(9, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Turned"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Turned"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Turned action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(9, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Turned"/> from the state it will be reduced on, with nothing in between, and reduces it on this peer only.</summary>
+    /// <summary>Makes <see cref="global::Shop.Turned"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Turned> prepare) =>
         DispatchCore<global::Shop.Turned>(9, prepare);
 

@@ -14,9 +14,9 @@ partial interface IOuter
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
         public static global::Shop.IOuter.Board<TValue, TDelta> Empty => CrdtCode.Empty;
 
-        /// <summary>The least state that subsumes both: member by member.</summary>
+        /// <summary>Merges two states, member by member.</summary>
         /// <param name="other">The other state.</param>
-        /// <returns>This instance if it subsumes <paramref name="other"/> already, as far as that is cheap to see.</returns>
+        /// <returns>The merged state. It may be this instance, if that contains <paramref name="other"/> already.</returns>
         /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
         public global::Shop.IOuter.Board<TValue, TDelta> Merge(global::Shop.IOuter.Board<TValue, TDelta> other)
@@ -27,7 +27,7 @@ partial interface IOuter
 
         /// <summary>This state with the effect of <paramref name="delta"/>.</summary>
         /// <param name="delta">What changed elsewhere.</param>
-        /// <returns>This instance if the delta says nothing new.</returns>
+        /// <returns>The new state, or this instance if the delta changes nothing.</returns>
         /// <exception cref="global::System.ArgumentNullException"><paramref name="delta"/> is <see langword="null"/>.</exception>
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
         public global::Shop.IOuter.Board<TValue, TDelta> MergeDelta(global::Shop.IOuter.Board<TValue, TDelta>.Delta delta)
@@ -36,7 +36,7 @@ partial interface IOuter
             return CrdtCode.MergeDelta(this, delta);
         }
 
-        /// <summary>Whether <paramref name="other"/> holds everything that this state holds: every member does.</summary>
+        /// <summary>Whether <paramref name="other"/> holds everything that this state holds, in each member.</summary>
         /// <param name="other">The other state.</param>
         /// <returns>Whether it does.</returns>
         /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
@@ -47,7 +47,7 @@ partial interface IOuter
             return CrdtCode.IsSubsumedBy(this, other);
         }
 
-        /// <summary>Changes members. What is not named stays as it is.</summary>
+        /// <summary>Changes members. The members that you leave out stay as they are.</summary>
         /// <param name="pinned">The change of <c>Pinned</c>: what one of its operations returned.</param>
         /// <param name="value">The change of <c>Value</c>: what one of its operations returned.</param>
         /// <param name="highest">The change of <c>Highest</c>: what one of its operations returned.</param>
@@ -121,34 +121,34 @@ partial interface IOuter
             return value;
         }
 
-        /// <summary>What changed of a <c>Board</c>: the deltas of its members, most of which are empty.</summary>
+        /// <summary>The changes of a <c>Board</c>: the deltas of its members, most of which are empty.</summary>
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
         public sealed record Delta : global::Scuttlegen.Crdt.ICrdt<global::Shop.IOuter.Board<TValue, TDelta>.Delta>, global::Scuttlegen.Wire.ICborCodec<global::Shop.IOuter.Board<TValue, TDelta>.Delta>
         {
-            /// <summary>The delta of nothing.</summary>
+            /// <summary>The delta that changes nothing.</summary>
             public static global::Shop.IOuter.Board<TValue, TDelta>.Delta Empty { get; } = new();
 
-            /// <summary>What changed of <c>Pinned</c>; empty if nothing did.</summary>
+            /// <summary>The changes of <c>Pinned</c>; empty if there are none.</summary>
             public global::Shop.Note.Delta Pinned { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<global::Shop.Note.Delta>();
 
-            /// <summary>What changed of <c>Value</c>; empty if nothing did.</summary>
+            /// <summary>The changes of <c>Value</c>; empty if there are none.</summary>
             public TDelta Value { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<TDelta>();
 
-            /// <summary>What changed of <c>Highest</c>; empty if nothing did.</summary>
+            /// <summary>The changes of <c>Highest</c>; empty if there are none.</summary>
             public global::Scuttlegen.Crdt.LWWRegister<string?> Highest { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<global::Scuttlegen.Crdt.LWWRegister<string?>>();
 
-            /// <summary>What changed of <c>Pair</c>; empty if nothing did.</summary>
+            /// <summary>The changes of <c>Pair</c>; empty if there are none.</summary>
             public global::Shop.Pair<global::Scuttlegen.Crdt.GCounter>.Delta Pair { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<global::Shop.Pair<global::Scuttlegen.Crdt.GCounter>.Delta>();
 
-            /// <summary>What changed of <c>event</c>; empty if nothing did.</summary>
+            /// <summary>The changes of <c>event</c>; empty if there are none.</summary>
             public global::Shop.Top @event { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<global::Shop.Top>();
 
-            /// <summary>What changed of <c>Links</c>; empty if nothing did.</summary>
+            /// <summary>The changes of <c>Links</c>; empty if there are none.</summary>
             internal global::Scuttlegen.Crdt.ORMap<string, global::Scuttlegen.Crdt.ORSet<string>>.Delta Links { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<global::Scuttlegen.Crdt.ORMap<string, global::Scuttlegen.Crdt.ORSet<string>>.Delta>();
 
-            /// <summary>The least delta that has the effect of both.</summary>
+            /// <summary>Combines two deltas into one that has the effect of both.</summary>
             /// <param name="other">The other delta.</param>
-            /// <returns>This instance if it has the effect of <paramref name="other"/> already, as far as that is cheap to see.</returns>
+            /// <returns>The combined delta. It may be this instance, if that has the effect of <paramref name="other"/> already.</returns>
             /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
             public global::Shop.IOuter.Board<TValue, TDelta>.Delta Merge(global::Shop.IOuter.Board<TValue, TDelta>.Delta other)
             {

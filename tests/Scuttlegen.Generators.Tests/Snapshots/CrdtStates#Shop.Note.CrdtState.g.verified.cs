@@ -12,9 +12,9 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public static global::Shop.Note Empty => CrdtCode.Empty;
 
-    /// <summary>The least state that subsumes both: member by member.</summary>
+    /// <summary>Merges two states, member by member.</summary>
     /// <param name="other">The other state.</param>
-    /// <returns>This instance if it subsumes <paramref name="other"/> already, as far as that is cheap to see.</returns>
+    /// <returns>The merged state. It may be this instance, if that contains <paramref name="other"/> already.</returns>
     /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public global::Shop.Note Merge(global::Shop.Note other)
@@ -25,7 +25,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
 
     /// <summary>This state with the effect of <paramref name="delta"/>.</summary>
     /// <param name="delta">What changed elsewhere.</param>
-    /// <returns>This instance if the delta says nothing new.</returns>
+    /// <returns>The new state, or this instance if the delta changes nothing.</returns>
     /// <exception cref="global::System.ArgumentNullException"><paramref name="delta"/> is <see langword="null"/>.</exception>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public global::Shop.Note MergeDelta(global::Shop.Note.Delta delta)
@@ -34,7 +34,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
         return CrdtCode.MergeDelta(this, delta);
     }
 
-    /// <summary>Whether <paramref name="other"/> holds everything that this state holds: every member does.</summary>
+    /// <summary>Whether <paramref name="other"/> holds everything that this state holds, in each member.</summary>
     /// <param name="other">The other state.</param>
     /// <returns>Whether it does.</returns>
     /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
@@ -45,7 +45,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
         return CrdtCode.IsSubsumedBy(this, other);
     }
 
-    /// <summary>Changes members. What is not named stays as it is.</summary>
+    /// <summary>Changes members. The members that you leave out stay as they are.</summary>
     /// <param name="title">The change of <c>Title</c>: what one of its operations returned.</param>
     /// <param name="tags">The change of <c>Tags</c>: what one of its operations returned.</param>
     /// <returns>The state with the changes merged in, and a delta of these changes alone.</returns>
@@ -95,22 +95,22 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
         return value;
     }
 
-    /// <summary>What changed of a <c>Note</c>: the deltas of its members, most of which are empty.</summary>
+    /// <summary>The changes of a <c>Note</c>: the deltas of its members, most of which are empty.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public sealed record Delta : global::Scuttlegen.Crdt.ICrdt<global::Shop.Note.Delta>, global::Scuttlegen.Wire.ICborCodec<global::Shop.Note.Delta>
     {
-        /// <summary>The delta of nothing.</summary>
+        /// <summary>The delta that changes nothing.</summary>
         public static global::Shop.Note.Delta Empty { get; } = new();
 
-        /// <summary>What changed of <c>Title</c>; empty if nothing did.</summary>
+        /// <summary>The changes of <c>Title</c>; empty if there are none.</summary>
         public global::Scuttlegen.Crdt.LWWRegister<string> Title { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<global::Scuttlegen.Crdt.LWWRegister<string>>();
 
-        /// <summary>What changed of <c>Tags</c>; empty if nothing did.</summary>
+        /// <summary>The changes of <c>Tags</c>; empty if there are none.</summary>
         public global::Scuttlegen.Crdt.ORSet<string>.Delta Tags { get; init; } = global::Scuttlegen.Crdt.CrdtMember.Empty<global::Scuttlegen.Crdt.ORSet<string>.Delta>();
 
-        /// <summary>The least delta that has the effect of both.</summary>
+        /// <summary>Combines two deltas into one that has the effect of both.</summary>
         /// <param name="other">The other delta.</param>
-        /// <returns>This instance if it has the effect of <paramref name="other"/> already, as far as that is cheap to see.</returns>
+        /// <returns>The combined delta. It may be this instance, if that has the effect of <paramref name="other"/> already.</returns>
         /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
         public global::Shop.Note.Delta Merge(global::Shop.Note.Delta other)
         {

@@ -14,9 +14,9 @@ partial class EveryStore : global::Scuttlegen.Store<global::Shop.State>, global:
     {
     }
 
-    /// <summary>Opens the store: reads back what was stored, and joins the peers of its room.</summary>
-    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>; by default the store is in memory and gossips with nobody.</param>
-    /// <param name="cancellationToken">Gives up opening.</param>
+    /// <summary>Opens the store: loads its log, and connects to the peers of its room.</summary>
+    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>. By default, the store is in memory and has no peers.</param>
+    /// <param name="cancellationToken">Cancels the opening.</param>
     /// <exception cref="global::System.OperationCanceledException"><paramref name="cancellationToken"/> was canceled.</exception>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public static async global::System.Threading.Tasks.ValueTask<global::Shop.EveryStore> OpenAsync(
@@ -30,77 +30,77 @@ partial class EveryStore : global::Scuttlegen.Store<global::Shop.State>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.State> global::Scuttlegen.Runtime.ITableSource<global::Shop.State>.CreateTable() => new GossipTable();
 
-    /// <summary>Reduces <see cref="global::Shop.Every"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Every"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Every action) =>
         DispatchCore(0, action);
 
-    /// <summary>Whether <see cref="global::Shop.Every"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Every"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Every action) =>
         CanDispatchCore(0, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Every"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Every"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Every action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(0, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Every"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Every"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Every action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(0, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Every"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Every"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.State, global::Shop.Every> prepare) =>
         DispatchCore<global::Shop.Every>(0, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Every"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Every"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.State, global::Shop.Every> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Every>(0, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Inner"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Inner"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Inner action) =>
         DispatchCore(1, action);
 
-    /// <summary>Whether <see cref="global::Shop.Inner"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Inner"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Inner action) =>
         CanDispatchCore(1, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Inner"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Inner"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Inner action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(1, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Inner"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Inner"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Inner action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(1, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Inner"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Inner"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.State, global::Shop.Inner> prepare) =>
         DispatchCore<global::Shop.Inner>(1, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Inner"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Inner"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.State, global::Shop.Inner> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Inner>(1, prepare, cancellationToken);
 

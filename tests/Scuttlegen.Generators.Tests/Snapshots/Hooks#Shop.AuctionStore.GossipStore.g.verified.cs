@@ -14,9 +14,9 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
     {
     }
 
-    /// <summary>Opens the store: reads back what was stored, and joins the peers of its room.</summary>
-    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>; by default the store is in memory and gossips with nobody.</param>
-    /// <param name="cancellationToken">Gives up opening.</param>
+    /// <summary>Opens the store: loads its log, and connects to the peers of its room.</summary>
+    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>. By default, the store is in memory and has no peers.</param>
+    /// <param name="cancellationToken">Cancels the opening.</param>
     /// <exception cref="global::System.OperationCanceledException"><paramref name="cancellationToken"/> was canceled.</exception>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public static async global::System.Threading.Tasks.ValueTask<global::Shop.AuctionStore> OpenAsync(
@@ -30,108 +30,108 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.Auction> global::Scuttlegen.Runtime.ITableSource<global::Shop.Auction>.CreateTable() => new GossipTable();
 
-    /// <summary>Reduces <see cref="global::Shop.Bid"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Bid"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Bid action) =>
         DispatchCore(0, action);
 
-    /// <summary>Whether <see cref="global::Shop.Bid"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Bid"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Bid action) =>
         CanDispatchCore(0, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Bid"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Bid"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Bid action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(0, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Bid"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Bid"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Bid action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(0, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Bid"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Bid"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::Shop.Bid> prepare) =>
         DispatchCore<global::Shop.Bid>(0, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Bid"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Bid"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Auction, global::Shop.Bid> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Bid>(0, prepare, cancellationToken);
 
-    /// <summary>Signs <see cref="global::Shop.Closed"/> with <c>Rules.Seal</c>, then reduces it here, and completes when it is durable, before any other peer can see it.</summary>
-    /// <remarks>Actions that are signed asynchronously are reduced in the order of the calls, whichever is signed first.</remarks>
+    /// <summary>Signs <see cref="global::Shop.Closed"/> with <c>Rules.Seal</c>, and dispatches it. Completes when it is stored, before any other peer can see it.</summary>
+    /// <remarks>Actions that are signed asynchronously are applied in the order of the calls, whichever is signed first.</remarks>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up signing, or waiting; once it is reduced, the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the signing or the wait. An action that was applied may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Closed action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchSignedCoreAsync(1, action, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Opened"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Opened"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Opened action) =>
         DispatchCore(2, action);
 
-    /// <summary>Whether <see cref="global::Shop.Opened"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Opened"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Opened action) =>
         CanDispatchCore(2, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Opened"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Opened"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Opened action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(2, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Opened"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Opened"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Opened action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(2, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Opened"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Opened"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::Shop.Opened> prepare) =>
         DispatchCore<global::Shop.Opened>(2, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Opened"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Opened"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Auction, global::Shop.Opened> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Opened>(2, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Watched"/> on this peer only: it is neither gossiped nor stored.</summary>
+    /// <summary>Applies <see cref="global::Shop.Watched"/> on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Watched action) =>
         DispatchCore(3, action);
 
-    /// <summary>Whether <see cref="global::Shop.Watched"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Watched"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Watched action) =>
         CanDispatchCore(3, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Watched"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Watched"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Watched action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(3, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Watched"/> from the state it will be reduced on, with nothing in between, and reduces it on this peer only.</summary>
+    /// <summary>Makes <see cref="global::Shop.Watched"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::Shop.Watched> prepare) =>
         DispatchCore<global::Shop.Watched>(3, prepare);
 

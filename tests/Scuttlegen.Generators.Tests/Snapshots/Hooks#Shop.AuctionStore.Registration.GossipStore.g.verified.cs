@@ -11,11 +11,11 @@ namespace Shop;
 internal static class AuctionStoreServiceCollectionExtensions
 {
     /// <summary>
-    /// Registers <see cref="global::Shop.AuctionStore"/> as a singleton. The host opens it when it starts and closes it after its services have stopped. Registered again for
-    /// the same room it is one store, for another room another one.
+    /// Registers <see cref="global::Shop.AuctionStore"/> as a singleton. The host opens it when it starts and closes it after its services have stopped.
+    /// Each room has one store, however often it is registered.
     /// </summary>
     /// <param name="services">The services of the application.</param>
-    /// <param name="configure">Sets the options, with the application's services at hand.</param>
+    /// <param name="configure">Sets the options. It can use the application's services.</param>
     /// <returns><paramref name="services"/>.</returns>
     public static global::Microsoft.Extensions.DependencyInjection.IServiceCollection AddAuctionStore(
         this global::Microsoft.Extensions.DependencyInjection.IServiceCollection services,
@@ -26,7 +26,7 @@ internal static class AuctionStoreServiceCollectionExtensions
     /// <summary>Registers <see cref="global::Shop.AuctionStore"/> under a key: one store for each key, to be injected with <c>[FromKeyedServices(key)]</c>.</summary>
     /// <param name="services">The services of the application.</param>
     /// <param name="serviceKey">The key.</param>
-    /// <param name="configure">Sets the options, with the application's services at hand.</param>
+    /// <param name="configure">Sets the options. It can use the application's services.</param>
     /// <returns><paramref name="services"/>.</returns>
     public static global::Microsoft.Extensions.DependencyInjection.IServiceCollection AddKeyedAuctionStore(
         this global::Microsoft.Extensions.DependencyInjection.IServiceCollection services,

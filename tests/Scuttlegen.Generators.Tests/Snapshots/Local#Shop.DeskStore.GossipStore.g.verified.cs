@@ -14,9 +14,9 @@ partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::S
     {
     }
 
-    /// <summary>Opens the store: reads back what was stored, and joins the peers of its room.</summary>
-    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>; by default the store is in memory and gossips with nobody.</param>
-    /// <param name="cancellationToken">Gives up opening.</param>
+    /// <summary>Opens the store: loads its log, and connects to the peers of its room.</summary>
+    /// <param name="configure">Sets the options, for example <c>o =&gt; o with { Room = "kitchen" }</c>. By default, the store is in memory and has no peers.</param>
+    /// <param name="cancellationToken">Cancels the opening.</param>
     /// <exception cref="global::System.OperationCanceledException"><paramref name="cancellationToken"/> was canceled.</exception>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public static async global::System.Threading.Tasks.ValueTask<global::Shop.DeskStore> OpenAsync(
@@ -30,123 +30,123 @@ partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::S
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.Desk> global::Scuttlegen.Runtime.ITableSource<global::Shop.Desk>.CreateTable() => new GossipTable();
 
-    /// <summary>Reduces <see cref="global::Shop.Cleared"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Cleared"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Cleared action) =>
         DispatchCore(0, action);
 
-    /// <summary>Whether <see cref="global::Shop.Cleared"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Cleared"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Cleared action) =>
         CanDispatchCore(0, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Cleared"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Cleared"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Cleared action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(0, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Cleared"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Cleared"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Cleared action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(0, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Cleared"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Cleared"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Cleared> prepare) =>
         DispatchCore<global::Shop.Cleared>(0, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Cleared"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Cleared"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Desk, global::Shop.Cleared> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Cleared>(0, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Said"/> here at once, and on every peer soon, in one order everywhere.</summary>
+    /// <summary>Applies <see cref="global::Shop.Said"/> to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Said action) =>
         DispatchCore(1, action);
 
-    /// <summary>Whether <see cref="global::Shop.Said"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Said"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Said action) =>
         CanDispatchCore(1, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Said"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Said"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Said action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(1, action, out cause);
 
-    /// <summary>Reduces <see cref="global::Shop.Said"/> here at once, and completes when it is durable, before any other peer can see it.</summary>
+    /// <summary>Applies <see cref="global::Shop.Said"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Said action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync(1, action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Said"/> from the state it will be reduced on here, with nothing in between, and reduces it.</summary>
+    /// <summary>Makes <see cref="global::Shop.Said"/> from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Said> prepare) =>
         DispatchCore<global::Shop.Said>(1, prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Said"/> from the state it will be reduced on here, with nothing in between, reduces it, and completes when it is durable.</summary>
+    /// <summary>Makes <see cref="global::Shop.Said"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Gives up waiting; the update may be stored all the same.</param>
-    /// <returns>Its place in the one order that every peer agrees on.</returns>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
     public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Desk, global::Shop.Said> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchCoreAsync<global::Shop.Said>(1, prepare, cancellationToken);
 
-    /// <summary>Reduces <see cref="global::Shop.Marked"/> on this peer only: it is neither gossiped nor stored.</summary>
+    /// <summary>Applies <see cref="global::Shop.Marked"/> on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Marked action) =>
         DispatchCore(2, action);
 
-    /// <summary>Whether <see cref="global::Shop.Marked"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Marked"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Marked action) =>
         CanDispatchCore(2, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Marked"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Marked"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Marked action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(2, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Marked"/> from the state it will be reduced on, with nothing in between, and reduces it on this peer only.</summary>
+    /// <summary>Makes <see cref="global::Shop.Marked"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Marked> prepare) =>
         DispatchCore<global::Shop.Marked>(2, prepare);
 
-    /// <summary>Reduces <see cref="global::Shop.Typed"/> on this peer only: it is neither gossiped nor stored.</summary>
+    /// <summary>Applies <see cref="global::Shop.Typed"/> on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::Shop.Typed action) =>
         DispatchCore(3, action);
 
-    /// <summary>Whether <see cref="global::Shop.Typed"/> would count if it were dispatched now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether <see cref="global::Shop.Typed"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
     public bool CanDispatch(global::Shop.Typed action) =>
         CanDispatchCore(3, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Typed"/> would count if it were dispatched now, and why not. A late update of somebody else may still change that.</summary>
+    /// <summary>Whether <see cref="global::Shop.Typed"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
-    /// <param name="cause">What keeps it from counting: the guard that refuses it, for one.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
     public bool CanDispatch(global::Shop.Typed action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(3, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Typed"/> from the state it will be reduced on, with nothing in between, and reduces it on this peer only.</summary>
+    /// <summary>Makes <see cref="global::Shop.Typed"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>Its place in this peer's order; no other peer knows of it.</returns>
+    /// <returns>The stamp of the action. Only this peer knows it.</returns>
     public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Typed> prepare) =>
         DispatchCore<global::Shop.Typed>(3, prepare);
 
