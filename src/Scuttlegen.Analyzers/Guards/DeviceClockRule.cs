@@ -12,7 +12,7 @@ internal sealed class DeviceClockRule() : GuardRule(Descriptor)
         RuleIds.GuardTrustsClock,
         "Guard checks a deadline by the sender's clock",
         "{0} checks a deadline with '{1}' ({2}), which the sender's device sets; "
-            + "let the server dispatch an action when the time is up, and check the state",
+            + "use 'context.ServerTime', the time of the verdict",
         RuleDescriptor.Usage,
         DiagnosticSeverity.Info,
         isEnabledByDefault: true,

@@ -22,9 +22,9 @@ internal static class SkippedCode
                 var (what, name) = code switch
                 {
                     ConstructorDeclarationSyntax when SymbolEqualityComparer.Default.Equals(symbol, constructor)
-                        && Calls(code) && editable.Exists(member => Reads(code, member)) => ("The constructor", row.Name),
+                        && Calls(code) && editable.Exists(member => Reads(code, member)) => ("the constructor", row.Name),
                     PropertyDeclarationSyntax { Initializer: { } value } when editable.Exists(member =>
-                        Reads(value, member) && (member.Symbol.Name != symbol.Name || Calls(value))) => ("The initializer", symbol.Name),
+                        Reads(value, member) && (member.Symbol.Name != symbol.Name || Calls(value))) => ("the initializer", symbol.Name),
                     _ => (null, ""),
                 };
                 if (what is not null) problems.Add(Descriptors.UncheckedValidation, row.Locations[0], what, name, Reason);
