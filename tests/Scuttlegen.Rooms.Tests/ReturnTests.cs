@@ -70,6 +70,42 @@ public sealed class ReturnTests : IAsyncDisposable
         Assert.Equal(["ann True "], await WhenReturnedAsync());
     }
 
+    [Fact]
+    public async Task A_device_returns_its_rooms_before_it_signs_out()
+    {
+        await _company.StartAsync("mill");
+        await VisitAsync("ann-laptop", "mill");
+        await BackUpAsync();
+        await _company.Host.DispatchAsync("mill", new Found("rust"), Soon);
+        await VisitAsync("ann-laptop", "mill");
+        await RestoreAsync();
+
+        await using var ann = _company.Device("ann-laptop");
+        Assert.True(await ann.SignOutAsync(UnsentWork.Send, Soon));
+        await _company.Host.ResumeAsync(Soon);
+        await Waiting.UntilAsync(async () => (await _company.Host.ReadAsync("mill", Soon)).Findings.Count == 1);
+    }
+
+    [Fact]
+    public async Task A_returned_room_deletes_a_user_whom_the_restore_has_brought_back()
+    {
+        await _company.StartAsync("mill", "harbour");
+        await VisitAsync("ann-laptop", "mill", "harbour");
+        await BackUpAsync();
+        var person = Assert.Single(await _company.Host.DeleteUserAsync("ann", Soon)).Person;
+        await VisitAsync("bob-phone", "mill");
+        await RestoreAsync();
+        Assert.Single(await _company.Host.FindUserAsync("ann", Soon));
+
+        await using var bob = _company.Device("bob-phone");
+        await bob.ListAsync(Soon);
+        await WhenReturnedAsync();
+        await _company.Host.ResumeAsync(Soon);
+        await Waiting.UntilAsync(async () => (await _company.Host.ReadAsync("harbour", Soon)).Access.PersonOf(person).Name is "");
+        Assert.Empty(await _company.Host.FindUserAsync("ann", Soon));
+        Assert.Single(await _company.Host.FindUserAsync("bob", Soon));
+    }
+
     private async Task<IEnumerable<string>> WhenReturnedAsync()
     {
         await Waiting.UntilAsync(async () => (await _company.Host.ListReturnsAsync(Soon)).Any(static device => device.HasReturned));

@@ -161,6 +161,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <summary>Lets the authority and the projections go on, although the room may have lost updates.</summary>
     public async Task ResumeAsync(CancellationToken cancellationToken)
     {
+        await _members.RecoverDeletionsAsync(Store).ConfigureAwait(false);
+        await _members.ApplyRemovalsAsync(Store, cancellationToken).ConfigureAwait(false);
         if (_log.HasAuthority) await Store.Sync.ResumeAsync(cancellationToken).ConfigureAwait(false);
         _projections.ForEach(static projection => projection.Resume());
         _consumers.Retry(patience: TimeSpan.MaxValue);
@@ -177,6 +179,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         try
         {
             await _log.FetchAllAsync(device, cancellationToken).ConfigureAwait(false);
+            await _members.RecoverDeletionsAsync(Store).ConfigureAwait(false);
         }
         finally
         {

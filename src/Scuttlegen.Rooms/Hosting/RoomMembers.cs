@@ -81,6 +81,21 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         }
     }
 
+    /// <summary>Deletes the users whose deletion a device has returned with this room, and the restored database lacks.</summary>
+    public async Task RecoverDeletionsAsync(Store<TState> store)
+    {
+        if (!host.Settings.HasOwner || !host.Database.HasReportTables) return;
+        var state = host.Settings.AccessIn(store.State);
+        foreach (var (person, described) in state.Persons)
+        {
+            if (described != new Person(person, "", []) || state.RoleOf(person) != AccessRole.None) continue;
+            var devices = await host.Devices.DevicesOfAsync(person).ConfigureAwait(false);
+            if (devices.IsEmpty || !devices.All(device => state.IsRemoved(device.Key))) continue;
+            await host.Users.DeleteAsync(person, host.Time.GetUtcNow()).ConfigureAwait(false);
+            host.Logger.UserDeletedAgain(person, room);
+        }
+    }
+
     /// <summary>Asks the application again about some persons, and waits until the changes are decided.</summary>
     public async Task RecheckAsync(Store<TState> store, IEnumerable<PeerId> persons)
     {

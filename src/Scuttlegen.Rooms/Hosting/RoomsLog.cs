@@ -94,6 +94,13 @@ internal static partial class RoomsLog
         4144, LogLevel.Warning, "The host has not added the primary keys that logical replication needs. As the tables' owner, run: {Sql}")]
     public static partial void PrimaryKeysMissing(this ILogger logger, Exception exception, string sql);
 
+    [LoggerMessage(
+        4145,
+        LogLevel.Warning,
+        "A restore has brought back the person {Person}, who is deleted in the room '{Room}'. "
+        + "The host has deleted that user again. Repeat the erasure.")]
+    public static partial void UserDeletedAgain(this ILogger logger, PeerId person, string room);
+
     [LoggerMessage(4151, LogLevel.Error, "The projection '{Name}' has failed. It is tried again.")]
     public static partial void TableNotWritten(this ILogger logger, Exception exception, string name);
 

@@ -16,6 +16,9 @@ internal sealed class RoomReturn<TStore>
 
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
 
+    // The device may be offline, and a host of 0.3.0 does not greet.
+    private static readonly TimeSpan LongestGreeting = TimeSpan.FromSeconds(5);
+
     private readonly HostConnection _connection;
     private readonly DeviceRooms<TStore> _rooms;
     private readonly TimeProvider _time;
@@ -25,6 +28,12 @@ internal sealed class RoomReturn<TStore>
     // The ticket of the last connection on which the host has asked.
     private readonly Channel<string> _asked =
         Channel.CreateBounded<string>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+
+    private volatile TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    // The tickets of the last connections on which the host has greeted, and on which it has asked in vain so far.
+    private volatile string? _greetedOn;
+    private string? _owedOn;
 
     public RoomReturn(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
@@ -43,8 +52,30 @@ internal sealed class RoomReturn<TStore>
         connection.Heard += message =>
         {
             if (message.Type == RoomMessageType.Returned) Answer(message.Room, isReturned: true);
-            else if (message.Type == RoomMessageType.Restored && connection.Ticket is { } ticket) _asked.Writer.TryWrite(ticket);
+            if (connection.Ticket is not { } ticket || ticket == _greetedOn) return;
+
+            // A host that wants the rooms says so first.
+            var isAsked = message.Type == RoomMessageType.Restored;
+            if (isAsked || message.Type == RoomMessageType.Hello) NoteGreeted(ticket, isAsked);
         };
+    }
+
+    /// <summary>Whether the host waits for the rooms. This device may have the last copy of some updates.</summary>
+    public bool IsOwed => Volatile.Read(ref _owedOn) is not null;
+
+    /// <summary>Waits until the host needs nothing from this device, or cannot be reached.</summary>
+    public async Task WaitAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var changed = _changed.Task;
+            if (IsGreeted() && !IsOwed) return;
+            await changed.WaitAsync(LongestGreeting, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellationToken.ThrowIfCancellationRequested();
+            if (!IsGreeted()) return;
+        }
+
+        bool IsGreeted() => _connection.Ticket is { } ticket && ticket == _greetedOn;
     }
 
     /// <summary>Runs until it is stopped. Never fails.</summary>
@@ -68,9 +99,22 @@ internal sealed class RoomReturn<TStore>
             var left = new ConcurrentQueue<DeviceRoom<TStore>>(
                 _rooms.Loaded.Where(static room => room.Record is not null).OrderBy(static room => room.Name, StringComparer.Ordinal));
             await Task.WhenAll(Enumerable.Range(0, MostRoomsAtOnce).Select(_ => ReturnAsync(left, ticket, stop))).ConfigureAwait(false);
-            if (left.IsEmpty) _connection.Send(new RoomMessage(RoomMessageType.Returned), ticket);
+            if (!left.IsEmpty) continue;
+            _connection.Send(new RoomMessage(RoomMessageType.Returned), ticket);
+            Interlocked.CompareExchange(ref _owedOn, null, ticket);
+            Signal();
         }
     }
+
+    private void NoteGreeted(string ticket, bool isAsked)
+    {
+        Volatile.Write(ref _owedOn, isAsked ? ticket : null);
+        _greetedOn = ticket;
+        if (isAsked) _asked.Writer.TryWrite(ticket);
+        Signal();
+    }
+
+    private void Signal() => Interlocked.Exchange(ref _changed, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
 
     private void Answer(string room, bool isReturned) => _answers.GetValueOrDefault(room)?.TrySetResult(isReturned);
 

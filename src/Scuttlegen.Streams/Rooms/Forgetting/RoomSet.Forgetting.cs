@@ -26,7 +26,7 @@ public sealed partial class RoomSet<TStore>
     /// <param name="room">The room's name.</param>
     /// <param name="unsent">What to do if the room has unsent work.</param>
     /// <param name="cancellationToken">Cancels the call, unless deleting has begun.</param>
-    /// <returns>Whether the room is gone. If not, it has unsent work.</returns>
+    /// <returns>Whether the room is gone. If not, it has unsent work, or a restored host waits for it.</returns>
     /// <exception cref="ArgumentException">No room can have this name, or <paramref name="unsent"/> is not defined.</exception>
     /// <exception cref="IOException">A storage fails.</exception>
     public async Task<bool> ForgetAsync(string room, UnsentWork unsent, CancellationToken cancellationToken = default)
@@ -35,8 +35,8 @@ public sealed partial class RoomSet<TStore>
         Check(unsent);
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
-        if (unsent == UnsentWork.Send) await _forgetter.SendAsync(room, either.Token).ConfigureAwait(false);
-        return await _forgetter.ForgetAsync(room, unsent, either.Token).ConfigureAwait(false);
+        if (unsent == UnsentWork.Send) await SendAsync(room, either.Token).ConfigureAwait(false);
+        return MayForget(unsent) && await _forgetter.ForgetAsync(room, unsent, either.Token).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -78,15 +78,23 @@ public sealed partial class RoomSet<TStore>
         }
     }
 
-    Task IRoomSet.SendAllAsync(CancellationToken cancellationToken) => _forgetter.SendAsync(OtherTabs.AllRooms, cancellationToken);
+    Task IRoomSet.SendAllAsync(CancellationToken cancellationToken) => SendAsync(OtherTabs.AllRooms, cancellationToken);
 
     Task<bool> IRoomSet.ForgetAllAsync(UnsentWork unsent, List<Exception> failures, CancellationToken cancellationToken) =>
-        _forgetter.ForgetAllAsync(unsent, failures, cancellationToken);
+        MayForget(unsent) ? _forgetter.ForgetAllAsync(unsent, failures, cancellationToken) : Task.FromResult(false);
 
     void IRoomSet.RaiseSignedOut() => Raise(SignedOut);
 
     private static void Check(UnsentWork unsent) =>
         ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)unsent, (uint)UnsentWork.Discard, nameof(unsent));
+
+    private bool MayForget(UnsentWork unsent) => unsent == UnsentWork.Discard || !_return.IsOwed;
+
+    private async Task SendAsync(string room, CancellationToken cancellationToken)
+    {
+        await _forgetter.SendAsync(room, cancellationToken).ConfigureAwait(false);
+        await _return.WaitAsync(cancellationToken).ConfigureAwait(false);
+    }
 
     private Task CloseForTabAsync(string room, Func<Task> answer)
     {
