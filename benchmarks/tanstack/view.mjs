@@ -5,11 +5,12 @@ import { BTreeIndex, configureIndexDevMode, createCollection, createLiveQueryCol
 
 configureIndexDevMode({ enabled: false });
 
-const rounds = 7, changes = 20;
+const rounds = 7;
 let seed = 1;
 const next = limit => (seed = seed * 48271 % 2147483647) % limit;
 
 async function measure(rows, isInView, indexed) {
+  const changes = isInView ? 10 : 1000;
   let sync;
   const articles = createCollection({ getKey: row => row.id, startSync: true, sync: { sync: given => { sync = given; } } });
   const write = (type, values) => {

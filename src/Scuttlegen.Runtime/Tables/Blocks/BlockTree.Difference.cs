@@ -41,22 +41,28 @@ internal readonly partial struct BlockTree<TKey, TItem>
 
         public TItem Take() => _items[_place++];
 
-        /// <summary>Skips a node that is next on both sides. After a cut the trees share no objects, but most of their bytes.</summary>
+        /// <summary>Skips what is next on both sides. After a cut the trees share no objects, but most of their bytes.</summary>
         public bool TrySkipShared(Cursor other)
         {
-            if (NextNode is not { } ours || other.NextNode is not { } theirs) return false;
-            var isShared = ours == theirs
-                || (ours is Leaf { Block: { } one } && theirs is Leaf { Block: { } two } && one.Bytes.AsSpan().SequenceEqual(two.Bytes));
-            if (!isShared) return false;
-            SkipNode();
-            other.SkipNode();
+            if (NextNode is not { } ours || other.NextNode is not { } theirs)
+            {
+                var items = CountShared<TItem>(_items.AsSpan(_place), other._items.AsSpan(other._place));
+                _place += items;
+                other._place += items;
+                return items > 0;
+            }
+
+            var nodes = ours == theirs ? CountShared<Node>(_nodes, other._nodes) : HaveSameBytes(ours, theirs) ? 1 : 0;
+            if (nodes == 0) return false;
+            SkipNodes(nodes);
+            other.SkipNodes(nodes);
             return true;
         }
 
         public bool TryDescend()
         {
             if (NextNode is not { } node) return false;
-            SkipNode();
+            SkipNodes(1);
             if (node is Branch branch)
             {
                 if (_nodes.Count > 0) _above.Push(_nodes);
@@ -69,6 +75,17 @@ internal readonly partial struct BlockTree<TKey, TItem>
             return true;
         }
 
-        private void SkipNode() => _nodes = _nodes.Count == 1 && _above.TryPop(out var rest) ? rest : _nodes.Slice(1);
+        private static bool HaveSameBytes(Node ours, Node theirs) =>
+            ours is Leaf { Block: { } one } && theirs is Leaf { Block: { } two } && one.Bytes.AsSpan().SequenceEqual(two.Bytes);
+
+        // Comparing references reads none of the objects, which would each miss the processor's cache.
+        private static int CountShared<T>(ReadOnlySpan<T> ours, ReadOnlySpan<T> theirs)
+        {
+            var count = 0;
+            while (count < ours.Length && count < theirs.Length && ReferenceEquals(ours[count], theirs[count])) count++;
+            return count;
+        }
+
+        private void SkipNodes(int count) => _nodes = _nodes.Count == count && _above.TryPop(out var rest) ? rest : _nodes.Slice(count);
     }
 }
