@@ -52,6 +52,9 @@ public sealed record NextSite(AccessControl Access, Table<Guid, Inspection> Visi
 [GossipStore(typeof(NextSite), Name = "site", Version = 2, StateVersion = 2, HasAuthority = true)]
 public sealed partial class NextStore
 {
+    [Guard]
+    public static bool IsOpen(NextSite site, FindingAdded action) => site.Visits.Find(action.Inspection) is { IsClosed: false };
+
     [Guard(Since = 2)]
     public static bool HasTitle(NextSite site, FindingAdded action) => action.Title.Length >= 3;
 
