@@ -29,14 +29,14 @@ public sealed class AmendedEditTests
         store.Dispatch(Saw.PrepareAdd(), new Product(2, "Axe", Code: "a").PrepareAdd());
         var form = store.State.Tools[1].Edit();
         (form.Name, form.Code) = (" Mine ", "a");
-        Assert.Equal("Product.ByCode.IsUnique", form.Save(store)?.DecidedBy);
+        Assert.Equal("Product.ByCode.IsUnique", store.Save(form)?.DecidedBy);
 
         form.Code = "s";
-        Assert.Null(form.Save(store));
+        Assert.Null(store.Save(form));
         Assert.Equal("Mine", store.State.Tools[1].Name);
         store.Dispatch(Saw.PreparePatch(Saw with { Name = "Theirs" }));
         form.Price = 5;
-        Assert.Null(form.Follow(store.State.Tools[1]).Save(store));
+        Assert.Null(store.Save(form.Follow(store.State.Tools[1])));
         Assert.Equal(Saw with { Name = "Theirs", Code = "s", Price = 5 }, store.State.Tools[1]);
     }
 }

@@ -106,6 +106,23 @@ public static class StoreGroupExtensions
         this Store<TState> store, IEnumerable<IGossipAction> actions, [NotNullWhen(false)] out UnappliedCause? cause) =>
         (cause = DriverOf(store).FindObstacle(actions)) is null;
 
+    /// <summary>Dispatches the members that the user has changed in a form, if any. They then follow the stored row again.</summary>
+    /// <returns>
+    /// Why the store would refuse them, such as a unique index. Nothing was logged then, and the form keeps the changes.
+    /// <see langword="null"/> if they were dispatched.
+    /// </returns>
+    /// <exception cref="ActionRefusedException">The store has no table of this row with <c>[EditedBy]</c>.</exception>
+    public static UnappliedCause? Save<TState, TKey, TRow>(this Store<TState> store, Tables.RowForm<TKey, TRow> form)
+        where TKey : notnull
+        where TRow : class, Tables.IRow<TRow>
+    {
+        ArgumentNullException.ThrowIfNull(form);
+        if (!form.IsModified) return null;
+        IGossipAction[] update = [form.PreparePatch()];
+        if (store.CanDispatch(update, out var cause)) form.Save(() => store.Dispatch(update));
+        return cause;
+    }
+
     private static StoreDriver<TState> DriverOf<TState>(Store<TState> store)
     {
         ArgumentNullException.ThrowIfNull(store);

@@ -29,26 +29,7 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
     /// <summary>The members that the user has changed, for an action of your own.</summary>
     public Patch<TRow> ToPatch() => _changes;
 
-    /// <summary>Dispatches the members that the user has changed, if any. The form then follows the store in these members again.</summary>
-    /// <returns>
-    /// Why the store would refuse them, such as a unique index. Nothing was logged then, and the form keeps the changes.
-    /// <see langword="null"/> if they were dispatched.
-    /// </returns>
-    public UnappliedCause? Save<TState>(Store<TState> store)
-    {
-        ArgumentNullException.ThrowIfNull(store);
-        if (!IsModified) return null;
-        IGossipAction[] update = [PreparePatch()];
-        if (!store.CanDispatch(update, out var cause)) return cause;
-        var followed = _original;
-        store.Dispatch(update);
-
-        // A subscriber may have passed the resulting row to Follow already.
-        Show(ReferenceEquals(followed, _original) ? _shown : _original, Patch<TRow>.Empty);
-        return null;
-    }
-
-    /// <summary>Makes the action of <see cref="Save"/>, for a group or an undo stack. Dispatch it, and call <see cref="Reset"/>.</summary>
+    /// <summary>Makes the action of <c>store.Save</c>, for a group or an undo stack. Dispatch it, and call <see cref="Reset"/>.</summary>
     public RowPatched<TKey, TRow> PreparePatch() => new(Table<TKey, TRow>.KeyOf(_original), _changes);
 
     /// <summary>Takes over a newer row, except for the members that the user has changed.</summary>
@@ -65,6 +46,15 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
 
     /// <summary>Discards the user's changes.</summary>
     public void Reset() => Show(_original, Patch<TRow>.Empty);
+
+    internal void Save(Action dispatch)
+    {
+        var followed = _original;
+        dispatch();
+
+        // A subscriber may have passed the resulting row to Follow already.
+        Show(ReferenceEquals(followed, _original) ? _shown : _original, Patch<TRow>.Empty);
+    }
 
     /// <summary>Sets a member. For generated code.</summary>
     protected void SetMember(string member, object? value) => Show(_original, _changes.With(member, value));
