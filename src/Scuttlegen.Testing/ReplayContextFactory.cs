@@ -13,11 +13,12 @@ public static class ReplayContextFactory
     public static ReplayContext Create(TestUpdate? update = null)
     {
         update ??= new TestUpdate();
-        return ReplayContexts.Create(
+        return ReplayContexts.CreateDecided(
             update.StoreId,
             new Stamp(update.LogicalTime, update.Source),
             update.Sequence,
             update.Timestamp,
+            update.ServerTime ?? update.Timestamp,
             update.DrawName,
             update.FollowsCut,
             update.Version);

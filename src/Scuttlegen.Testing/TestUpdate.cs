@@ -21,6 +21,9 @@ public sealed record TestUpdate
     /// </summary>
     public DateTimeOffset Timestamp { get; init; } = new(2000, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
+    /// <summary>What <see cref="ReplayContext.ServerTime"/> returns. Default: the <see cref="Timestamp"/>.</summary>
+    public DateTimeOffset? ServerTime { get; init; }
+
     /// <summary>
     /// The name that seeds the draws. A store gives each reducer its own, so that adding a draw to one changes no other. Default
     /// <c>test</c>.

@@ -75,6 +75,15 @@ public sealed class ReducerGuideTests
     }
 
     [Fact]
+    public void The_time_of_the_verdict_can_differ_from_that_of_the_author()
+    {
+        var update = new TestUpdate();
+        var late = ReplayContextFactory.Create(update with { ServerTime = update.Timestamp.AddDays(1) });
+        Assert.Equal(TimeSpan.FromDays(1), late.ServerTime - late.Timestamp);
+        Assert.Equal(update.Timestamp, ReplayContextFactory.Create(update).ServerTime);
+    }
+
+    [Fact]
     public void An_update_that_no_feed_can_hold_is_refused()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => ReplayContextFactory.Create(new TestUpdate { Sequence = 0 }));

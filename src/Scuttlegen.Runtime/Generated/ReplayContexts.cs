@@ -19,7 +19,19 @@ public static class ReplayContexts
     /// <paramref name="version"/>, <paramref name="sequence"/> or <paramref name="timestamp"/> is out of its range.
     /// </exception>
     public static ReplayContext Create(
-        StoreId store, Stamp stamp, ulong sequence, DateTimeOffset timestamp, string drawName, bool followsCut = false, int version = 1)
+        StoreId store, Stamp stamp, ulong sequence, DateTimeOffset timestamp, string drawName, bool followsCut = false, int version = 1) =>
+        CreateDecided(store, stamp, sequence, timestamp, serverTime: timestamp, drawName, followsCut, version);
+
+    /// <summary>Does the same as <see cref="Create"/>, with a <see cref="ReplayContext.ServerTime"/> of its own.</summary>
+    public static ReplayContext CreateDecided(
+        StoreId store,
+        Stamp stamp,
+        ulong sequence,
+        DateTimeOffset timestamp,
+        DateTimeOffset serverTime,
+        string drawName,
+        bool followsCut,
+        int version)
     {
         ArgumentNullException.ThrowIfNull(drawName);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(version);
@@ -31,7 +43,10 @@ public static class ReplayContexts
         // FollowsCut is true if the update's logical time is at most CutTime. The highest CutTime makes that true for any stamp.
         var context = new ReplayContext(store, sources) { CutTime = followsCut ? ulong.MaxValue : 0 };
         context.Enter(
-            new LogEntry(null, LogEntry.NoKind, stamp.Time, sequence, timestamp.ToUnixTimeMilliseconds(), sources.GetOrAdd(stamp.Source)),
+            new LogEntry(null, LogEntry.NoKind, stamp.Time, sequence, timestamp.ToUnixTimeMilliseconds(), sources.GetOrAdd(stamp.Source))
+            {
+                ServerTime = serverTime.ToUnixTimeMilliseconds(),
+            },
             drawName,
             version);
         return context;

@@ -11,7 +11,7 @@ namespace Scuttlegen;
 /// <remarks>
 /// A recording is the CBOR array <c>[version of this format, store id, logical time of the cut or 0, state before, [[kind, version of the
 /// application, action, logical time, source, sequence, wall-clock time], …], hash of the state after]</c>. If an update holds several
-/// actions, <see cref="GroupCodec"/> writes them.
+/// actions, <see cref="GroupCodec"/> writes them. The server's time follows the wall-clock time if they differ.
 /// </remarks>
 internal static class UpdateRecording
 {
@@ -88,7 +88,8 @@ internal static class UpdateRecording
         for (var i = 0; i < entries.Length; i++)
         {
             var fields = reader.ReadArrayHeader();
-            if (fields is not (7 or 8)) throw new WireFormatException(WireFormatError.OutOfRange, reader.Position, "An update has 7 or 8 fields");
+            if (fields is not (7 or 8))
+                throw new WireFormatException(WireFormatError.OutOfRange, reader.Position, "An update has 7 or 8 fields");
             var (kind, action) = ReadAction(table, kinds, versions, ref reader);
             var time = reader.ReadUInt64();
             var source = sources.GetOrAdd(reader.ReadSource());
