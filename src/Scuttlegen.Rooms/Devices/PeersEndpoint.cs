@@ -58,6 +58,9 @@ internal sealed class PeersEndpoint<TState>(RoomHost<TState> host, ImmutableArra
 
         await using var leaving = seat.ConfigureAwait(false);
         var socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
+
+        // A socket that outlived its request would throw on a timer's thread when its closing times out, and end the process.
+        context.Response.RegisterForDispose(socket);
         var closed = transport.AddConnection(socket.ToStream(), remote: admission.Remote).Closed;
 
         using var end = CancellationTokenSource.CreateLinkedTokenSource(admission.Ended);

@@ -95,6 +95,9 @@ internal sealed class RoomsEndpoint<TState>(RoomHost<TState> host, ImmutableArra
             }
 
             var socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
+
+            // A socket that outlived its request would throw on a timer's thread when its closing times out, and end the process.
+            context.Response.RegisterForDispose(socket);
             var hostName = new UriBuilder("ws", context.Request.Host.Host).Uri.IdnHost;
             foreach (var kind in _kinds)
                 others.Add(await kind.StartAsync(context, admission, session.Transport, hostName).ConfigureAwait(false));
