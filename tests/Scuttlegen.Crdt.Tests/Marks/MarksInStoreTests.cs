@@ -33,7 +33,7 @@ public sealed class MarksInStoreTests
         await ConfirmedAsync(1);
 
         link.Disconnect();
-        server.Dispatch(new PageLocked(true));
+        await server.Sync.WhenConfirmedAsync(server.Dispatch(new PageLocked(true)), Cancel);
         bob.Dispatch(bob.State.Edit([new(2, 0, "x")], new TextFormat(2, 3, "italic", "true"))[0]);
         var predicted = bob.State;
         Assert.Equal("ab[xcd|italic]", predicted.Show());

@@ -18,6 +18,11 @@ public sealed class CachingTests
     {
         var driver = GeneratorRun.Driver().RunGenerators(GeneratorRun.Compile(
             Sources.EveryMember,
+            """
+            using Scuttlegen.Tables;
+            namespace Sixth;
+            [Row, SortedBy("Name")] public sealed partial record Tool(int Id, [System.ComponentModel.DataAnnotations.Required] string Name);
+            """,
             Sources.Composed.Replace("namespace Shop", "namespace Other", StringComparison.Ordinal),
             Sources.Hooks.Replace("namespace Shop", "namespace Fourth", StringComparison.Ordinal),
             Sources.CrdtStates.Replace("namespace Shop", "namespace Fifth", StringComparison.Ordinal),

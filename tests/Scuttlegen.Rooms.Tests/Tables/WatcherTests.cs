@@ -79,7 +79,11 @@ public abstract class WatcherTests : IAsyncLifetime
         await _company.StopAsync();
         await _office.Database.ExecuteSqlRawAsync(Restore, Soon);
         await _company.StartAsync();
-        await _company.HealthSaysAsync("Rooms with a problem: 1. mill: Its tables may not hold");
+
+        // The clock stands, so the report stays, unless the first sweep comes after the check and mends the rows at once.
+        await Waiting.UntilAsync(async () =>
+            (await _company.CheckHealthAsync()).Contains("Rooms with a problem: 1. mill: Its tables may not hold", StringComparison.Ordinal)
+            || await _office.Findings.AnyAsync(static row => row.Report == 7, Soon));
         await ShowsAsync("harbour 0", "mill 7");
         await HealthSaysAsync("Healthy");
         Assert.Equal(before, await FindHarbourAsync());
