@@ -25,7 +25,7 @@ public sealed class LiveRows<TState, TRow> : LiveComponent<TState>
     [EditorRequired]
     public Func<TState, RowRange<TRow>> Select { get; set; } = null!;
 
-    /// <summary>What to show of one row.</summary>
+    /// <summary>The template for one row.</summary>
     [Parameter]
     public RenderFragment<TRow>? ChildContent { get; set; }
 

@@ -9,7 +9,7 @@ using Scuttlegen.Tables;
 
 namespace Scuttlegen.Benchmarks.Tables;
 
-/// <summary>What one changed row costs with its view, and with its projection. <c>benchmarks/tanstack</c> has the same view.</summary>
+/// <summary>Times one changed row with its view, and with its projection. <c>benchmarks/tanstack</c> has the same view.</summary>
 internal static class TableFigures
 {
     private const int Groups = 100;

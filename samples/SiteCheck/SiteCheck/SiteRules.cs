@@ -2,7 +2,7 @@ using Scuttlegen;
 
 namespace SiteCheck;
 
-/// <summary>What is possible when. Devices predict with these guards, and the server decides with them.</summary>
+/// <summary>Says when each action is allowed. Devices predict with these guards, and the server decides with them.</summary>
 public static class SiteRules
 {
     public const string Inspector = "Inspector";

@@ -6,7 +6,7 @@ namespace Scuttlegen.Analyzers.Entries;
 
 /// <summary>One way in which a member runs as an entry point.</summary>
 /// <param name="Callee">The member. For a constructor, it also says which of its results are overwritten.</param>
-/// <param name="Kind">What sort of entry point it is.</param>
+/// <param name="Kind">The kind of the entry point.</param>
 internal readonly record struct Entry(Callee Callee, EntryKind Kind);
 
 /// <summary>Finds all entry points of the rules on effects, marked or not. Safe for use by many threads.</summary>

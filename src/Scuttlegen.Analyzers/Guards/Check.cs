@@ -6,7 +6,7 @@ namespace Scuttlegen.Analyzers.Guards;
 /// <summary>A comparison or a lookup, seen from one of its operands.</summary>
 /// <param name="Whole">The comparison.</param>
 /// <param name="Value">The operand.</param>
-/// <param name="Other">What it is compared with, or looked up in.</param>
+/// <param name="Other">The other side of the comparison, or the collection that is searched.</param>
 /// <param name="IsOrder">Whether it asks which one is greater, and not whether they are equal.</param>
 internal sealed record Check(IOperation Whole, IOperation Value, IOperation Other, bool IsOrder = false)
 {

@@ -7,5 +7,5 @@ namespace Scuttlegen.Analyzers.Rules;
 /// <summary>A finding, and the entry point whose source has it.</summary>
 /// <param name="Finding">The finding.</param>
 /// <param name="Entry">The entry point.</param>
-/// <param name="Kind">What sort of entry point it is.</param>
+/// <param name="Kind">The kind of the entry point.</param>
 internal sealed record EntryFinding(Finding Finding, ISymbol Entry, EntryKind Kind);

@@ -41,7 +41,7 @@ internal static class ActionMark
     }
 
     /// <summary>
-    /// A kind that tells the action from other types of its name, such as <c>Items.Saved</c>; <see langword="null"/> if there are none.
+    /// A qualified kind, such as <c>Items.Saved</c>; <see langword="null"/> if no other type has the name of the action.
     /// </summary>
     private static string? DistinctKindOf(INamedTypeSymbol action, Compilation compilation, CancellationToken cancellation)
     {
