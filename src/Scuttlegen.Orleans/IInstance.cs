@@ -34,6 +34,14 @@ internal interface IInstance : IGrainService
     Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchAsync(
         string room, string kind, byte[] action, CancellationToken cancellationToken);
 
+    [Alias("DispatchGroup")]
+    [ResponseTimeout(Patient)]
+    Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchGroupAsync(
+        string room, (string Kind, byte[] Bytes)[] actions, byte[]? alias, CancellationToken cancellationToken);
+
+    [Alias("ReadHistory")]
+    Task<(byte[] Page, byte[]? Next)> ReadHistoryAsync(string room, byte[]? bookmark, CancellationToken cancellationToken);
+
     [Alias("Cut")]
     [ResponseTimeout(Patient)]
     Task<((long Number, long Updates, long Bytes, DateTimeOffset Made)? Cut, string? Refusal)> CutAsync(

@@ -46,11 +46,22 @@ internal sealed class InstanceService<TState>(
         RunAsync(async () => _codec.WriteState(await local.ReadAsync(room, cancellationToken)), cancellationToken);
 
     public Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchAsync(
-        string room, string kind, byte[] action, CancellationToken cancellationToken) => RunAsync<(int, string?, string?, string?)?>(
-        async () => await local.DispatchAsync(room, _codec.ReadAction(kind, action), cancellationToken) is { } cause
-            ? ((int)cause.Reason, cause.Kind, cause.DecidedBy, cause.Detail)
-            : null,
-        cancellationToken);
+        string room, string kind, byte[] action, CancellationToken cancellationToken) =>
+        DispatchGroupAsync(room, [(kind, action)], alias: null, cancellationToken);
+
+    public Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchGroupAsync(
+        string room, (string Kind, byte[] Bytes)[] actions, byte[]? alias, CancellationToken cancellationToken) =>
+        RunAsync<(int, string?, string?, string?)?>(
+            async () =>
+            {
+                var group = Array.ConvertAll(actions, action => _codec.ReadAction(action.Kind, action.Bytes));
+                var cause = await local.DispatchAsync(room, group, alias, cancellationToken);
+                return cause is null ? null : ((int)cause.Reason, cause.Kind, cause.DecidedBy, cause.Detail);
+            },
+            cancellationToken);
+
+    public Task<(byte[] Page, byte[]? Next)> ReadHistoryAsync(string room, byte[]? bookmark, CancellationToken cancellationToken) =>
+        RunAsync(() => local.ReadHistoryAsync(room, bookmark, cancellationToken), cancellationToken);
 
     public Task<((long Number, long Updates, long Bytes, DateTimeOffset Made)? Cut, string? Refusal)> CutAsync(
         string room, (TimeSpan OlderThan, TimeSpan Remember, bool GiveUpUnreadable)? options, CancellationToken cancellationToken) =>

@@ -46,16 +46,27 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         async holder => _codec.ReadState(await _cluster[holder].ReadAsync(room, cancellationToken).ConfigureAwait(false)),
         cancellationToken);
 
-    public Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken) => AskAsync(
+    public Task<UnappliedCause?> DispatchAsync(
+        string room, IGossipAction[] actions, byte[]? alias, CancellationToken cancellationToken) => AskAsync(
         room,
-        () => _local.DispatchAsync(room, action, cancellationToken),
+        () => _local.DispatchAsync(room, actions, alias, cancellationToken),
         async holder =>
         {
-            var (name, bytes) = _codec.WriteAction(action);
-            var cause = await _cluster[holder].DispatchAsync(room, name, bytes, cancellationToken).ConfigureAwait(false);
+            // An instance of 0.3.0 knows only the first call.
+            var group = Array.ConvertAll(actions, _codec.WriteAction);
+            var cause = group is [var (name, bytes)] && alias is null
+                ? await _cluster[holder].DispatchAsync(room, name, bytes, cancellationToken).ConfigureAwait(false)
+                : await _cluster[holder].DispatchGroupAsync(room, group, alias, cancellationToken).ConfigureAwait(false);
             return cause is var (reason, kind, decidedBy, detail) ? new((UnappliedReason)reason, kind, decidedBy, detail) : null;
         },
         cancellationToken);
+
+    public Task<(byte[] Page, byte[]? Next)> ReadHistoryAsync(string room, byte[]? bookmark, CancellationToken cancellationToken) =>
+        AskAsync(
+            room,
+            () => _local.ReadHistoryAsync(room, bookmark, cancellationToken),
+            holder => _cluster[holder].ReadHistoryAsync(room, bookmark, cancellationToken),
+            cancellationToken);
 
     public Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken) => AskAsync(
         room,

@@ -26,6 +26,7 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
         ("receipt", "room, projection, epoch, checksum, row_count", null),
         ("account", "person, id_hash, id_source", null),
         ("sign_in", "key, claims, fingerprint, issued_at, connected_at", null),
+        ("user_alias", "alias, id_hash, id", null),
         ("replaced_claims", "person, claims, replaced_at, outdated", null),
     ];
 

@@ -47,10 +47,10 @@ public sealed class Confirmed<TAction, TState>
     /// <summary>Cancelled when the room has to close, or an operator retries or skips the call.</summary>
     public CancellationToken CancellationToken => _call.CancellationToken;
 
-    /// <summary>Finds the application's id of the user who has written the action.</summary>
+    /// <summary>Finds the application's id of the user who has written the action, or for whom the host has dispatched it.</summary>
     /// <inheritdoc cref="RoomHost{TState}.FindUserIdAsync" path="/returns|/exception"/>
     public Task<string?> FindUserIdAsync() =>
-        Services.GetRequiredService<RoomHost<TState>>().FindUserIdAsync(Update.Source.Peer, CancellationToken);
+        Services.GetRequiredService<RoomHost<TState>>().FindUserIdAsync(_call.Author, CancellationToken);
 
     /// <summary>
     /// Dispatches an action in this room as the host, and waits for its verdict. If an earlier call with this <see cref="Key"/> has had an

@@ -112,6 +112,7 @@ public sealed partial class RoomHost<TState>
         var persons = await FindPersonsAsync(id, cancellationToken).ConfigureAwait(false);
         if (persons.Count > 1 && !Parts.Users.AreIdsUnique)
             throw new InvalidOperationException("Users of several issuers have this id. Call IdentifyUsers to say who is who.");
+        if (persons is []) await Parts.Users.DeleteAliasAsync(id).WaitAsync(cancellationToken).ConfigureAwait(false);
         return [.. await Task.WhenAll(persons.Select(DeletePersonAsync)).WaitAsync(cancellationToken).ConfigureAwait(false)];
 
         async Task<RoomUser> DeletePersonAsync(PeerId person)

@@ -104,11 +104,13 @@ public sealed partial class RoomHost<TState>
     /// <param name="cancellationToken">Ends the wait. The action may still be accepted.</param>
     /// <returns>Why the action was rejected; <see langword="null"/> if it was accepted.</returns>
     /// <inheritdoc cref="ReadAsync" path="/exception"/>
+#pragma warning disable RS0027 // The compiler never confuses an action with a list.
     public async Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken = default)
+#pragma warning restore RS0027
     {
         ArgumentNullException.ThrowIfNull(room);
         ArgumentNullException.ThrowIfNull(action);
-        return await Router.DispatchAsync(room, action, cancellationToken).ConfigureAwait(false);
+        return await Router.DispatchAsync(room, [action], alias: null, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Replaces the old updates of one room by a snapshot now. See <see cref="Store{TState}.CutAsync"/>.</summary>

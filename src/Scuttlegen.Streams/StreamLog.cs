@@ -49,6 +49,9 @@ internal static partial class StreamLog
     [LoggerMessage(2013, LogLevel.Error, "A handler of an event threw. The room set goes on.")]
     public static partial void HandlerThrew(this ILogger logger, Exception exception);
 
+    [LoggerMessage(2014, LogLevel.Warning, "The summary of the room '{Room}' was not stored.")]
+    public static partial void SummaryNotStored(this ILogger logger, Exception exception, string room);
+
     [LoggerMessage(2020, LogLevel.Warning, "Data of the room '{Room}' was not erased. It is tried again within five minutes online.")]
     public static partial void RoomNotErased(this ILogger logger, Exception exception, string room);
 

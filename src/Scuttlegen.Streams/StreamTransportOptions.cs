@@ -41,6 +41,12 @@ public sealed record StreamTransportOptions
     public Action<ClientWebSocketOptions>? ConfigureWebSocket { get; init; }
 
     /// <summary>
+    /// Sends the requests for WebSockets, and those of a <c>RoomSet</c> for files. Set headers, cookies and proxies on it, not in
+    /// <see cref="ConfigureWebSocket"/>. The caller disposes it. A browser's WebSockets do not use it. Default <see langword="null"/>.
+    /// </summary>
+    public HttpClient? HttpClient { get; init; }
+
+    /// <summary>
     /// How long to wait before the transport tries again to dial or to listen. The wait doubles with each attempt, up to
     /// <see cref="ReconnectDelayMax"/>. It starts over after a connection that lasted as long as that. The real wait is random, between
     /// half of this time and all of it, so that not all neighbours of a restarted peer return at once. Default 100 ms; 1 ms to 1 day.

@@ -50,7 +50,7 @@ internal static class WebSocketDialler
             Configure(socket.Options, options);
             if (OperatingSystem.IsBrowser())
                 return await BrowserWebSocketStream.ConnectAsync(socket, address, cancellationToken).ConfigureAwait(false);
-            await socket.ConnectAsync(address, cancellationToken).ConfigureAwait(false);
+            await socket.ConnectAsync(address, options.HttpClient, cancellationToken).ConfigureAwait(false);
             return socket.ToStream();
         }
         catch (WebSocketException)

@@ -158,7 +158,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Relational", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Orleans", "Microsoft.Orleans.Runtime", "Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Postgres", "Npgsql", "Scuttlegen.Rooms")]
-    [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Sqlite")]
+    [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Ed25519", "Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Blazor", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Browser", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Inspector", "Scuttlegen.Runtime", "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.Editors", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Crdt")]

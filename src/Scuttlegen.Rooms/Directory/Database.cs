@@ -50,6 +50,7 @@ internal abstract class Database : IDisposable
         CREATE TABLE IF NOT EXISTS account (
           person bytea PRIMARY KEY, id_hash bytea NOT NULL, id_source integer NOT NULL, UNIQUE (id_hash, person), UNIQUE (id_source, person)
         );
+        CREATE TABLE IF NOT EXISTS user_alias (alias bytea PRIMARY KEY, id_hash bytea NOT NULL UNIQUE, id bytea NOT NULL);
         CREATE TABLE IF NOT EXISTS sign_in (
           key bytea PRIMARY KEY, claims bytea NOT NULL, fingerprint bytea, issued_at bigint NOT NULL, connected_at bigint NOT NULL
         );

@@ -139,15 +139,23 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         }
     }
 
-    public async Task<UnappliedCause?> DispatchAsync(IGossipAction action, CancellationToken cancellationToken)
+    public async Task<UnappliedCause?> DispatchAsync(IGossipAction[] actions, byte[]? alias, CancellationToken cancellationToken)
     {
-        if (!_log.HasAuthority && !Store.CanDispatch([action], out var refusal)) return refusal;
-        var stamp = await Store.DispatchAsync([action], cancellationToken).ConfigureAwait(false);
+        if (!_log.HasAuthority && !Store.CanDispatch(actions, out var refusal)) return refusal;
+        var stamp = await _log.History.DispatchAsync(actions, alias, cancellationToken).ConfigureAwait(false);
         return _log.HasAuthority ? await Store.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false) : null;
     }
 
     public async Task<TState> ReadAsync(CancellationToken cancellationToken) =>
         (await _log.PeekStateAsync(known: -1, cancellationToken).ConfigureAwait(false)).State;
+
+    /// <inheritdoc cref="RoomHistory{TState}.ReadPageAsync"/>
+    public async Task<(byte[] Page, byte[]? Next)> ReadHistoryAsync(byte[]? bookmark, CancellationToken cancellationToken)
+    {
+        // Wait for the verdicts that devices have had.
+        await ReadAsync(cancellationToken).ConfigureAwait(false);
+        return await Task.Run(() => _log.History.ReadPageAsync(bookmark, cancellationToken), cancellationToken).ConfigureAwait(false);
+    }
 
     /// <summary>Finds the files that the room needs.</summary>
     /// <returns>The files; <see langword="null"/> if the host cannot read everything, or an update or an effect may need others.</returns>

@@ -30,7 +30,9 @@ internal interface IRoomRouter<TState>
 
     Task<TState> ReadAsync(string room, CancellationToken cancellationToken);
 
-    Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken);
+    Task<UnappliedCause?> DispatchAsync(string room, IGossipAction[] actions, byte[]? alias, CancellationToken cancellationToken);
+
+    Task<(byte[] Page, byte[]? Next)> ReadHistoryAsync(string room, byte[]? bookmark, CancellationToken cancellationToken);
 
     Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken);
 

@@ -40,8 +40,11 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     public Task<TState> ReadAsync(string room, CancellationToken cancellationToken) =>
         VisitAsync(room, open => open.ReadAsync(cancellationToken), cancellationToken);
 
-    public Task<UnappliedCause?> DispatchAsync(string room, IGossipAction action, CancellationToken cancellationToken) =>
-        VisitAsync(room, open => open.DispatchAsync(action, cancellationToken), cancellationToken);
+    public Task<UnappliedCause?> DispatchAsync(string room, IGossipAction[] actions, byte[]? alias, CancellationToken cancellationToken) =>
+        VisitAsync(room, open => open.DispatchAsync(actions, alias, cancellationToken), cancellationToken);
+
+    public Task<(byte[] Page, byte[]? Next)> ReadHistoryAsync(string room, byte[]? bookmark, CancellationToken cancellationToken) =>
+        VisitAsync(room, open => open.ReadHistoryAsync(bookmark, cancellationToken), cancellationToken);
 
     public Task<LogCut?> CutAsync(string room, CutOptions? options, CancellationToken cancellationToken) =>
         VisitAsync(room, open => open.CutAsync(options, cancellationToken), cancellationToken);

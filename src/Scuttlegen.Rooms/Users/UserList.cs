@@ -1,5 +1,7 @@
 using System.Data.Common;
 using System.Security.Claims;
+using System.Security.Cryptography;
+using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -78,10 +80,39 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
         "SELECT claims FROM member JOIN person ON id = member.person WHERE room = @0", row => IdOf((byte[])row[0]), room)
         .ConfigureAwait(false)).OfType<string>().Distinct().Order(StringComparer.Ordinal);
 
-    /// <summary>The id of the user to whom a device belongs, if any.</summary>
-    public async Task<string?> FindOwnerAsync(PeerId key) => (await database.QueryAsync(
-        "SELECT claims FROM device JOIN person ON id = device.person WHERE key = @0", row => IdOf((byte[])row[0]), key)
-        .ConfigureAwait(false)).SingleOrDefault();
+    /// <summary>The id of the user to whom a device or an alias belongs, if any.</summary>
+    public async Task<string?> FindOwnerAsync(PeerId key)
+    {
+        const string OfDevice = "SELECT claims FROM device JOIN person ON id = device.person WHERE key = @0";
+        if (await database.QueryAsync(OfDevice, row => IdOf((byte[])row[0]), key).ConfigureAwait(false) is [var id]) return id;
+        return (await database.QueryReportsAsync(
+            "SELECT id FROM user_alias WHERE alias = @0", static row => Encoding.UTF8.GetString((byte[])row[0]), key)
+            .ConfigureAwait(false)).SingleOrDefault();
+    }
+
+    /// <summary>The random bytes that stand for a user in logs. Devices get those logs, and must not learn the id.</summary>
+    public async Task<byte[]> AliasOfAsync(string id)
+    {
+        CheckTables();
+        const string Find = "SELECT alias FROM user_alias WHERE id_hash = @0";
+        while (true)
+        {
+            if (await database.QueryAsync(Find, static row => (byte[])row[0], HashOf(id)).ConfigureAwait(false) is [var alias])
+                return alias;
+            await database.ExecuteAsync(
+                "INSERT INTO user_alias VALUES (@0, @1, @2) ON CONFLICT DO NOTHING",
+                RandomNumberGenerator.GetBytes(PeerId.Size),
+                HashOf(id),
+                Encoding.UTF8.GetBytes(id)).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Deletes the alias of a user who has no person.</summary>
+    public async Task DeleteAliasAsync(string id)
+    {
+        await database.ExecuteAsync("DELETE FROM user_alias WHERE id_hash = @0", HashOf(id)).ConfigureAwait(false);
+        await database.ScrubAsync().ConfigureAwait(false);
+    }
 
     /// <summary>Stores who a person is.</summary>
     public async Task StoreAsync(DbConnection connection, PeerId person, ClaimsPrincipal user)
@@ -129,6 +160,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
         UPDATE device SET is_removed = TRUE, connected_at = 0 WHERE person = @0;
         DELETE FROM sign_in WHERE key IN (SELECT key FROM device WHERE person = @0);
         DELETE FROM replaced_claims WHERE person = @0;
+        DELETE FROM user_alias WHERE id_hash IN (SELECT id_hash FROM account WHERE person = @0);
         UPDATE room SET due = due + 1 WHERE name IN (SELECT room FROM member WHERE person = @0)
         """,
         person,

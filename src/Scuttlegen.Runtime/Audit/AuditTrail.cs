@@ -15,38 +15,39 @@ internal sealed class AuditTrail<TState>
     private readonly StoreDriver<TState> _driver;
     private readonly RoomEncryption _encryption;
     private readonly PageClient _pages;
-    private readonly ChainEnd _end;
+    private readonly Dictionary<Source, (ulong Sequence, ulong Time)> _unread;
 
-    // For each feed of the authority: the last sequence that was not read, and about its logical time.
-    private readonly Dictionary<Source, (ulong Sequence, ulong Time)> _unread = [];
-    private readonly Dictionary<UInt128, Confirmation> _read = [];
+    // The confirmations that were read and not yet reached, each with the place where its page began.
+    private readonly Dictionary<UInt128, (Confirmation Confirmation, Source Source, (ulong, ulong)? Page)> _read = [];
+    private UInt128 _hash;
+    private ulong _position;
 
     /// <summary>Needs the store's lock.</summary>
-    public AuditTrail(StoreDriver<TState> driver, Replica<TState> replica)
+    public AuditTrail(StoreDriver<TState> driver, Replica<TState> replica, Bookmark? from = null)
     {
         var order = replica.Order ?? throw new InvalidOperationException("The store has no authority. Read its History instead.");
         _driver = driver;
         _encryption = replica.Context.Encryption.ForAnotherThread();
-        _end = order.Shown.End;
+        (_hash, _position, _unread) = from ?? new Bookmark(order.Shown.End.Hash, order.Shown.End.Position, []);
         if (!replica.Context.Modules.OfType<PageClient>().Any()) replica.Context.Modules.Add(new PageClient(replica.Context));
         _pages = replica.Context.Modules.OfType<PageClient>().Single();
 
         var feeds = replica.Parts.Feeds;
         foreach (var feed in Enumerable.Range(0, feeds.Count).Select(i => feeds[i]).Where(feed => order.IsAuthority(feed.Source.Peer)))
         {
-            if (feed.LastSequence > 0) _unread[feed.Source] = (feed.LastSequence, feed.LastTime);
-            Note(feed.Source, feeds.Evidence.Of(feed.Source).Select(static cutOff => cutOff.Batch));
+            if (from is null && feed.LastSequence > 0) _unread[feed.Source] = (feed.LastSequence, feed.LastTime);
+            Note(feed.Source, feeds.Evidence.Of(feed.Source).Select(static cutOff => cutOff.Batch), page: null);
         }
     }
+
+    /// <summary>On a host, reads a page from the storage in place of fetching it.</summary>
+    public Func<Source, ulong, List<Batch>>? ReadStored { get; init; }
 
     public async IAsyncEnumerable<DecidedUpdate> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var decoder = UpdateDecoder<TState>.Quiet(_driver.Table, _encryption);
-        for (var (hash, position) = (_end.Hash, _end.Position); position > 0;)
+        while (await NextAsync(cancellationToken).ConfigureAwait(false) is { } confirmation)
         {
-            while (!_read.ContainsKey(hash) && _unread.Count > 0) await ReadPageAsync(cancellationToken).ConfigureAwait(false);
-            if (!_read.Remove(hash, out var confirmation)) yield break;
-
             foreach (var decision in Enumerable.Reverse(confirmation.ReadDecisions()))
             {
                 var entry = decision.ToEntry(decoder, source: 0);
@@ -54,8 +55,31 @@ internal sealed class AuditTrail<TState>
                 var update = new Update(decision.Stamp, decision.Sequence, ToDate(decision.WallClock), kind, action);
                 yield return new DecidedUpdate(update, ToDate(confirmation.WallClock), decision.Cause);
             }
-            (hash, position) = (confirmation.Previous, confirmation.Position);
         }
+    }
+
+    /// <returns>The next older confirmation; <see langword="null"/> if there is none, or it is erased.</returns>
+    public async ValueTask<Confirmation?> NextAsync(CancellationToken cancellationToken)
+    {
+        if (_position == 0) return null;
+        while (!_read.ContainsKey(_hash) && _unread.Count > 0) await ReadPageAsync(cancellationToken).ConfigureAwait(false);
+        if (!_read.Remove(_hash, out var found)) return null;
+        _hash = found.Confirmation.Previous;
+        _position = found.Confirmation.Position;
+        return found.Confirmation;
+    }
+
+    /// <summary>Lets another walk go on from here, even after the store has closed. It reads the unfinished pages again.</summary>
+    public Bookmark Mark()
+    {
+        var unread = new Dictionary<Source, (ulong Sequence, ulong Time)>(_unread);
+        foreach (var (confirmation, source, page) in _read.Values)
+        {
+            if (confirmation.Position < _position && page is var (last, time) && last > unread.GetValueOrDefault(source).Sequence)
+                unread[source] = (last, time);
+        }
+
+        return new Bookmark(_hash, _position, unread);
     }
 
     private static DateTimeOffset ToDate(long wallClock) => DateTimeOffset.FromUnixTimeMilliseconds(wallClock);
@@ -71,10 +95,11 @@ internal sealed class AuditTrail<TState>
     {
         cancellationToken.ThrowIfCancellationRequested();
         _driver.ThrowIfUnusable();
-        var (source, (last, _)) = _unread.MaxBy(static feed => feed.Value.Time);
+        var (source, (last, time)) = _unread.MaxBy(static feed => feed.Value.Time);
         var batches = _driver.Use(replica => ReadHeld(replica, source, last))
+            ?? ReadStored?.Invoke(source, last)
             ?? await FetchAsync(source, last, cancellationToken).ConfigureAwait(false);
-        Note(source, batches);
+        Note(source, batches, (last, time));
         _unread.Remove(source);
         if (batches is [.., { Header: { FirstSequence: > 1 } oldest }] && oldest.FirstSequence <= last)
             _unread[source] = (oldest.FirstSequence - 1, oldest.BaseTime);
@@ -89,11 +114,11 @@ internal sealed class AuditTrail<TState>
             "The earlier updates are only on the host. It does not answer, or its option Checkpoints is off.");
     }
 
-    private void Note(Source source, IEnumerable<Batch> batches)
+    private void Note(Source source, IEnumerable<Batch> batches, (ulong, ulong)? page)
     {
         var found = new ConfirmationChain(start: default);
         var reader = new ConfirmationReader(found, _encryption);
         foreach (var batch in batches) reader.Read(source, batch);
-        foreach (var confirmation in found.Loose) _read[confirmation.End.Hash] = confirmation;
+        foreach (var confirmation in found.Loose) _read[confirmation.End.Hash] = (confirmation, source, page);
     }
 }

@@ -25,14 +25,24 @@ internal sealed class PageServer : Module
         context.Messages.Add(MessageType.PageRequest, PageRequest.Read, Receive);
     }
 
+    /// <summary>Reads the last stored batches of a feed that begin up to a sequence, the newest first.</summary>
+    public static IEnumerable<Batch> ReadLast(IBatchLookup storage, Source source, ulong last)
+    {
+        // The storage finds a batch by its first sequence, and one batch may hold thousands of updates.
+        IReadOnlyList<StoredBatch> batches = [];
+        for (var range = 256UL; batches.Count == 0 && range <= WireLimits.MaxBatchBytes; range *= 2)
+            batches = storage.Read(source, last - Math.Min(last, range), last);
+        return batches.Reverse().Select(static batch => Batch.ReadStored(batch.Header.Span, batch.Body.Span, default));
+    }
+
     public override void TurnStored(TimeSpan now)
     {
         if (_waiting.Count == 0 || !_lane.MayStart()) return;
 
         var (device, request) = _waiting.GetAt(0);
         _waiting.RemoveAt(0);
-        _lane.Start(new Job<IEnumerable<StoredBatch>>(
-            _ => new(ReadLast(request)),
+        _lane.Start(new Job<IEnumerable<Batch>>(
+            _ => new(ReadLast(_storage, request.Source, request.Last)),
             batches => Answer(device, request, batches),
             failure => _logger.PageNotRead(failure.Message)));
     }
@@ -44,21 +54,12 @@ internal sealed class PageServer : Module
         if (isOwnFeed && _waiting.Count < MostWaiting && _context.Requests.MayAnswer(from, request.Token, now)) _waiting[from] = request;
     }
 
-    private IEnumerable<StoredBatch> ReadLast(PageRequest request)
-    {
-        // The storage finds a batch by its first sequence, and one batch may hold thousands of updates.
-        IReadOnlyList<StoredBatch> batches = [];
-        for (var range = 256UL; batches.Count == 0 && range <= WireLimits.MaxBatchBytes; range *= 2)
-            batches = _storage.Read(request.Source, request.Last - Math.Min(request.Last, range), request.Last);
-        return batches.Reverse();
-    }
-
-    private void Answer(Source device, PageRequest request, IEnumerable<StoredBatch> stored)
+    private void Answer(Source device, PageRequest request, IEnumerable<Batch> stored)
     {
         // With KeepsHistory, the storage also holds the updates that the application has erased for all devices.
         var erased = _context.Options.KeepsHistory ? _feeds.GetOrAdd(request.Source).Covered?.Forgotten ?? 0 : 0;
         var room = Math.Min(PageBytes, _context.Requests.Budget - BatchSection.MaxHeadBytes);
-        var batches = stored.Select(static batch => Batch.ReadStored(batch.Header.Span, batch.Body.Span, default))
+        var batches = stored
             .TakeWhile((batch, index) => batch.Header.LastSequence > erased && ((room -= BatchSection.SizeOf(batch)) >= 0 || index == 0));
         var page = new PageMessage(request.Source, request.Last, [.. batches]);
         _context.Requests.Answer(device, page.ToFrame(_context.Store, _context.Self), _context.Now);

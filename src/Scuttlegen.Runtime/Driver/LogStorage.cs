@@ -41,6 +41,9 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
     /// <summary>Completes when no call of the storage is running.</summary>
     public ValueTask WhenIdleAsync(CancellationToken cancellationToken) => UseAsync(static () => default, cancellationToken);
 
+    /// <summary>Any thread may use it, also while another call runs.</summary>
+    public IBatchLookup? Lookup => storage as IBatchLookup;
+
     public ValueTask DisposeAsync() => storage.DisposeAsync();
 
     // A key comes before the longer ones, so a split value loses its head before its parts.

@@ -46,6 +46,6 @@ internal sealed partial class StoreDriver<TState>
             parts[i] = parts[i] with { Action = (IGossipAction)signed };
         }
 
-        return new ActionGroup(parts.MoveToImmutable()) { Answer = group.Answer };
+        return new ActionGroup(parts.MoveToImmutable()) { Answer = group.Answer, User = group.User };
     }
 }

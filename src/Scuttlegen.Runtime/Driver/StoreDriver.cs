@@ -121,6 +121,8 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
 
     public ReplayTable<TState> Table => _replica.Table;
 
+    public IBatchLookup? Lookup => _storage.Lookup;
+
     public StoreId StoreId => _replica.StoreId;
 
     public TState State => (TState)_published!;

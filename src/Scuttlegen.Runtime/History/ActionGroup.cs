@@ -33,6 +33,9 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
     /// <summary>The extension <c>answer</c> for the batch of this update, if an effect dispatches it.</summary>
     internal byte[]? Answer { get; init; }
 
+    /// <summary>The extension <c>user</c> for the batch of this update, if a host dispatches it for a user.</summary>
+    internal byte[]? User { get; init; }
+
     /// <summary>The action with this index, in the order in which they were given to <c>Dispatch</c>.</summary>
     /// <exception cref="IndexOutOfRangeException">There is no such action.</exception>
     public IGossipAction this[int index] => Parts[index].Action;

@@ -43,7 +43,7 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
     }
 
     /// <summary>Finds the batch in which an update was written first: in its feed, or among those that a fork has cut off.</summary>
-    private static BatchHeader? FindHeader(Origin key, FeedSet feeds) =>
+    public static BatchHeader? FindHeader(Origin key, FeedSet feeds) =>
         feeds.TryGet(key.Source, out var feed) && key.Sequence > feed.CoveredSequence && feeds.Holds(key)
             ? feed[feed.FirstBatchAfter(key.Sequence - 1)].Header
             : feeds.Evidence.Of(key.Source).Where(cutOff => cutOff.After.Prefix == key.Batch)

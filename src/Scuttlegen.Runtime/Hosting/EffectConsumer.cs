@@ -5,6 +5,7 @@ namespace Scuttlegen.Hosting;
 
 /// <summary>One call of an effect's handler.</summary>
 /// <param name="Update">The update, or one action of a group, after its upcasts.</param>
+/// <param name="Author">See <see cref="RoomHistory{TState}.AuthorOf(Origin)"/>.</param>
 /// <param name="ServerTime">When the update was decided.</param>
 /// <param name="State">The state after the whole update.</param>
 /// <param name="StateAfterAction">The state after this action.</param>
@@ -13,6 +14,7 @@ namespace Scuttlegen.Hosting;
 /// <param name="CancellationToken">Cancelled when the call is given up.</param>
 internal sealed record EffectCall<TState>(
     Update Update,
+    PeerId Author,
     DateTimeOffset ServerTime,
     TState State,
     TState StateAfterAction,
@@ -100,7 +102,7 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
                 if (!route.Takes(part.Action)) continue;
                 states ??= updates.StatesAfter(update);
                 var key = KeyOf(update.Key, index);
-                yield return new Work(key, token => CallAsync(part, update.ServerTime, states[^1], states[index], key, token));
+                yield return new Work(key, token => CallAsync(part, update, states[^1], states[index], key, token));
             }
 
             log.Leases.Advance(_lease, update.After);
@@ -108,10 +110,11 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
     }
 
     private async Task CallAsync(
-        Update part, DateTimeOffset decided, TState state, TState afterAction, string key, CancellationToken cancellationToken)
+        Update part, FinalUpdate update, TState state, TState afterAction, string key, CancellationToken cancellationToken)
     {
         var dispatch = _answers.BeginCall(key, cancellationToken);
-        var call = new EffectCall<TState>(route.Convert(part), decided, state, afterAction, key, dispatch, cancellationToken);
+        var call = new EffectCall<TState>(
+            route.Convert(part), log.History.AuthorOf(update.Key), update.ServerTime, state, afterAction, key, dispatch, cancellationToken);
 
         // The handler may block its thread, or ignore the cancellation.
         await Task.Run(() => handle(call), cancellationToken).WaitAsync(cancellationToken).ConfigureAwait(false);

@@ -24,6 +24,8 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     public Leases Leases => leases;
 
+    public RoomHistory<TState> History { get; } = new(driver);
+
     public ILogger Logger => logger;
 
     public TimeProvider Time => driver.Options.TimeProvider;

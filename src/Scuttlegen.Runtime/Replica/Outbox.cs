@@ -120,12 +120,12 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
         (LastTime, AddedCount) = (time, AddedCount + 1);
     }
 
-    /// <summary>Adds an update that an effect has dispatched, in a batch of its own with the extension <c>answer</c>.</summary>
-    public void AddAnswer(string kind, ulong time, long wallClock, ReadOnlySpan<byte> payload, byte[] answer)
+    /// <summary>Adds an update of a host in a batch of its own, with the extension <c>answer</c> or <c>user</c>.</summary>
+    public void AddTagged(string kind, ulong time, long wallClock, ReadOnlySpan<byte> payload, byte[]? answer, byte[]? user)
     {
         Seal();
         Add(kind, time, wallClock, payload);
-        Seal(answer);
+        Seal(answer, user);
     }
 
     /// <summary>Adds an update that the runtime writes, in a batch of its own.</summary>
@@ -247,10 +247,10 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
     }
 
     /// <summary>Finishes the current batch, if it holds any updates.</summary>
-    private void Seal(byte[]? answer = null)
+    private void Seal(byte[]? answer = null, byte[]? user = null)
     {
         if (_builder.IsEmpty) return;
-        var batch = _builder.Seal(_lastSealed + 1, _builder.MayNameSeen ? TakeSeen!() : null, answer);
+        var batch = _builder.Seal(_lastSealed + 1, _builder.MayNameSeen ? TakeSeen!() : null, answer, user);
         _sealed.Add(batch);
         _batchBytes += batch.Length;
         _lastSealed = batch.Header.LastSequence;

@@ -25,6 +25,7 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
         var answer = (action as ActionGroup)?.Answer;
+        var user = (action as ActionGroup)?.User;
         Unwrap(ref kind, ref action);
         var entry = ToEntry(kind, action, wallClock, out var payload);
 
@@ -50,8 +51,8 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
         }
         else
         {
-            if (answer is null) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
-            else own.Outbox.AddAnswer(table.NameOf(kind), time, entry.WallClock, payload, answer);
+            if (answer is null && user is null) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
+            else own.Outbox.AddTagged(table.NameOf(kind), time, entry.WallClock, payload, answer, user);
 
             // If verifiers read the earlier updates of a feed, keep this update for them: they need it to judge the later ones.
             if (timeline.Decoder.HasFeedReadingVerifiers) timeline.Decoder.NoteOwn(in entry, own.Source);

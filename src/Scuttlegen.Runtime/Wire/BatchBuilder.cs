@@ -121,7 +121,8 @@ internal sealed class BatchBuilder(bool isToBeEncrypted = false)
     /// <param name="firstSequence">The sequence of the first update.</param>
     /// <param name="seen">The value of the extension <see cref="SeenUpdates"/>, if <see cref="MayNameSeen"/> is set.</param>
     /// <param name="answer">The value of the extension <c>answer</c>. Only a batch with one update has room for it.</param>
-    public Batch Seal(ulong firstSequence, byte[]? seen = null, byte[]? answer = null)
+    /// <param name="user">The value of the extension <c>user</c>, in place of an answer.</param>
+    public Batch Seal(ulong firstSequence, byte[]? seen = null, byte[]? answer = null, byte[]? user = null)
     {
         var header = new BatchHeader(
             firstSequence,
@@ -138,9 +139,11 @@ internal sealed class BatchBuilder(bool isToBeEncrypted = false)
         {
             Seen = seen,
             Answer = answer,
+            User = user,
         };
         var size = BatchHeader.MaxSize(_kindBytes, Origin is not null, Place is not null, Cut is not null, Version);
         if (answer is not null) size += FieldSize.Small + FieldSize.StringHead + answer.Length;
+        if (user is not null) size += FieldSize.Small + FieldSize.StringHead + user.Length;
         var writer = new CborWriter(new byte[size + (seen is null ? 0 : SeenUpdates.MaxExtensionBytes)]);
         header.Write(ref writer);
         var batch = Batch.Create(header, writer.Written, _body.AsSpan(0, _length));

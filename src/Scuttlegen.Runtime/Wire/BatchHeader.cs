@@ -57,8 +57,8 @@ internal sealed record BatchHeader(
     private const ulong CutExtensionNumber = 5;
     private const int MaxCutBytes = FieldSize.Small + FieldSize.UInt64;
 
-    // It is even, so peers that do not know the extension keep it and ignore it.
-    private const ulong AnswerExtensionNumber = 6;
+    // They are even, so peers that do not know these extensions keep and ignore them.
+    private const ulong AnswerExtensionNumber = 6, UserExtensionNumber = 8;
 
     /// <summary>
     /// The latest wall-clock time that is allowed, in milliseconds since the Unix epoch: the end of the year 9999, as for
@@ -71,6 +71,9 @@ internal sealed record BatchHeader(
 
     /// <summary>The value of the extension <c>answer</c>, which marks the update of an effect; <see langword="null"/> in others.</summary>
     public byte[]? Answer { get; init; }
+
+    /// <summary>The value of the extension <c>user</c>: the alias of the user for whom a host has dispatched the update, if any.</summary>
+    public byte[]? User { get; init; }
 
     /// <summary>The sequence of the last update.</summary>
     public ulong LastSequence => FirstSequence + (uint)Count - 1;
@@ -109,7 +112,7 @@ internal sealed record BatchHeader(
         var kinds = ReadKinds(ref reader, (int)count);
         var hasUnknownCriticalExtension = ReadExtensions(
             ref reader, count, baseTime, out var origin, out var key, out var place, out var cut, out var version, out var seen,
-            out var answer);
+            out var answer, out var user);
         reader.EnsureEnd();
         if ((kinds.Length == 0) != (key is not null))
             throw Invalid(kindsOffset, "The list of kinds must be empty if the body is encrypted, and only then");
@@ -125,6 +128,7 @@ internal sealed record BatchHeader(
         {
             Seen = seen,
             Answer = answer,
+            User = user,
         };
     }
 
@@ -218,7 +222,7 @@ internal sealed record BatchHeader(
         var hasVersion = Version != WriterVersion.Default;
         writer.WriteMapHeader(
             (Origin is null ? 0 : 1) + (hasVersion ? 1 : 0) + (Key is null ? 0 : 1) + (Seen is null ? 0 : 1) + (Cut is null ? 0 : 1)
-            + (Answer is null ? 0 : 1) + (Place is null ? 0 : 1));
+            + (Answer is null ? 0 : 1) + (Place is null ? 0 : 1) + (User is null ? 0 : 1));
         Origin?.Write(ref writer);
         if (hasVersion) WriterVersion.Write(ref writer, Version);
         Key?.Write(ref writer);
@@ -241,6 +245,11 @@ internal sealed record BatchHeader(
         }
 
         Place?.Write(ref writer);
+        if (User is not null)
+        {
+            writer.WriteUInt64(UserExtensionNumber);
+            writer.WriteBytes(User);
+        }
     }
 
     /// <summary>Reads the extensions. Returns whether one of them is unknown and must not be ignored.</summary>
@@ -254,9 +263,11 @@ internal sealed record BatchHeader(
         out ulong? cut,
         out int version,
         out byte[]? seen,
-        out byte[]? answer)
+        out byte[]? answer,
+        out byte[]? user)
     {
         answer = null;
+        user = null;
         (origin, bodyKey, place, cut, version, seen) = (null, null, null, null, WriterVersion.Default, null);
         var count = reader.ReadMapHeader();
         var hasUnknownCriticalExtension = false;
@@ -276,6 +287,7 @@ internal sealed record BatchHeader(
             else if (number == WriterVersion.ExtensionNumber) version = WriterVersion.Read(value);
             else if (number == SeenUpdates.ExtensionNumber) seen = value.ToArray();
             else if (number == AnswerExtensionNumber) answer = value.ToArray();
+            else if (number == UserExtensionNumber) user = value.ToArray();
             else if (number == FormerPlace.ExtensionNumber) place = ReadPlace(value, updates, baseTime, origin, offset);
             else hasUnknownCriticalExtension |= (number & 1) != 0;
         }

@@ -39,6 +39,9 @@ internal sealed class AttachmentClient : IDisposable
     /// <summary>Returns the ticket of the device's connection, if it is connected. Without it, requests have no ticket.</summary>
     public Func<string?>? GetTicket { get; init; }
 
+    /// <summary>The application's client, which takes the place of this one's own.</summary>
+    public HttpClient? Http { get; init; }
+
     /// <param name="name">The room's name; <see langword="null"/> if the address has it.</param>
     public IAttachmentServer ForRoom(string? name) => new Room(this, name is null ? "files" : $"{name}/files");
 
@@ -111,7 +114,7 @@ internal sealed class AttachmentClient : IDisposable
                 request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
             else if (ticket is not null && OperatingSystem.IsBrowser())
                 SendCookiesToOtherOrigin(request);
-            using var response = await _http.Value.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, either.Token)
+            using var response = await (Http ?? _http.Value).SendAsync(request, HttpCompletionOption.ResponseHeadersRead, either.Token)
                 .ConfigureAwait(false);
 
             // HTML comes from a captive portal, a page for signing in, or the fallback of an application. The piece is not damaged.

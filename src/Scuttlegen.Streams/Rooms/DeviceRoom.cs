@@ -8,7 +8,7 @@ namespace Scuttlegen.Rooms;
 /// <param name="index">Where the device keeps its records.</param>
 /// <param name="open">Opens the store with a genesis, and with a seat unless it is to stay offline.</param>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
-internal sealed class DeviceRoom<TStore>(
+internal sealed partial class DeviceRoom<TStore>(
     string name,
     HostConnection connection,
     RoomIndex index,
@@ -154,7 +154,7 @@ internal sealed class DeviceRoom<TStore>(
                 return null;
             }
 
-            if (_store is null) _store = await OpenAsync(dispatches, cancellationToken).ConfigureAwait(false);
+            if (_store is null) FollowSummary(_store = await OpenAsync(dispatches, cancellationToken).ConfigureAwait(false));
             else if (dispatches && !_hasOwnMark) await MarkAsync().ConfigureAwait(false);
             _leases++;
             var ended = _ended.Task;
@@ -181,7 +181,8 @@ internal sealed class DeviceRoom<TStore>(
                 await WriteAsync(new RoomRecord(genesis, _record?.Version ?? [], pending, Rejected: 0)).ConfigureAwait(false);
             }
 
-            if (dispatches || MayHaveUnsentWork) await MarkAsync().ConfigureAwait(false);
+            _seen = _record?.Summary;
+            if (dispatches || MayHaveUnsentWork || _seen is not null) await MarkAsync().ConfigureAwait(false);
             _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
             _openedAt = connection.Watched.VersionOf(name);
             _hasCaughtUp = false;
@@ -213,15 +214,9 @@ internal sealed class DeviceRoom<TStore>(
         {
             var status = sync.Status;
             var pending = status.PendingCount + status.PendingFiles;
-
-            // Another tab may have forgotten the room while this one was frozen.
-            await LoadAsync().ConfigureAwait(false);
-            if (_record is { } record)
-            {
-                var version = (_hasCaughtUp ? _openedAt : null) ?? record.Version;
-                await WriteAsync(new RoomRecord(record.Genesis, version, pending, status.Rejected.Length)).ConfigureAwait(false);
-            }
-
+            var version = _hasCaughtUp ? _openedAt : null;
+            await UpdateRecordAsync(store, record => new(record.Genesis, version ?? record.Version, pending, status.Rejected.Length))
+                .ConfigureAwait(false);
             if (_isMarked && pending == 0)
             {
                 await index.UnmarkAsync(name).ConfigureAwait(false);

@@ -12,6 +12,9 @@ internal sealed class DeviceRooms<TStore>(Func<string, RoomIndex, DeviceRoom<TSt
     /// <summary>Set before any room is asked for.</summary>
     public RoomIndex Index { get; set; } = null!;
 
+    /// <summary>Set before the index, if the application keeps summaries.</summary>
+    public Summarizer? Summarizer { get; set; }
+
     public ICollection<DeviceRoom<TStore>> Loaded => _rooms.Values;
 
     public DeviceRoom<TStore> this[string name] => _rooms.GetOrAdd(name, create, Index);

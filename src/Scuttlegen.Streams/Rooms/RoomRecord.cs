@@ -11,12 +11,18 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
 {
     public const int Unknown = -1;
 
+    /// <summary>Follows the array, as two texts. 0.3.0 ignores it, and drops it when it opens the room, so it leaves none stale.</summary>
+    public StoredSummary? Summary { get; init; }
+
     /// <exception cref="WireFormatException">The bytes are malformed.</exception>
     public static RoomRecord Read(ReadOnlySpan<byte> bytes)
     {
         var reader = new CborReader(bytes);
         reader.ReadArrayHeader(4);
-        return new RoomRecord(Genesis.FromBytes(reader.ReadBytes()), reader.ReadBytes().ToArray(), reader.ReadInt32(), reader.ReadInt32());
+        return new RoomRecord(Genesis.FromBytes(reader.ReadBytes()), reader.ReadBytes().ToArray(), reader.ReadInt32(), reader.ReadInt32())
+        {
+            Summary = reader.Position < bytes.Length ? new StoredSummary(reader.ReadString(), reader.ReadString()) : null,
+        };
     }
 
     /// <summary>Whether a record has no pending work. This is much cheaper than <see cref="Read"/>.</summary>
@@ -52,12 +58,19 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
 
     public byte[] ToBytes()
     {
-        var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + 32]);
+        var summaryBytes = Summary is null ? 0 : CborSize.OfText(Summary.Version) + CborSize.OfText(Summary.Json);
+        var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + summaryBytes + 32]);
         writer.WriteArrayHeader(4);
         writer.WriteBytes(Genesis.Bytes.Span);
         writer.WriteBytes(Version);
         writer.WriteInt32(Pending);
         writer.WriteInt32(Rejected);
+        if (Summary is not null)
+        {
+            writer.WriteString(Summary.Version);
+            writer.WriteString(Summary.Json);
+        }
+
         return writer.Written.ToArray();
     }
 }

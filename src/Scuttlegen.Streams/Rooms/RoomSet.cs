@@ -263,8 +263,11 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         options.Validate();
         return (new HostConnection(options, host.Address.IdnHost, createSigner()), CreateFiles);
 
-        AttachmentClient CreateFiles(HostConnection connection) =>
-            new(host.Address, accessToken, options.ConfigureWebSocket, time) { GetTicket = () => connection.Ticket };
+        AttachmentClient CreateFiles(HostConnection connection) => new(host.Address, accessToken, options.ConfigureWebSocket, time)
+        {
+            GetTicket = () => connection.Ticket,
+            Http = options.HttpClient,
+        };
     }
 
     /// <summary>Waits for the first sync, unless the status shows that it will not come soon.</summary>
@@ -305,6 +308,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         }
 
         _forgetter.Tabs.Listen(CloseForTabAsync, _logger, _stop.Token);
+        _rooms.Summarizer?.Listen(_rooms.Index.Shared);
     }
 
     private async Task ConnectAsync(Task loading)
@@ -318,11 +322,12 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
 
     private DeviceRoom<TStore> Create(string name, RoomIndex index)
     {
-        var room = new DeviceRoom<TStore>(name, _connection, index, Open);
+        var room = new DeviceRoom<TStore>(name, _connection, index, Open) { Summarizer = _rooms.Summarizer };
         room.Closed += () =>
         {
             if (room.Record is null) _background.Reset(name);
             _background.Check(name);
+            _rooms.Summarizer?.NoteChanged();
         };
 
         // A handler may open the room again, so it must not run while the room closes.

@@ -53,6 +53,12 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         await Assert.ThrowsAsync<KeyNotFoundException>(() => _other.Host.ReadAsync("invented", Soon));
         await Assert.ThrowsAsync<ArgumentException>(() => _other.Host.DispatchAsync(Room, new Painted(), Soon));
 
+        Assert.NotNull(await _other.Host.DispatchAsync(Room, [new Found("crack"), new Closed()], "clerk", Soon));
+        var history = await _other.Host.ReadHistoryAsync(Room, Soon).Take(4).ToListAsync(Soon);
+        Assert.Equal(
+            ["clerk [Found { Text = crack }, Closed { }]", " Closed { }", " Found { Text = leak }", "bob Found { Text = rust }"],
+            history.Select(static entry => $"{entry.UserId} {entry.Update.Action}"));
+
         using var annLooks = ofAnn.Store.Join(new Looking("crane"));
         using var bobLooks = ofBob.Store.Join(new Looking("quay"));
         await Waiting.UntilAsync(() => annLooks.Others is [(_, { At: "quay" })] && bobLooks.Others is [(_, { At: "crane" })]);

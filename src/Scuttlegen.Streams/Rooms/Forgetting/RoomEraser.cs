@@ -59,6 +59,8 @@ internal sealed class RoomEraser<TStore>
             if (!await lease.TryAsync(lease.Store.Sync.WhenUpToDateAsync, either.Token).ConfigureAwait(false)) return;
         }
 
+        // Earlier summaries may have held the erased data.
+        if (_rooms.Summarizer is not null) await _rooms.Index.RemoveRemainsAsync().ConfigureAwait(false);
         if (lease.Store.Health.Fault is null) await _rooms.Index.WriteErasureAsync(notice).ConfigureAwait(false);
     }
 

@@ -12,7 +12,7 @@ using Scuttlegen.Rooms;
 
 namespace Shopping.Tests;
 
-/// <summary>Runs the real server on a free port of this machine, with devices that sign in.</summary>
+/// <summary>Runs the real server in memory, with devices that are signed in.</summary>
 public sealed class ServerTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("shopping-");
@@ -25,19 +25,20 @@ public sealed class ServerTests : IDisposable
     {
         var cancel = TestContext.Current.CancellationToken;
         await using var server = new Server(_folder.FullName, _outbox);
-        server.UseKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
-        server.StartServer();
-        await using var annsLists = await SignInAsync(server, "Ann");
-        await using var bobsLists = await SignInAsync(server, "Bob");
-        await using var ann = await annsLists.OpenAsync("home", cancel);
-        await using var bob = await bobsLists.OpenAsync("home", cancel);
+        await using var annsPhone = new TestDevice<ShoppingStore>(server.Server.CreateHandler, "/lists", ShoppingStore.OpenAsync, "Ann");
+        await using var bobsPhone = new TestDevice<ShoppingStore>(server.Server.CreateHandler, "/lists", ShoppingStore.OpenAsync, "Bob");
+        var ann = await annsPhone.OpenAsync("home", cancel);
+        var bob = await bobsPhone.OpenAsync("home", cancel);
 
-        Assert.Null(await DecideAsync(ann.Store, new ItemAdded("milk")));
-        await bob.Store.Sync.WhenUpToDateAsync(cancel);
-        Assert.Equal("Ann", bob.Store.State.Items["milk"].Person);
+        Assert.Null(await DecideAsync(ann, new ItemAdded("milk")));
+        await bob.Sync.WhenUpToDateAsync(cancel);
+        Assert.Equal("Ann", bob.State.Items["milk"].Person);
 
-        Assert.Null(await DecideAsync(bob.Store, new ItemBought("milk")));
-        Assert.Equal("ShoppingRules.IsOnList", (await DecideAsync(ann.Store, new ItemBought("milk")))?.DecidedBy);
+        annsPhone.IsOnline = false;
+        var late = DecideAsync(ann, new ItemBought("milk"));
+        Assert.Null(await DecideAsync(bob, new ItemBought("milk")));
+        annsPhone.IsOnline = true;
+        Assert.Equal("ShoppingRules.IsOnList", (await late)?.DecidedBy);
         Assert.Equal("Somebody has bought milk.", await _outbox.Mails.Reader.ReadAsync(cancel));
 
         Task<UnappliedCause?> DecideAsync(ShoppingStore store, IGossipAction action) =>
@@ -64,18 +65,6 @@ public sealed class ServerTests : IDisposable
             if (release == "first") await http.PostAsync("development-sign-in?name=Ann", null, cancel);
             Assert.Equal("Ann", await http.GetStringAsync("me", cancel));
         }
-    }
-
-    private async Task<RoomSet<ShoppingStore>> SignInAsync(Server server, string name)
-    {
-        var (address, cookies) = (server.ClientOptions.BaseAddress, new CookieContainer());
-        using var http = new HttpClient(new SocketsHttpHandler { CookieContainer = cookies });
-        (await http.PostAsync($"{address}development-sign-in?name={name}", null)).EnsureSuccessStatusCode();
-        return new RoomSet<ShoppingStore>(
-            ShoppingStore.OpenAsync,
-            $"{address}lists",
-            (room, o) => o.UseEd25519($"{_folder.FullName}/{name}.key").UseSqlite($"{_folder.FullName}/{name}.db", room),
-            configureConnection: o => o with { ConfigureWebSocket = socket => socket.Cookies = cookies });
     }
 
     private sealed class Server(string data, Mailer mailer) : WebApplicationFactory<Program>

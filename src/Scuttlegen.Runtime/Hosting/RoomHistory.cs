@@ -1,0 +1,136 @@
+using Scuttlegen.Runtime;
+using Scuttlegen.Sync;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Hosting;
+
+/// <summary>
+/// Says who has done what in a host's room. An <em>author</em> is a device's key, or the alias of a user for whom the host has dispatched.
+/// A confirmation has neither aliases nor rejected actions, so these come from the batch of each update.
+/// </summary>
+/// <remarks>
+/// A page can go to another instance. It is a sequence of arrays <c>[author, server time, stamp, sequence, wall clock, kind, payload,
+/// null or [reason, kind, decided by, detail]]</c>. Readers skip further fields.
+/// </remarks>
+internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
+{
+    private const int PageBytes = 256 * 1024, Fields = 8, CauseFields = 4;
+
+    private readonly PeerId _host = driver.Self.Peer;
+
+    private ActionKinds<TState> Kinds => field ??= new(driver.Table);
+
+    public static List<(PeerId Author, DecidedUpdate Update)> Decode(ReplayTable<TState> table, byte[] page)
+    {
+        var codec = new UpdateCodec<TState>(table);
+        List<(PeerId, DecidedUpdate)> updates = [];
+        for (var reader = new CborReader(page); reader.Position < page.Length;)
+        {
+            var unknownFields = reader.ReadMessageHeader(Fields);
+            var author = reader.ReadPeerId();
+            var decidedAt = DateTimeOffset.FromUnixTimeMilliseconds(reader.ReadInt64());
+            var update = codec.Decode(reader.ReadStamp(), reader.ReadUInt64(), reader.ReadInt64(), reader.ReadString(), reader.ReadBytes());
+            updates.Add((author, new DecidedUpdate(update, decidedAt, reader.TryReadNull() ? null : ReadCause(ref reader))));
+            reader.SkipValues(unknownFields);
+        }
+
+        return updates;
+    }
+
+    /// <summary>Dispatches one update, for the user with an alias or else for the host. Completes when it is durable.</summary>
+    public ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken) =>
+        driver.DispatchJoinedAsync(new ActionGroup(Kinds.Join(actions).Parts) { User = alias }, cancellationToken);
+
+    /// <summary>The author of a durable update that no cut covers.</summary>
+    public PeerId AuthorOf(Origin key) => key.Source.Peer == _host
+        ? AuthorOf(key, driver.Use(replica => AcceptedAnswers<TState>.FindHeader(key, replica.Parts.Feeds)))
+        : key.Source.Peer;
+
+    /// <summary>Reads decided updates, the newest first. <c>Next</c> is the bookmark of the following page, if any.</summary>
+    public async Task<(byte[] Page, byte[]? Next)> ReadPageAsync(byte[]? bookmark, CancellationToken cancellationToken)
+    {
+        var from = bookmark is null ? null : Bookmark.Read(bookmark);
+        var trail = driver.Use(replica => new AuditTrail<TState>(driver, replica, from) { ReadStored = ReadStored });
+        var encryption = driver.Use(static replica => replica.Context.Encryption.ForAnotherThread());
+        var lastRead = new Dictionary<Source, List<Batch>>();
+        using var page = new MemoryStream();
+        while (await trail.NextAsync(cancellationToken).ConfigureAwait(false) is { } confirmation)
+        {
+            foreach (var decision in Enumerable.Reverse(confirmation.ReadDecisions()))
+            {
+                var original = decision.Cause is null && decision.Key.Source.Peer != _host
+                    ? null
+                    : Find(decision, decision.Key.Source, decision.Key.Sequence)
+                        ?? Find(decision, decision.Stamp.Source, decision.Sequence);
+                Write(page, AuthorOf(decision.Key, original?.Header), decision.Cause is null ? decision : original?.Whole ?? decision);
+            }
+
+            if (page.Length >= PageBytes) return (page.ToArray(), trail.Mark().ToBytes());
+        }
+
+        return (page.ToArray(), null);
+
+        (BatchHeader Header, Decision Whole)? Find(Decision decision, Source source, ulong sequence)
+        {
+            // If the storage has no batch of a source, it has no earlier one either.
+            if (!lastRead.TryGetValue(source, out var batches) || (batches is not [] && !batches.Exists(Holds)))
+                lastRead[source] = batches = ReadStored(source, sequence);
+            foreach (var batch in batches.FindAll(Holds))
+            {
+                var opened = encryption.Open(source, batch);
+                if (!opened.IsOpen) continue;
+                for (var updates = opened.Updates; updates.MoveNext();)
+                {
+                    // After a fork, two updates have this sequence.
+                    if (updates.Sequence == sequence && updates.WallClock == decision.WallClock)
+                        return (batch.Header, decision with { Kind = updates.Kinds[updates.Kind], Payload = updates.Payload.ToArray() });
+                }
+            }
+
+            return null;
+
+            bool Holds(Batch batch) => batch.Header.FirstSequence <= sequence && sequence <= batch.Header.LastSequence;
+        }
+    }
+
+    private static void Write(MemoryStream page, PeerId author, Decision decision)
+    {
+        using var buffer = new GrowingBuffer();
+        var writer = new CborWriter(buffer);
+        writer.WriteArrayHeader(Fields);
+        writer.WritePeerId(author);
+        writer.WriteInt64(decision.ServerTime);
+        writer.WriteStamp(decision.Stamp);
+        writer.WriteUInt64(decision.Sequence);
+        writer.WriteInt64(decision.WallClock);
+
+        // Decoding an update that has exhausted the room could do so again.
+        writer.WriteString(decision.Cause?.IsPoison == true ? "" : decision.Kind ?? "");
+        writer.WriteBytes(decision.Payload.Span);
+        if (decision.Cause is { } cause) WriteCause(ref writer, cause);
+        else writer.WriteNull();
+        page.Write(writer.Written);
+    }
+
+    private static void WriteCause(ref CborWriter writer, UnappliedCause cause)
+    {
+        writer.WriteArrayHeader(CauseFields);
+        writer.WriteInt32((int)cause.Reason);
+        foreach (var text in (ReadOnlySpan<string?>)[cause.Kind, cause.DecidedBy, cause.Detail]) writer.WriteString(text ?? "");
+    }
+
+    private static UnappliedCause ReadCause(ref CborReader reader)
+    {
+        reader.ReadArrayHeader(CauseFields);
+        return new((UnappliedReason)reader.ReadInt32(), ReadText(ref reader), ReadText(ref reader), ReadText(ref reader));
+
+        static string? ReadText(ref CborReader reader) => reader.ReadString() is { Length: > 0 } text ? text : null;
+    }
+
+    // A device can write the extension too, but must not pass for somebody else.
+    private PeerId AuthorOf(Origin key, BatchHeader? header) =>
+        key.Source.Peer == _host && header?.User is { Length: PeerId.Size } alias ? new PeerId(alias) : key.Source.Peer;
+
+    private List<Batch> ReadStored(Source source, ulong last) =>
+        driver.Lookup is { } storage ? [.. PageServer.ReadLast(storage, source, last)] : [];
+}
