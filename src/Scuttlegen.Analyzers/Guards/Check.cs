@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Effects;
 
 namespace Scuttlegen.Analyzers.Guards;
 
@@ -19,7 +20,8 @@ internal sealed record Check(IOperation Whole, IOperation Value, IOperation Othe
             for (var part = Whole; part.Parent is { } parent; part = parent)
             {
                 refuses ^= parent is IUnaryOperation { OperatorKind: UnaryOperatorKind.Not }
-                    || (parent is IConditionalOperation choice && choice.Condition == part && IsRefusal(choice.WhenTrue));
+                    || (parent is IConditionalOperation choice && choice.Condition == part && IsRefusal(choice.WhenTrue))
+                    || (parent is ISwitchExpressionArmOperation arm && arm.Guard == part && IsRefusal(arm.Value));
             }
 
             return refuses;
@@ -50,7 +52,19 @@ internal sealed record Check(IOperation Whole, IOperation Value, IOperation Othe
     private static List<IOperation> OperandsOf(IInvocationOperation call) =>
         [.. call.ChildOperations.Select(static operand => (operand as IArgumentOperation)?.Value ?? operand)];
 
-    private static bool IsRefusal(IOperation branch) => branch is IBlockOperation { Operations: [var only] }
-        ? IsRefusal(only)
-        : branch is IReturnOperation { ReturnedValue.ConstantValue.Value: false } or IThrowOperation;
+    /// <summary>A guard refuses with <see langword="false"/>, an exception or a reason. A reason that may be null is no refusal.</summary>
+    private static bool IsRefusal(IOperation? branch) => MemberUse.Strip(branch) switch
+    {
+        IBlockOperation { Operations: [.., var last] } => IsRefusal(last),
+        IReturnOperation exit => IsRefusal(exit.ReturnedValue),
+        IThrowOperation or { ConstantValue.Value: false } => true,
+        IObjectCreationOperation { Type: { } made } => IsReason(made),
+        IInvocationOperation call => IsReason(call.TargetMethod.ReturnType),
+        IFieldReferenceOperation read => IsReason(read.Field.Type),
+        IPropertyReferenceOperation read => IsReason(read.Property.Type),
+        _ => false,
+    };
+
+    private static bool IsReason(ITypeSymbol type) => type.NullableAnnotation != NullableAnnotation.Annotated
+        && type.AllInterfaces.Append(type).Any(static one => one.Name == "IReason");
 }

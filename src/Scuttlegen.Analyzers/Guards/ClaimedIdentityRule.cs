@@ -28,17 +28,17 @@ internal sealed class ClaimedIdentityRule() : GuardRule(Descriptor)
 
     protected override bool Concerns(AttributeData store) => base.Concerns(store) || AuthorityStores.Sets(store, "HasAuthority");
 
-    protected override (IOperation Value, ISymbol Member)? FindTrusted(IOperation operation, Frame frame, Reading reading)
+    protected override (IOperation Value, IMemberReferenceOperation Use)? FindTrusted(IOperation operation, Frame frame, Reading reading)
     {
-        var found = operation is IMemberReferenceOperation { Type.SpecialType: SpecialType.System_Boolean, Member: var flag }
-            && ClaimedRight.IsMatch(flag.Name) && reading.RootsOf(operation, frame) == Roots.Action
+        var found = operation is IMemberReferenceOperation { Type.SpecialType: SpecialType.System_Boolean } flag
+            && ClaimedRight.IsMatch(flag.Member.Name) && reading.RootsOf(operation, frame) == Roots.Action
             && !new Check(operation, operation, operation).RefusesMatch
                 ? (operation, flag)
                 : base.FindTrusted(operation, frame, reading);
         return found is null || IsAuthorChecked(frame.Entry.Method, reading) ? null : found;
     }
 
-    protected override ISymbol? FindTrusted(Check check, Frame frame, Reading reading)
+    protected override IMemberReferenceOperation? FindTrusted(Check check, Frame frame, Reading reading)
     {
         if (check.IsOrder || reading.RootsOf(check.Value, frame) != Roots.Action || !IsBeyondSender(check.Other, frame, reading))
             return null;
@@ -50,7 +50,7 @@ internal sealed class ClaimedIdentityRule() : GuardRule(Descriptor)
             var name when Sender.IsMatch(name) => true,
             "Role" => !check.RefusesMatch && check.Whole is IBinaryOperation && check.Other.ConstantValue.HasValue,
             var name => Somebody.IsMatch(name) && !check.RefusesMatch && GrantsRight(check, frame, reading),
-        })?.Member;
+        });
     }
 
     private static bool GrantsRight(Check check, Frame frame, Reading reading) => check.Other.ConstantValue.HasValue

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.State;
 using Scuttlegen.Analyzers.Values;
 
@@ -24,7 +25,7 @@ internal sealed class DeviceClockRule() : GuardRule(Descriptor)
 
     protected override bool Concerns(AttributeData store) => AuthorityStores.Sets(store, "HasAuthority");
 
-    protected override ISymbol? FindTrusted(Check check, Frame frame, Reading reading)
+    protected override IMemberReferenceOperation? FindTrusted(Check check, Frame frame, Reading reading)
     {
         if (!check.IsOrder)
             return null;
@@ -40,6 +41,6 @@ internal sealed class DeviceClockRule() : GuardRule(Descriptor)
             Roots.Context => one.Use.Member.Name == "Timestamp" && !isValidation,
             Roots.Action => hasDeadline && Present.IsMatch(one.Use.Member.Name),
             _ => false,
-        }).Use?.Member;
+        }).Use;
     }
 }

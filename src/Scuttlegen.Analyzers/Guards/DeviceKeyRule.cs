@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Guards;
@@ -17,7 +18,7 @@ internal sealed class DeviceKeyRule() : GuardRule(Descriptor)
         description: "A person with a second device would lose a right, or get around a limit.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.GuardComparesDevice));
 
-    protected override ISymbol? FindTrusted(Check check, Frame frame, Reading reading)
+    protected override IMemberReferenceOperation? FindTrusted(Check check, Frame frame, Reading reading)
     {
         // Access control finds the person of a key by itself.
         if (check.IsOrder || !IsBeyondSender(check.Other, frame, reading) || IsOfRuntime(check.Other.Type, "AccessControl")
@@ -25,7 +26,7 @@ internal sealed class DeviceKeyRule() : GuardRule(Descriptor)
             return null;
 
         return MembersIn(check.Value, frame, reading)
-            .FirstOrDefault(one => one.Use.Member.Name == "Source" && reading.RootsOf(one.Use, one.Frame) == Roots.Context).Use?.Member;
+            .FirstOrDefault(one => one.Use.Member.Name == "Source" && reading.RootsOf(one.Use, one.Frame) == Roots.Context).Use;
     }
 
     private static bool MeansKey(ISymbol member) => member.Name == "RootOwner" || member.Name.Contains("Device");

@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Guards;
@@ -17,8 +18,8 @@ internal sealed class DisplayNameRule() : GuardRule(Descriptor)
         description: "Two persons may have the same name, and users can often choose their own.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.GuardTrustsName));
 
-    protected override ISymbol? FindTrusted(Check check, Frame frame, Reading reading) =>
+    protected override IMemberReferenceOperation? FindTrusted(Check check, Frame frame, Reading reading) =>
         check.IsOrder || !IsBeyondSender(check.Other, frame, reading) ? null : MembersIn(check.Value, frame, reading)
-            .Select(static one => one.Use.Member)
-            .FirstOrDefault(static member => member.Name == "Name" && IsOfRuntime(member.ContainingType, "Person"));
+            .Select(static one => one.Use)
+            .FirstOrDefault(static use => use.Member.Name == "Name" && IsOfRuntime(use.Member.ContainingType, "Person"));
 }

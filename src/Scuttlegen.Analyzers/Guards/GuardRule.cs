@@ -23,12 +23,13 @@ internal abstract class GuardRule(DiagnosticDescriptor descriptor) : ReducerRule
 
         foreach (var operation in frame.Body.Operations)
         {
-            if (FindTrusted(operation, frame, reading) is not var (value, member)
+            if (FindTrusted(operation, frame, reading) is not var (value, use)
                 || AuthorityStores.StoresOf(guard, reading.States).Where(Concerns).ToList() is not [_, ..] stores)
                 continue;
 
             var isRequired = stores.Exists(static store => AuthorityStores.Sets(store, "RequireRights"));
-            reading.Report(isRequired ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info, value, frame, MemberNames.Of(member));
+            var severity = isRequired ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
+            reading.Report(severity, value, use, frame, MemberNames.Of(use.Member));
         }
     }
 
@@ -69,10 +70,10 @@ internal abstract class GuardRule(DiagnosticDescriptor descriptor) : ReducerRule
         AuthorityStores.StatesOf(store).Any(static state => IsOfRuntime(state, "AccessControl"));
 
     /// <summary>The member behind <see cref="Check.Value"/> that the guard should not rely on, if there is one.</summary>
-    protected abstract ISymbol? FindTrusted(Check check, Frame frame, Reading reading);
+    protected abstract IMemberReferenceOperation? FindTrusted(Check check, Frame frame, Reading reading);
 
     /// <summary>The operand of an operation that the guard should not rely on, and the member behind it.</summary>
-    protected virtual (IOperation Value, ISymbol Member)? FindTrusted(IOperation operation, Frame frame, Reading reading)
+    protected virtual (IOperation Value, IMemberReferenceOperation Use)? FindTrusted(IOperation operation, Frame frame, Reading reading)
     {
         foreach (var check in Check.In(operation))
         {

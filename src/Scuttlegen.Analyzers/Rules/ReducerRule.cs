@@ -48,16 +48,17 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
         public Roots RootsOf(IOperation value, Frame frame) => Values.RootsOf(value, frame, Cancellation);
 
         public void Report(IOperation at, Frame frame, string sink, params string[] more) =>
-            Report(descriptor.DefaultSeverity, at, frame, sink, more);
+            Report(descriptor.DefaultSeverity, at, at, frame, sink, more);
 
-        public void Report(DiagnosticSeverity severity, IOperation at, Frame frame, string sink, params string[] more)
+        /// <summary>The last additional location is <paramref name="source"/>, from which <paramref name="at"/> has its value.</summary>
+        public void Report(DiagnosticSeverity severity, IOperation at, IOperation source, Frame frame, string sink, params string[] more)
         {
             var site = frame.SiteOf(at).Syntax;
             if (_reported.Add((site, sink)))
             {
+                var places = new[] { at.Syntax, source.Syntax }.Distinct().Select(static node => node.GetLocation());
                 context.ReportDiagnostic(Diagnostic.Create(
-                    descriptor, Sites.LocationOf(site), severity, [at.Syntax.GetLocation()], properties: null,
-                    [entry, sink, frame.PathTo(sink), .. more]));
+                    descriptor, Sites.LocationOf(site), severity, places, properties: null, [entry, sink, frame.PathTo(sink), .. more]));
             }
         }
 

@@ -50,8 +50,11 @@ public sealed class PersonFix() : SinkFix(RuleIds.GuardTrustsAction, RuleIds.Gua
                 [Replace(value, $"{author}.Id"), Replace(other!, $"({other} is {{ }} key ? {access}.PersonOf(key) : null)?.Id")],
             _ => [],
         };
+        var method = model.GetEnclosingSymbol(value.SpanStart, cancellation)!.Name;
         if (edits.Length > 0)
-            yield return route.OfferOf($"Ask '{author}'", Key, edits, model.GetEnclosingSymbol(value.SpanStart, cancellation)!.Name);
+            yield return route.OfferOf($"Ask '{author}'", Key, edits, method);
+        else if (UserRole.Ask(author, trusted) is { } byRole)
+            yield return route.OfferOf(UserRole.Title, UserRole.Key, [byRole], method);
 
         ExpressionSyntax? PersonNamedBy(ExpressionSyntax? name) =>
             name is MemberAccessExpressionSyntax { Name.Identifier.Text: "Name", Expression: var person }

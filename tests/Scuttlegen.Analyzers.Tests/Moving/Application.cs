@@ -85,16 +85,24 @@ internal sealed class Application
     /// <summary>Applies the offer with this title, at the first finding of the rule that has it.</summary>
     public async Task FixAsync(string rule, string title)
     {
+        var operations = await (await OffersAsync(rule)).First(offer => offer.Title == title).GetOperationsAsync(Cancel);
+        _solution = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution;
+    }
+
+    /// <summary>The offers at all findings of the rule. Fails if there is no finding.</summary>
+    public async Task<List<CodeAction>> OffersAsync(string rule)
+    {
         var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule));
         var offers = new List<CodeAction>();
-        foreach (var found in (await FindAsync()).Where(diagnostic => diagnostic.Id == rule))
+        var findings = (await FindAsync()).Where(diagnostic => diagnostic.Id == rule).ToList();
+        Assert.NotEmpty(findings);
+        foreach (var found in findings)
         {
             var document = _solution.GetDocument(found.Location.SourceTree)!;
             await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found, (action, _) => offers.Add(action), Cancel));
         }
 
-        var operations = await offers.First(offer => offer.Title == title).GetOperationsAsync(Cancel);
-        _solution = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution;
+        return offers;
     }
 
     /// <summary>Runs a static method of the compiled application.</summary>
