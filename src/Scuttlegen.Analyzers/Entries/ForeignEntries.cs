@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
@@ -11,16 +10,6 @@ namespace Scuttlegen.Analyzers.Entries;
 /// <summary>The entry points of Fluxor, Marten and Orleans, and those that an <c>.editorconfig</c> names.</summary>
 internal sealed class ForeignEntries
 {
-    private static readonly (string Key, EntryKind Kind)[] Settings =
-    [
-        ("scuttlegen_reducers", EntryKind.ForeignReducer),
-        ("scuttlegen_apply_methods", EntryKind.ApplyMethod),
-    ];
-
-    private static readonly SymbolDisplayFormat DottedName = new(
-        typeQualificationStyle: SymbolDisplayTypeQualificationStyle.NameAndContainingTypesAndNamespaces,
-        memberOptions: SymbolDisplayMemberOptions.IncludeContainingType);
-
     /// <summary>The generic types and methods that apply events to their first type argument.</summary>
     private static readonly Regex TakesAggregate = new(
         "^(JournaledGrain|(Single|Multi)StreamProjection|Snapshot|LiveStreamAggregation|Aggregate.+Async|Fetch.*Writing.*"
@@ -29,14 +18,13 @@ internal sealed class ForeignEntries
 
     private static readonly ConditionalWeakTable<SyntaxTree, List<GenericNameSyntax>> UsesInTrees = new();
 
-    private readonly ConcurrentDictionary<string, Regex> _patterns = new();
-    private readonly AnalyzerConfigOptionsProvider? _settings;
+    private readonly NamedEntries? _named;
     private readonly bool _knowsLibraries;
     private readonly Lazy<ILookup<ISymbol, string>> _librariesOfAggregates;
 
-    private ForeignEntries(Compilation compilation, AnalyzerConfigOptionsProvider? settings, bool knowsLibraries)
+    private ForeignEntries(Compilation compilation, NamedEntries? named, bool knowsLibraries)
     {
-        _settings = settings;
+        _named = named;
         _knowsLibraries = knowsLibraries;
         _librariesOfAggregates = new(() => FindAggregates(compilation));
     }
@@ -52,9 +40,8 @@ internal sealed class ForeignEntries
             : EntryPoints.For(compilation) is null;
         var knowsLibraries = isWanted && compilation.GlobalNamespace.GetNamespaceMembers()
             .Any(static space => space.Name is "Fluxor" or "Marten" or "JasperFx" or "Orleans");
-        var isConfigured = settings is not null
-            && compilation.SyntaxTrees.Any(tree => Settings.Any(setting => settings.GetOptions(tree).TryGetValue(setting.Key, out _)));
-        return knowsLibraries || isConfigured ? new ForeignEntries(compilation, isConfigured ? settings : null, knowsLibraries) : null;
+        var named = NamedEntries.In(compilation, options);
+        return knowsLibraries || named is not null ? new ForeignEntries(compilation, named, knowsLibraries) : null;
     }
 
     public EntryKind? KindOf(IMethodSymbol method)
@@ -63,7 +50,7 @@ internal sealed class ForeignEntries
             || method.MethodKind is not (MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation or MethodKind.Constructor))
             return null;
 
-        var kind = Configured(method) ?? (_knowsLibraries ? ByConvention(method) : null);
+        var kind = _named?.KindOf(method) ?? (_knowsLibraries ? ByConvention(method) : null);
 
         // A library that takes a task as the result waits for it.
         return kind is not null && method.ReturnType.Name is "Task" or "ValueTask"
@@ -72,7 +59,7 @@ internal sealed class ForeignEntries
     }
 
     /// <summary>The method, the methods that it overrides or implements, and the classes of its attributes.</summary>
-    private static IEnumerable<ISymbol> RolesOf(IMethodSymbol method)
+    public static IEnumerable<ISymbol> RolesOf(IMethodSymbol method)
     {
         for (var slot = method; slot is not null; slot = slot.OverriddenMethod)
             yield return slot;
@@ -86,7 +73,7 @@ internal sealed class ForeignEntries
     }
 
     /// <summary>The outermost namespace. Marten keeps a part of its types in <c>JasperFx</c>.</summary>
-    private static string LibraryOf(ISymbol symbol) => symbol.ContainingNamespace is { IsGlobalNamespace: false } outer
+    public static string LibraryOf(ISymbol symbol) => symbol.ContainingNamespace is { IsGlobalNamespace: false } outer
         ? LibraryOf(outer)
         : symbol.Name == "JasperFx" ? "Marten" : symbol.Name;
 
@@ -105,22 +92,6 @@ internal sealed class ForeignEntries
 
         static List<GenericNameSyntax> UsesIn(SyntaxTree tree) =>
             [.. tree.GetRoot().DescendantNodes().OfType<GenericNameSyntax>().Where(name => TakesAggregate.IsMatch(name.Identifier.Text))];
-    }
-
-    private static Regex Parse(string patterns)
-    {
-        var choices = patterns.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)
-            .Select(static pattern => Regex.Escape(pattern).Replace(@"\*", ".*"));
-        return new Regex($@"(^|\.)({string.Join("|", choices)})$", RegexOptions.CultureInvariant);
-    }
-
-    private EntryKind? Configured(IMethodSymbol method)
-    {
-        if (_settings is null || method.Locations is not [{ SourceTree: { } tree }, ..])
-            return null;
-
-        return Settings.FirstOrDefault(setting => _settings.GetOptions(tree).TryGetValue(setting.Key, out var patterns)
-            && RolesOf(method).Any(role => _patterns.GetOrAdd(patterns, Parse).IsMatch(role.ToDisplayString(DottedName)))).Kind;
     }
 
     private EntryKind? ByConvention(IMethodSymbol method)

@@ -2,10 +2,11 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.Entries;
 
 namespace Scuttlegen.Analyzers.Rules;
 
-/// <summary>SCUT0021 and SCUT0025: a line of <c>ScuttlegenApis.txt</c> cannot be read, or names nothing that this project knows.</summary>
+/// <summary>SCUT0021 and SCUT0025: a line of <c>ScuttlegenApis.txt</c> cannot be read, or a setting names no member.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class AllowListRule : DiagnosticAnalyzer
 {
@@ -21,13 +22,19 @@ public sealed class AllowListRule : DiagnosticAnalyzer
 
     private static readonly DiagnosticDescriptor Unknown = new(
         RuleIds.AllowListUnknown,
-        "Line in ScuttlegenApis.txt names no member",
+        "Name in ScuttlegenApis.txt or .editorconfig matches no member",
         "Neither this project nor its libraries have '{0}', so the line has no effect: correct the documentation id, or delete the line",
         RuleDescriptor.Usage,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
         description: "A line applies to the members that its documentation id names. A typo in the id leaves them unverified.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.AllowListUnknown));
+
+    private static readonly DiagnosticDescriptor UnusedName = EffectRule.Variant(
+        Unknown,
+        static _ => "'{0}' in the setting '{1}' selects no method of this project, so nothing is checked for it: "
+            + "correct the name, or move it to a section of .editorconfig for the folder that has the method",
+        DiagnosticSeverity.Warning);
 
     /// <inheritdoc/>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Descriptor, Unknown];
@@ -38,6 +45,14 @@ public sealed class AllowListRule : DiagnosticAnalyzer
         context.EnableConcurrentExecution();
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterAdditionalFileAction(Analyze);
+        context.RegisterCompilationAction(ReportUnusedNames);
+    }
+
+    private static void ReportUnusedNames(CompilationAnalysisContext context)
+    {
+        var named = NamedEntries.In(context.Compilation, context.Options);
+        foreach (var (setting, name) in named?.FindUnused(context.Compilation, context.CancellationToken) ?? [])
+            context.ReportDiagnostic(Diagnostic.Create(UnusedName, Location.None, name, setting));
     }
 
     private static void Analyze(AdditionalFileAnalysisContext context)
