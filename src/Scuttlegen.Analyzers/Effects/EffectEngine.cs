@@ -10,7 +10,7 @@ namespace Scuttlegen.Analyzers.Effects;
 
 /// <summary>
 /// The effects of every member that an entry point reaches, computed when asked for and once per compilation. All rules share one engine.
-/// An entry point gets the detailed analysis if that stays within its budget, and otherwise the quick one. Safe for use by many threads.
+/// An entry point gets the first <see cref="Depth"/> that stays within its budget. Safe for use by many threads.
 /// </summary>
 internal sealed class EffectEngine
 {
@@ -21,6 +21,8 @@ internal sealed class EffectEngine
     private readonly Suppressions _suppressions;
     private readonly Summaries _detailed;
     private readonly Summaries _quick;
+    private readonly Summaries _nearest;
+    private readonly Horizon _horizon;
     private readonly ConcurrentDictionary<Callee, MethodFacts> _facts = new();
     private readonly ConcurrentDictionary<Entry, ImmutableArray<Finding>> _findings = new();
 
@@ -33,11 +35,15 @@ internal sealed class EffectEngine
         var dispatch = new Dispatch(compilation, bodies);
         _reader = new FactsReader(bodies, dispatch, compilation, apis);
         _statics = new Statics(compilation, bodies, apis, dispatch);
-        var detailed = new FlowContext(compilation, bodies, new CallGraph(dispatch, FactsOf, bindsTypes: true), _statics, Entries, apis);
-        var quick = new FlowContext(compilation, bodies, new CallGraph(dispatch, FactsOf, bindsTypes: false), _statics, Entries, apis);
-        var program = new ProgramReach(quick, FactsOf);
-        _detailed = new Summaries(detailed, FactsOf, program, _suppressions, isQuick: false);
-        _quick = new Summaries(quick, FactsOf, program, _suppressions, isQuick: true);
+        _horizon = new Horizon(Entries.All, FactsOf);
+        var nearest = ContextOf(_horizon.FactsOf, bindsTypes: false);
+        var program = new ProgramReach(nearest, _horizon.FactsOf);
+        _detailed = new Summaries(ContextOf(FactsOf, bindsTypes: true), FactsOf, program, _suppressions, Depth.Detailed);
+        _quick = new Summaries(ContextOf(FactsOf, bindsTypes: false), FactsOf, program, _suppressions, Depth.Quick);
+        _nearest = new Summaries(nearest, _horizon.FactsOf, program, _suppressions, Depth.Nearest);
+
+        FlowContext ContextOf(Func<Callee, CancellationToken, MethodFacts> factsOf, bool bindsTypes) =>
+            new(compilation, bodies, new CallGraph(dispatch, factsOf, bindsTypes), _statics, Entries, apis);
     }
 
     /// <summary>The engine that all rules share. It lives as long as the compilation. The options are the same for all rules.</summary>
@@ -48,7 +54,10 @@ internal sealed class EffectEngine
     public EntryFinder Entries { get; }
 
     /// <summary>How many members were run and summaries looked at. It grows linearly with the members that are reached.</summary>
-    public long Steps => _detailed.Steps + _quick.Steps;
+    public long Steps => _detailed.Steps + _quick.Steps + _nearest.Steps;
+
+    /// <summary>How many members were bound and read.</summary>
+    public int MembersRead => _facts.Count;
 
     /// <summary>Whether a method of an object sets that object's own member again.</summary>
     public bool ChangesItself(ISymbol member, CancellationToken cancellation) => _statics.IsAssignedByItself(member, cancellation);
@@ -64,8 +73,11 @@ internal sealed class EffectEngine
     /// <summary>What the member does with the objects it is given.</summary>
     public FlowSummary FlowOf(ISymbol member, CancellationToken cancellation) => Summarize(member, cancellation).Flow;
 
-    private Summaries Solve(Callee member, CancellationToken cancellation) =>
-        new[] { _detailed, _quick }.First(summaries => summaries.TrySolve(member, cancellation));
+    private Summaries Solve(Callee member, CancellationToken cancellation)
+    {
+        Summaries[] analyses = _horizon.Covers(member, cancellation) ? [_detailed, _quick] : [_nearest];
+        return analyses.First(summaries => summaries.TrySolve(member, cancellation));
+    }
 
     private MethodFacts FactsOf(Callee callee, CancellationToken cancellation)
     {

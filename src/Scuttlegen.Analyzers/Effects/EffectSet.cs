@@ -14,8 +14,7 @@ internal sealed class EffectSet
     // Each list is sorted.
     private readonly Dictionary<EffectCategory, List<Trace>> _traces = [];
 
-    /// <summary>The traces of one category after the other.</summary>
-    public IEnumerable<Trace> Traces => _traces.Values.SelectMany(static traces => traces);
+    public bool Contains(Trace trace) => _traces.TryGetValue(trace.Effect.Category, out var known) && known.Contains(trace);
 
     /// <returns>Whether the trace was new, or less than the one known to the same cause.</returns>
     public bool Offer(Trace trace)
@@ -36,5 +35,5 @@ internal sealed class EffectSet
     }
 
     /// <summary>In <see cref="Trace"/>'s order.</summary>
-    public ImmutableArray<Trace> Ordered() => [.. Traces.OrderBy(static trace => trace)];
+    public ImmutableArray<Trace> Ordered() => [.. _traces.Values.SelectMany(static traces => traces).OrderBy(static trace => trace)];
 }

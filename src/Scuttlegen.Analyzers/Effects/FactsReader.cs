@@ -15,7 +15,7 @@ namespace Scuttlegen.Analyzers.Effects;
 internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation compilation, Apis apis)
 {
     /// <summary>What a value depends on, and nobody notices once the value is lost. What is written stays written.</summary>
-    private const EffectCategory Lost = EffectCategory.Clock | EffectCategory.Randomness | EffectCategory.TimeZone
+    public const EffectCategory Lost = EffectCategory.Clock | EffectCategory.Randomness | EffectCategory.TimeZone
         | EffectCategory.Culture | EffectCategory.HashCode | EffectCategory.FloatingPoint;
 
     private readonly LocalSlices _localSlices = new();

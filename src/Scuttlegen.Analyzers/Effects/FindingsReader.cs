@@ -7,6 +7,9 @@ namespace Scuttlegen.Analyzers.Effects;
 /// <summary>Turns summaries into places: the entry point's source, with its local functions, is searched for what leads to effects.</summary>
 internal sealed class FindingsReader(Summaries summaries, Suppressions suppressions)
 {
+    private static readonly string BeyondHorizon = FormattableString.Invariant(
+        $"so may clocks and other calls beyond the nearest {Horizon.MaxMembers} members: check that code, or run it before Dispatch");
+
     public ImmutableArray<Finding> Read(Entry start, CancellationToken cancellation)
     {
         var entry = start.Callee.Symbol;
@@ -40,10 +43,11 @@ internal sealed class FindingsReader(Summaries summaries, Suppressions suppressi
                 best.Remove(read);
         }
 
-        if (summaries.IsQuick && entry.DeclaringSyntaxReferences is [var declaration, ..])
+        if (summaries.Depth != Depth.Detailed && entry.DeclaringSyntaxReferences is [var declaration, ..])
         {
             var site = declaration.GetSyntax(cancellation);
-            Offer(site, new Trace(entry, new Effect(EffectCategory.Unfinished, entry, entry, "", site)), NameOf(entry));
+            var advice = summaries.Depth == Depth.Nearest ? BeyondHorizon : "";
+            Offer(site, new Trace(entry, new Effect(EffectCategory.Unfinished, entry, entry, advice, site)), NameOf(entry));
         }
 
         return best
@@ -93,7 +97,7 @@ internal sealed class FindingsReader(Summaries summaries, Suppressions suppressi
                     Offer(condition.Site, condition.Trace.ArisingAt(condition.Site), PathOf(prefix, condition.Trace));
                 else if (start.Kind != EntryKind.Asserted
                     && (condition.Root.Root is IParameterSymbol { Ordinal: < 2 }
-                    || (start.Kind == EntryKind.Merge && condition.Root.Root is INamedTypeSymbol))
+                    || (start.MustKeepReceiver && condition.Root.Root is INamedTypeSymbol))
                     && condition.Trace.Effect.Category is EffectCategory.InputMutation or EffectCategory.Recursion)
                     Offer(condition.Site, condition.Trace.ArisingAt(condition.Site), PathOf(prefix, condition.Trace));
             }

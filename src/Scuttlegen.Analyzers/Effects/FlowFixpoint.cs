@@ -132,6 +132,8 @@ internal sealed class FlowFixpoint(
         cancellation.ThrowIfCancellationRequested();
         Steps++;
         var facts = factsOf(member);
+        if (facts == MethodFacts.Unread)
+            return FlowSummary.Nothing;
         var interpreter = new Interpreter(new MemberRun(
             context, member, facts, Of, callee => recursion.IsRecursive(member, callee), callee => !_unfinished.Contains(callee),
             budget ?? new Budget(QuickStepsPerOperation * (facts.Size + 10L)), cancellation));

@@ -18,6 +18,9 @@ internal sealed class MethodFacts(
 {
     public static readonly MethodFacts None = new([], [], [], [], [], []);
 
+    /// <summary>Stands for a member beyond the <see cref="Horizon"/>.</summary>
+    public static readonly MethodFacts Unread = new([], [], [], [], [], []);
+
     /// <summary>Whether an expression or a statement never runs, although its parent does.</summary>
     public bool IsSkipped(SyntaxNode part) => skipped.Count > 0 && skipped.Contains(part);
 

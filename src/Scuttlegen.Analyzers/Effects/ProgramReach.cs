@@ -43,7 +43,7 @@ internal sealed class ProgramReach(FlowContext context, Func<Callee, Cancellatio
     {
         var read = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
         var waiting = new Dictionary<ISymbol, List<Callee>>(SymbolEqualityComparer.Default);
-        var pending = new Stack<Callee>(EntryPointsIn(cancellation));
+        var pending = new Stack<Callee>(context.Entries.All(cancellation));
         var seen = new HashSet<Callee>(pending);
         var given = pending.Select(static entry => entry.Symbol).OfType<IMethodSymbol>()
             .SelectMany(static entry => entry.Parameters.Select(FlowTypes.TypeOf).Append(entry.IsStatic ? null : entry.ContainingType))
@@ -94,11 +94,6 @@ internal sealed class ProgramReach(FlowContext context, Func<Callee, Cancellatio
                 pending.Push(callee);
         }
     }
-
-    private IEnumerable<Callee> EntryPointsIn(CancellationToken cancellation) => context.Compilation
-        .GetSymbolsWithName(static _ => true, SymbolFilter.TypeAndMember, cancellation)
-        .SelectMany(declared => context.Entries.In(declared, cancellation))
-        .Select(static entry => entry.Callee);
 
     /// <param name="Used">The keepers that are read, and the classes whose constructors run.</param>
     /// <param name="Given">The types that the parameters of entry points, and the statics that can be set, lead to.</param>

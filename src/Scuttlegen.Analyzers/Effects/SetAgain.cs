@@ -27,8 +27,9 @@ internal sealed class SetAgain : IEquatable<SetAgain>
         var members = ImmutableHashSet.CreateBuilder<ISymbol>(SymbolEqualityComparer.Default);
         foreach (var part in (creation.Initializer?.Initializers ?? []).Concat(AssignmentsAfter(creation)))
         {
-            if (part is ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Member: var member } } && IsPlace(member)
-                && Bodies.AsksInitially(member.OriginalDefinition, creation.Type, CancellationToken.None))
+            if (part is ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Member: var member } }
+                && (member.Locations is [{ IsInMetadata: true }]
+                    || (IsPlace(member) && Bodies.AsksInitially(member.OriginalDefinition, creation.Type, CancellationToken.None))))
                 members.Add(member.OriginalDefinition);
         }
 
@@ -108,6 +109,9 @@ internal sealed class SetAgain : IEquatable<SetAgain>
         var members = ImmutableHashSet.CreateRange<ISymbol>(SymbolEqualityComparer.Default, further.Concat(known?._members ?? []));
         return Of(members, members);
     }
+
+    /// <summary>Whether a member of this name is set again.</summary>
+    public bool Replaces(string member) => _members.Any(one => one.Name == member);
 
     /// <summary>Whether all that the initialiser gives is set again.</summary>
     public bool Replaces(IOperation initializer) => initializer switch

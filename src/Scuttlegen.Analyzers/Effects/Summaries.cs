@@ -11,13 +11,26 @@ namespace Scuttlegen.Analyzers.Effects;
 /// <param name="Cost">Its part of an entry point's budget, without its callees. One member of a cycle carries the whole cost.</param>
 internal sealed record MethodSummary(ImmutableArray<Trace> Effects, FlowSummary Flow, long Cost);
 
+/// <summary>How closely the code of an entry point is analyzed.</summary>
+internal enum Depth
+{
+    /// <summary>Objects are followed through all members.</summary>
+    Detailed,
+
+    /// <summary>All members are read, but objects are followed only through small ones.</summary>
+    Quick,
+
+    /// <summary>The quick analysis, of only the members within the <see cref="Horizon"/>.</summary>
+    Nearest,
+}
+
 /// <summary>
-/// The summaries of the detailed analysis, or those of the quick one. They are the least fixpoint over the call graph, so the order of
+/// The summaries of the analysis at one <see cref="Effects.Depth"/>. They are the least fixpoint over the call graph, so the order of
 /// questions does not show. Safe for use by many threads: one thread solves a component, and others that need it wait.
 /// </summary>
 internal sealed class Summaries(
     FlowContext context, Func<Callee, CancellationToken, MethodFacts> factsOf, ProgramReach program, Suppressions suppressions,
-    bool isQuick)
+    Depth depth)
 {
     /// <summary>The steps that each operation in the source gets for free. Large but plain code therefore needs no budget.</summary>
     private const int FreeStepsPerOperation = 100;
@@ -37,7 +50,7 @@ internal sealed class Summaries(
     private readonly object _publishing = new();
     private long _steps;
 
-    public bool IsQuick => isQuick;
+    public Depth Depth => depth;
 
     /// <inheritdoc cref="EffectEngine.Steps"/>
     public long Steps => Interlocked.Read(ref _steps);
@@ -105,7 +118,8 @@ internal sealed class Summaries(
             if (!_summaries.ContainsKey(component[0]) && !_tooCostly.ContainsKey(component[0]))
                 Solve(component, isCycle, recursion, cancellation);
         }
-        catch (Exception stopped) when (!isQuick && stopped is BudgetExceededException or InsufficientExecutionStackException)
+        catch (Exception stopped) when (depth == Depth.Detailed
+            && stopped is BudgetExceededException or InsufficientExecutionStackException)
         {
             component.ForEach(callee => _tooCostly[callee] = true);
         }
@@ -121,17 +135,17 @@ internal sealed class Summaries(
     {
         var free = FreeStepsPerOperation * component.Sum(one => one.Choice?.Members.Length ?? (long)factsOf(one, cancellation).Size);
         // The limit does not depend on what the caller has spent, so the result holds for all entry points.
-        var budget = isQuick ? null : new Budget(free + StepsPerComponent);
+        var budget = depth == Depth.Detailed ? new Budget(free + StepsPerComponent) : null;
         var flows = new FlowFixpoint(
             context, member => factsOf(member, cancellation), recursion,
             callee => _summaries.TryGetValue(callee, out var solved) ? solved.Flow : null, budget, cancellation);
         flows.Solve(component, isCycle);
-        var effects = EffectsOf(component, isCycle, flows, cancellation);
+        var effects = EffectsOf(component, flows, cancellation);
         var cost = Math.Max(0, (budget?.Spent ?? 0) - free);
         lock (_publishing)
         {
             foreach (var callee in component)
-                _summaries[callee] = new MethodSummary(effects[callee].Ordered(), flows.Of(callee), callee.Equals(component[0]) ? cost : 0);
+                _summaries[callee] = new MethodSummary(effects.Of(callee), flows.Of(callee), callee.Equals(component[0]) ? cost : 0);
         }
 
         Interlocked.Add(ref _steps, flows.Steps);
@@ -159,77 +173,51 @@ internal sealed class Summaries(
     }
 
     /// <summary>The effects of one strongly connected component: each member's own, and those of what it calls.</summary>
-    private Dictionary<Callee, EffectSet> EffectsOf(
-        List<Callee> component, bool isCycle, FlowFixpoint flows, CancellationToken cancellation)
+    private EffectSpread EffectsOf(List<Callee> component, FlowFixpoint flows, CancellationToken cancellation)
     {
-        var effects = new Dictionary<Callee, EffectSet>();
-        foreach (var callee in component)
+        var spread = new EffectSpread(component, callee => _summaries[callee].Effects);
+        foreach (var caller in component)
         {
-            var own = new EffectSet();
-            effects.Add(callee, own);
-            if (callee.Choice is not null)
+            foreach (var member in caller.Choice?.Members ?? [])
+                spread.Connect(caller, member, trace => ThroughSlot(trace, member, cancellation));
+            if (caller.Choice is not null)
                 continue;
-            var facts = factsOf(callee, cancellation);
+
+            var facts = factsOf(caller, cancellation);
             foreach (var effect in facts.Effects)
-                OfferOwn(new Trace(callee.Symbol, effect), effect.Sink, facts, own);
-            foreach (var finding in flows.Of(callee).Findings)
-                OfferOwn(finding.Trace.ArisingAt(finding.Site), finding.Site, facts, own);
-        }
+                OfferOwn(new Trace(caller.Symbol, effect), effect.Sink);
+            foreach (var finding in flows.Of(caller).Findings)
+                OfferOwn(finding.Trace.ArisingAt(finding.Site), finding.Site);
 
-        // In a cycle, a member inherits again only after one of its callees has grown. With callees first, few rounds are needed.
-        var order = isCycle ? SourceOrder.CalleesFirst(component, callee => context.Calls.CalleesOf(callee, cancellation)) : component;
-        var grown = new HashSet<Callee>(component);
-        for (var isFirst = true; grown.Count > 0 && (isFirst || isCycle); isFirst = false)
-        {
-            var before = grown;
-            grown = [];
-            foreach (var caller in order)
+            var isInitializer = caller.Symbol is not IMethodSymbol { MethodKind: not MethodKind.StaticConstructor }
+                || AutoProperties.IsAccessor(caller.Symbol);
+            var calls = context.Calls.CallsOf(caller, cancellation)
+                .Where(call => !call.Callee.Equals(caller) && spread.MayHaveEffects(call.Callee))
+                .Select(call => (call.Callee, call.Told, call.IsAssumed, facts.KeeperOf(call)));
+            foreach (var (callee, told, isAssumed, keeper) in calls.Distinct())
             {
-                cancellation.ThrowIfCancellationRequested();
-                if (Inherit(caller, effects, callee => isFirst || before.Contains(callee) || grown.Contains(callee), cancellation))
-                    grown.Add(caller);
+                spread.Connect(caller, callee, trace => (trace.Effect.Category & told) == 0 && Runs(keeper, cancellation)
+                    ? new Trace(caller.Symbol, isInitializer ? Weakened(trace) : trace, isAssumed)
+                    : null);
+            }
+
+            void OfferOwn(Trace trace, SyntaxNode place)
+            {
+                if (Runs(facts.KeeperOf(place), cancellation) && !suppressions.Cover(trace, cancellation))
+                    spread.Offer(caller, trace);
             }
         }
 
-        return effects;
-
-        void OfferOwn(Trace trace, SyntaxNode place, MethodFacts facts, EffectSet own)
-        {
-            if (Runs(facts.KeeperOf(place), cancellation) && !suppressions.Cover(trace, cancellation))
-                own.Offer(trace);
-        }
+        spread.Finish(cancellation);
+        return spread;
     }
 
-    private bool Inherit(Callee caller, Dictionary<Callee, EffectSet> effects, Func<Callee, bool> isNew, CancellationToken cancellation)
+    private Trace? ThroughSlot(Trace trace, Callee member, CancellationToken cancellation)
     {
-        var (own, grew) = (effects[caller], false);
-        foreach (var member in (caller.Choice?.Members ?? []).Where(isNew))
-        {
-            foreach (var trace in TracesOf(member))
-            {
-                var presence = trace.IsDoubtful ? Presence.Created : program.PresenceOf(member.Symbol, cancellation);
-                if (presence != Presence.Never)
-                    grew |= own.Offer(Weakened(trace).Doubted(trace.IsDoubtful || presence == Presence.Elsewhere));
-            }
-        }
-
-        var isInitializer = caller.Symbol is not IMethodSymbol { MethodKind: not MethodKind.StaticConstructor }
-            || AutoProperties.IsAccessor(caller.Symbol);
-        foreach (var call in context.Calls.CallsOf(caller, cancellation))
-        {
-            // A call of the member itself adds only longer traces; and the set must not change while it is read.
-            if (call.Callee.Equals(caller) || !isNew(call.Callee) || !TracesOf(call.Callee).Any()
-                || !Runs(factsOf(caller, cancellation).KeeperOf(call), cancellation))
-                continue;
-            foreach (var trace in TracesOf(call.Callee).Where(trace => (trace.Effect.Category & call.Told) == 0))
-                grew |= own.Offer(new Trace(caller.Symbol, isInitializer ? Weakened(trace) : trace, call.IsAssumed));
-        }
-
-        return grew;
-
-        IEnumerable<Trace> TracesOf(Callee callee) => effects.TryGetValue(callee, out var open) ? open.Traces : _summaries[callee].Effects;
-
-        // A write is not certain if it lies behind one of several implementations, or behind an initializer that runs only once.
-        static Trace Weakened(Trace trace) => trace.Effect.Category == EffectCategory.StaticWrite ? trace.Uncertain() : trace;
+        var presence = trace.IsDoubtful ? Presence.Created : program.PresenceOf(member.Symbol, cancellation);
+        return presence == Presence.Never ? null : Weakened(trace).Doubted(trace.IsDoubtful || presence == Presence.Elsewhere);
     }
+
+    /// <summary>A write is not certain behind one of several implementations, or behind an initializer that runs only once.</summary>
+    private static Trace Weakened(Trace trace) => trace.Effect.Category == EffectCategory.StaticWrite ? trace.Uncertain() : trace;
 }

@@ -47,6 +47,7 @@ internal sealed class Trace : IComparable<Trace>
         Cause = cause;
         CauseMember = cause == trace.Cause ? trace.CauseMember : trace.Member;
         IsDoubtful = isDoubtful;
+        _path = trace._path;
         IsUncertain = trace.IsUncertain;
         Target = target;
     }
@@ -157,7 +158,10 @@ internal sealed class Trace : IComparable<Trace>
             order = string.CompareOrdinal(Effect.Sink.SyntaxTree.FilePath, other.Effect.Sink.SyntaxTree.FilePath);
         if (order == 0)
             order = Effect.Sink.SpanStart.CompareTo(other.Effect.Sink.SpanStart);
-        if (order == 0)
+        // Most traces that get here are dropped at once, so their own paths are not built.
+        if (order == 0 && Rest is not null && ReferenceEquals(Member, other.Member))
+            order = string.CompareOrdinal(Rest.Path, other.Rest!.Path);
+        else if (order == 0)
             order = string.CompareOrdinal(Path, other.Path);
         if (order == 0)
             order = string.CompareOrdinal(Cause.SyntaxTree.FilePath, other.Cause.SyntaxTree.FilePath);
@@ -165,6 +169,9 @@ internal sealed class Trace : IComparable<Trace>
             order = Cause.SpanStart.CompareTo(other.Cause.SpanStart);
         if (order == 0)
             order = string.CompareOrdinal(Target, other.Target);
+        // The calls of a chain all begin at the same place.
+        if (order == 0)
+            order = other.Effect.Sink.Span.End.CompareTo(Effect.Sink.Span.End);
         return order;
     }
 }

@@ -7,7 +7,12 @@ namespace Scuttlegen.Analyzers.Entries;
 /// <summary>One way in which a member runs as an entry point.</summary>
 /// <param name="Callee">The member. For a constructor, it also says which of its results are overwritten.</param>
 /// <param name="Kind">The kind of the entry point.</param>
-internal readonly record struct Entry(Callee Callee, EntryKind Kind);
+internal readonly record struct Entry(Callee Callee, EntryKind Kind)
+{
+    /// <summary>Whether <see langword="this"/> is the earlier state.</summary>
+    public bool MustKeepReceiver => Kind == EntryKind.Merge || (Kind.IsForeign
+        && Callee.Symbol is IMethodSymbol method && SymbolEqualityComparer.Default.Equals(method.ReturnType, method.ContainingType));
+}
 
 /// <summary>Finds all entry points of the rules on effects, marked or not. Safe for use by many threads.</summary>
 internal sealed class EntryFinder(Compilation compilation, AnalyzerOptions? options, Func<Callee, CancellationToken, MethodFacts> factsOf)
@@ -18,6 +23,8 @@ internal sealed class EntryFinder(Compilation compilation, AnalyzerOptions? opti
 
     // Our own codecs pool buffers and set the culture on purpose. Test vectors pin their bytes.
     private readonly bool _checksCodecs = compilation.AssemblyName is not ("Scuttlegen.Runtime" or "Scuttlegen.Crdt");
+
+    private List<Callee>? _all;
 
     /// <summary>Whether the compilation can have an entry point at all.</summary>
     public static bool MayFindAny(Compilation compilation, AnalyzerOptions options) =>
@@ -39,6 +46,19 @@ internal sealed class EntryFinder(Compilation compilation, AnalyzerOptions? opti
         IMethodSymbol { AssociatedSymbol: not IPropertySymbol, MethodKind: not MethodKind.Constructor } method => Of(method, cancellation),
         _ => [],
     };
+
+    /// <summary>All entry points of the compilation.</summary>
+    public IEnumerable<Callee> All(CancellationToken cancellation) => _all ??= compilation
+        .GetSymbolsWithName(static _ => true, SymbolFilter.TypeAndMember, cancellation)
+        .SelectMany(declared => In(declared, cancellation))
+        .Select(static entry => entry.Callee)
+        .ToList();
+
+    /// <inheritdoc cref="LibraryTypes.HeldBy"/>
+    public IEnumerable<Finding> InLibraryTypes(ISymbol declared, CancellationToken cancellation) =>
+        _marked is not null && _checksCodecs && declared is INamedTypeSymbol type && !GeneratedCalls.IsGenerated(type)
+            ? new LibraryTypes(_generated, Bodies.For(compilation), cancellation).HeldBy(type)
+            : [];
 
     private IEnumerable<Entry> Of(IMethodSymbol? method, CancellationToken cancellation)
     {

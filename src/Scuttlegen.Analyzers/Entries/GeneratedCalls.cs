@@ -37,6 +37,21 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
         return Candidates(member).SelectMany(caller => CallsIn(caller.Syntax, member, cancellation)).Distinct();
     }
 
+    /// <summary>Whether generated code names the type, or another of the same name.</summary>
+    public bool Names(ITypeSymbol type) => _callers.Value.Contains(type.Name);
+
+    /// <summary>Whether generated code creates objects of the type or of a subclass. It goes by their names.</summary>
+    public bool Creates(ITypeSymbol type) => compilation
+        .GetSymbolsWithName(name => _callers.Value.Contains("new " + name), SymbolFilter.Type)
+        .SelectMany(static created => Subtypes.Bases(created as ITypeSymbol))
+        .Any(one => SymbolEqualityComparer.Default.Equals(one.OriginalDefinition, type));
+
+    /// <summary>The effects in the generated members that name the type, without those of the project's members that they call.</summary>
+    public IEnumerable<Effect> EffectsAround(ITypeSymbol type, CancellationToken cancellation) => _callers.Value[type.Name]
+        .Select(caller => _bodies.ModelOf(caller.Syntax.SyntaxTree).GetDeclaredSymbol(caller.Syntax, cancellation))
+        .OfType<ISymbol>()
+        .SelectMany(declared => FactsOf(declared, cancellation).Effects);
+
     // The compiler names the folder of generated files after the generator's class.
     private static bool IsGenerated(SyntaxTree? tree) => tree?.FilePath.Contains("Scuttlegen.Generators.GossipGenerator") == true;
 
@@ -87,10 +102,13 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
         static IEnumerable<ISymbol> TypesOf(IMethodSymbol method) => method.Parameters.Select(static parameter => parameter.Type);
     }
 
+    private MethodFacts FactsOf(ISymbol declared, CancellationToken cancellation) =>
+        factsOf(new Callee((declared as IPropertySymbol)?.GetMethod ?? declared), cancellation);
+
     private bool HasCode(IMethodSymbol member, CancellationToken cancellation) => member.MethodKind == MethodKind.Constructor
         ? Bodies.RootsOf(member, cancellation).Any()
             || member.ContainingType.StaticConstructors.Any(_bodies.HasSource)
-            || (member.ContainingType.BaseType is { } parent && _bodies.IsOurs(parent) && !Bodies.IsCopyConstructor(member))
+            || (member.ContainingType.BaseType is { SpecialType: SpecialType.None } && !Bodies.IsCopyConstructor(member))
         : _bodies.HasSource(member) && !member.IsAbstract && !AutoProperties.IsAccessor(member);
 
     private IEnumerable<Caller> Candidates(IMethodSymbol member)
@@ -119,7 +137,7 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
             yield break;
 
         var kind = isInitial ? EntryKind.InitialConstructor : EntryKind.Member;
-        var calls = factsOf(new Callee((declared as IPropertySymbol)?.GetMethod ?? declared), cancellation).Calls;
+        var calls = FactsOf(declared, cancellation).Calls;
         var overwritten = calls.Select(static call => TargetOf(call.Callee.Symbol))
             .OfType<ISymbol>()
             .Where(static target => target is IFieldSymbol { IsStatic: false } or IPropertySymbol);

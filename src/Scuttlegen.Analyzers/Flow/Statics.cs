@@ -188,14 +188,11 @@ internal sealed class Statics(Compilation compilation, Bodies bodies, Apis apis,
         var trees = (from ?? member.DeclaredAccessibility) == Accessibility.Private
             ? member.ContainingType.DeclaringSyntaxReferences.Select(static reference => reference.SyntaxTree).Distinct()
             : compilation.SyntaxTrees;
-        foreach (var tree in trees)
-        {
-            foreach (var name in NamesIn(tree, member.Name))
-            {
-                if (counts(name) && SymbolEqualityComparer.Default.Equals(bodies.ModelOf(tree).GetSymbolInfo(name, cancellation).Symbol?.OriginalDefinition, member))
-                    yield return name;
-            }
-        }
+        var names = trees.SelectMany(tree => NamesIn(tree, member.Name)).Where(counts);
+        return ProjectSearch.Limit(names)?.Where(IsMember) ?? names;
+
+        bool IsMember(IdentifierNameSyntax name) => SymbolEqualityComparer.Default.Equals(
+            bodies.ModelOf(name.SyntaxTree).GetSymbolInfo(name, cancellation).Symbol?.OriginalDefinition, member);
     }
 
     /// <summary>The whole expression that names the member: <c>Registry.Table</c> for <c>Table</c>.</summary>

@@ -91,12 +91,12 @@ internal sealed class TypeInitializers(Compilation compilation, Bodies bodies, D
         || !method.GetAttributes().IsEmpty || FlowTypes.IsLazySequence(method.ReturnType)
         || method.ContainingType.AllInterfaces.Any(slot => !slot.GetMembers(method.Name).IsEmpty)
             ? [null]
-            : TreesThatSee(method)
+            : UsesOf(method, TreesThatSee(method)
                 .SelectMany(tree =>
                     method.Arity == 0 ? Statics.NamesIn(tree, method.Name) : tree.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>())
-                .Where(name => name.Identifier.ValueText == method.Name && Names(name, method))
+                .Where(name => name.Identifier.ValueText == method.Name))
                 .Select(static name =>
-                (name.Parent as MemberAccessExpressionSyntax ?? (SyntaxNode)name).Parent as InvocationExpressionSyntax);
+                (name?.Parent as MemberAccessExpressionSyntax ?? name)?.Parent as InvocationExpressionSyntax);
 
     /// <summary>The places that create objects of a type or of its subtypes. Generic code and <c>with</c> name no constructor.</summary>
     private IEnumerable<SyntaxNode?> CreationsOf(INamedTypeSymbol type) => dispatch.TypesBelow(type)
@@ -107,10 +107,11 @@ internal sealed class TypeInitializers(Compilation compilation, Bodies bodies, D
         .SelectMany(constructor => Bodies.IsCopyConstructor(constructor)
             || (constructor.Parameters.IsEmpty && Statics.IsPublic(constructor))
             ? [null]
-            : TreesThatSee(constructor).SelectMany(static tree => MemberValues.CreationsIn(tree)).Where(creation =>
-                creation is BaseObjectCreationExpressionSyntax && MemberValues.MayCall(creation, constructor)
-                    && Names(creation, constructor))
-                .Cast<SyntaxNode?>());
+            : UsesOf(constructor, TreesThatSee(constructor).SelectMany(static tree => MemberValues.CreationsIn(tree)).Where(creation =>
+                creation is BaseObjectCreationExpressionSyntax && MemberValues.MayCall(creation, constructor))));
+
+    private IEnumerable<SyntaxNode?> UsesOf(ISymbol member, IEnumerable<SyntaxNode> places) =>
+        ProjectSearch.Limit(places)?.Where(place => Names(place, member)).Cast<SyntaxNode?>() ?? [null];
 
     private IEnumerable<SyntaxTree> TreesThatSee(ISymbol member) => member.DeclaredAccessibility == Accessibility.Private
         ? member.ContainingType.DeclaringSyntaxReferences.Select(static reference => reference.SyntaxTree).Distinct()

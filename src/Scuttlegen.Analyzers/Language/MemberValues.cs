@@ -52,10 +52,13 @@ internal static class MemberValues
             }
         }
 
-        foreach (var name in compilation.SyntaxTrees.SelectMany(tree => Statics.NamesIn(tree, member.Name)))
+        var names = compilation.SyntaxTrees.SelectMany(tree => Statics.NamesIn(tree, member.Name));
+        if (ProjectSearch.Limit(names.Where(Statics.IsAssignedAt)) is not { } assigned)
+            return null;
+        foreach (var name in assigned)
         {
             var whole = Statics.WholeOf(name);
-            if (whole.Parent is not { } use || !Statics.IsAssignedAt(name) || !IsNamed(name, member, bodies))
+            if (whole.Parent is not { } use || !IsNamed(name, member, bodies))
                 continue;
             switch (bodies.ModelOf(name.SyntaxTree).GetOperation(use))
             {
@@ -131,10 +134,11 @@ internal static class MemberValues
         if (parameter is not { RefKind: RefKind.None, ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Constructor } constructor })
             return null;
         var values = ImmutableArray.CreateBuilder<IOperation>();
-        foreach (var creation in compilation.SyntaxTrees.SelectMany(static tree => CreationsIn(tree)))
+        var creations = compilation.SyntaxTrees.SelectMany(static tree => CreationsIn(tree));
+        if (ProjectSearch.Limit(creations.Where(creation => MayCall(creation, constructor))) is not { } calls)
+            return null;
+        foreach (var creation in calls)
         {
-            if (!MayCall(creation, constructor))
-                continue;
             var (called, arguments) = bodies.ModelOf(creation.SyntaxTree).GetOperation(creation) switch
             {
                 IObjectCreationOperation made => (made.Constructor, made.Arguments),

@@ -178,20 +178,22 @@ internal static class UnseenText
     /// known to differ, and is reported where it is read.
     /// </summary>
     private static bool IsRead(ITypeSymbol exception, Compilation compilation, string member = nameof(Exception.Message)) =>
-        Bodies.For(compilation).IsOurs(exception) && compilation.SyntaxTrees.Any(tree => Statics.NamesIn(tree, member).Any(name =>
+        Bodies.For(compilation).IsOurs(exception) && IsRead(exception, compilation, member, []);
+
+    private static bool IsRead(ITypeSymbol exception, Compilation compilation, string member, HashSet<string> seen) =>
+        seen.Add(member) && (ProjectSearch.Limit(compilation.SyntaxTrees.SelectMany(tree => Statics.NamesIn(tree, member)))?.Exists(name =>
         {
             if (name.Parent is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } set && set.Left == name)
                 return false;
-            var model = Bodies.For(compilation).ModelOf(tree);
+            var model = Bodies.For(compilation).ModelOf(name.SyntaxTree);
             if (model.GetSymbolInfo(name).Symbol is not { ContainingType: var owner } || !IsException(owner)
                 || !MayBe(exception, name.Parent is MemberAccessExpressionSyntax access ? model.GetTypeInfo(access.Expression).Type
                     : owner))
                 return false;
             // An exception's own ToString, say, tells the message only to those who call it.
             var reader = model.GetEnclosingSymbol(name.SpanStart) as IMethodSymbol;
-            return IsException(reader?.ContainingType) ? reader!.Name != member && IsRead(exception, compilation, reader.Name)
-                : !IsBeyondReducers(reader);
-        }));
+            return IsException(reader?.ContainingType) ? IsRead(exception, compilation, reader!.Name, seen) : !IsBeyondReducers(reader);
+        }) ?? true);
 
     /// <summary>Whether reducers never call this method: they neither wait for asynchronous code, to which most handlers belong, nor start
     /// the program.</summary>

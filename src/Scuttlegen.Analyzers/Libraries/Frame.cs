@@ -15,6 +15,8 @@ internal sealed class Frame(IlValue[] variables, List<IlValue> stack, bool isFal
 
     public int Size => Variables.Length + _stack.Count;
 
+    public bool IsBetweenStatements => _stack.Count == 0;
+
     public Frame Copy(bool isFallback = false) => new([.. Variables], [.. _stack], IsFallback || isFallback);
 
     /// <summary>The frame at the start of an exception handler.</summary>

@@ -14,7 +14,6 @@ internal sealed class Instructions(Exploration exploration, LibraryMethod method
 
     private readonly Tokens _tokens = method.Type.Library.Tokens;
     private readonly Dictionary<string, IlValue> _statics = new(StringComparer.Ordinal);
-    private bool _hasStoredDraw;
 
     /// <summary>The effects of the instructions that have run since it was last set.</summary>
     public Outcome Effects { get; set; } = Outcome.Nothing;
@@ -53,7 +52,6 @@ internal sealed class Instructions(Exploration exploration, LibraryMethod method
                 WriteStatic(MemberOf(operand), frame.Pop(), index);
                 return true;
             case ILOpCode.Stfld:
-                _hasStoredDraw |= Effects[EffectCategory.Randomness] is not null;
                 WriteField(MemberOf(operand), value: frame.Pop(), address: frame.PopAddress(), index: index, frame: frame);
                 return true;
             case ILOpCode.Stelem or (>= ILOpCode.Stelem_i and <= ILOpCode.Stelem_ref):
@@ -149,7 +147,7 @@ internal sealed class Instructions(Exploration exploration, LibraryMethod method
         var isThis = address.Owner == Owner.Constructor;
 
         // The seed that a subclass gives to Random shows only in the draws that it inherits, and these are reported themselves.
-        if (isThis && constructor.Owner.Name == PlatformCalls.Random && !_hasStoredDraw)
+        if (isThis && constructor.Owner.Name == PlatformCalls.Random)
         {
             Effects = Effects.Map(static chain => chain.Category == EffectCategory.Randomness ? null : chain);
             return true;

@@ -64,7 +64,8 @@ internal sealed class LibraryCalls
             return trust == Trust.None ? [Describe(new Chain(EffectCategory.UnverifiedCall, ""), isCertain: false)] : [];
 
         // Iterators and fields that can be set lose track of an argument. The draws behind them most likely use the given generator.
-        if (given.Exists(argument => IsOwnGenerator(argument, cancellation)))
+        var ofReceiver = SourceOf(use.Receiver) is IObjectCreationOperation made ? made.Arguments : [];
+        if (given.Concat(ofReceiver.Select(static one => one.Value)).Any(argument => IsOwnGenerator(argument, cancellation)))
             outcome = outcome.Map(static one => one.Names.Last().StartsWith("Random.Next", StringComparison.Ordinal) ? one.Doubted() : one);
 
         var chains = outcome.Chains.Where(Matters).OrderBy(static chain => chain.Length).ThenBy(static chain => chain.Category).ToList();
@@ -76,6 +77,8 @@ internal sealed class LibraryCalls
         bool Matters(Chain chain) => chain.Category switch
         {
             EffectCategory.Recursion => false,
+            _ when (chain.Category & FactsReader.Lost) != 0 && use is { Member.Name: ".ctor", SetAgain: { } again }
+                && chain.StoredIn?.All(again.Replaces) == true => false,
             // The caller has asked for a fixed result. Doubts about fallbacks, settings, caches and other languages are then noise.
             _ when (isInvariant || isSeeded) && !IsCertain(chain, outcome) && (chain.Category & Grave) == 0 => false,
             EffectCategory.HashCode when ShowsHashCode(outcome) => !HashUses.IsHidden(operation, _compilation),

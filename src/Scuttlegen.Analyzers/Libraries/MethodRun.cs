@@ -12,6 +12,7 @@ internal sealed class MethodRun(Exploration exploration, LibraryMethod method, I
     private readonly Instructions _instructions = new(exploration, method, member, body);
     private readonly Dictionary<int, Block> _blocks = [];
     private readonly SortedSet<int> _pending = [];
+    private readonly FirstValues? _firstValues = member.Name == ".ctor" ? new(method.Type.Library.Tokens, body) : null;
 
     /// <summary>Runs the instructions from <paramref name="start"/> up to, but without, <paramref name="end"/>.</summary>
     /// <param name="arguments">The receiver first.</param>
@@ -49,6 +50,7 @@ internal sealed class MethodRun(Exploration exploration, LibraryMethod method, I
         var frame = block.Entry.Copy();
         EnterHandlers(start, frame, block);
         _instructions.Effects = Outcome.Nothing;
+        var earlier = Outcome.Nothing;
         var index = start;
         for (var goesOn = true; goesOn; index++)
         {
@@ -57,9 +59,15 @@ internal sealed class MethodRun(Exploration exploration, LibraryMethod method, I
             else if (index > start && body.StartsBlock(index))
                 Enter(index, frame, block);
             goesOn = index < end && (index == start || !body.StartsBlock(index)) && Step(index, frame, block);
+            if (_firstValues is not null && (!goesOn || frame.IsBetweenStatements))
+            {
+                earlier = earlier.And(_firstValues.Mark(_instructions.Effects, goesOn ? body.Instructions[index] : default));
+                _instructions.Effects = Outcome.Nothing;
+            }
         }
 
-        block.Effects = frame.IsFallback ? _instructions.Effects.Doubted() : _instructions.Effects;
+        var effects = _firstValues is null ? _instructions.Effects : earlier;
+        block.Effects = frame.IsFallback ? effects.Doubted() : effects;
         EnterHandlers(start, frame, block);
         exploration.Spend(index - start + body.Handlers.Length);
     }

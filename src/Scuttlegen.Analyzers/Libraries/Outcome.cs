@@ -12,6 +12,12 @@ internal sealed record Chain(EffectCategory Category, string Name, bool IsDoubtf
 {
     public int Length { get; } = 1 + (Rest?.Length ?? 0);
 
+    /// <summary>
+    /// In a constructor's outcome: the members that get the values of all effects of this category. <see langword="null"/> if an effect
+    /// may decide more than the first value of a member.
+    /// </summary>
+    public ImmutableHashSet<string>? StoredIn { get; init; }
+
     public IEnumerable<string> Names
     {
         get
@@ -24,9 +30,16 @@ internal sealed record Chain(EffectCategory Category, string Name, bool IsDoubtf
     public Chain Doubted() => IsDoubtful ? this : this with { IsDoubtful = true };
 
     /// <summary>The same chain, reached from another member. Overloads that call each other are named once.</summary>
-    public Chain From(string caller) => caller == Name ? this : new Chain(Category, caller, IsDoubtful, this);
+    public Chain From(string caller) => caller == Name ? this : new Chain(Category, caller, IsDoubtful, this) { StoredIn = StoredIn };
 
-    public bool IsBetterThan(Chain other) => IsDoubtful == other.IsDoubtful ? Length < other.Length : other.IsDoubtful;
+    /// <summary>The better one of two chains of a category, which then stands for both.</summary>
+    public Chain Or(Chain other)
+    {
+        var better = other.IsBetterThan(this) ? other : this;
+        return better.StoredIn is null ? better : better with { StoredIn = other.StoredIn is { } more ? StoredIn?.Union(more) : null };
+    }
+
+    private bool IsBetterThan(Chain other) => IsDoubtful == other.IsDoubtful ? Length < other.Length : other.IsDoubtful;
 }
 
 /// <summary>What running a method of a library comes to.</summary>
@@ -53,7 +66,7 @@ internal sealed record Outcome(IlValue? Result, ImmutableArray<Chain> Chains)
     public Outcome And(Chain chain) => this[chain.Category] switch
     {
         null => this with { Chains = Chains.Add(chain) },
-        var known when chain.IsBetterThan(known) => this with { Chains = Chains.Replace(known, chain) },
+        var known when known.Or(chain) is var both && !ReferenceEquals(both, known) => this with { Chains = Chains.Replace(known, both) },
         _ => this,
     };
 

@@ -94,6 +94,8 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
             .SelectMany(
                 entry => engine.FindingsIn(entry, context.CancellationToken),
                 static (entry, finding) => new EntryFinding(finding, entry.Callee.Symbol, entry.Kind))
+            .Concat(engine.Entries.InLibraryTypes(context.Symbol, context.CancellationToken)
+                .Select(static finding => new EntryFinding(finding, finding.Trace.Member, EntryKind.Member)))
             .ToList();
 
         // An editor that analyses one file shows only what is reported in it; a build sees them all.

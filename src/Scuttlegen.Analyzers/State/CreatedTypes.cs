@@ -12,16 +12,15 @@ internal sealed class CreatedTypes
     private readonly Compilation _compilation;
 
     // The types that a 'new' without a type creates. To find them, each such place has to be bound.
-    private readonly Lazy<HashSet<ISymbol?>> _createdWithoutName;
+    private readonly Lazy<HashSet<ISymbol?>?> _createdWithoutName;
 
     public CreatedTypes(Compilation compilation)
     {
         _compilation = compilation;
-        _createdWithoutName = new(() => new(
-            compilation.SyntaxTrees
-                .SelectMany(static tree => MemberValues.CreationsIn(tree).OfType<ImplicitObjectCreationExpressionSyntax>())
-                .Select(TypeAt),
-            SymbolEqualityComparer.Default));
+        var creations = compilation.SyntaxTrees
+            .SelectMany(static tree => MemberValues.CreationsIn(tree).OfType<ImplicitObjectCreationExpressionSyntax>());
+        _createdWithoutName = new(() =>
+            ProjectSearch.Limit(creations) is { } few ? new(few.Select(TypeAt), SymbolEqualityComparer.Default) : null);
     }
 
     /// <summary>
@@ -34,7 +33,7 @@ internal sealed class CreatedTypes
         || FlowTypes.IsSequence(type)
         || _compilation.SyntaxTrees.SelectMany(tree => Statics.NamesIn(tree, type.Name))
             .Any(name => MayCreate(name) && SymbolEqualityComparer.Default.Equals(TypeAt(name), type))
-        || _createdWithoutName.Value.Contains(type);
+        || _createdWithoutName.Value?.Contains(type) != false;
 
     private ISymbol? TypeAt(SyntaxNode place)
     {

@@ -27,8 +27,8 @@ internal sealed class UnsetMembers(Compilation compilation)
     }
 
     private HashSet<ISymbol?> FindWritten(string name) => new(
-        NamesOf(name).Where(Statics.IsAssignedAt)
-            .Select(place => Bodies.For(compilation).ModelOf(place.SyntaxTree).GetSymbolInfo(place).Symbol?.OriginalDefinition),
+        ProjectSearch.Limit(NamesOf(name).Where(Statics.IsAssignedAt))?
+            .Select(place => Bodies.For(compilation).ModelOf(place.SyntaxTree).GetSymbolInfo(place).Symbol?.OriginalDefinition) ?? [null],
         SymbolEqualityComparer.Default);
 
     private IEnumerable<IdentifierNameSyntax> NamesOf(string name) =>

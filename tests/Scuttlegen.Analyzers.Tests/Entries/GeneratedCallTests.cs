@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Scuttlegen.Analyzers.Rules;
+using Scuttlegen.Analyzers.Tests.Libraries;
 using Scuttlegen.Analyzers.Tests.Testing;
 using Scuttlegen.Generators;
 using Xunit;
@@ -142,12 +143,59 @@ public sealed class GeneratedCallTests
         }
         """);
 
-    private static async Task CheckAsync(string source)
+    [Theory]
+    [InlineData(OptimizationLevel.Release)]
+    [InlineData(OptimizationLevel.Debug)]
+    public async Task Types_of_other_projects_are_reported_where_they_are_held(OptimizationLevel level)
+    {
+        const string library = """
+            public sealed class Slot
+            {
+                public Slot(int year) => Year = year < DateTime.UtcNow.Year ? throw new ArgumentException("Past.") : year;
+                public int Year { get; }
+                public DateTime Made { get; init; } = DateTime.UtcNow;
+            }
+
+            public sealed class Code(string text) { public string Text { get; } = text.ToUpper(); }
+            public sealed class Host(string name) { public string Name { get; } = name + Environment.MachineName; }
+            public sealed record Trip(Slot[] Slots);
+            public sealed record Office(Host? Host = null);
+            public record Entity { public Guid Id { get; init; } = Guid.NewGuid(); }
+            public record Logged { public Logged() => Console.WriteLine(); }
+            """;
+        const string source = """
+            [GossipAction] public sealed partial record Booked(
+                Entity Overwritten,
+                ImmutableArray<Trip> Trips); // SCUT1001
+            [GossipAction] public sealed partial record Added : Entity;
+            [GossipAction] public sealed partial record Shown : Logged; // SCUT1003
+            public sealed class Page { public Slot? NeverDecoded { get; set; } }
+            public sealed record Desk(
+                Entity? Last = null,
+                Code? Code = null); // SCUT1006
+
+            [GossipStore(typeof(Desk))] public sealed partial class DeskStore
+            {
+                [Reducer] public static Desk On(Desk desk, Added action) => desk with { Last = new Entity { Id = action.Id } };
+            }
+
+            [GossipStore(typeof(Office))] // SCUT1005
+            public sealed partial class OfficeStore
+            {
+                [Reducer] public static Office On(Office office, Added action) => office;
+            }
+            """;
+        using var folder = new LibraryFolder();
+        await CheckAsync(source, folder.Add(LibraryFolder.Library("Domain", library, level)));
+    }
+
+    private static async Task CheckAsync(string source, params MetadataReference[] libraries)
     {
         source = "using System.Collections.Immutable; using Scuttlegen.Wire;\n" + source;
         CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: Programs.ParseOptions)
             .RunGeneratorsAndUpdateCompilation(
-                Programs.Compile(("Test.cs", source)), out var generated, out _, TestContext.Current.CancellationToken);
+                Programs.Compile(("Test.cs", source)).AddReferences(libraries), out var generated, out _,
+                TestContext.Current.CancellationToken);
         var program = (CSharpCompilation)generated;
         Assert.DoesNotContain(
             await Analysis.RunAsync(program, analyzers: [new GossipAnalyzer()]), found => found.Severity == DiagnosticSeverity.Error);

@@ -77,6 +77,33 @@ public sealed class OtherLibraryTests
     }
 
     [Fact]
+    public async Task Names_may_be_written_as_in_code_and_an_unused_one_is_reported()
+    {
+        const string source = """
+            public class FoldAttribute : System.Attribute;
+            public class Box<T, U> { public object Next(T state, U action) => System.Guid.NewGuid(); } // SCUT1002
+            public class Counter
+            {
+                public int Count;
+                [Fold] public Counter With(int by) { Count += by; return this; } // SCUT2002
+            }
+
+            public static class Folds
+            {
+                public static Counter On(Counter counter, int by) { var next = new Counter(); Fill(next, by); return next; }
+                private static void Fill(Counter next, int by) => next.Count = by;
+            }
+            """;
+        var settings = new Dictionary<string, string> { ["scuttlegen_reducers"] = "Fold, Box<T, U>.Next(T, U), Folds.*, Countr.With" };
+        Analysis.AssertMarked(source, await BuildAsync(source, Net100.References.All, settings));
+
+        var unused = await Programs.Compile(("Shop.cs", source))
+            .WithAnalyzers([new AllowListRule()], new AnalyzerOptions([], new Provider(new Settings(settings))))
+            .GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
+        Assert.StartsWith("'Countr.With' in the setting 'scuttlegen_reducers' selects no method", Assert.Single(unused).GetMessage(null));
+    }
+
+    [Fact]
     public void No_message_speaks_of_peers() => Assert.All(
         new EffectAnalyzer().SupportedDiagnostics.Where(rule => rule.Id != RuleIds.LocalSliceTouched),
         rule => Assert.DoesNotMatch("peer|checkpoint", ForeignWording.OfMessage(rule.MessageFormat.ToString(null))));

@@ -130,6 +130,22 @@ internal static class Toolbox
             private readonly int _bias = Shared.Next();
             public override int Next() => _bias;
         }
+        public sealed class Shaker(Random random)
+        {
+            public Random Source { get; set; } = random;
+            public int Roll() => Source.Next();
+        }
+        public class Ticket
+        {
+            public Ticket() => Key = Guid.NewGuid();
+            public Guid Id { get; init; } = Guid.NewGuid();
+            public Guid Key { get; set; }
+        }
+        public sealed class PrintedTicket : Ticket
+        {
+            public PrintedTicket() => Text = Id.ToString();
+            public string Text { get; }
+        }
         public sealed class Cup(int seed)
         {
             private readonly Random _random = new(seed);
@@ -260,6 +276,11 @@ internal static class Toolbox
         new Dice(n).NextInt64() // SCUT1002 Random.NextInt64
         new Dice().Next() // SCUT1002 Random.Shared
         new LoadedDice().Next() // SCUT1002 Random.Shared
+        new Shaker(new Dice(n)).Roll() // SCUT2007 Random.Next
+        new Ticket { Id = default, Key = default } //
+        new Ticket { Id = default } // SCUT1002 Guid.NewGuid
+        new Ticket { Key = default } // SCUT1002 Guid.NewGuid
+        new PrintedTicket { Id = default, Key = default } // SCUT1002 Guid.NewGuid
         new Cup(n).Roll() // SCUT1002 Random.Next
         Words.Of(n, CultureInfo.InvariantCulture) //
         Words.Loud(n, CultureInfo.InvariantCulture) // SCUT1006 String.ToUpper
