@@ -8,7 +8,7 @@ namespace Scuttlegen.Analyzers.Effects;
 internal sealed class FindingsReader(Summaries summaries, Suppressions suppressions)
 {
     private static readonly string BeyondHorizon = FormattableString.Invariant(
-        $"so may clocks and other calls beyond the nearest {Horizon.MaxMembers} members: check that code, or run it before Dispatch");
+        $"so may clocks and other calls beyond the nearest {Horizon.MaxMembers} members; check that code, or run it before Dispatch");
 
     public ImmutableArray<Finding> Read(Entry start, CancellationToken cancellation)
     {

@@ -11,6 +11,8 @@ namespace Scuttlegen.Analyzers.Entries;
 /// </summary>
 internal sealed class LibraryTypes(GeneratedCalls generated, Bodies bodies, CancellationToken cancellation)
 {
+    private const string Advice = "correct that type, whose code runs on every peer, or keep its plain values instead";
+
     private readonly HashSet<ISymbol> _opened = new(SymbolEqualityComparer.Default);
 
     /// <summary>The effects of decoding the types of other assemblies in a type's members, or in a store's state.</summary>
@@ -50,7 +52,8 @@ internal sealed class LibraryTypes(GeneratedCalls generated, Bodies bodies, Canc
         from type in LibraryTypesIn(held)
         from effect in generated.EffectsAround(type, cancellation)
         where IsReported(effect, type)
-        select new Finding(place.GetSyntax(cancellation), new Trace(member, effect), $"{member.Name} → {effect.Path}");
+        let advised = new Effect(effect.Category, effect.Api, effect.Group, Advice, effect.Sink, effect.Name, effect.IsDoubtful)
+        select new Finding(place.GetSyntax(cancellation), new Trace(member, advised), $"{member.Name} → {effect.Path}");
 
     /// <summary>The search stops at a type of this project, which reports its own members.</summary>
     private IEnumerable<ITypeSymbol> LibraryTypesIn(ITypeSymbol? type)

@@ -10,6 +10,11 @@ namespace Scuttlegen.Analyzers.Rules;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class AllowListRule : DiagnosticAnalyzer
 {
+    private const string NoMember = "neither this project nor its libraries have it: correct the documentation id, or delete the line";
+
+    private const string NoMethod = "it selects no method of this project: "
+        + "correct the name, or move it to a section of .editorconfig for the folder that has the method";
+
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.AllowListUnreadable,
         "Unreadable line in ScuttlegenApis.txt",
@@ -20,21 +25,18 @@ public sealed class AllowListRule : DiagnosticAnalyzer
         description: "ScuttlegenApis.txt says of members whose source is elsewhere whether reducers may use them. A line that cannot be read would silently leave a call unverified, or let one pass that should not.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.AllowListUnreadable));
 
+    // With the tag CompilationEnd, editors would no longer check ScuttlegenApis.txt as it is typed.
+#pragma warning disable RS1037
     private static readonly DiagnosticDescriptor Unknown = new(
         RuleIds.AllowListUnknown,
         "Name in ScuttlegenApis.txt or .editorconfig matches no member",
-        "Neither this project nor its libraries have '{0}', so the line has no effect: correct the documentation id, or delete the line",
+        "'{0}' has no effect, because {1}",
         RuleDescriptor.Usage,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
         description: "A line applies to the members that its documentation id names. A typo in the id leaves them unverified.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.AllowListUnknown));
-
-    private static readonly DiagnosticDescriptor UnusedName = EffectRule.Variant(
-        Unknown,
-        static _ => "'{0}' in the setting '{1}' selects no method of this project, so nothing is checked for it: "
-            + "correct the name, or move it to a section of .editorconfig for the folder that has the method",
-        DiagnosticSeverity.Warning);
+#pragma warning restore RS1037
 
     /// <inheritdoc/>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Descriptor, Unknown];
@@ -52,7 +54,7 @@ public sealed class AllowListRule : DiagnosticAnalyzer
     {
         var named = NamedEntries.In(context.Compilation, context.Options);
         foreach (var (setting, name) in named?.FindUnused(context.Compilation, context.CancellationToken) ?? [])
-            context.ReportDiagnostic(Diagnostic.Create(UnusedName, Location.None, name, setting));
+            context.ReportDiagnostic(Diagnostic.Create(Unknown, Location.None, $"{setting} = {name}", NoMethod));
     }
 
     private static void Analyze(AdditionalFileAnalysisContext context)
@@ -65,7 +67,7 @@ public sealed class AllowListRule : DiagnosticAnalyzer
             if (problem is not null)
                 context.ReportDiagnostic(Diagnostic.Create(Descriptor, place, problem));
             else if (entry is not null && !ListedMembers.Exist(entry, context.Compilation))
-                context.ReportDiagnostic(Diagnostic.Create(Unknown, place, entry.Id));
+                context.ReportDiagnostic(Diagnostic.Create(Unknown, place, entry.Id, NoMember));
         }
     }
 }

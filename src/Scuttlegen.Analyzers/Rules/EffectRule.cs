@@ -36,7 +36,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
         diagnostic.Properties.TryGetValue(SinksProperty, out var count) ? diagnostic.AdditionalLocations.Take(int.Parse(count!, CultureInfo.InvariantCulture)).Skip(1) : [];
 
     /// <summary>The same rule with another message and severity.</summary>
-    public static DiagnosticDescriptor Variant(DiagnosticDescriptor rule, Func<string, string> reword, DiagnosticSeverity level) => new(
+    protected static DiagnosticDescriptor Variant(DiagnosticDescriptor rule, Func<string, string> reword, DiagnosticSeverity level) => new(
         rule.Id,
         rule.Title,
         reword(rule.MessageFormat.ToString(CultureInfo.InvariantCulture)),

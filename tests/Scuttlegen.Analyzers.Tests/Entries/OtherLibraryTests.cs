@@ -100,7 +100,7 @@ public sealed class OtherLibraryTests
         var unused = await Programs.Compile(("Shop.cs", source))
             .WithAnalyzers([new AllowListRule()], new AnalyzerOptions([], new Provider(new Settings(settings))))
             .GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
-        Assert.StartsWith("'Countr.With' in the setting 'scuttlegen_reducers' selects no method", Assert.Single(unused).GetMessage(null));
+        Assert.StartsWith("'scuttlegen_reducers = Countr.With' has no effect", Assert.Single(unused).GetMessage(null));
     }
 
     [Fact]
