@@ -1,5 +1,5 @@
 // The rows of `Scuttlegen.Benchmarks log`, for redux-scuttlebutt: node --expose-gc measure.mjs
-// What takes longer than LIMIT is measured on a tenth of the actions, and says so.
+// Rows that would take minutes have a tenth of the actions, and say so, or are left out.
 import { createRequire } from 'node:module'
 
 const require = createRequire(import.meta.url)
@@ -135,7 +135,6 @@ console.log('| --- | ---: |')
 for (const app of [counter, todo]) dispatching(app)
 for (const app of [counter, todo]) oneLate(app)
 thousandLate(counter, N, 3)
-thousandLate(todo, N / 10, 1)
 await meet(counter, 10_000)
 await meet(todo, 1_000)
 for (const app of [counter, todo]) await fullSync(app)

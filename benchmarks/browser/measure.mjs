@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
+import { parseArgs, promisify } from 'node:util';
 import { listening, start, startBrowser, startHost, startRelay, trace } from './tools.mjs';
 
 const repeats = 3;
@@ -103,11 +103,16 @@ async function measureYjs(count) {
   await server.stop();
 }
 
-row('room', 'opening', 'processor ms', 'longest freeze ms', 'MB received', 'MB live');
-for (const room of process.argv.slice(2)) {
+const { values: { fill }, positionals: rooms } = parseArgs({ options: { fill: { type: 'boolean' } }, allowPositionals: true });
+if (!fill) row('room', 'opening', 'processor ms', 'longest freeze ms', 'MB received', 'MB live');
+for (const room of rooms) {
   const [size, kind = 'dictionary'] = room.split(':');
   const [count, times = 1] = size.split('x').map(Number);
   writeRecords(count);
+  if (fill) {
+    await seed(count, count * times, kind);
+    continue;
+  }
   await measureOurs(count, count * times, kind);
   if (times === 1 && kind === 'dictionary') await measureYjs(count);
 }

@@ -2,6 +2,7 @@
 # Measures the opening of rooms in Chromium: the template "offline", beside Yjs with y-indexeddb and Hocuspocus.
 #   benchmarks/browser/run.sh 0 50000 5000x10      an empty room, 50,000 records, and 5,000 records that were each written ten times
 #   benchmarks/browser/run.sh 50000:table          the records in a table with one index, not in a dictionary
+#   benchmarks/browser/run.sh --fill 50000         builds, and fills the room, but measures nothing
 # Needs node, npm and chromium. WORK names a folder that keeps the filled rooms between runs.
 set -euo pipefail
 here="$(cd "$(dirname "$0")" && pwd)"

@@ -16,7 +16,7 @@ internal static class HistoryFigures
 
     private static readonly CutOptions Everything = new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero };
 
-    public static async Task RunAsync(string parent)
+    public static async Task RunAsync(string parent, bool isCounterOnly = false)
     {
         var folder = Directory.CreateDirectory(Path.Combine(parent, $"scuttlegen-history-{Environment.ProcessId}")).FullName;
         try
@@ -25,6 +25,7 @@ internal static class HistoryFigures
                 "| updates | log | MiB of file | ms to open | MiB at most | MiB kept | ms of first sync | ms to copy and decode the state |");
             Console.WriteLine("| ---: | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
             foreach (var length in new[] { 10_000, 1_000_000, 10_000_000 }) await MeasureAsync(LongLog.Counter, "counter", folder, length);
+            if (isCounterOnly) return;
             await MeasureAsync(LongLog.ConfirmedCounter, "confirmed", folder, 10_000_000);
             await MeasureAsync(LongLog.Tasks, "tasks", folder, 150_000);
         }

@@ -21,6 +21,9 @@ internal static class Throughput
             case ["authority", .. var place]:
                 await AuthorityFigures.RunAsync(place is [var directory] ? directory : Path.GetTempPath());
                 return 0;
+            case ["history", "counter"]:
+                await HistoryFigures.RunAsync(Path.GetTempPath(), isCounterOnly: true);
+                return 0;
             case ["history", .. var folder]:
                 await HistoryFigures.RunAsync(folder is [var parent] ? parent : Path.GetTempPath());
                 return 0;
@@ -51,7 +54,7 @@ internal static class Throughput
                 return 0;
             default:
                 await Console.Error.WriteLineAsync(
-                    "throughput sqlite [folder] | throughput history [folder] | throughput snapshot | throughput nats "
+                    "throughput sqlite [folder] | throughput history [counter or folder] | throughput snapshot | throughput nats "
                     + "| throughput authority [folder] | throughput rooms [peers or peersxrooms, …]");
                 return 1;
         }
