@@ -4,12 +4,9 @@ using System.Text.RegularExpressions;
 namespace Scuttlegen.Site;
 
 /// <summary>The pages of the repository, with links that fit the site.</summary>
-internal sealed partial class Pages(Repository repository, ApiNames names)
+internal sealed partial class Pages(Repository repository, ApiNames names, Redirects redirects)
 {
     private const string Sources = "https://github.com/scuttlegen/scuttlegen/blob/main/";
-
-    /// <summary>The stub of a page that has moved keeps the old address alive, but the search should find only the new page.</summary>
-    private const string NotInSearch = "---\n_noindex: true\n---\n";
 
     public IEnumerable<(string Path, string Text)> ReadAll() =>
         from page in repository.Find(
@@ -19,8 +16,8 @@ internal sealed partial class Pages(Repository repository, ApiNames names)
             "src/Scuttlegen.Analyzers/README.md",
             "src/Scuttlegen.Templates/README.md",
             "tests/*/README.md")
-        let text = Read(page)
-        select (page, text.StartsWith("# Moved: ", StringComparison.Ordinal) ? NotInSearch + text : text);
+        where !redirects.HasMoved(page)
+        select (page, Read(page));
 
     /// <summary>
     /// Links to files that are no pages lead to the repository. Names of the API lead to its reference, once in each section. Code

@@ -24,13 +24,15 @@ foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory).Where(st
     Copy(file, Path.Combine("assemblies", Path.GetFileName(file)));
 if (Fails("metadata")) return 1;
 
-var pages = new Pages(repository, ApiNames.Read(Path.Combine(work, "api", ".manifest")));
+var redirects = new Redirects(repository.Read(Redirects.ListPath));
+var pages = new Pages(repository, ApiNames.Read(Path.Combine(work, "api", ".manifest")), redirects);
 foreach (var (path, text) in pages.ReadAll()) Write(path, text);
 Write("api/index.md", pages.Read("eng/Site/api.md"));
 foreach (var file in repository.Find("docs/images/*", "docs/*.conf")) Copy(repository.PathOf(file), file);
 Write("toc.yml", TableOfContents.OfSite);
 Write("docs/toc.yml", TableOfContents.OfDocumentation(repository));
 if (Fails("build")) return 1;
+foreach (var (path, text) in redirects.ToHtml()) Write(Path.Combine("html", path), text);
 
 // Web servers show index.html where an address names a folder.
 var html = Path.Combine(work, "html");

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Scuttlegen.Site;
 using Xunit;
 
 namespace Scuttlegen.Docs.Tests;
@@ -10,12 +11,13 @@ public sealed partial class LinkTests
     private const string Sources = "https://github.com/scuttlegen/scuttlegen/blob/main/";
 
     private static readonly Dictionary<string, HashSet<string>> Anchors = [];
+    private static readonly Redirects Moved = new(Repository.Read(Redirects.ListPath));
 
     [Fact]
     public void Every_link_into_the_repository_leads_to_a_file_and_a_heading() =>
         Assert.All(Links(), static link => Assert.True(Exists(link.Target)));
 
-    /// <summary>A page that moves leaves a stub with its anchors. A heading that changes leaves an anchor.</summary>
+    /// <summary>A page that moves gets a redirect. A heading that changes leaves an anchor.</summary>
     [Fact]
     public void Old_addresses_still_exist()
     {
@@ -25,8 +27,14 @@ public sealed partial class LinkTests
                          from anchor in words.Skip(1).Select(static anchor => $"#{anchor}").Prepend("")
                          select $"docs/{words[0]}{anchor}").ToList();
         Assert.NotEmpty(addresses);
-        Assert.All(addresses, static address => Assert.True(Exists(address)));
+        Assert.All(addresses.Select(Moved.Follow).Concat(Moved.Targets), static address => Assert.True(Exists(address)));
     }
+
+    /// <summary>These links lead to the repository, where the site's redirects do not help.</summary>
+    [Fact]
+    public void Links_in_released_packages_need_no_redirect() => Assert.All(
+        Repository.Read("tests/Scuttlegen.Docs.Tests/released-links.txt").Split('\n').Where(static line => line is [not '#', ..]),
+        static address => Assert.True(Exists(address)));
 
     [Fact]
     public void The_index_has_every_page()
@@ -36,7 +44,7 @@ public sealed partial class LinkTests
             .Select(static link => link.Groups[1].Value)
             .Where(static link => !link.StartsWith("../", StringComparison.Ordinal));
         var pages = Repository.Find("docs", "*.md")
-            .Where(static page => !IsStub(page))
+            .Where(static page => !Moved.HasMoved(page))
             .Select(static page => page["docs/".Length..])
             .Where(static page => page != "README.md" && !page.StartsWith("rules/SCUT", StringComparison.Ordinal));
         Assert.Equal(pages.Order(StringComparer.Ordinal), listed.Distinct().Order(StringComparer.Ordinal));
@@ -68,9 +76,6 @@ public sealed partial class LinkTests
         if (!Path.Exists(Repository.PathOf(parts[0]))) return false;
         return parts.Length == 1 || !parts[0].EndsWith(".md", StringComparison.Ordinal) || AnchorsOf(parts[0]).Contains(parts[1]);
     }
-
-    private static bool IsStub(string file) =>
-        file.EndsWith(".md", StringComparison.Ordinal) && Repository.Read(file).StartsWith("# Moved: ", StringComparison.Ordinal);
 
     /// <summary>The anchors that GitHub gives to headings, and those that a page sets itself.</summary>
     private static HashSet<string> AnchorsOf(string page)

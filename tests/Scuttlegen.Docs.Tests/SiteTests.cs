@@ -30,7 +30,8 @@ public sealed class SiteTests : IDisposable
         Assert.True(File.Exists(Path.Combine(_folder, "html", "api", "Scuttlegen.StoreOptions.html")));
         Assert.True(File.Exists(Path.Combine(_folder, "html", "api", "Scuttlegen.IFeedStorage.html")), "A hidden port is missing.");
 
-        Assert.True(File.Exists(Path.Combine(_folder, "html", "docs", "sqlite.html")), "An old address is missing.");
+        var moved = await File.ReadAllTextAsync(Path.Combine(_folder, "html/docs/security.html"), TestContext.Current.CancellationToken);
+        Assert.Contains("\"#quotas\":\"how-to/protect.html#quotas\"", moved, StringComparison.Ordinal);
         var search = await File.ReadAllTextAsync(Path.Combine(_folder, "html", "index.json"), TestContext.Current.CancellationToken);
         Assert.Contains("docs/reference/sqlite.html", search, StringComparison.Ordinal);
         Assert.DoesNotContain("docs/sqlite.html", search, StringComparison.Ordinal);
