@@ -42,8 +42,6 @@ measure() {
   step bench fanout 30 500x2 hocuspocus relay sqlite checkpoints
   step browser
   step bench crdt speed
-  step bench throughput sqlite
-  step bench throughput authority
   printf '\nDone after %d s.\n' "$SECONDS"
   return "$failed"
 }

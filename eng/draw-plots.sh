@@ -52,4 +52,3 @@ END
 }
 
 bars text-edits.svg benchmarks-text.md '## Time' 'µs a patch, logarithmic' 3:Scuttlegen 4:Yjs 5:Loro
-bars key-strokes.svg benchmarks.md '#### Processor time' 'ms a key, logarithmic' 6:'Scuttlegen with SQLite' 3:Hocuspocus 4:'bare relay'
