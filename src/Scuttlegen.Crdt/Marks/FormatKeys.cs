@@ -4,9 +4,9 @@ namespace Scuttlegen.Crdt.Marks;
 internal static class FormatKeys
 {
     public const string Bold = "bold", Italic = "italic", Underline = "underline", Strike = "strike", Code = "code";
-    public const string Link = "link", Block = "block";
+    public const string Link = "link", Block = "block", Script = "script";
 
-    public static bool IsKnown(string key) => key is Bold or Italic or Underline or Strike or Code or Block || IsReference(key);
+    public static bool IsKnown(string key) => key is Bold or Italic or Underline or Strike or Code or Script or Block || IsReference(key);
 
     /// <summary>Whether the key is that of a link or a comment. These do not grow when one types at their end.</summary>
     public static bool IsReference(string key) => key == Link || key.StartsWith("comment:", StringComparison.Ordinal);

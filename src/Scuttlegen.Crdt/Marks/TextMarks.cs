@@ -17,7 +17,8 @@ namespace Scuttlegen.Crdt;
 /// mark with the latest stamp wins. A mark whose anchor the text lacks covers nothing until that character arrives.
 /// </para>
 /// <para>
-/// <b>Known keys:</b> <c>bold</c>, <c>italic</c>, <c>underline</c>, <c>strike</c> and <c>code</c> have the value <c>true</c>. <c>link</c>
+/// <b>Known keys:</b> <c>bold</c>, <c>italic</c>, <c>underline</c>, <c>strike</c> and <c>code</c> have the value <c>true</c>.
+/// <c>script</c> is <c>super</c> for raised text, or <c>sub</c> for lowered text. <c>link</c>
 /// has a URL. Each comment has a key of its own, <c>comment:</c> and its id. <c>block</c> counts only on the newline at the end of a line.
 /// Its values are <c>h1</c> to <c>h6</c>, <c>quote</c>, <c>code</c>, <c>bullet</c> and <c>ordered</c>, and for indented list items
 /// <c>bullet:1</c> to <c>bullet:8</c> and <c>ordered:1</c> to <c>ordered:8</c>. Links, comments and blocks do not grow when one types at

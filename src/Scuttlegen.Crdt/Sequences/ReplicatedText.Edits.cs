@@ -19,7 +19,7 @@ public sealed partial class ReplicatedText
 
     /// <summary>
     /// Prepares an edit that replaces the characters in the given range with <paramref name="text"/>. Put the result into the action.
-    /// O(log n + length).
+    /// The new text gets the formats of the text that it replaces. O(log n + length).
     /// </summary>
     /// <param name="index">The position, in UTF-16 code units.</param>
     /// <param name="length">The length to delete, in UTF-16 code units.</param>
@@ -34,7 +34,8 @@ public sealed partial class ReplicatedText
         ArgumentNullException.ThrowIfNull(text);
         RequireRange(index, length);
         RequireWholeCharacters(text);
-        return new Edit(text, text.Length == 0 ? default : PrepareInsertion(index), PrepareDeletion(index, length));
+        var deleted = PrepareDeletion(index, length);
+        return new Edit(text, text.Length == 0 ? default : PlaceOf(index, length), deleted);
     }
 
     /// <summary>
@@ -124,7 +125,7 @@ public sealed partial class ReplicatedText
     /// <summary>Replaces the characters in the given range with <paramref name="text"/>.</summary>
     /// <remarks>
     /// Use this only outside a store. In a reducer, the text may differ from the one that the author saw, so an index may point elsewhere.
-    /// There, use <see cref="PrepareReplace"/> and <see cref="Apply"/>.
+    /// There, use <see cref="PrepareReplace"/> and <see cref="Apply"/>. Only those keep the formats of the replaced text.
     /// </remarks>
     /// <param name="index">The position, in UTF-16 code units.</param>
     /// <param name="length">The length to delete, in UTF-16 code units.</param>
@@ -137,7 +138,12 @@ public sealed partial class ReplicatedText
     /// <exception cref="ArgumentException">
     /// The range begins or ends inside a surrogate pair, or <paramref name="text"/> has a lone surrogate.
     /// </exception>
-    public Mutation<ReplicatedText, Delta> Replace(int index, int length, string text, Dot dot) => Apply(PrepareReplace(index, length, text), dot);
+    public Mutation<ReplicatedText, Delta> Replace(int index, int length, string text, Dot dot)
+    {
+        // Reducers may have called this, and their logs must replay as before. So here the new text goes before the old.
+        var edit = PrepareReplace(index, length, text);
+        return Apply(text.Length == 0 || length == 0 ? edit : new Edit(text, PrepareInsertion(index), edit.Deleted), dot);
+    }
 
     private Id FirstIdOf(Dot dot, int count) => count > 0 && count - 1 > uint.MaxValue - dot.N
         ? throw new ArgumentOutOfRangeException(nameof(dot), "There are not enough numbers from the dot's on.")

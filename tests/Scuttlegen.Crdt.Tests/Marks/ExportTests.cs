@@ -24,6 +24,7 @@ public sealed class ExportTests
     [
         ("bold", "true"), ("bold", "true"), ("italic", "true"), ("underline", "true"), ("strike", "true"), ("code", "true"),
         ("link", "https://example.org/a_(b)?c=\"d\"&amp;e=<f> g\\"), ("link", "mailto:ann@example.org"), ("link", "javascript:alert(1)"),
+        ("script", "super"), ("script", "sub"),
         .. new[] { "h1", "h6", "quote", "code", "bullet", "ordered", "bullet:1", "ordered:1", "bullet:3" }
             .Select(static block => ("block", block)),
     ];
@@ -72,6 +73,27 @@ public sealed class ExportTests
     {
         var writer = Writer.Of("a\r# b\nc\r```\r<b>", new TextFormat(15, 1, "block", "code"));
         Assert.DoesNotMatch("<h1>|<b>", Markdown.ToHtml(writer.Marks.ToMarkdown(writer.Text)));
+    }
+
+    [Fact]
+    public void Raised_and_lowered_text_stays_so()
+    {
+        var writer = Writer.Of("102 H2O", new(2, 1, "script", "super"), new(5, 1, "script", "sub"));
+        Assert.Equal("10<sup>2</sup> H<sub>2</sub>O\n", writer.Marks.ToMarkdown(writer.Text));
+        AssertExports(writer, seed: 0);
+    }
+
+    [Theory]
+    [InlineData("ordered", "ordered", "ordered")]
+    [InlineData("ordered", "bullet:1", "ordered:1")]
+    [InlineData("bullet", "bullet", "bullet")]
+    [InlineData("bullet", "ordered:1", "ordered")]
+    public void An_empty_line_ends_a_list(string first, string second, string third)
+    {
+        var writer = Writer.Of("a\nb\n\nc", new(1, 1, "block", first), new(3, 1, "block", second), new(6, 1, "block", third));
+        Assert.Equal(
+            writer.Marks.ToHtml(writer.Text).Replace("<p><br></p>", ""),
+            Markdown.ToHtml(writer.Marks.ToMarkdown(writer.Text)).Replace("\n", "").Replace("<!-- -->", ""));
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed class ReplicatedTextHistoryTests : HistoryTests<ReplicatedText, Re
         var prepared = new Prepared(
             text.PrepareReplace(index, Width(visible.Skip(place).Take(length)), word),
             [.. word.EnumerateRunes()],
-            place,
+            length > 0 ? place + 1 : place, // A replacement goes behind the first character that it replaces.
             [.. visible.Skip(place).Take(length).Select(static element => element.Dot)],
             tree);
         if (verb == 5) prepared = replica.Recall(prepared, second);

@@ -98,7 +98,7 @@ public sealed class ShortEditTests
             "01030105", // "whole"
             "001a000111700501", // " "
             "65776f726473", // "words"
-            "83001a0001117003"); // The character before which to insert it.
+            "83001a0001117004"); // The character before which to insert it.
         Assert.Equal(bytes, Convert.ToHexStringLower(CodecLaws.Encode(edit.ShortFor(Author))));
         Assert.Equal(edit, CodecLaws.Decode<ReplicatedText.ShortEdit>(Convert.FromHexString(bytes)).By(Author));
     }

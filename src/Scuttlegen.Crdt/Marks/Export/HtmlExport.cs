@@ -7,7 +7,10 @@ internal static class HtmlExport
 {
     /// <summary>The elements for formats, the outermost first.</summary>
     public static readonly (Emphasis Emphasis, string Tag)[] Tags =
-        [(Emphasis.Bold, "strong"), (Emphasis.Italic, "em"), (Emphasis.Underline, "u"), (Emphasis.Strike, "s"), (Emphasis.Code, "code")];
+    [
+        (Emphasis.Bold, "strong"), (Emphasis.Italic, "em"), (Emphasis.Underline, "u"), (Emphasis.Strike, "s"),
+        (Emphasis.Superscript, "sup"), (Emphasis.Subscript, "sub"), (Emphasis.Code, "code"),
+    ];
 
     public static string Write(List<Line> lines)
     {

@@ -19,6 +19,8 @@ internal enum Emphasis
     Underline = 4,
     Strike = 8,
     Code = 16,
+    Superscript = 32,
+    Subscript = 64,
 }
 
 /// <summary>Characters of one line that are exported alike.</summary>
@@ -33,10 +35,15 @@ internal readonly record struct Inline(string Text, Emphasis Emphasis, string? L
 /// <param name="Inlines">The content.</param>
 internal sealed record Line(BlockKind Kind, int Level, List<Inline> Inlines)
 {
-    private static readonly (string Key, Emphasis Emphasis)[] Emphases =
+    private static readonly (string Key, string Value, Emphasis Emphasis)[] Emphases =
     [
-        (FormatKeys.Bold, Emphasis.Bold), (FormatKeys.Italic, Emphasis.Italic), (FormatKeys.Underline, Emphasis.Underline),
-        (FormatKeys.Strike, Emphasis.Strike), (FormatKeys.Code, Emphasis.Code),
+        (FormatKeys.Bold, "true", Emphasis.Bold),
+        (FormatKeys.Italic, "true", Emphasis.Italic),
+        (FormatKeys.Underline, "true", Emphasis.Underline),
+        (FormatKeys.Strike, "true", Emphasis.Strike),
+        (FormatKeys.Code, "true", Emphasis.Code),
+        (FormatKeys.Script, "super", Emphasis.Superscript),
+        (FormatKeys.Script, "sub", Emphasis.Subscript),
     ];
 
     private static readonly string[] Schemes = ["http://", "https://", "mailto:"];
@@ -51,7 +58,7 @@ internal sealed record Line(BlockKind Kind, int Level, List<Inline> Inlines)
         var (lines, inlines, indents) = (new List<Line>(), new List<Inline>(), new Stack<int>());
         foreach (var (_, text, formats) in spans)
         {
-            var emphasis = Emphases.Where(known => formats.GetValueOrDefault(known.Key) == "true").Sum(static known => (int)known.Emphasis);
+            var emphasis = Emphases.Sum(known => formats.GetValueOrDefault(known.Key) == known.Value ? (int)known.Emphasis : 0);
             var look = new Inline("", (Emphasis)emphasis, SafeLink(formats.GetValueOrDefault(FormatKeys.Link)));
             foreach (var (index, part) in text.Split('\n').Index())
             {

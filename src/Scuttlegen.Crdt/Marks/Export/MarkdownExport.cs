@@ -10,14 +10,17 @@ internal static class MarkdownExport
     {
         // For each open list: its kind, the number of its last item, and the column at which that item's content begins.
         var (markdown, lists) = (new StringBuilder(), new List<(BlockKind Kind, int Number, int Column)>());
-        Line? previous = null;
         for (var index = 0; index < lines.Count; index++)
         {
             var line = lines[index];
             if (line is { Kind: BlockKind.Paragraph, Inlines: [] }) continue;
-            if (previous is not null && !(previous.IsItem && line.IsItem)) markdown.Append('\n');
-            previous = line;
-            if (!line.IsItem) lists.Clear();
+            if (markdown.Length > 0 && !(lines[index - 1].IsItem && line.IsItem))
+            {
+                // Empty lines do not end a list. CommonMark advises a comment between two lists of one kind.
+                markdown.Append(lists is [var open, ..] && open.Kind == line.Kind ? "\n<!-- -->\n\n" : "\n");
+                lists.Clear();
+            }
+
             if (line.Kind == BlockKind.Code)
             {
                 var code = lines.Skip(index).TakeWhile(static next => next.Kind == BlockKind.Code).ToList();

@@ -17,8 +17,9 @@ public sealed partial class TextMarks
 
     /// <summary>Writes a text with its formats as Markdown (CommonMark). Text and links are escaped, and cannot add markup.</summary>
     /// <remarks>
-    /// It leaves out what <see cref="ToHtml"/> does, and empty paragraphs. Underlining and strikethrough become HTML elements, because
-    /// CommonMark has neither. So do bold, italics and code where their delimiters could be misread, as around a space.
+    /// It leaves out what <see cref="ToHtml"/> does, and empty paragraphs. Underlined, struck, raised and lowered text become HTML
+    /// elements, because CommonMark lacks them. So do bold, italics and code where their delimiters could be misread, as around a space.
+    /// An empty HTML comment keeps two lists apart.
     /// </remarks>
     /// <param name="text">The text that the marks belong to.</param>
     /// <exception cref="ArgumentNullException"><paramref name="text"/> is <see langword="null"/>.</exception>

@@ -1,0 +1,37 @@
+namespace Scuttlegen.Crdt.Tests;
+
+/// <summary>Code without an editor replaces formatted text, and names no formats.</summary>
+public sealed class ReplacementTests
+{
+    private static readonly Dot Next = new(default, 1000, 0);
+
+    [Theory]
+    [InlineData("ten", "bold", "true")]
+    [InlineData("I", "bold", "true")]
+    [InlineData("🦊", "italic", "true")]
+    [InlineData("2", "script", "super")]
+    [InlineData("ten", "link", "https://example.org/")]
+    [InlineData("🦊🦊", "comment:1", "open")]
+    public void The_new_word_has_the_format_of_the_old(string word, string key, string value)
+    {
+        var writer = Writer.Of($"pay {word} now", new TextFormat(4, word.Length, key, value));
+        var text = writer.Text;
+        Assert.All(
+            [text.PrepareReplace(4, word.Length, "six"), text.PrepareChangeTo("pay six now"), .. text.PrepareEditsTo("pay six now")],
+            edit => Assert.Equal(["pay ", "six", " now"], writer.Marks.Spans(text.Apply(edit, Next)).Select(static span => span.Text)));
+    }
+
+    [Fact]
+    public void Plain_text_after_a_bold_word_stays_plain()
+    {
+        var writer = Writer.Of("pay.", new TextFormat(0, 3, "bold", "true"));
+        Assert.Equal("<p><strong>pay</strong>!</p>", writer.Marks.ToHtml(writer.Text.Apply(writer.Text.PrepareReplace(3, 1, "!"), Next)));
+    }
+
+    [Fact]
+    public void Replace_inserts_before_the_old_text_as_all_releases_did()
+    {
+        var text = Writer.Of("pay ten now").Text;
+        Assert.Equal(text.Insert(4, "six", Next).Value.Delete(7, 3).Value, text.Replace(4, 3, "six", Next).Value);
+    }
+}
