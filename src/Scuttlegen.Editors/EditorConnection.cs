@@ -37,6 +37,13 @@ internal sealed class EditorConnection(TextExchange exchange, Action<Exception> 
     public async Task<bool> FormatAsync(string key, string? value) =>
         !_isDisposed && _editor is { } editor && await editor.InvokeAsync<bool>("format", key, value);
 
+    /// <summary>Lets the editor hand over the files of the next paste.</summary>
+    public Task ReleaseFilesAsync() => ReachAsync(async () =>
+    {
+        await _attaching;
+        if (!_isDisposed && _editor is { } editor) await editor.InvokeVoidAsync("releaseFiles");
+    });
+
     /// <summary>Called by the editor.</summary>
     [JSInvokable]
     public async Task<JsonElement?> AnswerAsync(JsonElement request)

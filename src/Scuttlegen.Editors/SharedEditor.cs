@@ -165,7 +165,7 @@ public abstract class SharedEditor<TState> : ComponentBase, IAsyncDisposable
         parameter ?? throw new InvalidOperationException($"A {GetType().Name.Split('`')[0]} needs the parameter {name}.");
 
     /// <summary>Runs work for which nobody waits, on the component's thread. Its exception reaches the error boundary.</summary>
-    private void Start(Func<Task> work) => _ = InvokeAsync(async () =>
+    private protected void Start(Func<Task> work) => _ = InvokeAsync(async () =>
     {
         try
         {

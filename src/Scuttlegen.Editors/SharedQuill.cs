@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.AspNetCore.Components.Rendering;
 using Scuttlegen.Crdt;
 
@@ -10,7 +11,8 @@ namespace Scuttlegen.Editors;
 /// </summary>
 /// <remarks>
 /// It shows the keys that <see cref="TextMarks"/> knows, and links that begin with <c>http://</c>, <c>https://</c> or <c>mailto:</c>.
-/// Other marks stay in the state, unseen. Of pasted HTML, only the text and these formats are kept.
+/// Other marks stay in the state, unseen. Of pasted HTML, only the text and these formats are kept. A notice below the text says what
+/// else a paste held.
 /// </remarks>
 /// <typeparam name="TState">The state of the store.</typeparam>
 public sealed class SharedQuill<TState> : SharedEditor<TState>
@@ -24,6 +26,13 @@ public sealed class SharedQuill<TState> : SharedEditor<TState>
     /// <summary>Puts both edits into an action. Its reducer applies each with <c>Dot.From(context)</c>.</summary>
     [Parameter, EditorRequired]
     public Func<ReplicatedText.Edit, TextMarks.Edit?, IGossipAction> Action { get; set; } = null!;
+
+    /// <summary>
+    /// Gets each picture or other file that the user pastes or drops, one at a time. A file can be read until the handler's task ends.
+    /// Without a handler, the user is told that files were left out.
+    /// </summary>
+    [Parameter]
+    public EventCallback<IBrowserFile> OnFile { get; set; }
 
     private protected override EditorScript Script => new("quill.js");
 
@@ -46,5 +55,22 @@ public sealed class SharedQuill<TState> : SharedEditor<TState>
     {
         if (_first?.Exchange != exchange) _first = (exchange, exchange.FirstDocument.Marks.ToHtml(exchange.FirstDocument.Text));
         BuildFrame(builder, exchange, capture, "shared-quill", _first.Value.Html);
+        if (!OnFile.HasDelegate) return;
+        builder.OpenComponent<InputFile>(7);
+        builder.AddComponentParameter(8, nameof(InputFile.OnChange), EventCallback.Factory.Create<InputFileChangeEventArgs>(this, Take));
+        builder.AddComponentParameter(9, "hidden", true);
+        builder.AddComponentParameter(10, "multiple", true);
+        builder.CloseComponent();
     }
+
+    private void Take(InputFileChangeEventArgs pasted) => Start(async () =>
+    {
+        var connection = Connection;
+        foreach (var file in pasted.GetMultipleFiles(pasted.FileCount))
+        {
+            if (connection == Connection) await OnFile.InvokeAsync(file);
+        }
+
+        if (connection is not null) await connection.ReleaseFilesAsync();
+    });
 }

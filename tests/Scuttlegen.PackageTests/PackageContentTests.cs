@@ -27,6 +27,7 @@ public sealed class PackageContentTests(Packages packages)
         "staticwebassets/lib/quill.css",
         "staticwebassets/lib/quill.js",
         "staticwebassets/quill-document.js",
+        "staticwebassets/quill-paste.js",
         "staticwebassets/quill.js",
         "staticwebassets/text-box.js",
         "staticwebassets/text-copy.js",

@@ -13,7 +13,7 @@ const closingKeys = ['Enter', 'Escape', 'Tab'];
 const closingEvents = ['click', 'submit', 'popstate', 'pagehide'];
 
 /** Stands in if Blazor has removed the element while the scripts were loading. */
-export const noConnection = { push() { }, format: () => false, detach() { } };
+export const noConnection = { push() { }, format: () => false, releaseFiles() { }, detach() { } };
 
 export class Connection {
     #element;
@@ -69,6 +69,10 @@ export class Connection {
         if (!this.#mayType || !this.#view.format(key, value)) return false;
         this.#exchange.flush();
         return true;
+    }
+
+    releaseFiles() {
+        this.#view.pastes.releaseFiles();
     }
 
     detach() {

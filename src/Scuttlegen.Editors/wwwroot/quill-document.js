@@ -6,13 +6,14 @@ import { extentOf, join } from './edits.js';
 import { Delta } from './lib/quill.js';
 
 const flags = ['bold', 'italic', 'underline', 'strike', 'code'];
+const scripts = ['super', 'sub'];
 const commentPrefix = 'comment:';
-const shownKey = new RegExp(`^(${flags.join('|')}|link|block|${commentPrefix}[\\w.:-]{1,64})$`);
+const shownKey = new RegExp(`^(${flags.join('|')}|script|link|block|${commentPrefix}[\\w.:-]{1,64})$`);
 const shownLink = /^(https?:\/\/|mailto:)[^\p{Cc}\p{Surrogate}]{1,2000}$/iu;
 const deepestIndent = 8;
 
 /** The names of Quill's formats that are in use. */
-export const quillFormats = [...flags, 'link', 'comments', 'header', 'blockquote', 'code-block', 'list', 'indent'];
+export const quillFormats = [...flags, 'script', 'link', 'comments', 'header', 'blockquote', 'code-block', 'list', 'indent'];
 
 export class QuillDocument {
     // Both end with the last line's newline, which .NET does not store. The attributes of the runs are the keys of TextMarks.
@@ -83,6 +84,7 @@ export class QuillDocument {
 
     #inlineFromQuill(attributes) {
         const keys = Object.fromEntries(flags.filter(flag => attributes[flag]).map(flag => [flag, 'true']));
+        if (scripts.includes(attributes.script)) keys.script = attributes.script;
         if (shownLink.test(attributes.link)) keys.link = attributes.link;
         for (const id of attributes.comments?.split(' ') ?? []) {
             if (this.#comments.has(id)) keys[commentPrefix + id] = this.#comments.get(id);
@@ -153,6 +155,7 @@ function mapLines(lines, mapBlock, mapInline) {
 
 function inlineToQuill(keys) {
     const attributes = Object.fromEntries(flags.filter(flag => flag in keys).map(flag => [flag, true]));
+    if (scripts.includes(keys.script)) attributes.script = keys.script;
     if (shownLink.test(keys.link)) attributes.link = keys.link;
     const comments = Object.keys(keys).filter(key => key.startsWith(commentPrefix)).map(key => key.slice(commentPrefix.length));
     if (comments.length > 0) attributes.comments = comments.sort().join(' ');

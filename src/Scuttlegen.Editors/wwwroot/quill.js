@@ -6,9 +6,10 @@ import { adopt, Connection, noConnection } from './connection.js';
 import { composeEdits, isEmpty, noEdit } from './edits.js';
 import { Parchment, Quill } from './lib/quill.js';
 import { deltaOfChanges, QuillDocument, quillFormats } from './quill-document.js';
+import { Pastes } from './quill-paste.js';
 
 const toolbar = [
-    ['bold', 'italic', 'underline', 'strike', 'code', 'link'],
+    ['bold', 'italic', 'underline', 'strike', { script: 'super' }, { script: 'sub' }, 'code', 'link'],
     [{ header: 1 }, { header: 2 }, { header: 3 }, 'blockquote', 'code-block'],
     [{ list: 'bullet' }, { list: 'ordered' }, 'clean'],
 ];
@@ -58,9 +59,7 @@ class RichEditor {
         completeLinks(quill.theme.tooltip);
         leaveFocusAlone(quill.selection);
         restoreCaretOnFocus(quill);
-
-        // Quill gives each cell of a pasted table a line, but runs the headers together.
-        quill.clipboard.addMatcher('th', (_, cell) => cell.insert('\n'));
+        this.pastes = new Pastes(quill, element);
         quill.on('text-change', (change, before) => this.#note(change, before));
         quill.on('selection-change', () => this.#changed());
     }

@@ -169,6 +169,56 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
     }
 
     [Fact]
+    public async Task A_paste_keeps_its_meaning_and_the_user_is_told_what_was_left_out()
+    {
+        await using var browser = await chromium.NewUserAsync();
+        var page = await OpenAsync(browser, Page);
+        await SelectAsync(page, 0, 0);
+        await PasteAsync(page, """
+            <p>10<sup>2</sup> H<span style="vertical-align: sub">2</span>O <del>not</del><img src="data:image/png;base64,b25l"></p>
+            <table>
+              <tr> <th colspan="2">Part</th> <th>Count</th> </tr>
+              <tr><td rowspan="2"><p>Hex</p><p><b>nut</b></p></td><td></td><td>4</td></tr>
+              <tr><td>M8</td><td>5</td></tr>
+            </table>
+            <video>No player</video><p><input type="checkbox" checked> done</p>
+            """);
+        const string Html = "<p>10<sup>2</sup> H<sub>2</sub>O <s>not</s></p>"
+            + "<p>Part |  | Count</p><p>Hex <strong>nut</strong> |  | 4</p><p> | M8 | 5</p><p>☑ done</p>";
+        await ShowAsync(Html, page);
+        await Eventually.Holds(() => Store.State.Marks.ToHtml(Store.State.Text) == Html);
+        var losses = page.Locator("[role=status] [data-loss]");
+        await Expect(losses).ToContainTextAsync(["Pictures", "Videos", "Tables"]);
+        await page.Keyboard.TypeAsync("!");
+        await Expect(losses).ToHaveCountAsync(0);
+        AssertNothingWentWrong();
+    }
+
+    [Fact]
+    public async Task The_application_gets_each_file_of_pastes_and_drops_that_follow_each_other_at_once()
+    {
+        await using var browser = await chromium.NewUserAsync();
+        var page = await OpenAsync(browser, "/notes?editor=files");
+        await SelectAsync(page, 0, 0);
+        await EditorOf(page).EvaluateAsync("""
+            editor => {
+                const [html, files, dataTransfer] = [new DataTransfer(), new DataTransfer(), new DataTransfer()];
+                html.setData('text/html', 'See<img src="data:image/png;base64,b25l">');
+                for (const name of ['a', 'b']) files.items.add(new File([name], `${name}.png`, { type: 'image/png' }));
+                dataTransfer.items.add(new File(['c'], 'c.pdf'));
+                for (const clipboardData of [html, files]) editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+                const { x, y } = editor.firstChild.getBoundingClientRect();
+                editor.dispatchEvent(new DragEvent('drop', { dataTransfer, clientX: x + 2, clientY: y + 2 }));
+            }
+            """);
+        await page.GetByText("picture-1.png=one;a.png=a;b.png=b;c.pdf=c;").WaitForAsync();
+        await Expect(page.Locator("[data-loss]")).ToHaveCountAsync(0);
+        await PasteAsync(page, """<img src="data:image/png;base64,?"> damaged""");
+        await Expect(page.Locator("[data-loss=pictures]")).ToHaveCountAsync(1);
+        AssertNothingWentWrong();
+    }
+
+    [Fact]
     public async Task A_long_formatted_paste_arrives_whole_and_is_one_step_of_undo()
     {
         await using var browser = await chromium.NewUserAsync();
@@ -176,7 +226,7 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         var lines = string.Concat(Enumerable.Range(0, 800).Select(static line => $"<p>Line {line} has a <strong>bold</strong> word.</p>"));
         await SelectAsync(ann, 0, 0);
         await PasteAsync(ann, $"<table><tr><th>Name</th><th>Count</th></tr></table>{lines}");
-        await ShowAsync($"<p>Name</p><p>Count</p>{lines}", ann, bob);
+        await ShowAsync($"<p>Name | Count</p>{lines}", ann, bob);
         await ann.Keyboard.PressAsync("Control+z");
         await ShowAsync("<p><br></p>", ann, bob);
         AssertNothingWentWrong();
