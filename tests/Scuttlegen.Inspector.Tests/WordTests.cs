@@ -49,6 +49,21 @@ public sealed class WordTests
     }
 
     [Fact]
+    public async Task Marks_are_named_in_actions_and_states()
+    {
+        await using var store = await LetterStore.OpenAsync(cancellationToken: TestContext.Current.CancellationToken);
+        store.Edit([new(0, 0, "a b c")], new(0, 1, "bold", "true"), new(2, 1, "bold", "true"), new(5, 1, "block", "h1"));
+        store.Edit([], [new(4, 1, "italic", null)]);
+        store.Dispatch(new LetterCleaned());
+        using var inspector = Inspect(store);
+
+        var rows = (await inspector.AskAsync(new { ask = "updates", first = 0, count = 2 })).GetProperty("rows");
+        Assert.Equal(["Edit: inserts “a b c”, Marks: block “h1”, bold ×2", "Edit: no change, Marks: not italic"], Texts(rows, "words"));
+        var change = (await inspector.AskAsync(new { ask = "changes", place = 2 })).GetProperty("changes")[0].GetProperty("words");
+        Assert.EndsWith("“h1”, bold ×2, erased", change.FindString("after"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_author_has_the_newest_name_in_the_state()
     {
         await using var store = await WallStore.OpenWithAsync([]);

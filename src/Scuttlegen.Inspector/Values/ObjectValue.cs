@@ -69,6 +69,7 @@ internal sealed class ObjectValue : Value
     /// <param name="bytes">Its canonical bytes, by which it is compared. If there are none, its JSON is compared.</param>
     public static ObjectValue? TryRead(object value, string type, ReadOnlyMemory<byte> bytes)
     {
+        if (MarksText.TryDescribe(type, bytes.Span) is { } marks) return new ObjectValue(ToJson(marks), type, bytes) { Object = value };
         try
         {
             var json = JsonSerializer.SerializeToElement(value, Options.GetTypeInfo(value.GetType()));
@@ -85,9 +86,7 @@ internal sealed class ObjectValue : Value
     public static ObjectValue Read(object? value)
     {
         if (value is not null && TryRead(value, "", default) is { } read) return read;
-        var text = value is null ? "null" : $"\"{JsonEncodedText.Encode(value.ToString() ?? "")}\"";
-        using var json = JsonDocument.Parse(text);
-        return Inner(json.RootElement.Clone());
+        return Inner(ToJson(value is null ? null : value.ToString() ?? ""));
     }
 
     public override bool IsSameAs(Value other) => other is ObjectValue same
@@ -101,6 +100,8 @@ internal sealed class ObjectValue : Value
     public ObjectValue WithoutCodec() => Inner(_json);
 
     private static ObjectValue Inner(JsonElement json) => new(json, "", default);
+
+    private static JsonElement ToJson(string? text) => JsonElement.Parse(text is null ? "null" : $"\"{JsonEncodedText.Encode(text)}\"");
 
     private static JsonElement WithoutState(JsonElement json) =>
         json.ValueKind == JsonValueKind.Object && json.GetPropertyCount() == 2
