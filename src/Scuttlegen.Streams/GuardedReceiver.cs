@@ -44,6 +44,8 @@ internal sealed class GuardedReceiver(ITransportReceiver receiver, ILogger logge
 
     public void OnRefused(ConnectionRefusal refusal, string reason) => Call((receiver, text) => receiver.OnRefused(refusal, text), reason);
 
+    public void OnNeighbourLost(Source peer) => Call((receiver, _) => receiver.OnNeighbourLost(peer), "");
+
     public void OnFramesLost(string reason) => Call(static (receiver, reason) => receiver.OnFramesLost(reason), reason);
 
     /// <summary>Completes when the last call has returned, or after five seconds if it does not.</summary>

@@ -40,6 +40,7 @@ internal sealed class StreamLink(
             (_strangersTold, _refusalTold) = (0, null);
         }
 
+        foreach (var lost in before.Neighbours.Except(route.Neighbours)) Receiver.OnNeighbourLost(lost);
         if (route.Neighbours.Except(before.Neighbours).Any()) Receiver.OnConnected();
         else if (route.IsEmpty && !before.IsEmpty) TellNobodyLeft($"No neighbour is left. {reason}".TrimEnd());
     }

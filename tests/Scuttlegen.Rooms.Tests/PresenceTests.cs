@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using Scuttlegen.Streams;
 using Scuttlegen.Streams.Tests;
 using Scuttlegen.Sync;
+using Scuttlegen.Tests.Shared;
 using static Scuttlegen.Rooms.Tests.Company;
 
 namespace Scuttlegen.Rooms.Tests;
@@ -55,6 +57,37 @@ public sealed class PresenceTests : IAsyncDisposable
         await _company.Host.RemoveDeviceAsync(ofBob.Store.Source.Peer, Soon);
         annLooks.Set(new Looking("ship"));
         await Waiting.UntilAsync(() => annLooks.Others.IsEmpty && bobLooks.Others is [(_, { At: "ship" })]);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_server_tells_the_others_when_a_connection_ends(bool isHost)
+    {
+        const uint Suspicion = 18;
+        var (room, near, far, others) = (new RoomTransport(), new StreamTransport(), new StreamTransport(), new InMemoryNetwork());
+        var genesis = Genesis.Create(PeerId.NewRandom(), defaultRole: AccessRole.Reader);
+        await using var server = await PlainSiteStore.OpenAsync(
+            options => Configure("server", options).UseTransports(
+                one => one.UseTransport(_ => isHost ? room : near), other => other.UseTransport(_ => others.Connect())),
+            Soon);
+        await using var ann = await PlainSiteStore.OpenAsync(options => Configure("ann", options).UseTransport(_ => far), Soon);
+        var types = new ConcurrentQueue<uint?>();
+        var listener = new Probe { Handle = frame => types.Enqueue(FrameHead.TypeOf(frame, out _)) };
+        await using var listening = await others.Connect().JoinAsync(server.StoreId, new Source(PeerId.NewRandom(), 1), listener, Soon);
+        var visitor = isHost ? await room.AddAsync(near, key: null, mayWrite: false, static () => { }) : null;
+        var (there, back) = MemoryDuplex.CreatePair(4096);
+        near.AddConnection(there);
+        far.AddConnection(back);
+        using var annLooks = ann.Join(new Looking("crane"));
+        using var serverLooks = server.Join(new Looking("quay"));
+        await Waiting.UntilAsync(() => serverLooks.Others.Length == 1);
+
+        await (visitor?.DisposeAsync() ?? back.DisposeAsync());
+        await Waiting.UntilAsync(() => types.Contains(Suspicion));
+        await near.DisposeAsync();
+
+        StoreOptions Configure(string name, StoreOptions options) => _company.OptionsOf(name, "site", options) with { Genesis = genesis };
     }
 
     [Fact]

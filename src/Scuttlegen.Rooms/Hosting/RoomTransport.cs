@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Scuttlegen.Streams;
 using Scuttlegen.Wire;
 
@@ -67,6 +68,9 @@ internal sealed class RoomTransport : ITransport
     {
         private volatile bool _mayWrite;
 
+        // Read from the frames, because the connection may end on another instance.
+        private volatile StrongBox<Source>? _sender;
+
         public ITransportLink Link { get; set; } = null!;
 
         public bool MayWrite { get => _mayWrite; set => _mayWrite = value; }
@@ -82,6 +86,7 @@ internal sealed class RoomTransport : ITransport
 
         public void OnFrame(ReadOnlySpan<byte> frame)
         {
+            if (FrameHead.SenderOf(frame) is { } sender && sender != _sender?.Value) _sender = new(sender);
             if (MayGive || OneWayFilter.Admits(frame, gives: true)) store.OnFrame(frame);
         }
 
@@ -96,6 +101,7 @@ internal sealed class RoomTransport : ITransport
 
         public ValueTask DisposeAsync()
         {
+            if (_sender is { } sender) store.OnNeighbourLost(sender.Value);
             lock (room._gate)
             {
                 room._visitors = Array.FindAll(room._visitors, other => other != this);

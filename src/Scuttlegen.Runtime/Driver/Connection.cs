@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Sync;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
@@ -96,6 +97,9 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
         _refusal = refusal;
         OnDisconnected(reason);
     }
+
+    // As a frame, the news cannot overtake the peer's last records in the inbox, which would refute it.
+    public void OnNeighbourLost(Source peer) => OnFrame(new Suspicion(peer).ToFrame(store, peer));
 
     public void OnFramesLost(string reason)
     {

@@ -75,6 +75,8 @@ internal sealed class FragmentingLink : ITransportLink, ITransportReceiver
 
     public void OnRefused(ConnectionRefusal refusal, string reason) => _receiver.OnRefused(refusal, reason);
 
+    public void OnNeighbourLost(Source peer) => _receiver.OnNeighbourLost(peer);
+
     public void OnFramesLost(string reason) => _receiver.OnFramesLost(reason);
 
     /// <summary>

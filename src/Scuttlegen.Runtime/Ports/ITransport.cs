@@ -116,6 +116,14 @@ public interface ITransportReceiver
     /// <param name="reason">A sentence for people, as for <see cref="OnDisconnected"/>.</param>
     void OnRefused(ConnectionRefusal refusal, string reason) => OnDisconnected(reason);
 
+    /// <summary>
+    /// The connection to one neighbour has ended. Its presence then vanishes sooner, unless it can be reached in another way. A transport
+    /// need not call this. By default, it does nothing.
+    /// </summary>
+    void OnNeighbourLost(Source peer)
+    {
+    }
+
     /// <summary>The medium dropped frames for this peer. The store immediately asks other peers for the lost updates.</summary>
     /// <param name="reason">A sentence for people: where and why the frames were lost.</param>
     void OnFramesLost(string reason);

@@ -198,6 +198,8 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
                 }
             }
 
+            public void OnNeighbourLost(Source peer) => receiver.OnNeighbourLost(peer);
+
             public void OnFramesLost(string reason) => receiver.OnFramesLost(reason);
 
             /// <summary>Includes the refusal of any medium. The store has not heard of it if another one was connected then.</summary>

@@ -1,3 +1,5 @@
+using Scuttlegen.Wire;
+
 namespace Scuttlegen.Sync;
 
 /// <summary>The newest verified record of each slot of other peers. A record is dropped unless it is renewed in time.</summary>
@@ -8,6 +10,9 @@ internal sealed class HeardSlots
 
     /// <summary>How long a record is kept, by this peer's clock. Two renewals in a row may be lost.</summary>
     public static readonly TimeSpan Lifetime = 3 * OwnSlots.RenewalInterval;
+
+    // How long an author has to refute a suspicion.
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     // Sorted, so that an application lists the same people in the same order each time.
     private readonly SortedDictionary<Source, Author> _authors = [];
@@ -52,8 +57,24 @@ internal sealed class HeardSlots
         }
 
         (author!.IsKnown, slot.Record, slot.Activity) = (isKnown, record, slot.Activity.Next(now));
+        slot.ExpiresAt = now + Lifetime;
         if (Deadline == TimeSpan.MaxValue) Deadline = now + Lifetime;
         return isNew && !record.IsLeave;
+    }
+
+    /// <summary>Lets an author's records expire soon, unless one is newer than the suspicion.</summary>
+    /// <returns>The suspicion to pass on; <see langword="null"/> if nothing has changed.</returns>
+    public Suspicion? Suspect(Suspicion suspicion, TimeSpan now)
+    {
+        if (!_authors.TryGetValue(suspicion.Source, out var author)) return null;
+        var counter = author.Slots.Values.Max(static slot => slot.Record.Counter);
+        if (author.Epoch > suspicion.Epoch || (author.Epoch == suspicion.Epoch && counter > suspicion.Counter)) return null;
+        var end = now + Grace;
+        var slots = author.Slots.Values.Where(slot => !slot.Record.IsLeave && slot.ExpiresAt > end).ToList();
+        if (slots.Count == 0) return null;
+        foreach (var slot in slots) slot.ExpiresAt = end;
+        if (end < Deadline) Deadline = end;
+        return new Suspicion(author.Source, author.Epoch, counter);
     }
 
     /// <summary>Drops the records that were not renewed in time.</summary>
@@ -61,7 +82,7 @@ internal sealed class HeardSlots
     public bool Expire(TimeSpan now)
     {
         if (now < Deadline) return false;
-        var expired = All.Where(slot => now - slot.Activity.LastAt >= Lifetime).Select(static slot => slot.Record).ToList();
+        var expired = All.Where(slot => now >= slot.ExpiresAt).Select(static slot => slot.Record).ToList();
         foreach (var record in expired)
         {
             var slots = _authors[record.Source].Slots;
@@ -70,7 +91,7 @@ internal sealed class HeardSlots
         }
 
         Count -= expired.Count;
-        Deadline = Count == 0 ? TimeSpan.MaxValue : All.Min(static slot => slot.Activity.LastAt) + Lifetime;
+        Deadline = Count == 0 ? TimeSpan.MaxValue : All.Min(static slot => slot.ExpiresAt);
         return expired.Count > 0;
     }
 
@@ -103,6 +124,8 @@ internal sealed class HeardSlot
     public required PresenceRecord Record { get; set; }
 
     public SlotActivity Activity { get; set; }
+
+    public TimeSpan ExpiresAt { get; set; }
 
     /// <summary>The record that was last decrypted and read, with its value if it has one.</summary>
     public (PresenceRecord? Record, PresenceValue? Value) Opened { get; set; }

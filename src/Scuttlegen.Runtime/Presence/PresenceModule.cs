@@ -39,6 +39,7 @@ internal sealed class PresenceModule : Module
         (_context, _peer, _epoch, _link) = (context, peer, epoch, (context.Self, context.IsConnected));
         (_cryptography, _relay) = (new PresenceCryptography(context, signatures), new PresenceRelay(context));
         context.Messages.AddInSteps(MessageType.Presence, PresenceMessage.Read, Receive);
+        context.Messages.Add(MessageType.Suspicion, Suspicion.Read, ReceiveSuspicion);
         context.Modules.Add(this);
     }
 
@@ -107,7 +108,12 @@ internal sealed class PresenceModule : Module
             Send(null, due.Select(slot => _cryptography.CreateRecord(_epoch, ++_counter, slot.Number, slot.Value)));
         }
 
-        if (now >= _relay.Deadline) Send(null, _relay.TakeDue(now));
+        if (now < _relay.Deadline) return;
+
+        // Records go first. After a suspicion, they would refute it.
+        Send(null, _relay.TakeDue(now));
+        foreach (var suspicion in _relay.TakeSuspicions(now))
+            _context.SendBeforeStoring(null, suspicion.ToFrame(_context.Store, _context.Self));
     }
 
     // The state may have given or taken roles.
@@ -133,6 +139,13 @@ internal sealed class PresenceModule : Module
             else if (record.Source == from) ReceiveOlder(record, arrival);
             yield return default;
         }
+    }
+
+    private void ReceiveSuspicion(Suspicion suspicion, Arrival arrival)
+    {
+        var (from, now) = arrival;
+        if (suspicion.Source == _context.Self) _own.Repeat(_heard.Count);
+        else if (_heard.Suspect(suspicion, now) is { } news) _relay.Add(news, from);
     }
 
     private void ReceiveNewer(PresenceRecord record, Arrival arrival)

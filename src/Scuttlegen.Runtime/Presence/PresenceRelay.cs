@@ -1,4 +1,5 @@
 using Scuttlegen.Gossip;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Sync;
 
@@ -11,12 +12,13 @@ internal sealed class PresenceRelay(ModuleContext context)
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(25);
 
     private readonly Dictionary<(Source Source, int Slot), (PresenceRecord Record, Source From)> _waiting = [];
+    private readonly Dictionary<Source, (Suspicion Suspicion, Source From)> _suspicions = [];
     private TimeSpan _pausedUntil;
 
     // The last two neighbours that have sent presence. One that may only read over its connection is no member.
     private (Source Neighbour, TimeSpan At)? _last, _lastOther;
 
-    public TimeSpan Deadline => _waiting.Count == 0 ? TimeSpan.MaxValue : _pausedUntil;
+    public TimeSpan Deadline => _waiting.Count + _suspicions.Count == 0 ? TimeSpan.MaxValue : _pausedUntil;
 
     public void NoteSender(Source neighbour, TimeSpan now)
     {
@@ -28,6 +30,23 @@ internal sealed class PresenceRelay(ModuleContext context)
     public void Add(PresenceRecord record, Source from)
     {
         if (!context.ReachesEveryPeer) _waiting[(record.Source, record.Slot)] = (record, from);
+    }
+
+    /// <summary>Notes a suspicion that is news.</summary>
+    public void Add(Suspicion suspicion, Source from)
+    {
+        if (!context.ReachesEveryPeer) _suspicions[suspicion.Source] = (suspicion, from);
+    }
+
+    /// <summary>Returns the suspicions to forward. Unlike records, they also go to the author, which may refute them.</summary>
+    public List<Suspicion> TakeSuspicions(TimeSpan now)
+    {
+        var due = _suspicions.Values
+            .Where(waiting => waiting.From == waiting.Suspicion.Source || Neighbours(now).Any(neighbour => neighbour != waiting.From))
+            .Select(static waiting => waiting.Suspicion)
+            .ToList();
+        _suspicions.Clear();
+        return due;
     }
 
     /// <summary>Returns the records to forward now. A record is left out if it could only go back to where it came from.</summary>

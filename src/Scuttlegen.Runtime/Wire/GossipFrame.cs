@@ -18,7 +18,7 @@ public static class GossipFrame
             return reader.ReadUInt32() switch
             {
                 MessageType.Pull or MessageType.ChunkRequest or MessageType.Compare or MessageType.PageRequest => GossipFrameUse.Asks,
-                MessageType.Greeting or MessageType.Presence => GossipFrameUse.Greets,
+                MessageType.Greeting or MessageType.Presence or MessageType.Suspicion => GossipFrameUse.Greets,
                 _ => GossipFrameUse.Tells,
             };
         }

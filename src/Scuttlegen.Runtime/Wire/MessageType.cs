@@ -42,6 +42,9 @@ internal static class MessageType
     /// <summary>Carries records of presence. Peers of 0.1.0 and 0.2.0 ignore it.</summary>
     public const uint Presence = 16;
 
+    /// <summary>A <see cref="Wire.Suspicion"/>. Peers up to 0.3.0 ignore it.</summary>
+    public const uint Suspicion = 18;
+
     /// <summary>
     /// Helps to find the first update after which the states of two peers differ (<see cref="Wire.StateProbe"/>). Peers of 0.1.0 ignore it.
     /// </summary>

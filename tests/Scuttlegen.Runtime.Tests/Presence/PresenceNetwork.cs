@@ -94,6 +94,8 @@ internal sealed class PresenceNetwork(int seed = 1, Func<int, int, bool>? areNei
         public void Receive(params IEnumerable<PresenceRecord> records) =>
             Turn([.. PresenceMessage.ToFrames(Lab.Store, Lab.SourceOf(200), records, int.MaxValue)]);
 
+        public void Lose(Source neighbour) => Turn([new Suspicion(neighbour).ToFrame(Lab.Store, neighbour)]);
+
         public void Turn(List<byte[]> frames)
         {
             if (frames.Count == 0 && _driver.NextDeadline > _network.Now) return;

@@ -188,6 +188,44 @@ public sealed class PresenceProtocolTests
         return record with { Signature = signature };
     }
 
+    [Fact]
+    public void A_peer_whose_connection_ends_vanishes_after_2_seconds_although_its_last_move_waits_in_the_relay()
+    {
+        var network = Star(users: 2);
+        network[3].Set("busy");
+        network.Run(5);
+        network[2].Set("last");
+        network.Run(5);
+        network[1].Lose(network[2].Source);
+        network.Crash(2);
+        network.Run(1900);
+        Assert.Equal("last", network[3].Sees);
+        network.Run(200);
+        Assert.Equal("", network[3].Sees);
+    }
+
+    [Theory]
+    [InlineData("star")]
+    [InlineData("ring")]
+    [InlineData("mesh")]
+    public void A_peer_that_can_still_be_reached_refutes_a_suspicion_and_never_vanishes(string shape)
+    {
+        var network = new PresenceNetwork(1, Shape(shape));
+        for (var number = 1; number <= 6; number++) network.Start(number);
+        network.Run(1500);
+        network[2].Join("here");
+        network.Run(300);
+        network.Sent.Clear();
+        network[1].Lose(network[2].Source);
+        for (var step = 0; step < 40; step++)
+        {
+            network.Run(100);
+            Assert.All([1, 3, 4, 5, 6], number => Assert.Equal("here", network[number].Sees));
+        }
+
+        Assert.InRange(network.Sent.Count(static sent => sent.From == 2), 1, 2);
+    }
+
     /// <summary>A relay with the number 1, and users from the number 2 on.</summary>
     private static PresenceNetwork Star(int users)
     {
