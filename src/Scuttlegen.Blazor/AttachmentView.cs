@@ -33,6 +33,13 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
     [Parameter, EditorRequired]
     public Attachment File { get; set; }
 
+    /// <summary>
+    /// A small copy from <see cref="ThumbnailExtensions.AddThumbnailAsync"/>. It is the summary of a <c>details</c> element with the class
+    /// <c>attachment-preview</c>, and the file is fetched only when the user opens that.
+    /// </summary>
+    [Parameter]
+    public Attachment? Thumbnail { get; set; }
+
     /// <summary>The description of an image, and the name under which a file is saved. It is shown as text.</summary>
     [Parameter, EditorRequired]
     public string Name { get; set; } = "";
@@ -62,12 +69,36 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    protected override Task OnAfterRenderAsync(bool firstRender) => _showing?.StartAsync() ?? Task.CompletedTask;
+    protected override Task OnAfterRenderAsync(bool firstRender) =>
+        _showing is { } showing && (Thumbnail is null || showing.WasOpened) ? showing.StartAsync() : Task.CompletedTask;
 
     /// <inheritdoc/>
     protected override void BuildRenderTree(RenderTreeBuilder builder)
     {
         ArgumentNullException.ThrowIfNull(builder);
+        if (Thumbnail is not { } thumbnail || _showing is not { } showing)
+        {
+            builder.AddContent(0, BuildFile);
+            return;
+        }
+
+        builder.OpenElement(1, "details");
+        builder.SetKey(showing);
+        builder.AddAttribute(2, "class", "attachment-preview");
+        builder.AddAttribute(3, "ontoggle", EventCallback.Factory.Create(this, showing.Click));
+        builder.OpenElement(4, "summary");
+        builder.OpenComponent<AttachmentView>(5);
+        builder.AddComponentParameter(6, nameof(Store), Store);
+        builder.AddComponentParameter(7, nameof(File), thumbnail);
+        builder.AddComponentParameter(8, nameof(Name), Name);
+        builder.CloseComponent();
+        builder.CloseElement();
+        builder.AddContent(9, BuildFile);
+        builder.CloseElement();
+    }
+
+    private void BuildFile(RenderTreeBuilder builder)
+    {
         switch (_showing)
         {
             case { Address: { } address, Type: { } type } loaded:
@@ -134,6 +165,8 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
         public AttachmentUnavailableReason? Unavailable { get; private set; }
 
         public bool WaitsForClick { get; private set; }
+
+        public bool WasOpened => _clicked.Task.IsCompleted;
 
         public void Click() => _clicked.TrySetResult();
 

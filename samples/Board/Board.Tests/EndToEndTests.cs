@@ -33,7 +33,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
 
         await bobsBrowser.SetOfflineAsync(true);
         await bob.GetByText("Offline").WaitForAsync();
-        await bob.ReloadAsync();
+        await ACardHasAnAddressAsync(bob);
         await WriteAsync(bob, "Print the posters", "Control+End", "\nTape is in the shed.");
         await AddPictureAsync(bob, "Print the posters");
         await bob.Card("Print the posters").PressAsync("Shift+ArrowRight");
@@ -84,7 +84,9 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bob.Card("Borrow tables").ClickAsync();
         await BothPressEnterAndGetALineEachAsync(alice, bob);
         await UndoKeepsWhatTheOtherHasTypedAsync(alice, bob);
+        await APastedPhotoArrivesAsAThumbnailAsync(alice, bob);
         await ALongPasteArrivesAsync(alice, bob);
+        Assert.InRange((await bob.Description().BoundingBoxAsync())!.Height, 400, 720);
         await BothTypeInATitleAsync(alice, bob);
         await ARemovedCardStaysOpenAndComesBackAsync(alice, bob);
         foreach (var page in pages) Assert.False(await page.GetByText("Something went wrong").IsVisibleAsync());
@@ -136,6 +138,36 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
             new FilePayload { Name = PictureName, MimeType = "image/png", Buffer = Convert.FromBase64String(poster) });
         await page.GetByRole(AriaRole.Dialog).GetByAltText(PictureName).EvaluateAsync("image => image.decode()");
         await page.Keyboard.PressAsync("Escape");
+    }
+
+    private static async Task ACardHasAnAddressAsync(IPage page)
+    {
+        await page.Card("Print the posters").ClickAsync();
+        await page.Description().WaitForAsync();
+        await page.ReloadAsync();
+        await page.Description().GetByText("A3, two colours").WaitForAsync();
+        await page.GoBackAsync();
+        await page.GetByRole(AriaRole.Dialog).WaitForAsync(new() { State = WaitForSelectorState.Detached });
+    }
+
+    private static async Task APastedPhotoArrivesAsAThumbnailAsync(IPage alice, IPage bob)
+    {
+        const string Width = "async image => (await image.decode(), image.naturalWidth)";
+        await alice.Description().EvaluateAsync("""
+            async editor => {
+              const pen = new OffscreenCanvas(2000, 1000).getContext('2d'), clipboardData = new DataTransfer();
+              Object.assign(pen, { fillStyle: '#f6c445' }).fillRect(0, 0, 2000, 1000);
+              const bytes = [await pen.canvas.convertToBlob(), new Uint8Array(200_000)];
+              clipboardData.items.add(new File(bytes, 'bench.png', { type: 'image/png' }));
+              editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+            }
+            """);
+        var (thumbnail, photo) = (bob.Locator("summary img"), bob.Locator("details > img"));
+        Assert.Equal(640, await bob.CardIn("Done", "Borrow tables").Locator("img").EvaluateAsync<int>(Width));
+        Assert.Equal(640, await thumbnail.EvaluateAsync<int>(Width));
+        Assert.Equal(0, await photo.CountAsync());
+        await thumbnail.ClickAsync();
+        Assert.Equal(2000, await photo.EvaluateAsync<int>(Width));
     }
 
     /// <summary>The host would make a device that it admits a writer.</summary>
@@ -224,6 +256,10 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await bob.Locator("#title").PressAsync("End");
         await Task.WhenAll(alice.Keyboard.TypeAsync("1. "), bob.Keyboard.TypeAsync(" now"));
         foreach (var page in (IPage[])[alice, bob]) await page.CardIn("Done", "1. Borrow tables and benches now").WaitForAsync();
+        await bob.Keyboard.PressAsync("Enter");
+        await bob.Keyboard.InsertTextAsync("\nor later");
+        await bob.WaitForFunctionAsync("document.querySelector('#title').value === '1. Borrow tables and benches now or later'");
+        await bob.AssertFitsPhoneAsync("html, dialog, textarea");
     }
 
     private static async Task ARemovedCardStaysOpenAndComesBackAsync(IPage alice, IPage bob)

@@ -78,7 +78,7 @@ public sealed record Card(
 }
 
 /// <summary>A picture on a card, with the name that its file had.</summary>
-public sealed record CardPicture(Attachment File, string Name)
+public sealed record CardPicture(Attachment File, string Name, Attachment? Thumbnail = null)
 {
     public const int MaxBytes = 10 * 1024 * 1024;
 }

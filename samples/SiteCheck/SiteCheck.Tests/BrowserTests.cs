@@ -47,7 +47,8 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await ClickAsync(page, site);
         await ShowsAsync(page, "Offline", pending: 5);
         await page.GetByText("Loose plank").WaitForAsync();
-        await page.GetByAltText("<b>plank</b>.gif").EvaluateAsync("image => image.decode()");
+        await page.Locator("summary").GetByAltText("<b>plank</b>.gif").ClickAsync();
+        await page.Locator("details > img").EvaluateAsync("image => image.decode()");
         await ClickAsync(page, "page.gif (1 kB)");
         var saved = page.Locator("a[download='page.gif']");
         Assert.Equal("application/octet-stream", await saved.EvaluateAsync<string>("async a => (await (await fetch(a.href)).blob()).type"));
@@ -104,6 +105,7 @@ public sealed class BrowserTests(Chromium chromium, Company company)
             manager.Store.Dispatch(new NotesEdited(manager.Inspection.Id, finding.Id, finding.Notes.PrepareInsert(0, "Paint it. ")));
             await Assertions.Expect(notes).ToHaveValueAsync("Paint it. North side, top", new() { Timeout = Patience });
             await page.AssertAccessibleAsync();
+            await page.AssertFitsPhoneAsync("html, fieldset");
             await notes.PressAsync("Control+z");
             await manager.UntilAsync(() => manager.Findings[0].Notes.ToString() == "Paint it. North side");
         }

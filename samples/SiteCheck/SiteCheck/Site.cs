@@ -23,7 +23,7 @@ public sealed partial record Finding(
     public ImmutableList<Photo> Photos { get; init; } = [];
 }
 
-public sealed record Photo(string Name, Attachment File);
+public sealed record Photo(string Name, Attachment File, Attachment? Thumbnail = null);
 
 public enum Severity
 {

@@ -10,6 +10,17 @@ window.board = {
 
   dropInto: dotnet => { mover = dotnet; },
 
+  // A card's address is a fragment, so that the stored page serves it offline.
+  followAddress(dotnet) {
+    window.onhashchange = () => dotnet.invokeMethod('ShowCard', new URLSearchParams(location.hash.slice(1)).get('card'));
+    window.onhashchange();
+  },
+
+  goToCard(card) {
+    history.pushState(null, '', card ? `#card=${card}` : location.pathname);
+    window.onhashchange();
+  },
+
   // Stores all files that the page has loaded, so that it also opens without the server.
   async keepForOffline() {
     if (!navigator.serviceWorker) return; // The page came over http:// from another machine.
@@ -90,6 +101,13 @@ function endDrag() {
 document.addEventListener('keydown', event => {
   const isOurs = event.key === ' ' || event.key === 'Enter' || (event.shiftKey && event.key.startsWith('Arrow'));
   if (isOurs && event.target.matches('[role=button]')) event.preventDefault();
+});
+
+// A title wraps, but has no line breaks of its own.
+document.addEventListener('beforeinput', event => {
+  if (!event.target.matches('textarea.title') || !(event.inputType === 'insertLineBreak' || event.data?.includes('\n'))) return;
+  event.preventDefault();
+  if (event.data) document.execCommand('insertText', false, event.data.replace(/\s+/g, ' '));
 });
 
 // Ctrl+Z and Ctrl+Y. Shared text boxes handle these keys themselves, and a draft in another box keeps the browser's own undo.

@@ -20,6 +20,20 @@ internal static class Accessibility
         Assert.True(faults.Count == 0, $"axe-core finds faults in {page.Url}:\n{string.Join('\n', faults)}");
     }
 
+    /// <summary>Fails if the page, or a part of it, has to be scrolled sideways or hides text on a small phone.</summary>
+    public static async Task AssertFitsPhoneAsync(this IPage page, string parts = "html")
+    {
+        var window = page.ViewportSize!;
+        await page.SetViewportSizeAsync(320, 640);
+        await page.WaitForFunctionAsync("innerWidth === 320");
+        Assert.Empty(await page.Locator(parts).EvaluateAllAsync<string[]>("""
+            parts => parts
+              .filter(part => part.scrollWidth > part.clientWidth || (part.value && part.scrollHeight > part.clientHeight + 1))
+              .map(part => part.cloneNode().outerHTML)
+            """));
+        await page.SetViewportSizeAsync(window.Width, window.Height);
+    }
+
     private static string Describe(AxeResultItem rule) =>
         $"{rule.Id} ({rule.Impact}): {rule.Help}{string.Concat(rule.Nodes.Select(Describe))}";
 
