@@ -8,28 +8,13 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
 {
     private readonly RoomHost<TState> _host;
     private readonly Sweeper<TState> _sweeper;
-    private readonly Meter _meter = new(StoreTelemetry.MeterName);
+    private readonly Meter _meter;
 
     public HostService(RoomHost<TState> host, Sweeper<TState> sweeper)
     {
         _host = host;
         _sweeper = sweeper;
-        KeyValuePair<string, object?>[] tags = [new("scuttlegen.rooms.state", typeof(TState).Name)];
-        Observe("scuttlegen.rooms.open", "{room}", "The open rooms of a host.", () => host.Rooms.Count);
-        Observe("scuttlegen.rooms.connections", "{connection}", "The connections of devices to a host.", () => host.Sessions.Count);
-        Observe(
-            "scuttlegen.rooms.failing",
-            "{room}",
-            "The rooms that cannot open, are paused, or have an effect or a projection that is stuck.",
-            () => host.Progress.CountStuckRooms(host.Progress.FindKnown()));
-        _meter.CreateObservableGauge(
-            "scuttlegen.rooms.backlog.age",
-            () => new Measurement<double>(host.Progress.SecondsOfOldest(host.Progress.FindKnown()), tags),
-            "s",
-            "How long the oldest unfinished work of a host has waited, in open and closed rooms.");
-
-        void Observe(string name, string unit, string description, Func<int> count) =>
-            _meter.CreateObservableUpDownCounter(name, () => new Measurement<int>(count(), tags), unit, description);
+        _meter = HostMetrics.Observe(host);
     }
 
     public override async Task StopAsync(CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Globalization;
 using System.Runtime.CompilerServices;
@@ -22,8 +23,9 @@ public sealed partial class ReferencePages
         page.Section(
             "Metrics",
             """
-            All are in the meter `Scuttlegen` (`StoreTelemetry.MeterName`) and have the attribute `scuttlegen.store.name`. The rooms of a
-            store count together. Most metrics are read when they are collected, so they cost nothing in between.
+            All are in the meter `Scuttlegen` (`StoreTelemetry.MeterName`). Those of a host begin with `scuttlegen.rooms`, and have the
+            attribute `scuttlegen.rooms.state`. The others have `scuttlegen.store.name`, and the rooms of a store count together.
+            Most metrics are read when they are collected, so they cost nothing in between.
             """);
         page.Table(["metric", "kind", "unit", "what it measures", "name in Prometheus"], Instruments().Select(static metric => new[]
         {
@@ -34,7 +36,8 @@ public sealed partial class ReferencePages
             """
             | attribute | values |
             | --- | --- |
-            | `scuttlegen.store.problem` | `fault`, `halt`, `divergence`, `disconnection`, `archive`: the properties of `StoreHealth` |
+            | `scuttlegen.store.problem` | `fault`, `halt`, `divergence`, `disconnection`, `archive`, `cut`, `upgrade`, `authority` |
+            | `scuttlegen.rooms.state` | the name of the type of the rooms' state |
             | `scuttlegen.event.name` | the names of [events](events.md) |
             | `error.type` | the [reasons of `FrameRefused`](events.md#reasons-of-framerefused) |
             | `network.io.direction` | `transmit`, `receive` |
@@ -87,9 +90,10 @@ public sealed partial class ReferencePages
         var shown = PrometheusName().Matches(Repository.Read("docs/grafana-dashboard.json")).Select(static name => name.Value).ToHashSet();
 
         // Attributes look like metrics there.
-        shown.ExceptWith(["scuttlegen_store_name", "scuttlegen_store_problem", "scuttlegen_event_name"]);
+        shown.ExceptWith(["scuttlegen_store_name", "scuttlegen_store_problem", "scuttlegen_event_name", "scuttlegen_rooms_state"]);
         Assert.NotEmpty(shown);
         Assert.Empty(shown.Except(known));
+        Assert.Empty(known.Where(static name => name.StartsWith("scuttlegen_rooms_", StringComparison.Ordinal)).Except(shown));
 
         var page = Repository.Read("docs/how-to/operate.md");
         Assert.Empty(PrometheusName().Matches(page).Select(static name => name.Value).Except(known)
@@ -100,14 +104,18 @@ public sealed partial class ReferencePages
     {
         var metrics = typeof(StoreTelemetry).Assembly.GetType("Scuttlegen.StoreMetrics", throwOnError: true)!;
         RuntimeHelpers.RunClassConstructor(metrics.TypeHandle);
-        var found = new List<Instrument>();
+        var ofHost = typeof(Rooms.RoomAccess).Assembly.GetType("Scuttlegen.Rooms.HostMetrics", throwOnError: true)!;
+        using var meter = (Meter)ofHost.GetMethod("Observe")!.MakeGenericMethod(typeof(object)).Invoke(null, [null])!;
+        var found = new ConcurrentQueue<Instrument>();
         using var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, _) =>
         {
-            if (instrument.Meter.Name == StoreTelemetry.MeterName) found.Add(instrument);
+            if (instrument.Meter.Name == StoreTelemetry.MeterName) found.Enqueue(instrument);
         };
         listener.Start();
-        return [.. found.OrderBy(static instrument => instrument.Name, StringComparer.Ordinal)];
+
+        // A tutorial may run a host meanwhile.
+        return [.. found.DistinctBy(static metric => metric.Name).OrderBy(static metric => metric.Name, StringComparer.Ordinal)];
     }
 
     private static string KindOf(Instrument metric) => metric.GetType().Name.Split('`')[0] switch
