@@ -51,7 +51,7 @@ internal static class CrdtDeltaEmitter
             .Line()
             .Line("/// <summary>Whether <paramref name=\"other\"/> has the effect of this delta too.</summary>")
             .Line("/// <param name=\"other\">The other delta.</param>")
-            .Line("/// <returns>Whether it has.</returns>")
+            .Line("/// <returns>Whether this delta adds nothing to it.</returns>")
             .Line("/// <exception cref=\"global::System.ArgumentNullException\"><paramref name=\"other\"/> is <see langword=\"null\"/>.</exception>")
             .Open($"public bool IsSubsumedBy({state.Delta} other)")
             .Line($"{RequireNotNull}(other);")

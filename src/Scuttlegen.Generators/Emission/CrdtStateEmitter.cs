@@ -49,7 +49,7 @@ internal static class CrdtStateEmitter
     private static void EmitOperations(IndentedWriter writer, CrdtStateModel state)
     {
         var self = state.Type;
-        writer.Line("/// <summary>The state that nobody has changed: every member is empty. Merging it changes nothing.</summary>")
+        writer.Line("/// <summary>The state in which every member is empty. Merging it changes nothing.</summary>")
             .Line(Boilerplate.GeneratedCode)
             .Line($"public static {self} Empty => {state.Code}.Empty;")
             .Line()
@@ -75,7 +75,7 @@ internal static class CrdtStateEmitter
             .Line()
             .Line("/// <summary>Whether <paramref name=\"other\"/> holds everything that this state holds, in each member.</summary>")
             .Line("/// <param name=\"other\">The other state.</param>")
-            .Line("/// <returns>Whether it does.</returns>")
+            .Line("/// <returns>Whether this state adds nothing to it.</returns>")
             .Line("/// <exception cref=\"global::System.ArgumentNullException\"><paramref name=\"other\"/> is <see langword=\"null\"/>.</exception>")
             .Line(Boilerplate.GeneratedCode)
             .Open($"public bool IsSubsumedBy({self} other)")
@@ -90,7 +90,7 @@ internal static class CrdtStateEmitter
         writer.Line().Line("/// <summary>Changes members. The members that you leave out stay as they are.</summary>");
         foreach (var member in state.Members)
         {
-            var what = member.ChangeIsMutation ? "what one of its operations returned" : "a value that is merged into it";
+            var what = member.ChangeIsMutation ? "the result of one of its operations" : "a value that is merged into it";
             writer.Line($"/// <param name=\"{member.Parameter.TrimStart('@')}\">The change of <c>{member.Name}</c>: {what}.</param>");
         }
 

@@ -10,7 +10,7 @@ partial interface IOuter
 {
     partial record Board<TValue, TDelta> : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.IOuter.Board<TValue, TDelta>, global::Shop.IOuter.Board<TValue, TDelta>.Delta>, global::Scuttlegen.Wire.ICborCodec<global::Shop.IOuter.Board<TValue, TDelta>>
     {
-        /// <summary>The state that nobody has changed: every member is empty. Merging it changes nothing.</summary>
+        /// <summary>The state in which every member is empty. Merging it changes nothing.</summary>
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
         public static global::Shop.IOuter.Board<TValue, TDelta> Empty => CrdtCode.Empty;
 
@@ -38,7 +38,7 @@ partial interface IOuter
 
         /// <summary>Whether <paramref name="other"/> holds everything that this state holds, in each member.</summary>
         /// <param name="other">The other state.</param>
-        /// <returns>Whether it does.</returns>
+        /// <returns>Whether this state adds nothing to it.</returns>
         /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
         public bool IsSubsumedBy(global::Shop.IOuter.Board<TValue, TDelta> other)
@@ -48,12 +48,12 @@ partial interface IOuter
         }
 
         /// <summary>Changes members. The members that you leave out stay as they are.</summary>
-        /// <param name="pinned">The change of <c>Pinned</c>: what one of its operations returned.</param>
-        /// <param name="value">The change of <c>Value</c>: what one of its operations returned.</param>
-        /// <param name="highest">The change of <c>Highest</c>: what one of its operations returned.</param>
-        /// <param name="pair">The change of <c>Pair</c>: what one of its operations returned.</param>
+        /// <param name="pinned">The change of <c>Pinned</c>: the result of one of its operations.</param>
+        /// <param name="value">The change of <c>Value</c>: the result of one of its operations.</param>
+        /// <param name="highest">The change of <c>Highest</c>: the result of one of its operations.</param>
+        /// <param name="pair">The change of <c>Pair</c>: the result of one of its operations.</param>
         /// <param name="event">The change of <c>event</c>: a value that is merged into it.</param>
-        /// <param name="links">The change of <c>Links</c>: what one of its operations returned.</param>
+        /// <param name="links">The change of <c>Links</c>: the result of one of its operations.</param>
         /// <returns>The state with the changes merged in, and a delta of these changes alone.</returns>
         [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
         internal global::Scuttlegen.Crdt.Mutation<global::Shop.IOuter.Board<TValue, TDelta>, global::Shop.IOuter.Board<TValue, TDelta>.Delta> With(
@@ -171,7 +171,7 @@ partial interface IOuter
 
             /// <summary>Whether <paramref name="other"/> has the effect of this delta too.</summary>
             /// <param name="other">The other delta.</param>
-            /// <returns>Whether it has.</returns>
+            /// <returns>Whether this delta adds nothing to it.</returns>
             /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
             public bool IsSubsumedBy(global::Shop.IOuter.Board<TValue, TDelta>.Delta other)
             {

@@ -8,7 +8,7 @@ namespace Shop;
 
 partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, global::Shop.Note.Delta>, global::Scuttlegen.Wire.ICborCodec<global::Shop.Note>
 {
-    /// <summary>The state that nobody has changed: every member is empty. Merging it changes nothing.</summary>
+    /// <summary>The state in which every member is empty. Merging it changes nothing.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public static global::Shop.Note Empty => CrdtCode.Empty;
 
@@ -36,7 +36,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
 
     /// <summary>Whether <paramref name="other"/> holds everything that this state holds, in each member.</summary>
     /// <param name="other">The other state.</param>
-    /// <returns>Whether it does.</returns>
+    /// <returns>Whether this state adds nothing to it.</returns>
     /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public bool IsSubsumedBy(global::Shop.Note other)
@@ -46,8 +46,8 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
     }
 
     /// <summary>Changes members. The members that you leave out stay as they are.</summary>
-    /// <param name="title">The change of <c>Title</c>: what one of its operations returned.</param>
-    /// <param name="tags">The change of <c>Tags</c>: what one of its operations returned.</param>
+    /// <param name="title">The change of <c>Title</c>: the result of one of its operations.</param>
+    /// <param name="tags">The change of <c>Tags</c>: the result of one of its operations.</param>
     /// <returns>The state with the changes merged in, and a delta of these changes alone.</returns>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     public global::Scuttlegen.Crdt.Mutation<global::Shop.Note, global::Shop.Note.Delta> With(
@@ -125,7 +125,7 @@ partial record Note : global::Scuttlegen.Crdt.IDeltaCrdt<global::Shop.Note, glob
 
         /// <summary>Whether <paramref name="other"/> has the effect of this delta too.</summary>
         /// <param name="other">The other delta.</param>
-        /// <returns>Whether it has.</returns>
+        /// <returns>Whether this delta adds nothing to it.</returns>
         /// <exception cref="global::System.ArgumentNullException"><paramref name="other"/> is <see langword="null"/>.</exception>
         public bool IsSubsumedBy(global::Shop.Note.Delta other)
         {
