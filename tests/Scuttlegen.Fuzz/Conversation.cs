@@ -57,6 +57,7 @@ internal sealed class Conversation
         foreach (var peer in new[] { a, c }) peer.Replica.Leave();
         lab.Run(0.1);
         Disks = [a.Disk, b.Disk, c.Disk, clone.Disk, latecomer.Disk, backup];
+        _frames[MessageType.Suspicion] = [new Suspicion(a.Replica.Self).ToFrame(a.Replica.Context.Store, c.Replica.Self)];
         Frames = [.. _frames.Values.SelectMany(static frames => frames)];
         Snapshots = [.. Disks.Select(static disk => disk.Cut).OfType<StoredCut>().Select(Decrypt).DistinctBy(Convert.ToHexString)];
 

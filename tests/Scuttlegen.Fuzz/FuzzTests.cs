@@ -27,7 +27,7 @@ public sealed class FuzzTests
 
     [Fact]
     public void Conversations_hold_frames_of_every_type() =>
-        Assert.Equal<uint>([1, 2, 3, 5, 7, 8, 9, 10, 11, 13, 15, 16, 32, 34, 36], Conversation.All.SelectMany(static conversation => conversation.Types).Distinct().Order());
+        Assert.Equal<uint>([1, 2, 3, 5, 7, 8, 9, 10, 11, 13, 15, 16, 18, 32, 34, 36], Conversation.All.SelectMany(static conversation => conversation.Types).Distinct().Order());
 
     [Fact]
     public void Every_input_of_every_corpus_is_read_as_it_is() => Assert.All(Corpora.All, static corpus =>
