@@ -158,7 +158,9 @@ public sealed partial class SummaryTests : DeletionRig
 
         _isOnline = false;
         await using var offline = Start();
-        Summarize(offline);
+
+        // The first set may have ended while it opened a room, whose summary is then made again.
+        await Summarize(offline).ListAsync(Soon);
         (await offline.OpenAsync("mill", Soon)).Store.Dispatch(new Found("rust"));
     }
 
