@@ -144,7 +144,9 @@ public sealed class ReleasedPeerTests : IDisposable
             reader.ReadArrayHeader();
             reader.SkipValues(3);
             var type = reader.ReadUInt32();
-            Assert.Contains(type, new uint[] { 1, 2, 3, 5, 7, 8, 9, 10 });
+
+            // A peer says farewell only if it closes before the next heartbeat of the other one.
+            Assert.Contains(type, new uint[] { 1, 2, 3, 5, 7, 8, 9, 10, MessageType.Farewell });
             if (type == MessageType.Pull) Assert.Equal(10, reader.ReadArrayHeader());
             if (type != MessageType.Live) continue;
             Assert.All(LiveMessage.Read(ref reader).SelectMany(static section => section.Batches), static batch => Assert.Null(batch.Header.Cut));

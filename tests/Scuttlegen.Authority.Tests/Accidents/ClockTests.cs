@@ -89,9 +89,13 @@ public sealed class ClockTests
         _clock.DaysAhead = -1;
         await using var ann = await PlainDriveStore.OpenAsync(_room.Join(3), Cancel);
         await ann.DispatchAsync(new Moved("x", "y"), Cancel);
+
+        // Ann's first heartbeat says that she has nothing. A phone that hears it has synced.
+        await ann.FlushAsync(Cancel);
         await using var phone = await PlainDriveStore.OpenAsync(WithClock(2), Cancel);
 
-        await Eventually.Holds(() => phone.Sync.Status is { Phase: SyncPhase.Stalled, Cause: SyncCause.Clock, HasSynced: false });
+        await Eventually.Holds(() => phone.Sync.Status is { Phase: SyncPhase.Stalled, Cause: SyncCause.Clock }, () => $"{phone.Sync.Status}");
+        Assert.False(phone.Sync.Status.HasSynced);
         _clock.DaysAhead = 0;
         await phone.Sync.WhenUpToDateAsync(Cancel);
         Assert.Equal("y/x", phone.State.Last);
