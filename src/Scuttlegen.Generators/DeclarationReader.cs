@@ -14,6 +14,7 @@ internal sealed class DeclarationReader
 
     private readonly Extractions<INamedTypeSymbol, ActionModel> _actions = new(Attributes.Action, ActionExtractor.Extract);
     private readonly Extractions<INamedTypeSymbol, ActionModel> _presences = new(Attributes.Presence, ActionExtractor.ExtractPresence);
+    private readonly Extractions<INamedTypeSymbol, ActionModel> _reasons = new(Attributes.Reason, ActionExtractor.ExtractReason);
     private readonly Extractions<IMethodSymbol, ReducerModel> _reducers = new(Attributes.Reducer, ReducerExtractor.Extract);
     private readonly Extractions<INamedTypeSymbol, StoreModel> _stores = new(Attributes.Store, StoreExtractor.Extract);
     private readonly Extractions<IMethodSymbol, GuardModel> _guards = new(Attributes.Guard, GuardExtractor.Extract);
@@ -32,6 +33,7 @@ internal sealed class DeclarationReader
     [
         new(Attributes.Action, SeenExtractor.OfType),
         new(Attributes.Presence, SeenExtractor.OfType),
+        new(Attributes.Reason, SeenExtractor.OfType),
         new(Attributes.CrdtState, SeenExtractor.OfType),
         new(Attributes.Row, SeenExtractor.OfType),
         new(Attributes.Store, SeenExtractor.OfStore),
@@ -42,7 +44,7 @@ internal sealed class DeclarationReader
 
     public Declarations Read(Compilation compilation, CancellationToken cancellationToken) => new(
         _actions.Of(compilation, cancellationToken),
-        _presences.Of(compilation, cancellationToken),
+        _presences.Of(compilation, cancellationToken).Concat(_reasons.Of(compilation, cancellationToken)).ToEquatableArray(),
         _reducers.Of(compilation, cancellationToken),
         _stores.Of(compilation, cancellationToken),
         new HookSet(

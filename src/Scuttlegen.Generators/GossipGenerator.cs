@@ -36,7 +36,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
         var declared = context.CompilationProvider.Select(new DeclarationReader().Read).WithTrackingName(TrackingNames.Declarations);
 
         // 2. Each action and each type of presence, by itself: its codec. One file has the codecs of the types that they hold, each once.
-        var actions = declared.SelectMany(static (all, _) => all.Actions.Concat(all.Presences))
+        var actions = declared.SelectMany(static (all, _) => all.Actions.Concat(all.PresencesAndReasons))
             .Select(static (action, _) => ActionEmitter.Emit(action))
             .WithTrackingName(TrackingNames.Actions);
         context.RegisterSourceOutput(actions, static (output, action) => Add(output, action.HintName + ActionSuffix, action.Source));

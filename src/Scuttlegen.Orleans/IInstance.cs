@@ -57,6 +57,10 @@ internal interface IInstance : IGrainService
     [ResponseTimeout(Patient)]
     Task FetchAllAsync(string room, byte[] device, CancellationToken cancellationToken);
 
+    [Alias("Refresh")]
+    [ResponseTimeout(Patient)]
+    Task RefreshAsync(string room, CancellationToken cancellationToken);
+
     [Alias("Retry")]
     Task RetryAsync(string room, CancellationToken cancellationToken);
 

@@ -56,7 +56,7 @@ internal sealed class InstanceService<TState>(
             {
                 var group = Array.ConvertAll(actions, action => _codec.ReadAction(action.Kind, action.Bytes));
                 var cause = await local.DispatchAsync(room, group, alias, cancellationToken);
-                return cause is null ? null : ((int)cause.Reason, cause.Kind, cause.DecidedBy, cause.Detail);
+                return cause is null ? null : Hosting.PackedCause.Pack(cause);
             },
             cancellationToken);
 
@@ -96,6 +96,9 @@ internal sealed class InstanceService<TState>(
 
     public Task FetchAllAsync(string room, byte[] device, CancellationToken cancellationToken) =>
         RunAsync(() => local.FetchAllAsync(room, new Source(device), cancellationToken), cancellationToken);
+
+    public Task RefreshAsync(string room, CancellationToken cancellationToken) =>
+        RunAsync(() => local.RefreshAsync(room, cancellationToken), cancellationToken);
 
     public Task RetryAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(() => local.RetryAsync(room, cancellationToken), cancellationToken);

@@ -57,7 +57,7 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
             var cause = group is [var (name, bytes)] && alias is null
                 ? await _cluster[holder].DispatchAsync(room, name, bytes, cancellationToken).ConfigureAwait(false)
                 : await _cluster[holder].DispatchGroupAsync(room, group, alias, cancellationToken).ConfigureAwait(false);
-            return cause is var (reason, kind, decidedBy, detail) ? new((UnappliedReason)reason, kind, decidedBy, detail) : null;
+            return cause is var (reason, kind, decidedBy, detail) ? Hosting.PackedCause.Unpack(reason, kind, decidedBy, detail) : null;
         },
         cancellationToken);
 
@@ -102,6 +102,12 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         room,
         () => DoneAsync(_local.FetchAllAsync(room, device, cancellationToken)),
         holder => DoneAsync(_cluster[holder].FetchAllAsync(room, device.ToBytes(), cancellationToken)),
+        cancellationToken);
+
+    public Task RefreshAsync(string room, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => DoneAsync(_local.RefreshAsync(room, cancellationToken)),
+        holder => DoneAsync(_cluster[holder].RefreshAsync(room, cancellationToken)),
         cancellationToken);
 
     public Task RetryAsync(string room, CancellationToken cancellationToken) => AskAsync(

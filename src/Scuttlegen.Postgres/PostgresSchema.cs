@@ -169,7 +169,7 @@ internal static class PostgresSchema
             SELECT bool_or(to_regclass(name) IS NULL) AND has_schema_privilege(@0, 'CREATE'),
               bool_and(has_table_privilege(to_regclass(name), 'INSERT') IS TRUE)
             FROM unnest(ARRAY['deleted_room', 'erasure', 'backlog', 'file_refusal', 'receipt', 'last_restore', 'device_return',
-              'account', 'user_alias', 'sign_in', 'replaced_claims']) AS name
+              'account', 'user_alias', 'sign_in', 'replaced_claims', 'duty']) AS name
             """,
             static row => (Adds: row.GetBoolean(0), Has: row.GetBoolean(1)),
             schema).ConfigureAwait(false);

@@ -156,7 +156,8 @@ public sealed partial class RoomHost<TState>
     {
         if (await WasDeletedAsync(room, genesis).ConfigureAwait(false))
             throw new InvalidOperationException($"The room '{room}' was deleted, and its peers would fill it again. Use another name.");
-        var isNew = await Parts.Rooms.AddAsync(room, genesis, isDue: Parts.Settings.Projections.Count > 0).ConfigureAwait(false);
+        var isDue = Parts.Settings.Projections.Count + Parts.Settings.Duties.Build.Count > 0;
+        var isNew = await Parts.Rooms.AddAsync(room, genesis, isDue).ConfigureAwait(false);
         if (isNew) Sessions.NoteChanged(room);
         return isNew;
     }

@@ -34,8 +34,14 @@ public sealed record RoomHostOptions
     /// </summary>
     public TimeSpan StuckAfter { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>How many rooms may write to one projection at a time, each over a connection to its database. Default 8.</summary>
+    /// <summary>How many rooms may write to one projection, or read mirrors, at a time. Each takes a connection. Default 8.</summary>
     public int MaxProjectionWrites { get; init; } = 8;
+
+    /// <summary>
+    /// How often the host looks for changes that other programs have made in the application's database. It runs the mirrors' queries for
+    /// all rooms, and notices if a restore has lost decisions. That takes a tenth of the time at most. Default five minutes.
+    /// </summary>
+    public TimeSpan MirrorInterval { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
     /// How many bytes of updates one person may write a second, on all devices and in all rooms of one instance. Each update counts 64
@@ -111,6 +117,8 @@ public sealed record RoomHostOptions
         AtLeast(TimeSpan.Zero, IdleTimeout);
         AtLeast(TimeSpan.FromSeconds(1), StuckAfter);
         AtLeast(1, MaxProjectionWrites);
+        AtLeast(TimeSpan.FromSeconds(1), MirrorInterval);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(MirrorInterval, TimeSpan.FromDays(30));
         AtLeast(1, BytesPerSecondPerPerson);
         AtLeast(1, MaxStateBytes ?? 1, nameof(MaxStateBytes));
         AtLeast(1, MaxUnsentBytes);

@@ -118,6 +118,27 @@ public sealed class RoomsBuilder<TState>
         return this;
     }
 
+    /// <summary>
+    /// Dispatches actions at times that the confirmed state names, each once, also in closed rooms. The store needs an authority.
+    /// </summary>
+    /// <typeparam name="TAction">An action with <c>[DispatchedBy(AccessRole.Owner)]</c>, or <see cref="IGossipAction"/>.</typeparam>
+    /// <param name="name">Names the schedule in logs and in the health check.</param>
+    /// <param name="entries">
+    /// A pure function that lists what is still to happen. Each action must change the state so that its entry is no longer listed.
+    /// Otherwise it is not dispatched, and the health check says so.
+    /// </param>
+    /// <exception cref="ArgumentException">The name is empty, or another schedule has it.</exception>
+    public RoomsBuilder<TState> Schedule<TAction>(string name, Func<TState, IEnumerable<(DateTimeOffset Time, TAction Action)>> entries)
+        where TAction : IGossipAction
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        ArgumentNullException.ThrowIfNull(entries);
+        if (!Settings.Duties.Schedules.TryAdd(name, state => entries(state).Select(static each => (each.Time, (IGossipAction)each.Action))))
+            throw new ArgumentException($"There is a schedule with the name '{name}' already.", nameof(name));
+        Settings.Duties.AddToBuild(name, entries);
+        return this;
+    }
+
     /// <summary>Changes the host's options, as in <c>o => o with { MaxOpenRooms = 5000 }</c>.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is not allowed. The message names the option.</exception>
     public RoomsBuilder<TState> Configure(Func<RoomHostOptions, RoomHostOptions> configure)

@@ -113,4 +113,10 @@ internal static partial class TablesLog
 {
     [LoggerMessage(4152, LogLevel.Warning, "The projected tables of '{Context}' were not checked.")]
     public static partial void TablesNotChecked(this ILogger logger, Exception exception, string context);
+
+    [LoggerMessage(4171, LogLevel.Warning, "The changes in '{Context}' were not passed on to the mirrors. That is tried again.")]
+    public static partial void NotesNotRead(this ILogger logger, Exception exception, string context);
+
+    [LoggerMessage(4172, LogLevel.Warning, "The roomOf of a mirror of '{Context}' has failed, so all rooms are checked.")]
+    public static partial void RoomsNotFound(this ILogger logger, Exception exception, string context);
 }

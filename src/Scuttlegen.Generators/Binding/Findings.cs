@@ -85,7 +85,7 @@ internal sealed class Findings
                     break;
                 case IPropertySymbol property:
                     if (Attributes.IsLocalSlice(property)) _localSlices.Add(property);
-                    if (StoreTables.FindEditedBy(property) is not null) _editedTables.Add(property);
+                    if (StoreTables.FindMark(property) is not null) _editedTables.Add(property);
                     break;
                 case IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation } method:
                     _hooks.Visit(method);
@@ -103,6 +103,7 @@ internal sealed class Findings
         if (Attributes.Find(type, Attributes.Action) is not null
             && ActionExtractor.Extract(type, _compilation, ReportingAt(type)) is { } action) _actions[action.Facts.Type] = (action.Facts, type);
         if (Attributes.Find(type, Attributes.Presence) is not null) ActionExtractor.ExtractPresence(type, _compilation, ReportingAt(type));
+        if (Attributes.Find(type, Attributes.Reason) is not null) ActionExtractor.ExtractReason(type, _compilation, ReportingAt(type));
         if (Attributes.Find(type, Attributes.LocalAction) is { } local)
         {
             if (Attributes.Find(type, Attributes.Action) is not null)
@@ -218,7 +219,8 @@ internal sealed class Findings
         if (isEdited) return;
         Add(property.ContainingType, Diagnostic.Create(
             Descriptors.InvalidTable, property.Locations.FirstOrDefault(), property.Name, "edited",
-            "[EditedBy] needs a Table that is a gossiped, settable member of a store's root state; move it there, or write actions for it"));
+            $"[{StoreTables.FindMark(property)}] needs a Table that is a gossiped, settable member of a store's root state; "
+            + "move it there, or write actions for it"));
     }
 
     private void ReportIfUnused(ReducerModel reducer, IMethodSymbol method)

@@ -9,13 +9,15 @@ internal sealed record ActionCode(string HintName, string Source, EquatableArray
 /// <summary>Prints an action's codec: the four members of <c>IGossipAction</c>, and helpers for the types below it.</summary>
 internal static class ActionEmitter
 {
+    private const string Reason = "global::Scuttlegen.Sync.IReason";
+
     public static ActionCode Emit(ActionModel action)
     {
         var self = action.Facts.Type;
         var contract = $"global::Scuttlegen.IGossipAction<{self}>";
         var shared = action.SharesHelpers ? new SharedCodecs(action) : null;
         var code = new CodecEmitter(action.CodecClass + ".", action.IsRecursive, classOf: shared is null ? null : shared.ClassOf);
-        var writer = Boilerplate.Begin(action.Declaration, contract);
+        var writer = Boilerplate.Begin(action.Declaration, action.IsReason ? $"{contract}, {Reason}" : contract);
 
         writer.Line($"static string {contract}.Kind => {SymbolDisplay.FormatLiteral(action.Facts.Kind, quote: true)};");
         OpenMethod($"static int {contract}.GetMaxSize({self} action)");
@@ -27,6 +29,12 @@ internal static class ActionEmitter
         OpenMethod($"static {self} {contract}.Read(ref global::Scuttlegen.Wire.CborReader reader)");
         code.ReadObject(writer, action.Root);
         writer.Close();
+        if (action.IsReason)
+        {
+            writer.Line().Line($"string {Reason}.Kind => {SymbolDisplay.FormatLiteral(action.Facts.Kind, quote: true)};");
+            OpenMethod($"void {Reason}.Write(ref global::Scuttlegen.Wire.CborWriter writer)");
+            writer.Line("global::Scuttlegen.Wire.ActionCodec.Write(ref writer, this);").Close();
+        }
 
         var own = shared is null ? action : action with { Helpers = default, Objects = default };
         if (own.Helpers.Count + own.Objects.Count > 0 || AccessEmitter.IsNeededBy(own.Root)) EmitHelpers(writer, own);

@@ -73,7 +73,9 @@ internal static class GuardEmitter
             var guard = bound.Guard;
             if (guard.TakesContext) VersionEmitter.EmitEnter(writer, store, kind, DrawNames.Of(bound, kind.Action), guard.ReadsVersion);
             var name = guard.Refusal is null ? TableEmitter.Literal(guard.DisplayName) : "rule_" + Extraction.Defaults.Literal(count++);
-            var refuses = guard.Refusal is null ? "!" + Call(bound, kind) : $"{guard.Refusal} is {{ }} {name}";
+            var refuses = guard.Refusal is not null ? $"{guard.Refusal} is {{ }} {name}"
+                : guard.GivesReason ? $"Refuses({Call(bound, kind)}, context)"
+                : "!" + Call(bound, kind);
             writer.Line($"if ({AuthorityEmitter.UnlessConfirmed(store, kind)}{refuses}) {refuse(name)}");
         }
     }

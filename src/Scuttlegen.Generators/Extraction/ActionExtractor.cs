@@ -36,12 +36,17 @@ internal static class ActionExtractor
             layout.Helpers.ToEquatableArray(),
             layout.Objects.ToEquatableArray(),
             SharesHelpers: !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)),
-            UsesObsolete: CompilerMarks.HasObsoletePart(action));
+            UsesObsolete: CompilerMarks.HasObsoletePart(action),
+            IsReason: Attributes.Find(action, Attributes.Reason) is not null);
     }
 
     /// <summary>Reads a <c>[Presence]</c> type, unless it is an action too, and so has its codec already.</summary>
     public static ActionModel? ExtractPresence(INamedTypeSymbol type, Compilation compilation, Problems problems) =>
         Attributes.Find(type, Attributes.Action) is null ? Extract(type, compilation, problems) : null;
+
+    /// <summary>Reads a <c>[Reason]</c> type, unless another attribute gives it its codec.</summary>
+    public static ActionModel? ExtractReason(INamedTypeSymbol type, Compilation compilation, Problems problems) =>
+        Attributes.Find(type, Attributes.Presence) is null ? ExtractPresence(type, compilation, problems) : null;
 
     /// <summary>The facts of an action that another assembly declares, or <see langword="null"/> if it was built without its codec.</summary>
     public static ActionFacts? ExtractExternal(INamedTypeSymbol action, Compilation compilation)

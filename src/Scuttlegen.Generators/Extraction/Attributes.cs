@@ -30,6 +30,9 @@ internal static class Attributes
     /// <summary>Marks a type that is encoded like an action, but never dispatched.</summary>
     public const string Presence = "PresenceAttribute";
 
+    /// <inheritdoc cref="Presence"/>
+    public const string Reason = "ReasonAttribute";
+
     /// <summary>The first attribute of that name, if any.</summary>
     public static AttributeData? Find(ISymbol symbol, string name)
     {
@@ -41,8 +44,8 @@ internal static class Attributes
         return null;
     }
 
-    /// <summary>The attribute that gives a type a kind and a codec: that of an action, or that of presence.</summary>
-    public static AttributeData? FindKind(ISymbol symbol) => Find(symbol, Action) ?? Find(symbol, Presence);
+    /// <summary>The attribute that gives a type a kind and a codec: that of an action, of presence, or of a reason.</summary>
+    public static AttributeData? FindKind(ISymbol symbol) => Find(symbol, Action) ?? Find(symbol, Presence) ?? Find(symbol, Reason);
 
     /// <summary>The value that a user gave to a named argument, if any.</summary>
     public static object? Named(this AttributeData? attribute, string name) =>
@@ -90,7 +93,7 @@ internal static class Attributes
         CrdtState => Namespace + ".Crdt",
         Row => Namespace + ".Tables",
         DispatchedBy => Namespace + ".People",
-        Presence => Namespace + ".Sync",
+        Presence or Reason => Namespace + ".Sync",
         _ => Namespace,
     };
 }

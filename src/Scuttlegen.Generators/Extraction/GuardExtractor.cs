@@ -36,8 +36,15 @@ internal static class GuardExtractor
             VersionUses.MayReadVersion(method),
             StateUses.ReadsOf(method),
             DirectCalls.CodeHash(method),
-            TypeNames.Fact(method.ContainingType));
+            TypeNames.Fact(method.ContainingType))
+        {
+            GivesReason = IsReason(method.ReturnType),
+        };
     }
+
+    private static bool IsReason(ITypeSymbol type) => type.IsReferenceType
+        && (Attributes.Find(type, Attributes.Reason) is not null
+            || type.AllInterfaces.Append(type).Any(static contract => contract.Is(Attributes.Namespace + ".Sync", "IReason")));
 
     private static (string? Reason, Location? Location) FindFault(IMethodSymbol method)
     {
@@ -51,8 +58,8 @@ internal static class GuardExtractor
 
         if (method.Parameters.Length == 3 && !method.Parameters[2].Type.Is(Attributes.Namespace, "ReplayContext"))
             return ($"its third parameter '{method.Parameters[2].Name}' is no ReplayContext; remove it, or carry its value in the action", method.Parameters[2].Locations.FirstOrDefault());
-        if (method.ReturnType.SpecialType != SpecialType.System_Boolean)
-            return ($"it returns '{TypeNames.Short(method.ReturnType)}'; a guard returns bool", null);
+        if (method.ReturnType.SpecialType != SpecialType.System_Boolean && !IsReason(method.ReturnType))
+            return ($"it returns '{TypeNames.Short(method.ReturnType)}'; a guard returns bool, or IReason? to say why it refuses", null);
         var state = method.Parameters[0].Type;
         return state.IsRefLikeType || state.TypeKind is TypeKind.Pointer or TypeKind.FunctionPointer
             ? ($"its state '{TypeNames.Short(state)}' cannot be kept", null)

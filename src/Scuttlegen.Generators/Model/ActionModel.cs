@@ -35,7 +35,8 @@ internal sealed record ActionModel(
     EquatableArray<HelperType> Helpers,
     EquatableArray<ObjectModel> Objects,
     bool SharesHelpers,
-    bool UsesObsolete);
+    bool UsesObsolete,
+    bool IsReason = false);
 
 /// <summary>Where generated members of a type go.</summary>
 /// <param name="HintName">The file name without its feature, unique also where letter case is ignored.</param>

@@ -3,7 +3,7 @@ namespace Scuttlegen.Generators.Model;
 /// <summary>The models of all that is marked in one compilation, in the order of their declarations.</summary>
 internal sealed record Declarations(
     EquatableArray<ActionModel> Actions,
-    EquatableArray<ActionModel> Presences,
+    EquatableArray<ActionModel> PresencesAndReasons,
     EquatableArray<ReducerModel> Reducers,
     EquatableArray<StoreModel> Stores,
     HookSet Hooks,

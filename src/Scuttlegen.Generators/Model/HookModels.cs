@@ -25,6 +25,9 @@ internal sealed record GuardModel(
     /// <summary>Of a generated guard, the expression that takes the place of a call: the name of the broken rule, or null.</summary>
     public string? Refusal { get; init; }
 
+    /// <summary>Whether it returns a reason or null, in place of a Boolean.</summary>
+    public bool GivesReason { get; init; }
+
     /// <summary>Whether it compares the states <c>before</c> and <c>result</c>, after the reducers have run.</summary>
     public bool IsOnResult { get; init; }
 

@@ -8,6 +8,9 @@ namespace Scuttlegen.Generators.Tables;
 /// <summary>Gives a store the reducers and guards of its tables. From there on they are bound like those that a library brings.</summary>
 internal static class StoreTables
 {
+    private const string EditedBy = "EditedBy", Mirrored = "Mirrored";
+    private const int RowEdits = 3;
+
     public static StoreModel AddTo(StoreModel store, IEnumerable<IPropertySymbol> slices, Compilation compilation, Problems problems)
     {
         foreach (var property in slices.OrderBy(static slice => slice.Name, StringComparer.Ordinal))
@@ -24,31 +27,43 @@ internal static class StoreTables
             };
 
             var edits = EditsOf(property).Select(edit => ActionExtractor.ExtractExternal(edit, compilation)!).ToEquatableArray();
-            if (edits.Count > 0)
+            if (Find(property, EditedBy) is { } editedBy)
             {
-                var right = Rights.Read(FindEditedBy(property)!, slice.Name + ".EditedBy");
-                var fault = FindFault(store, slice, edits[0]) ?? Rights.FindFault(right, edits[0], store);
-                if (fault is not null) problems.Add(Descriptors.InvalidTable, LocationOf(property), slice.Name, "edited", fault);
-                store = store with { Brought = AddEdits(store, slice, edits, right) };
+                var right = Rights.Read(editedBy, slice.Name + ".EditedBy");
+                Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(slice, edits.Take(RowEdits)));
                 rules.AddRange(shape.InitialRules);
                 if (right.NeedsAccessControl) rules.Add($"EditedBy({right.Text})");
             }
 
+            if (Find(property, Mirrored) is not null)
+                Add([edits.Last()], new RightModel(slice.Name + ".Mirrored", "Owner", Roles: default, Since: 1), "mirrored", checks: []);
+
             var table = new TableModel(slice.Name, edits, guard, rules.Count == 0 ? "no rules" : string.Join("; ", rules));
             store = store with { Tables = store.Tables.Append(table).ToEquatableArray() };
+
+            void Add(ActionFacts[] actions, RightModel right, string verb, IEnumerable<GuardModel> checks)
+            {
+                var fault = FindFault(store, slice, actions[0]) ?? Rights.FindFault(right, actions[0], store);
+                if (fault is not null) problems.Add(Descriptors.InvalidTable, LocationOf(property), slice.Name, verb, fault);
+                store = store with { Brought = AddEdits(store, slice, actions, right, checks) };
+            }
         }
 
         return store;
     }
 
-    public static AttributeData? FindEditedBy(IPropertySymbol property) => Attributes.OfMember(property)
-        .FirstOrDefault(static attribute => attribute.AttributeClass.Is(TableTypes.Namespace, "EditedByAttribute"));
+    /// <summary>The name of an attribute that asks for generated actions, if a member has one.</summary>
+    public static string? FindMark(IPropertySymbol property) => Array.Find([EditedBy, Mirrored], name => Find(property, name) is not null);
 
     /// <summary>The generated actions of a member of a state, if it has any.</summary>
     public static IEnumerable<INamedTypeSymbol> EditsOf(IPropertySymbol property) =>
-        TableTypes.IsTable(property.Type) && TableTypes.RowOf(property.Type) is not null && FindEditedBy(property) is not null
+        TableTypes.IsTable(property.Type) && TableTypes.RowOf(property.Type) is not null
             ? TableTypes.EditsOf((INamedTypeSymbol)property.Type)
+                .Where(edit => Find(property, edit.MetadataName == TableTypes.Mirrored ? Mirrored : EditedBy) is not null)
             : [];
+
+    private static AttributeData? Find(IPropertySymbol property, string name) =>
+        Attributes.OfMember(property).FirstOrDefault(attribute => attribute.AttributeClass.Is(TableTypes.Namespace, name + "Attribute"));
 
     private static Location? LocationOf(IPropertySymbol property) => property.Locations.FirstOrDefault(static place => place.IsInSource);
 
@@ -60,18 +75,21 @@ internal static class StoreTables
             : null;
     }
 
-    private static BroughtMethods AddEdits(StoreModel store, SliceModel slice, EquatableArray<ActionFacts> edits, RightModel right)
+    private static IEnumerable<GuardModel> CheckKeys(SliceModel slice, IEnumerable<ActionFacts> edits) =>
+        edits.Select((edit, i) => GuardModel.Generated("exists", slice, edit.Type, TableTypes.Code + (i == 0
+            ? $"CheckIsNew(current.{slice.Access}, action.Row)"
+            : $"CheckExists(current.{slice.Access}, action.Key)")));
+
+    private static BroughtMethods AddEdits(
+        StoreModel store, SliceModel slice, ActionFacts[] edits, RightModel right, IEnumerable<GuardModel> checks)
     {
         var reducers = edits.Select(edit => new ReducerModel(
-            "Scuttlegen.Tables.TableCode.Apply", TableTypes.Code + "Apply", slice.Name + ".EditedBy", slice.Type, AcceptsNullState: false,
+            "Scuttlegen.Tables.TableCode.Apply", TableTypes.Code + "Apply", right.Name, slice.Type, AcceptsNullState: false,
             ReturnsNull: false, edit.Type, IsWide: false, edit, slice.Name, TakesContext: false, KeptDraws: default, Commutes: false,
             VersionRange.All, ReadsVersion: false, Use: null, CodeHash: "", slice.Type));
         var rights = edits.Select(edit => Rights.GuardOf(right, edit, store)).OfType<GuardModel>();
-        var keys = edits.Select((edit, i) => GuardModel.Generated("exists", slice, edit.Type, TableTypes.Code + (i == 0
-            ? $"CheckIsNew(current.{slice.Access}, action.Row)"
-            : $"CheckExists(current.{slice.Access}, action.Key)")));
         return new BroughtMethods(
             store.Brought.Reducers.Concat(reducers).ToEquatableArray(),
-            store.Brought.Guards.Concat(rights).Concat(keys).ToEquatableArray());
+            store.Brought.Guards.Concat(rights).Concat(checks).ToEquatableArray());
     }
 }

@@ -9,9 +9,10 @@ internal static class TableTypes
     public const string Namespace = "Scuttlegen.Tables";
     public const string InCode = "global::" + Namespace + ".";
     public const string Code = InCode + "TableCode.";
+    public const string Mirrored = "RowsMirrored`2";
 
     private static readonly (string Type, string Suffix)[] Edits =
-        [("RowAdded`1", ".added"), ("RowPatched`2", ".patched"), ("RowRemoved`2", ".removed")];
+        [("RowAdded`1", ".added"), ("RowPatched`2", ".patched"), ("RowRemoved`2", ".removed"), (Mirrored, ".mirrored")];
 
     public static bool IsTable(ITypeSymbol type) => type.Is(Namespace, "Table`2");
 
@@ -31,7 +32,7 @@ internal static class TableTypes
     public static string? KindOf(INamedTypeSymbol edit) =>
         RowOf(edit) is { } row ? NameOf(row) + Edits.First(known => known.Type == edit.MetadataName).Suffix : null;
 
-    /// <summary>The actions that add, patch and remove a row of a table.</summary>
+    /// <summary>The actions that add, patch and remove a row of a table, and the one that mirrors rows.</summary>
     public static IEnumerable<INamedTypeSymbol> EditsOf(INamedTypeSymbol table) =>
         from edit in Edits
         from type in table.ContainingNamespace.GetTypeMembers()

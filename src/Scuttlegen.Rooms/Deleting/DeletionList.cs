@@ -80,7 +80,7 @@ internal sealed class DeletionList(Database database, TimeProvider time)
         if (await connection.QueryAsync(IsBegun, static _ => true, room, nonce).ConfigureAwait(false) is []) return false;
         await database.DeleteLogAsync(connection, room).ConfigureAwait(false);
         await FileList.AbandonAsync(connection, room).ConfigureAwait(false);
-        foreach (var table in (string[])["member", "backlog", "receipt", "file_refusal", "erasure"])
+        foreach (var table in (string[])["member", "backlog", "receipt", "file_refusal", "erasure", "duty"])
             await connection.ExecuteAsync($"DELETE FROM {table} WHERE room = @0", room).ConfigureAwait(false);
         return true;
     });

@@ -46,9 +46,11 @@ internal sealed class RoomDeleter<TState>(HostParts<TState> host, IRoomRouter<TS
             await router.NoteErasedAsync(room, isDeleted: true).WaitAsync(token).ConfigureAwait(false);
             if (await host.Deletions.PurgeAsync(deletion).ConfigureAwait(false))
             {
-                var mirrors = host.Settings.Projections.Select(projection =>
+                var projections = host.Settings.Projections.Select(projection =>
                     Task.Run(() => host.InScopeAsync(services => projection.Create(room).DeleteAsync(services, token)), token));
-                await Task.WhenAll(mirrors).WaitAsync(token).ConfigureAwait(false);
+                await Task.WhenAll(projections).WaitAsync(token).ConfigureAwait(false);
+                if (host.Duties?.Tables is { } decisions)
+                    await decisions.DeleteAsync(DutyList.IdOf(room, deletion.Nonce), token).ConfigureAwait(false);
             }
 
             await host.Deletions.NoteDoneAsync(deletion).ConfigureAwait(false);

@@ -45,6 +45,14 @@ internal abstract class Database : IDisposable
           row_count bigint NOT NULL,
           PRIMARY KEY (room, projection)
         );
+        CREATE TABLE IF NOT EXISTS duty (
+          room text COLLATE "{collation}" PRIMARY KEY,
+          epoch bigint NOT NULL,
+          alarm bigint NOT NULL,
+          checksum bigint NOT NULL,
+          decided_end bigint NOT NULL,
+          UNIQUE (alarm, room)
+        );
         CREATE TABLE IF NOT EXISTS last_restore (id bigint PRIMARY KEY, is_resumed integer NOT NULL);
         CREATE TABLE IF NOT EXISTS device_return (key bytea PRIMARY KEY, restore_id bigint NOT NULL, refused_rooms text NOT NULL);
         CREATE TABLE IF NOT EXISTS account (

@@ -89,7 +89,8 @@ internal sealed class RoomList(Database database, string build)
     {
         var version = await database.FindVersionAsync(name).ConfigureAwait(false) ?? throw new RoomDeletedException(name);
         if (IsOfOpening(version)) version = NewVersion();
-        var marks = await database.QueryAsync("SELECT version FROM room WHERE name = @0", static row => IsOfOpening((byte[])row[0]), name)
+        var marks = await database
+            .QueryAsync("SELECT version, epoch FROM room WHERE name = @0", static row => (IsOfOpening((byte[])row[0]), row.GetInt64(1)), name)
             .ConfigureAwait(false);
         byte[] opening = [.. OpeningMark, .. NewVersion().AsSpan(OpeningMark.Length)];
         var rooms = await database.QueryAsync(
@@ -102,7 +103,10 @@ internal sealed class RoomList(Database database, string build)
             name,
             opening,
             Instance).ConfigureAwait(false);
-        return rooms is [var room] ? room with { WasInterrupted = marks is [true] } : throw new RoomDeletedException(name);
+        if (rooms is not [var room]) throw new RoomDeletedException(name);
+
+        // Another instance may have opened it between the two statements.
+        return room with { WasInterrupted = !marks.Contains((false, room.Epoch - 1)) };
     }
 
     /// <summary>

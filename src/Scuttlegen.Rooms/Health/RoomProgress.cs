@@ -6,7 +6,7 @@ namespace Scuttlegen.Rooms;
 /// <param name="host">The host.</param>
 /// <param name="room">The room.</param>
 /// <param name="log">Its store.</param>
-/// <param name="consumers">Its effects and projections.</param>
+/// <param name="findBacklogs">Lists the unfinished work of its consumers and decisions.</param>
 /// <param name="findProblem">Says what holds up the whole room, if anything does.</param>
 /// <param name="stored">Its rows when it was opened.</param>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
@@ -14,7 +14,7 @@ internal sealed class RoomProgress<TState>(
     HostParts<TState> host,
     ListedRoom room,
     FinalLog<TState> log,
-    ConsumerRunner<TState> consumers,
+    Func<IEnumerable<Backlog>> findBacklogs,
     Func<string?> findProblem,
     List<Backlog> stored)
 #pragma warning restore CA1001
@@ -43,7 +43,7 @@ internal sealed class RoomProgress<TState>(
         {
             var since = before.Find(static backlog => backlog.Consumer == WholeRoom)?.Since ?? host.Time.GetUtcNow();
             var problem = findProblem() is { } text ? new Backlog(WholeRoom, since, text, HasFailed: true) : null;
-            return [.. consumers.FindBacklogs().Prepend(problem).OfType<Backlog>()];
+            return [.. findBacklogs().Prepend(problem).OfType<Backlog>()];
         }
     }
 

@@ -6,11 +6,11 @@ namespace Scuttlegen.Rooms;
 /// <param name="Problem">What is the matter, as the health check says it.</param>
 public sealed record StuckWork(string Room, DateTimeOffset Since, string Problem)
 {
-    /// <summary>The name of the effect; <see langword="null"/> for a projection, and for a problem of the whole room.</summary>
+    /// <summary>The name of the effect; <see langword="null"/> for all other work.</summary>
     public string? Effect { get; init; }
 
     /// <summary>
-    /// What to pass to <see cref="RoomHost{TState}.SkipAsync"/>; <see langword="null"/> if the work cannot be skipped. For an action, it is
+    /// What to pass to <see cref="RoomHost{TState}.SkipAsync"/>; <see langword="null"/> if the work cannot be skipped. For an effect, it is
     /// the <see cref="Confirmed{TAction, TState}.Key"/> that the handler gets.
     /// </summary>
     public string? Key { get; init; }

@@ -32,6 +32,7 @@ internal sealed class HostParts<TState> : IDisposable
         Rates = new WriteRates(Options.BytesPerSecondPerPerson, Time);
         Sending = new SendBudget(Options.MaxUnsentBytes);
         Consumers = new HostConsumers<TState>(settings, services, Logger);
+        Duties = settings.Duties.IsEmpty ? null : new HostDuties<TState>(settings, services, Time);
         var options = Configure(new StoreOptions());
         _signer = options.SignerFactory?.Invoke(options)
             ?? throw new InvalidOperationException("The host needs a key: pass o => o.UseEd25519(\"server.key\") to AddRooms.");
@@ -42,6 +43,7 @@ internal sealed class HostParts<TState> : IDisposable
         SignIns = new SignInList(Database);
         (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database, Users));
         Deletions = new DeletionList(Database, Time);
+        DutyList = new DutyList(Database);
         Backlogs = new BacklogList(Database);
         Restores = new RestoreList(Database, Users);
         Files = settings.CreateFileStorage is { } create
@@ -70,6 +72,11 @@ internal sealed class HostParts<TState> : IDisposable
     public RoomHostOptions Options => Settings.Options;
 
     public HostConsumers<TState> Consumers { get; }
+
+    /// <summary><see langword="null"/> if the host has no decisions, mirrors or schedules.</summary>
+    public HostDuties<TState>? Duties { get; }
+
+    public DutyList DutyList { get; }
 
     public Database Database { get; }
 

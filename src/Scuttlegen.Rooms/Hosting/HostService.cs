@@ -41,7 +41,12 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
         PollAsync(HostProgress<TState>.Interval, _host.Progress.ReadStoredAsync, stoppingToken),
         PollAsync(TimeSpan.FromSeconds(30), _host.Deleter.FinishAllAsync, stoppingToken),
         _sweeper.RunAsync(stoppingToken),
+        WatchDutiesAsync(stoppingToken),
         _host.Parts.Files is { } files ? new FileCollector<TState>(_host, files).RunAsync(stoppingToken) : Task.CompletedTask);
+
+    private Task WatchDutiesAsync(CancellationToken stop) => _host.Duties is not { } duties ? Task.CompletedTask : Task.WhenAll(
+        PollAsync(TimeSpan.FromSeconds(1), duties.WakeAlarmedAsync, stop),
+        PollAsync(_host.Parts.Options.MirrorInterval, duties.CheckAllAsync, stop));
 
     private async Task ReadChangesAsync(CancellationToken stop)
     {

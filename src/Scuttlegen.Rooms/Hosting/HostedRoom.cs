@@ -12,6 +12,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     private readonly ListedRoom _listed;
     private readonly FinalLog<TState> _log;
     private readonly RoomMembers<TState> _members;
+    private readonly RoomDuties<TState>? _duties;
     private readonly List<ProjectionConsumer<TState>> _projections;
     private readonly ConsumerRunner<TState> _consumers;
     private readonly CancellationTokenSource _stop = new();
@@ -25,16 +26,23 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     // The number of updates that the version stands for.
     private long _updates;
 
-    private HostedRoom(HostParts<TState> host, ListedRoom listed, FinalLog<TState> log, RoomMembers<TState> members, List<Backlog> earlier)
+    private HostedRoom(
+        HostParts<TState> host,
+        ListedRoom listed,
+        FinalLog<TState> log,
+        RoomMembers<TState> members,
+        RoomDuties<TState>? duties,
+        List<Backlog> earlier)
     {
         _host = host;
         _listed = listed;
         _log = log;
         _members = members;
+        _duties = duties;
         _version = listed.Version;
         _projections = host.Consumers.CreateProjections(Name, log);
-        _consumers = new ConsumerRunner<TState>(log, [.. host.Consumers.CreateEffects(Name, log), .. _projections], earlier);
-        Progress = new RoomProgress<TState>(host, listed, log, _consumers, FindProblem, earlier);
+        _consumers = new(log, [.. host.Consumers.CreateEffects(Name, log), .. _projections, .. duties?.Consumers ?? []], earlier);
+        Progress = new RoomProgress<TState>(host, listed, log, FindBacklogs, FindProblem, earlier);
     }
 
     public string Name => _listed.Name;
@@ -57,19 +65,21 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     public Task<Task> Failed => Task.WhenAny(_loops);
 
     /// <inheritdoc cref="ConsumerRunner{TState}.IsBusy"/>
-    public bool IsBusy => _consumers.IsBusy;
+    public bool IsBusy => _consumers.IsBusy || _duties?.Decider?.IsBusy == true;
 
     /// <summary>Whether closing would interrupt only calls that are stuck, if any.</summary>
-    public bool MayGiveWay => _consumers.HasHungFor(_host.Options.StuckAfter);
+    public bool MayGiveWay => _consumers.HasHungFor(_host.Options.StuckAfter) && _duties?.Decider?.IsBusy != true;
 
     /// <summary>Whether no update waits for a verdict or for a consumer, and the last one's version is announced.</summary>
-    public bool IsDone => _consumers.IsDone && Volatile.Read(ref _updates) == _log.End.Updates;
+    public bool IsDone => IsWorkDone && Volatile.Read(ref _updates) == _log.End.Updates;
 
     /// <summary>Whether no update or effect waits, and the authority is not paused.</summary>
-    public bool IsQuiet => _consumers.AreEffectsDone && Store.Health.AuthorityPause is null;
+    public bool IsQuiet => _consumers.AreEffectsDone && _duties?.IsInDoubt != true && Store.Health.AuthorityPause is null;
 
     /// <summary>Whether a later version of the application has accepted an update that this one cannot read.</summary>
     public bool NeedsLaterVersion => _log.IsTooOld;
+
+    private bool IsWorkDone => _consumers.IsDone && _duties?.IsDone != false;
 
     /// <param name="host">The host.</param>
     /// <param name="name">A room that exists.</param>
@@ -82,13 +92,15 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
         var earlier = await host.Backlogs.FindAsync(name).ConfigureAwait(false);
+        var watched = host.Duties?.Tables is null ? null : await host.DutyList.FindAsync(name).ConfigureAwait(false);
         FinalLog<TState> log = null!;
+        RoomDuties<TState>? duties = null;
         var members = new RoomMembers<TState>(host, name, () => log.Wake());
-        var transport = new RoomTransport { ChecksKeys = host.Options.Checkpoints };
+        var transport = new RoomTransport();
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var limits = new RoomLimits<TState>(host);
         var store = limits.Store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
-        var room = new HostedRoom<TState>(host, listed, log, members, earlier) { Store = store, Transport = transport, Limits = limits };
+        HostedRoom<TState> room = new(host, listed, log, members, duties, earlier) { Store = store, Transport = transport, Limits = limits };
         try
         {
             await room.StartAsync(lost.Task, changed).ConfigureAwait(false);
@@ -100,15 +112,21 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             throw;
         }
 
+        void Attach(FinalLog<TState> opened)
+        {
+            log = opened;
+            if (host.Duties is not null) duties = new RoomDuties<TState>(host, listed, log, watched?.DecidedEnd ?? 0, earlier);
+        }
+
         StoreOptions Configure(StoreOptions options) => host.Configure(options with { Room = name }).UseTransport(_ => transport) with
         {
             Room = name,
             Genesis = host.Settings.HasOwner ? listed.Genesis : null,
             StorageFactory = _ => host.Database.CreateLog(listed, cause => lost.TrySetException(cause)),
-            Hosting = new StoreHosting<TState>(opened => log = opened)
+            Hosting = new StoreHosting<TState>(Attach)
             {
                 Limits = limits,
-                FindCause = limits.FindCause,
+                FindCause = () => duties?.Decider?.IsStalled == true ? SyncCause.ServerFailure : limits.FindCause(),
                 MayConfirm = members.MayConfirm,
                 Checkpoints = host.Settings.Checkpoints,
                 WasInterrupted = listed.WasInterrupted,
@@ -122,6 +140,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     {
         var cut = await _consumers.CutAsync(options ?? new CutOptions(), cancellationToken).ConfigureAwait(false);
         if (cut is not null) ChangeVersion();
+        if (options?.Remember == TimeSpan.Zero && _duties is not null) await _duties.EraseAsync(cancellationToken).ConfigureAwait(false);
         return cut;
     }
 
@@ -195,11 +214,25 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         }
     }
 
-    public void Retry() => _consumers.Retry(patience: _host.Options.StuckAfter);
+    public async Task RefreshAsync(CancellationToken cancellationToken)
+    {
+        if (_duties?.Mirrors is not { } mirrors) throw new IOException($"The instance of the room '{Name}' runs a build without mirrors.");
+        var refreshed = mirrors.RefreshAsync(cancellationToken);
+        if (_duties.Decider?.IsStalled == true || await Task.WhenAny([refreshed, .. _loops]).ConfigureAwait(false) != refreshed)
+            throw new IOException($"The room '{Name}' has closed, or waits for the application's database.");
+        await refreshed.ConfigureAwait(false);
+    }
+
+    public void Retry()
+    {
+        _consumers.Retry(patience: _host.Options.StuckAfter);
+        _duties?.Decider?.Retry();
+    }
 
     public async Task<bool> SkipAsync(string key)
     {
-        var isSkipped = await _consumers.SkipAsync(key).ConfigureAwait(false);
+        var isSkipped = await _consumers.SkipAsync(key).ConfigureAwait(false)
+            || (_duties?.Decider is { } decider && await decider.SkipAsync(key, _stop.Token).ConfigureAwait(false));
 
         // The operator may be looking through another instance.
         await Progress.StoreAsync(backlog => backlog.Key != key && _host.IsStuck(backlog)).ConfigureAwait(false);
@@ -216,9 +249,13 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         // After a failure, the room keeps the version and the mark that it got when it began to open.
         if (_loops.Length == 0 || Array.Exists(_loops, static loop => loop.IsFaulted) || Store.Health.Fault is not null) return;
         await Progress.StoreAsync(static _ => true).ConfigureAwait(false);
+
+        // It also keeps the mark if the next opening has to look for an unlogged decision.
+        if (_duties?.IsInDoubt == true) return;
+        if (_duties is not null) await _duties.NoteClosedAsync(Store.ConfirmedState).ConfigureAwait(false);
         var updates = _log.End.Updates;
         var version = updates == _updates ? _version : RoomList.NewVersion();
-        await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, _consumers.IsDone).ConfigureAwait(false);
+        await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, IsWorkDone).ConfigureAwait(false);
     }
 
     private async Task StartAsync(Task lost, Action<string> changed)
@@ -234,7 +271,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         _loops =
         [
             lost.WaitAsync(stop), FollowUpdatesAsync(stop), _members.RunAsync(Store, stop), _consumers.RunAsync(stop),
-            Progress.RunAsync(stop),
+            Progress.RunAsync(stop), .. _duties?.Start(stop) ?? [],
         ];
     }
 
@@ -248,6 +285,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         _version = RoomList.NewVersion();
         _changed(Name);
     }
+
+    private IEnumerable<Backlog> FindBacklogs() => _consumers.FindBacklogs().Concat(_duties?.Decider?.FindBacklogs() ?? []);
 
     private string? FindProblem()
     {

@@ -45,6 +45,9 @@ internal interface IRoomRouter<TState>
     /// <inheritdoc cref="HostedRoom{TState}.FetchAllAsync"/>
     Task FetchAllAsync(string room, Source device, CancellationToken cancellationToken);
 
+    /// <summary>Refreshes the mirrors of a room, and waits for that.</summary>
+    Task RefreshAsync(string room, CancellationToken cancellationToken);
+
     Task RetryAsync(string room, CancellationToken cancellationToken);
 
     Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken);

@@ -64,6 +64,12 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         await use.Room.FetchAllAsync(device, cancellationToken).ConfigureAwait(false);
     }
 
+    public async Task RefreshAsync(string room, CancellationToken cancellationToken)
+    {
+        using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);
+        await use.Room.RefreshAsync(cancellationToken).ConfigureAwait(false);
+    }
+
     public async Task RetryAsync(string room, CancellationToken cancellationToken)
     {
         rooms.EndPause(room);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Scuttlegen.Hosting;
 using Scuttlegen.People;
 
 namespace Scuttlegen.Rooms;
@@ -241,11 +242,11 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         return devices.FindAll(device => device.Key == newest || _checks.GetValueOrDefault(device.Key)?.HasExpired(host.Time) == false);
     }
 
-    /// <summary>Lets the key's updates through once the host's own are decided. Never fails.</summary>
+    /// <summary>Lets the key's updates through once the changes of membership are decided. Never fails.</summary>
     private async Task PassAsync(Store<TState> store, Check check)
     {
         // Only an authority has pending updates to wait for. The wait ends with an exception if the room closes first.
-        if (IsAuthority && store.Sync.Status.Pending is [.., var last])
+        if (IsAuthority && store.Sync.Status.Pending.Where(static update => Members.IsChangedBy(update.Action)).ToList() is [.., var last])
         {
             Task verdict = store.Sync.WhenConfirmedAsync(last.Stamp);
             await verdict.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

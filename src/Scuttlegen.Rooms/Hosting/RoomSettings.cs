@@ -31,6 +31,8 @@ internal sealed record RoomSettings<TState>(
 
     public List<(string Build, Func<string, IRoomProjection<TState>> Create)> Projections { get; } = [];
 
+    public DutySettings<TState> Duties { get; } = new();
+
     /// <summary>Creates the storage of attachments, if the host keeps any.</summary>
     public Func<IKeyValueStorage>? CreateFileStorage { get; set; }
 
@@ -48,12 +50,13 @@ internal sealed record RoomSettings<TState>(
     /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
     public bool HasOwner => _access is not null;
 
-    /// <summary>Changes if closed rooms may have new work: with the names of the effects, and with the code behind projections.</summary>
+    /// <summary>Changes if closed rooms may have new work: with the names of effects, and the code of projections and duties.</summary>
     public string ConsumerBuild => string.Join(' ', (IEnumerable<string>)
     [
         .. Projections.Take(1).Select(static _ => $"{typeof(TState).Module.ModuleVersionId}"),
         .. Projections.Select(static projection => projection.Build),
         .. Effects.Select(static effect => Uri.EscapeDataString(effect.Name)).Order(StringComparer.Ordinal),
+        .. Duties.Build,
     ]);
 
     /// <summary>Returns the slice of a state that says who may write. Needs <see cref="HasOwner"/>.</summary>

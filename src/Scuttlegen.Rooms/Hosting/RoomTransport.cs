@@ -15,9 +15,6 @@ internal sealed class RoomTransport : ITransport
     private (StoreId Store, Source Self, ITransportReceiver Receiver)? _joined;
     private bool _isClosed;
 
-    /// <summary>Whether a frame for a peer goes only to connections that have proved its key.</summary>
-    public bool ChecksKeys { get; init; }
-
     /// <summary>Lets a connection take part in the room, until the result is disposed.</summary>
     /// <param name="connection">The transport of the connection.</param>
     /// <param name="key">The key that the device has proved, if any.</param>
@@ -129,8 +126,8 @@ internal sealed class RoomTransport : ITransport
         {
             var asks = GossipFrame.UseOf(frame.Span) == GossipFrameUse.Asks;
 
-            // A device could claim the address of another one, to get its rejected updates.
-            return ForEachAsync(visitor => (asks && !visitor.MayGive) || (room.ChecksKeys && visitor.Key != peer.Peer)
+            // A device could claim the address of another one, to get its rejected updates or their reasons.
+            return ForEachAsync(visitor => (asks && !visitor.MayGive) || (visitor.Key is { } key && key != peer.Peer)
                 ? default
                 : visitor.Link.SendAsync(peer, frame, cancellationToken));
         }

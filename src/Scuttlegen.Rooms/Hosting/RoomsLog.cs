@@ -115,4 +115,7 @@ internal static partial class RoomsLog
 
     [LoggerMessage(4163, LogLevel.Warning, "ListRooms has returned invalid names, or more than {Limit}, for {Remote}. They are left out.")]
     public static partial void RoomsLeftOut(this ILogger logger, int limit, string remote);
+
+    [LoggerMessage(4170, LogLevel.Warning, "The mirrors, schedules or decisions of the room '{Room}' were not checked.")]
+    public static partial void DutyNotChecked(this ILogger logger, Exception exception, string room);
 }

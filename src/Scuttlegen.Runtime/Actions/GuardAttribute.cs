@@ -3,7 +3,8 @@ namespace Scuttlegen;
 /// <summary>
 /// Marks a static method <c>bool Method(TState state, TAction action)</c> or
 /// <c>bool Method(TState state, TAction action, ReplayContext context)</c> as a guard of one action. <c>TState</c> is the root state of a
-/// store or the type of one of its slices. If the guard returns <see langword="false"/>, the whole update changes nothing.
+/// store or the type of one of its slices. If the guard returns <see langword="false"/>, the whole update changes nothing. To
+/// say why, return an <see cref="Sync.IReason"/> instead, or <see langword="null"/> to let the update pass.
 /// </summary>
 /// <remarks>
 /// A guard sees the state before the update, at the update's place in the order. It runs on every peer, and runs again when an update that

@@ -14,7 +14,7 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
         async () =>
         {
             if (output.Self is { } self) await storage.RecordAsync(self, output.Proofs, cancellationToken).ConfigureAwait(false);
-            foreach (var (key, value) in output.ValuesBeforeCut)
+            foreach (var (key, value) in output.Values)
                 await ((IKeyValueStorage)storage).WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
             foreach (var prefix in output.ForgottenValues) await DeleteValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
             if (output.Cut is { } cut && storage is ICutStorage cuts)

@@ -331,6 +331,13 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether the authority has accepted the update that is being folded. Guards must not judge such an update again.</summary>
     protected static bool IsConfirmed(ReplayContext context) => context?.IsConfirmed == true;
 
+    /// <summary>Whether a guard has returned a reason. Keeps it for the update's <see cref="UnappliedCause"/>.</summary>
+    protected static bool Refuses(Sync.IReason? reason, ReplayContext context)
+    {
+        context?.Reason = reason;
+        return reason is not null;
+    }
+
     /// <summary>
     /// The <see cref="AccessControl.MinimumVersion"/> in a state; 1 if the state has no access control, or <see cref="StateVersion"/> is 0.
     /// </summary>

@@ -1,3 +1,5 @@
+using Scuttlegen.Sync;
+
 namespace Scuttlegen;
 
 /// <summary>Reasons why an update changes nothing.</summary>
@@ -81,8 +83,23 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
         _ => Detail ?? "The action cannot be logged.",
     };
 
+    /// <summary>
+    /// The name of the <see cref="IReason"/> that a guard or a decision has given, for example as the key of a translation. It is
+    /// <see langword="null"/> if there is none, and on devices other than the author's.
+    /// </summary>
+    public string? ReasonKind => IsReasonWithheld ? null : GivenReason?.Kind;
+
+    /// <summary>Returns the reason that a guard or a decision has given; <see langword="null"/> unless it has this type.</summary>
+    /// <typeparam name="TReason">A record with <see cref="ReasonAttribute"/>.</typeparam>
+    public TReason? As<TReason>()
+        where TReason : class, IReason, IGossipAction<TReason> => GivenReason?.Decode<TReason>();
+
     /// <inheritdoc/>
-    public override string ToString() => Message;
+    public override string ToString() => ReasonKind is { } kind ? $"{Message} Reason: {kind}." : Message;
+
+    internal EncodedReason? GivenReason { get; init; }
+
+    internal bool IsReasonWithheld => GivenReason is { Kind: "" };
 
     /// <summary>Whether another build, or a peer with more room keys or memory, may be able to read the update.</summary>
     internal bool IsUnreadable =>

@@ -1,4 +1,5 @@
 using Scuttlegen.Runtime;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen;
 
@@ -36,8 +37,9 @@ internal sealed class UpdateJudge<TState>
         using var offered = RejectedEdits.Offer(_context);
         try
         {
+            _context.Reason = null;
             if (_table.FindRefusingGuard(in entry, state, _context) is { } guard)
-                return new UnappliedCause(UnappliedReason.Guard, _table.NameOf(entry.Kind), guard);
+                return new(UnappliedReason.Guard, _table.NameOf(entry.Kind), guard) { GivenReason = EncodedReason.Of(_context.Reason) };
         }
         catch (Exception exception) when (_context.MaySkip(in entry, exception))
         {

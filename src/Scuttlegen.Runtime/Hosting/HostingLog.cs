@@ -19,4 +19,10 @@ internal static partial class HostingLog
 
     [LoggerMessage(1164, LogLevel.Warning, "{Effect} skips the action with the key {Key}, as SkipAsync has asked.")]
     public static partial void WorkSkipped(this ILogger logger, string effect, string key);
+
+    [LoggerMessage(1165, LogLevel.Error, "{Work} has failed. It is tried again in {Seconds} s.")]
+    public static partial void WorkFailed(this ILogger logger, Exception exception, string work, double seconds);
+
+    [LoggerMessage(1166, LogLevel.Information, "The database had decided the update {Stamp}. The log has that verdict now.")]
+    public static partial void DecisionRecovered(this ILogger logger, Stamp stamp);
 }

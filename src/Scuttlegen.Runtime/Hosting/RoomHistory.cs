@@ -52,11 +52,14 @@ internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
         var from = bookmark is null ? null : Bookmark.Read(bookmark);
         var trail = driver.Use(replica => new AuditTrail<TState>(driver, replica, from) { ReadStored = ReadStored });
         var encryption = driver.Use(static replica => replica.Context.Encryption.ForAnotherThread());
+        var reasons = driver.Use(static replica => replica.Context.Modules.OfType<ReasonServer>().Single());
         var lastRead = new Dictionary<Source, List<Batch>>();
         using var page = new MemoryStream();
         while (await trail.NextAsync(cancellationToken).ConfigureAwait(false) is { } confirmation)
         {
-            foreach (var decision in Enumerable.Reverse(confirmation.ReadDecisions()))
+            var decisions = confirmation.ReadDecisions();
+            await reasons.CompleteAsync(decisions, encryption, cancellationToken).ConfigureAwait(false);
+            foreach (var decision in Enumerable.Reverse(decisions))
             {
                 var original = decision.Cause is null && decision.Key.Source.Peer != _host
                     ? null
@@ -114,15 +117,16 @@ internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
 
     private static void WriteCause(ref CborWriter writer, UnappliedCause cause)
     {
+        var (reason, kind, decidedBy, detail) = PackedCause.Pack(cause);
         writer.WriteArrayHeader(CauseFields);
-        writer.WriteInt32((int)cause.Reason);
-        foreach (var text in (ReadOnlySpan<string?>)[cause.Kind, cause.DecidedBy, cause.Detail]) writer.WriteString(text ?? "");
+        writer.WriteInt32(reason);
+        foreach (var text in (ReadOnlySpan<string?>)[kind, decidedBy, detail]) writer.WriteString(text ?? "");
     }
 
     private static UnappliedCause ReadCause(ref CborReader reader)
     {
         reader.ReadArrayHeader(CauseFields);
-        return new((UnappliedReason)reader.ReadInt32(), ReadText(ref reader), ReadText(ref reader), ReadText(ref reader));
+        return PackedCause.Unpack(reader.ReadInt32(), ReadText(ref reader), ReadText(ref reader), ReadText(ref reader));
 
         static string? ReadText(ref CborReader reader) => reader.ReadString() is { Length: > 0 } text ? text : null;
     }

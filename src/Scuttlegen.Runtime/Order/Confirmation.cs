@@ -19,6 +19,9 @@ internal sealed class Confirmation
 
     internal const int Fields = 5, RunFields = 7, AcceptedFields = 4, RejectedFields = 7;
 
+    /// <summary>Is added to the number of a cause if the author can ask for an <see cref="IReason"/>.</summary>
+    internal const uint HasReason = 64;
+
     /// <summary>Higher terms and positions are refused, so that adding to them never overflows.</summary>
     public const ulong MaxNumber = long.MaxValue;
 
@@ -137,12 +140,12 @@ internal sealed class Confirmation
     private static UnappliedCause ReadCause(ref CborReader reader, string[] kinds)
     {
         // A later version may know more reasons.
-        var reason = reader.ReadUInt64() is var number and <= (ulong)UnappliedReason.Authority
-            ? (UnappliedReason)number
-            : UnappliedReason.Authority;
+        var number = reader.ReadUInt64();
+        var reason = (UnappliedReason)Math.Min(number & ~(ulong)HasReason, (ulong)UnappliedReason.Authority);
         var kind = reader.TryReadNull() ? null : ReadKind(ref reader, kinds);
         var note = reader.TryReadNull() ? null : reader.ReadString();
-        return NamesDecider(reason) ? new UnappliedCause(reason, kind, DecidedBy: note) : new UnappliedCause(reason, kind, Detail: note);
+        UnappliedCause cause = NamesDecider(reason) ? new(reason, kind, DecidedBy: note) : new(reason, kind, Detail: note);
+        return (number & HasReason) == 0 ? cause : cause with { GivenReason = EncodedReason.Withheld };
     }
 
     /// <summary>Whether the note of a rejection names a guard, a verifier or a room key. Otherwise it is the detail.</summary>

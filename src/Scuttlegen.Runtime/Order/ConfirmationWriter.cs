@@ -118,7 +118,7 @@ internal static class ConfirmationWriter
         }
 
         writer.WriteNull();
-        writer.WriteUInt32((uint)cause.Reason);
+        writer.WriteUInt32((uint)cause.Reason | (cause.GivenReason is null ? 0 : Confirmation.HasReason));
         if (cause.Kind is { } kind) writer.WriteUInt32((uint)kinds.IndexOf(kind));
         else writer.WriteNull();
         if (NoteOf(cause) is { } note) writer.WriteString(note);

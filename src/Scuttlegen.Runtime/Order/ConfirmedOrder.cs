@@ -329,6 +329,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
             _reader.Skip(feed, outline.LastSequence);
         }
 
+        foreach (var (source, sequence, time) in _saved?.Feedless ?? []) Decided.Take(source, sequence, time);
         var times = ImmutableDictionary.CreateBuilder<Source, ulong>();
         for (var i = 0; i < _feeds.Count; i++)
         {

@@ -38,10 +38,17 @@ internal sealed class Confirmer<TState>(
     private Round<TState>? _finished;
     private TimeSpan? _retryAt;
     private long _date;
+    private bool _isLent, _wasLastLent;
 
     // The least term: the time of opening or resuming. The term itself is chosen when the first round begins.
     private ulong _since;
     private ulong? _term;
+
+    /// <summary>Raised with the verdicts of a round, before its confirmations are stored or sent.</summary>
+    public event Action<List<Decision>>? Writing;
+
+    /// <summary>Set on a host with decisions, mirrors or schedules.</summary>
+    public IRoundLender<TState>? Lender { get; set; }
 
     /// <summary>Set after an unclean exit.</summary>
     public IProbation? Probation { get; set; }
@@ -52,7 +59,7 @@ internal sealed class Confirmer<TState>(
     public bool HasUnread { get; private set; }
 
     /// <summary>How many updates were decided when this process last wrote a confirmation.</summary>
-    public ulong WrittenPosition => _last?.Tip.End.Position ?? 0;
+    public ulong WrittenPosition { get; private set; }
 
     /// <summary>Whether the confirmed state names another root owner. This peer then has to cut the whole log.</summary>
     public bool MustHandOver => order.Authority == own.Feed.Source.Peer && FindTip() is { } tip && judge.IsHandedOver(tip.State);
@@ -60,7 +67,18 @@ internal sealed class Confirmer<TState>(
     public override TimeSpan Deadline =>
         HasUnread || _finished is not null || FindWork() is not null ? context.Now : _retryAt ?? TimeSpan.MaxValue;
 
-    public override bool IsConverging => HasUnread || _finished is not null || _lane.IsRunning || FindWork() is not null;
+    public override bool IsConverging => HasUnread || _finished is not null || IsDeciding || FindWork() is not null;
+
+    private bool IsDeciding => _lane.IsRunning || _isLent;
+
+    private bool HasUpdates => order.Pending.Ready.Count > 0 && (Lender is null || Arrange().Any());
+
+    /// <summary>Ends a lent round, with or without verdicts.</summary>
+    public void Return(Round<TState>? round)
+    {
+        _isLent = false;
+        _finished = round;
+    }
 
     /// <summary>Lets the next confirmation begin a new term.</summary>
     public void BeginTerm() => (_since, _term) = ((ulong)Math.Max(wallClock(), 0), null);
@@ -77,11 +95,16 @@ internal sealed class Confirmer<TState>(
         pause.Report();
 
         // The chain may have changed while a job decided. Its updates are still pending then.
-        if (round is null || round.From != order.Chain.End.Hash || round.Tip.End.Term != _term || pause.HoldsBack) round = TryDecide();
+        var isValid = round?.From == order.Chain.End.Hash && round.Tip.End.Term == _term && !pause.HoldsBack;
+        round?.Ended?.Invoke(isValid);
+        if (!isValid) round = TryDecide();
         if (round is null) return false;
+        Writing?.Invoke(round.Decisions);
         foreach (var payload in round.Payloads) own.WriteConfirmation(payload, round.Date);
-        (_last, HasUnread) = ((round.Tip, order.Start.Cut), true);
-        foreach (var happened in round.Events) context.Raise(happened);
+        (_last, HasUnread) = (round.IsFolded ? (round.Tip, order.Start.Cut) : null, true);
+        WrittenPosition = round.Tip.End.Position;
+        foreach (var poison in round.Decisions.Where(static decision => decision.Cause?.IsPoison == true))
+            context.Raise(new PoisonUpdateRejected(poison.Stamp, poison.Cause!.Kind, poison.Cause.Detail!));
         pause.Confirmed();
         return true;
     }
@@ -92,8 +115,12 @@ internal sealed class Confirmer<TState>(
         _term ??= Math.Min(Math.Max(_since, order.Chain.HighestRank.Term + 1), Confirmation.MaxNumber);
         var term = (_term = Math.Max(_term.Value, tip.End.Term)).Value;
         var date = ChooseDate();
+
+        // Lent and ordinary rounds take turns.
+        _isLent = _wasLastLent = !pause.IsResuming && !(_wasLastLent && HasUpdates) && Lender?.TryLend(tip, term, date) == true;
+        if (_isLent || !(HasUpdates || pause.IsResuming)) return null;
         var bytes = 0;
-        var updates = PendingOrder.Arrange(order.Pending, feeds, order.Decided)
+        var updates = Arrange()
             .TakeWhile((update, index) => index < MostUpdatesInRound && (bytes += update.Payload?.Length ?? 0) < MostBytesInRound)
             .ToList();
         if (Probation is { IsOn: true } probation && updates is [var first, ..])
@@ -104,7 +131,7 @@ internal sealed class Confirmer<TState>(
                 return null;
             }
 
-            updates = [first with { IsFatal = true }];
+            updates = [first with { Rejection = UnappliedCause.Kills(first.Kind) }];
         }
 
         if (updates.Count > MostUpdatesInTurn)
@@ -124,6 +151,12 @@ internal sealed class Confirmer<TState>(
         }
     }
 
+    private IEnumerable<PendingUpdate> Arrange()
+    {
+        var ready = PendingOrder.Arrange(order.Pending, feeds, order.Decided);
+        return Lender?.Filter(ready) ?? ready;
+    }
+
     private long ChooseDate()
     {
         var now = Math.Max(wallClock(), 0);
@@ -134,7 +167,7 @@ internal sealed class Confirmer<TState>(
     private Job<Round<TState>> DecideSingly(IProbation probation, Tip<TState> tip, ulong term, long date, List<PendingUpdate> updates)
     {
         var unsuspected = updates.Take(MostUpdatesInTurn).TakeWhile(update => probation.CrashesOf(update.Key) == 0).Count();
-        var round = new Round<TState>(tip.End.Hash, Payloads: [], tip, Events: [], date);
+        var round = new Round<TState>(tip.End.Hash, Payloads: [], tip, Decisions: [], date);
         return new Job<Round<TState>>(DecideAsync, decided => _finished = decided, Postpone) { WritesToStorage = true };
 
         async ValueTask<Round<TState>> DecideAsync(IJobContext job)
@@ -146,14 +179,14 @@ internal sealed class Confirmer<TState>(
         bool Decide(PendingUpdate update)
         {
             var next = judge.Decide(round.Tip, term, date, [update]);
-            round = new(round.From, [.. round.Payloads, .. next.Payloads], next.Tip, [.. round.Events, .. next.Events], date);
+            round = new(round.From, [.. round.Payloads, .. next.Payloads], next.Tip, [.. round.Decisions, .. next.Decisions], date);
             return !judge.IsHandedOver(next.Tip.State);
         }
     }
 
     /// <summary>The tip from which a round can begin now; <see langword="null"/> if none can.</summary>
     private Tip<TState>? FindWork() =>
-        (order.Pending.Ready.Count > 0 || pause.IsResuming) && !_lane.IsRunning && !context.IsClosing && !pause.HoldsBack
+        !IsDeciding && (HasUpdates || pause.IsResuming || Lender?.IsWanted == true) && !context.IsClosing && !pause.HoldsBack
         && _retryAt is null && FindTip() is { } tip && !judge.IsHandedOver(tip.State)
             ? tip
             : null;

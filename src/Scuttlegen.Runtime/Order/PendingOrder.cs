@@ -63,7 +63,6 @@ internal static class PendingOrder
                 Math.Max(feed.LastTime, decided.LastTimeOf(claim.Source)));
         if (claim.Sequence <= before.Sequence || claim.Time <= before.Time) return update;
         granted[claim.Source] = claim;
-        var entry = update.Entry;
-        return update with { Entry = new LogEntry(entry.Action, entry.Kind, claim.Time, claim.Sequence, entry.WallClock, feed.Index) };
+        return update.At(feed.Index, claim.Sequence, claim.Time);
     }
 }

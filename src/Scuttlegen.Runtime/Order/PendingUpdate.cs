@@ -14,12 +14,16 @@ internal sealed record PendingUpdate(Origin Key, LogEntry Entry, BatchHeader Hea
     /// <summary>The place of the original, if this is a re-issue that claims it.</summary>
     public FormerPlace? Claim => Header.Place?.After((int)(Entry.Sequence - Header.FirstSequence));
 
-    /// <summary>Whether its guards and reducers must not run, because they have killed the process.</summary>
-    public bool IsFatal { get; init; }
+    /// <summary>Set if the update is to be rejected without running its guards and reducers.</summary>
+    public UnappliedCause? Rejection { get; init; }
 
     /// <summary>Whether a later build, or another room key, might give this update an effect that it does not have here.</summary>
     /// <param name="latestVersion">The latest version of the application that this build knows.</param>
     public bool IsUnreadable(int latestVersion) => Header.Version > latestVersion || Entry.Cause?.IsUnreadable == true;
+
+    /// <summary>The same update in another place.</summary>
+    public PendingUpdate At(int source, ulong sequence, ulong time) =>
+        this with { Entry = new LogEntry(Entry.Action, Entry.Kind, time, sequence, Entry.WallClock, source) };
 
     /// <summary>The same update, without effect.</summary>
     public PendingUpdate Without(UnappliedCause cause) =>

@@ -12,9 +12,16 @@ internal sealed record Tip<TState>(ChainEnd End, TState State, RejectedPlaces Pl
 /// <param name="From">The hash of the confirmation that they follow.</param>
 /// <param name="Payloads">The confirmations to write.</param>
 /// <param name="Tip">The end of the chain after them.</param>
-/// <param name="Events">The events to raise when they are written.</param>
+/// <param name="Decisions">The verdicts in them.</param>
 /// <param name="Date">The server time that guards and reducers have seen. The confirmations must carry it.</param>
-internal sealed record Round<TState>(UInt128 From, List<byte[]> Payloads, Tip<TState> Tip, StoreEvent[] Events, long Date);
+internal sealed record Round<TState>(UInt128 From, List<byte[]> Payloads, Tip<TState> Tip, List<Decision> Decisions, long Date)
+{
+    /// <summary>Whether the tip has the state after the verdicts. If not, the next round waits until the history shows them.</summary>
+    public bool IsFolded { get; init; } = true;
+
+    /// <summary>Learns with the lock whether the round is written, or dropped because the chain has changed meanwhile.</summary>
+    public Action<bool>? Ended { get; init; }
+}
 
 /// <summary>Runs the guards and reducers of pending updates on the confirmed state, and so accepts or rejects each.</summary>
 /// <param name="table">The store's guards and reducers.</param>
@@ -34,12 +41,16 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
 
     public StateLimit<TState>? Limit { get; init; }
 
+    /// <summary>Gets an update with the states before and after it. Says why the host rejects it, if it does.</summary>
+    public Func<PendingUpdate, TState, TState, string?>? Refuse { get; set; }
+
     /// <summary>Decides updates in the given order. Stops after one that makes another peer the root owner.</summary>
     /// <exception cref="InsufficientMemoryException">The machine is short of memory.</exception>
-    public Round<TState> Decide(Tip<TState> from, ulong term, long date, List<PendingUpdate> updates)
+    public Round<TState> Decide(Tip<TState> from, ulong term, long date, List<PendingUpdate> updates, bool skipsGuards = false)
     {
         var (end, state, places) = from;
-        var context = new ReplayContext(store, sources) { Places = places };
+        var context = new ReplayContext(store, sources) { Places = places, Position = int.MaxValue - 1 };
+        if (skipsGuards) context.ConfirmedCount = int.MaxValue;
         var judge = new UpdateJudge<TState>(table, context);
         var latestVersion = table.LatestVersion;
         var decisions = new List<Decision>(updates.Count);
@@ -51,7 +62,8 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
                 ?? Fold(judge, update with { Entry = entry with { ServerTime = date } }, ref state);
             if (cause is null && !canHandOver && IsHandedOver(state)) (cause, state) = (Rejects(update, CannotHandOver), before);
             var stamp = new Stamp(entry.Time, sources[entry.Source]);
-            if (cause is null && Limit?.Refuse(update, before, state) is { } full) (cause, state) = (Rejects(update, full), before);
+            if (cause is null && (Refuse?.Invoke(update, before, state) ?? Limit?.Refuse(update, before, state)) is { } why)
+                (cause, state) = (Rejects(update, why), before);
             var decision = new Decision(update.Key, stamp, entry.Sequence, entry.WallClock, update.Header.Version);
             decisions.Add(cause is null
                 ? decision with { Kind = update.Kind, Payload = update.Payload }
@@ -62,9 +74,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         }
 
         var payloads = ConfirmationWriter.Write(ref end, term, CollectionsMarshal.AsSpan(decisions));
-        var events = decisions.Where(static decision => decision.Cause?.IsPoison == true)
-            .Select(static decision => new PoisonUpdateRejected(decision.Stamp, decision.Cause!.Kind, decision.Cause.Detail!));
-        return new Round<TState>(from.End.Hash, payloads, new Tip<TState>(end, state, places), [.. events], date);
+        return new Round<TState>(from.End.Hash, payloads, new Tip<TState>(end, state, places), decisions, date);
     }
 
     private UnappliedCause? Fold(UpdateJudge<TState> judge, PendingUpdate update, ref TState state)
@@ -101,7 +111,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
 
     /// <summary>Says why an update cannot be accepted in any state. Only a forged payload is too large for a confirmation.</summary>
     private static UnappliedCause? FindUnfit(PendingUpdate update, int latestVersion) =>
-        update.IsFatal ? UnappliedCause.Kills(update.Kind)
+        update.Rejection is { } given ? given
         : update.Header.Version > latestVersion
             ? Rejects(update, $"it does not know version {update.Header.Version} of the application, which wrote it.")
         : update.Payload?.Length > WireLimits.MaxPayloadBytes ? Rejects(update, $"it has more than {WireLimits.MaxPayloadBytes} bytes.")

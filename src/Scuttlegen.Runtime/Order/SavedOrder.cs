@@ -22,7 +22,9 @@ internal sealed class SavedOrder<TState>
     {
         var reader = new CborReader(saved.Order);
         (State, Feeds, Covered) = (saved.State, saved.Feeds, CoveredOrder.Read(ref reader));
-        var indices = Feeds.ToDictionary(static outline => outline.Source, outline => feeds.GetOrAdd(outline.Source).Index);
+        while (reader.Position < saved.Order.AsSpan().Length) Feedless.Add((reader.ReadSource(), reader.ReadUInt64(), reader.ReadUInt64()));
+        var indices = Feeds.Select(static outline => outline.Source).Union(Feedless.Select(static end => end.Source))
+            .ToDictionary(static source => source, source => feeds.GetOrAdd(source).Index);
         var confirming = Feeds.Where(outline => isAuthority(outline.Source.Peer))
             .Select(outline => (outline, BatchesOf(feeds.GetOrAdd(outline.Source), outline).AsEnumerable()))
             .ToList();
@@ -39,6 +41,9 @@ internal sealed class SavedOrder<TState>
 
     public CoveredOrder Covered { get; }
 
+    /// <summary>The last update of each <see cref="FeedlessSource"/>.</summary>
+    public List<(Source Source, ulong Sequence, ulong Time)> Feedless { get; } = [];
+
     /// <summary>The confirmed updates that the state contains.</summary>
     public FoldedLog<TState> Folded { get; }
 
@@ -51,7 +56,8 @@ internal sealed class SavedOrder<TState>
         if (timeline.Decoder.KindWithSkippedMembers is not null) return null;
 
         // A confirmation may arrive before the updates that it copies. After the next opening, these would count as pending.
-        foreach (var (source, end) in order.Decided.Ends)
+        var isFeedless = order.Decided.Ends.ToLookup(end => FeedlessSource.Is(end.Key) && order.IsAuthority(end.Key.Peer));
+        foreach (var (source, end) in isFeedless[false])
         {
             if (!feeds.TryGet(source, out var feed) || feed.LastSequence < end.Sequence || feed.BatchCount == 0) return null;
         }
@@ -63,6 +69,13 @@ internal sealed class SavedOrder<TState>
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);
         new CoveredOrder(order.Shown.End, order.Shown.Terms, [.. rejections.Select(static item => (0L, item))]).Write(ref writer);
+        foreach (var (source, (sequence, time)) in isFeedless[true])
+        {
+            writer.WriteSource(source);
+            writer.WriteUInt64(sequence);
+            writer.WriteUInt64(time);
+        }
+
         return buffer.MoveToArray(writer.Length);
     }
 

@@ -29,8 +29,8 @@ internal sealed class TurnOutput
     /// <summary>The new cut with which the log begins, to be stored; <see langword="null"/> if there is no new one.</summary>
     public StoredCut? Cut { get; set; }
 
-    /// <summary>Values for the side store that have to be durable before the <see cref="Cut"/> is.</summary>
-    public IReadOnlyList<(string Key, byte[] Value)> ValuesBeforeCut { get; set; } = [];
+    /// <summary>Values for the side store that have to be durable before the <see cref="Cut"/> and the batches are.</summary>
+    public IReadOnlyList<(string Key, byte[] Value)> Values { get; set; } = [];
 
     /// <summary>
     /// Prefixes of keys in the side store whose values may hold the same data as <see cref="Forgotten"/>. They are deleted before the cut
@@ -74,7 +74,7 @@ internal sealed class TurnOutput
     {
         var taken = (TurnOutput)MemberwiseClone();
         (Self, _proofs, Cut, _forgotten, _batches, _frames, _reconciledPeers, _events) = (null, null, null, null, null, null, null, null);
-        (ValuesBeforeCut, ForgottenValues, _earlyFrames) = ([], [], null);
+        (Values, ForgottenValues, _earlyFrames) = ([], [], null);
         return taken;
     }
 }

@@ -65,6 +65,7 @@ internal sealed class Authority<TState> : Module
     {
         if (!Pause.Resume()) return false;
         Confirmer.BeginTerm();
+        Confirmer.Lender?.Resumed();
         return true;
     }
 

@@ -28,6 +28,6 @@ internal sealed class PatchSaver<TState>(Replica<TState> replica) : Module
         var value = new byte[sizeof(ulong) + patch.Length];
         BinaryPrimitives.WriteUInt64BigEndian(value, cut.Chain.Hash.Prefix);
         patch.CopyTo(value, sizeof(ulong));
-        replica.Output.ValuesBeforeCut = [.. replica.Output.ValuesBeforeCut, (Key, value)];
+        replica.Output.Values = [.. replica.Output.Values, (Key, value)];
     }
 }

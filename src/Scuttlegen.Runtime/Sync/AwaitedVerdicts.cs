@@ -39,7 +39,10 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
         (_replica, _order, _rejections) = (replica, order, rejections);
         _durable = (replica.Self, Own.Feed.LastTime);
         order.OwnVerdicts.Shown += Note;
+        Reasons = new ReasonClient<TState>(replica.Context, order, rejections);
     }
+
+    public ReasonClient<TState> Reasons { get; }
 
     public bool IsOverdue => _replica.Context.Now - _waitingSince >= Patience;
 
@@ -119,6 +122,18 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
     /// <inheritdoc cref="ConfirmedOrder{TState}.TryGetVerdict"/>
     public bool TryGetVerdict(Stamp stamp, out UnappliedCause? cause)
     {
+        if (!TryFindVerdict(stamp, out cause)) return false;
+        if (cause is not null) cause = Reasons.Complete(_waiters[stamp].Verdict?.Rejection?.Decision.Stamp ?? stamp, cause);
+        return cause is not { IsReasonWithheld: true } || !Reasons.IsFetching;
+    }
+
+    public void EndWaiting(Stamp stamp)
+    {
+        if (--_waiters[stamp].Callers == 0) _waiters.Remove(stamp);
+    }
+
+    private bool TryFindVerdict(Stamp stamp, out UnappliedCause? cause)
+    {
         if (_waiters[stamp].Verdict is { } verdict)
         {
             cause = verdict.Rejection?.Decision.Cause;
@@ -135,11 +150,6 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
         if (!_order.TryGetVerdict(stamp, out cause)) return false;
         cause ??= _rejections.Known.GetValueOrDefault(stamp).Update?.Cause;
         return true;
-    }
-
-    public void EndWaiting(Stamp stamp)
-    {
-        if (--_waiters[stamp].Callers == 0) _waiters.Remove(stamp);
     }
 
     private void NoteMove()
@@ -162,8 +172,8 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
         }
     }
 
-    private void Add(Update update, Decision decision) =>
-        _rejections.Add(update with { Stamp = decision.Stamp, Sequence = decision.Sequence }, decision.Cause!);
+    private void Add(Update update, Decision decision) => _rejections.Add(
+        update with { Stamp = decision.Stamp, Sequence = decision.Sequence }, Reasons.Complete(decision.Stamp, decision.Cause!));
 
     private sealed class Waiter
     {

@@ -10,7 +10,8 @@ namespace Scuttlegen.Sync;
 /// </summary>
 /// <remarks>
 /// A value is <c>[sequence]</c> after the dismissal, and <c>[sequence, room key or null, content]</c> before. The room key encrypts the
-/// content: <c>[wall clock, kind, payload, reason, kind, decided by, detail]</c>. The last four are the cause. Texts may be null.
+/// content: <c>[wall clock, kind, payload, reason, kind, decided by, detail, given reason]</c>. The last five are the cause. Texts may
+/// be null, and the given reason may be left out.
 /// </remarks>
 internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter writer)
 {
@@ -64,9 +65,10 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
         }
 
         reader = new CborReader(content.Span);
-        reader.ReadMessageHeader(ContentFields);
+        var hasReason = reader.ReadMessageHeader(ContentFields) > 0;
         var update = Codec.Decode(stamp, sequence, reader.ReadInt64(), ReadText(ref reader) ?? "", reader.ReadBytes());
-        List(update, new((UnappliedReason)reader.ReadInt32(), ReadText(ref reader), ReadText(ref reader), ReadText(ref reader)));
+        UnappliedCause cause = new((UnappliedReason)reader.ReadInt32(), ReadText(ref reader), ReadText(ref reader), ReadText(ref reader));
+        List(update, hasReason ? cause with { GivenReason = EncodedReason.Read(ref reader) } : cause);
     }
 
     /// <summary>Lists a rejected update and stores a copy, unless it is known.</summary>
@@ -74,24 +76,19 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     {
         if (Known.ContainsKey(update.Stamp)) return;
         List(update, cause);
-        var payload = Codec.Encode(update);
-        using var buffer = new GrowingBuffer();
-        var content = new CborWriter(buffer);
-        content.WriteArrayHeader(ContentFields);
-        content.WriteInt64(update.Timestamp.ToUnixTimeMilliseconds());
-        WriteText(ref content, update.Kind);
-        content.WriteBytes(payload);
-        content.WriteInt32((int)cause.Reason);
-        foreach (var text in (ReadOnlySpan<string?>)[cause.Kind, cause.DecidedBy, cause.Detail]) WriteText(ref content, text);
+        writer.Put(Prefix + update.Stamp, Encode(update, cause), isCopy: true);
+    }
 
-        var (roomKey, encrypted) = replica.Context.Encryption.Encrypt(Purpose, content.Written.ToArray());
-        var value = new CborWriter(new byte[encrypted.Length + 64]);
-        value.WriteArrayHeader(3);
-        value.WriteUInt64(update.Sequence);
-        if (roomKey is { } id) value.WriteRoomKeyId(id);
-        else value.WriteNull();
-        value.WriteBytes(encrypted);
-        writer.Put(Prefix + update.Stamp, value.Written.ToArray(), isCopy: true);
+    /// <summary>Completes a listed rejection, if it waits for its reason.</summary>
+    public bool TryAddReason(Stamp stamp, EncodedReason? reason)
+    {
+        if (Known.GetValueOrDefault(stamp).Update is not { Cause.IsReasonWithheld: true, Update: var update } listed) return false;
+        var cause = listed.Cause with { GivenReason = reason };
+        List(update, cause);
+
+        // The stored copy may hold an action that only a later build can read.
+        if (update.Action is not null) writer.Put(Prefix + stamp, Encode(update, cause));
+        return true;
     }
 
     /// <summary>Forgets an update that is no longer rejected.</summary>
@@ -133,6 +130,29 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     {
         if (text is null) writer.WriteNull();
         else writer.WriteString(Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text, 0, Math.Min(text.Length, MaxTextLength))));
+    }
+
+    private byte[] Encode(Update update, UnappliedCause cause)
+    {
+        var payload = Codec.Encode(update);
+        using var buffer = new GrowingBuffer();
+        var content = new CborWriter(buffer);
+        content.WriteArrayHeader(ContentFields + (cause.GivenReason is null ? 0 : 1));
+        content.WriteInt64(update.Timestamp.ToUnixTimeMilliseconds());
+        WriteText(ref content, update.Kind);
+        content.WriteBytes(payload);
+        content.WriteInt32((int)cause.Reason);
+        foreach (var text in (ReadOnlySpan<string?>)[cause.Kind, cause.DecidedBy, cause.Detail]) WriteText(ref content, text);
+        if (cause.GivenReason is { } reason) EncodedReason.Write(ref content, reason);
+
+        var (roomKey, encrypted) = replica.Context.Encryption.Encrypt(Purpose, content.Written.ToArray());
+        var value = new CborWriter(new byte[encrypted.Length + 64]);
+        value.WriteArrayHeader(3);
+        value.WriteUInt64(update.Sequence);
+        if (roomKey is { } id) value.WriteRoomKeyId(id);
+        else value.WriteNull();
+        value.WriteBytes(encrypted);
+        return value.Written.ToArray();
     }
 
     private void List(Update update, UnappliedCause cause) =>

@@ -39,9 +39,9 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
     }
 
     /// <summary>A cut deletes the originals of rejected updates, so it is stored only after their copies.</summary>
-    public override void CutBegun() => context.Output.ValuesBeforeCut =
+    public override void CutBegun() => context.Output.Values =
     [
-        .. context.Output.ValuesBeforeCut,
+        .. context.Output.Values,
         .. _unwritten.Values.Where(static write => write.IsCopy).Select(static write => (write.Key, write.Value!)),
     ];
 

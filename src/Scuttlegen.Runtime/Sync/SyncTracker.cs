@@ -45,7 +45,8 @@ internal sealed class SyncTracker<TState> : Module
         {
             Verdicts = new AwaitedVerdicts<TState>(replica, order, Rejections);
             _pending = Verdicts;
-            modules.Add(Verdicts);
+            modules.AddRange([Verdicts, Verdicts.Reasons]);
+            if (replica.Authority is { } authority) ServeReasons(authority.Confirmer, Verdicts.Reasons);
         }
         else
         {
@@ -208,6 +209,17 @@ internal sealed class SyncTracker<TState> : Module
         return _status = status.IsLike(_status) && status.LastContact == _status!.LastContact ? _status : status;
     }
 
+    private void ServeReasons(Confirmer<TState> confirmer, ReasonClient<TState> own)
+    {
+        var server = new ReasonServer(_replica.Context, _storage)
+        {
+            TakeOwn = own.Take,
+            Failed = (key, failure) => _logger.StatusNotRead(key, failure.Message),
+        };
+        confirmer.Writing += server.Add;
+        _replica.Context.Modules.Add(server);
+    }
+
     private void Resume(SyncRecord record)
     {
         (_hasSynced, Contact.LastContact) = (record.HasSynced, record.LastContact);
@@ -239,6 +251,7 @@ internal sealed class SyncTracker<TState> : Module
         // Behind a snapshot that this peer cannot read, catching up would never end.
         if (Contact.IsCatchingUp && !IsAuthority && _replica.Cuts is { Unreadable: null, IsLocked: false })
             return (SyncPhase.CatchingUp, "This peer is fetching or applying the updates of others.");
+        if (Verdicts?.Reasons.IsFetching == true) return (SyncPhase.CatchingUp, "This peer is fetching the reasons for rejections.");
         if (stall is not null) return (SyncPhase.Stalled, stall.Detail);
         return (SyncPhase.UpToDate, IsAuthority ? "This peer is the authority." : "This peer has all that the other side last reported.");
     }

@@ -12,6 +12,7 @@ public sealed partial class Table<TKey, TRow> : ICborCodec<Table<TKey, TRow>>
     static void ICborCodec<Table<TKey, TRow>>.Write(ref CborWriter writer, Table<TKey, TRow> value)
     {
         ArgumentNullException.ThrowIfNull(value);
+        value.WriteGathered(ref writer);
         var schema = TRow.Schema;
         if (!writer.IsCompact || value.Count <= BlockTree<TKey, TRow>.Capacity || schema.Layout.Length == 0)
         {
@@ -35,6 +36,7 @@ public sealed partial class Table<TKey, TRow> : ICborCodec<Table<TKey, TRow>>
     static Table<TKey, TRow> ICborCodec<Table<TKey, TRow>>.Read(ref CborReader reader)
     {
         reader.HasReadTables = true;
+        if (TryReadGathering(ref reader) is { } gathering) return gathering;
         if (!reader.IsCompact || !reader.IsMapNext) return Of(BlockTree<TKey, TRow>.ReadItems(ref reader, Format));
 
         var start = reader.Position;

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Tables;
@@ -44,6 +45,9 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
     internal static BlockFormat<TKey, TRow> Format => field ??= TRow.Schema.FormatFor<TKey>();
 
     internal TableIndex<TKey, TRow>[] Indexes { get; }
+
+    /// <summary>The parts of a mirror's unfinished refresh.</summary>
+    internal ImmutableArray<RowsMirrored<TKey, TRow>> Gathered { get; private init; } = [];
 
     /// <summary>The row with a key.</summary>
     /// <exception cref="KeyNotFoundException">There is no such row.</exception>
@@ -105,7 +109,7 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
     public IEnumerator<TRow> GetEnumerator() => _rows.Items.GetEnumerator();
 
     /// <summary>Whether both tables have the same canonical bytes.</summary>
-    public bool Equals(Table<TKey, TRow>? other) => other?.Count == Count && !ChangesSince(other).Any();
+    public bool Equals(Table<TKey, TRow>? other) => other?.Count == Count && HasGatheredSameAs(other) && !ChangesSince(other).Any();
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as Table<TKey, TRow>);

@@ -17,7 +17,8 @@ public static class GossipFrame
             reader.SkipValues(2);
             return reader.ReadUInt32() switch
             {
-                MessageType.Pull or MessageType.ChunkRequest or MessageType.Compare or MessageType.PageRequest => GossipFrameUse.Asks,
+                MessageType.Pull or MessageType.ChunkRequest or MessageType.Compare or MessageType.PageRequest
+                    or MessageType.ReasonRequest => GossipFrameUse.Asks,
                 MessageType.Greeting or MessageType.Presence or MessageType.Suspicion => GossipFrameUse.Greets,
                 _ => GossipFrameUse.Tells,
             };

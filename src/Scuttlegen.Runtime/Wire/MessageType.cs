@@ -67,4 +67,10 @@ internal static class MessageType
 
     /// <summary>Carries such confirmations.</summary>
     public const uint Page = 52;
+
+    /// <summary>Asks the authority why it has rejected updates of the sender's key.</summary>
+    public const uint ReasonRequest = 54;
+
+    /// <summary>Carries such reasons.</summary>
+    public const uint Reasons = 56;
 }

@@ -61,6 +61,11 @@ public static class TableCode
         where TKey : notnull
         where TRow : class, IRow<TRow> => table.Remove(action.Key);
 
+    /// <summary>The reducer of a mirror.</summary>
+    public static Table<TKey, TRow> Apply<TKey, TRow>(Table<TKey, TRow> table, RowsMirrored<TKey, TRow> action)
+        where TKey : notnull
+        where TRow : class, IRow<TRow> => table.Apply(action);
+
     /// <summary>Refuses a row whose key is taken, or which sets a member that is not editable.</summary>
     public static string? CheckIsNew<TKey, TRow>(Table<TKey, TRow> table, TRow row)
         where TKey : notnull

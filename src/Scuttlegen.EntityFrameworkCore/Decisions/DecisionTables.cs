@@ -1,0 +1,182 @@
+using System.Data;
+using System.Data.Common;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Storage;
+using Microsoft.Extensions.DependencyInjection;
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>A context, and the isolation of its decisions.</summary>
+internal sealed record DecisionDatabase(Type Context, IsolationLevel Isolation);
+
+/// <summary>Keeps decisions in the tables <c>RoomClaim</c> and <c>RoomDecision</c>. Each attempt has a new context.</summary>
+#pragma warning disable CA1001 // The semaphore never creates a wait handle.
+internal sealed class DecisionTables : IDecisionTables
+#pragma warning restore CA1001
+{
+    private const string Savepoint = "decision";
+    private const int MostAttempts = 8, MostAtOnce = 16;
+
+    // A frozen instance must not keep its locks for ever. The room has stopped waiting by then.
+    private const string EndIfIdle = "SET LOCAL idle_in_transaction_session_timeout = '30s'";
+
+    private readonly DecisionDatabase _database;
+    private readonly IServiceProvider _services;
+    private readonly TimeProvider _time;
+    private readonly SemaphoreSlim _turns;
+    private readonly bool _isPostgres;
+
+    /// <exception cref="InvalidOperationException">The model lacks the tables.</exception>
+    public DecisionTables(DecisionDatabase database, IServiceProvider services)
+    {
+        _database = database;
+        _services = services;
+        _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        var provider = RoomTables.Check(database.Context, services);
+        _isPostgres = provider.StartsWith("Npgsql", StringComparison.Ordinal);
+
+        // SQLite has one writer, and lets the others poll on their threads. Elsewhere, decisions must not take the whole pool.
+        _turns = new SemaphoreSlim(provider.EndsWith("Sqlite", StringComparison.Ordinal) ? 1 : MostAtOnce);
+    }
+
+    public async Task<RoomClaim> ClaimAsync(
+        string room, long from, Func<DecisionRows, Task<DecisionRows>> review, CancellationToken cancellationToken)
+    {
+        var claim = new RoomClaim(room, Guid.NewGuid(), End: 0);
+
+        // The reads must see what was committed while this transaction waited for the row.
+        await TransactAsync(IsolationLevel.ReadCommitted, ClaimAsync, cancellationToken).ConfigureAwait(false);
+        return claim;
+
+        async Task ClaimAsync(DbContext db, IDbContextTransaction transaction, IServiceProvider services)
+        {
+            var row = Claims(db).Where(each => each.Room == room);
+            if (await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.Token, claim.Token), cancellationToken)
+                .ConfigureAwait(false) == 0)
+            {
+                db.Add(claim with { End = 0 });
+                await db.SaveChangesAsync(cancellationToken).ConfigureAwait(false);
+            }
+
+            var end = await row.Select(static each => each.End).SingleAsync(cancellationToken).ConfigureAwait(false);
+            var stored = await Decisions(db, room).Where(each => each.Position >= from)
+                .Concat(Decisions(db, room).Where(static each => each.Position == null)).ToListAsync(cancellationToken).ConfigureAwait(false);
+            var reviewed = await review(new DecisionRows(end, stored)).ConfigureAwait(false);
+            claim = claim with { End = reviewed.End };
+            db.ChangeTracker.Clear();
+            if (claim.End != end) db.Update(claim);
+            var keys = stored.Select(static each => each.Key).ToHashSet();
+            foreach (var each in reviewed.Rows) db.Entry(each).State = keys.Contains(each.Key) ? EntityState.Modified : EntityState.Added;
+            await db.SaveChangesAsync(cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    public Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken)
+    {
+        var (room, token, before) = claim;
+        var (key, end) = (attempt.Key, attempt.End);
+        return TransactAsync(_database.Isolation, DecideAsync, cancellationToken);
+
+        async Task DecideAsync(DbContext db, IDbContextTransaction transaction, IServiceProvider services)
+        {
+            // This also stops a retry after a commit whose answer was lost.
+            var locked = await Claims(db).Where(row => row.Room == room && row.Token == token && row.End == before)
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.End, end), cancellationToken).ConfigureAwait(false);
+            if (locked == 0) throw new IOException("The room's row has changed: by a restore, another instance, or an unanswered commit.");
+            var earlier = attempt.MayBeStored
+                ? await Decisions(db, room).SingleOrDefaultAsync(row => row.Key == key, cancellationToken).ConfigureAwait(false)
+                : null;
+
+            await transaction.CreateSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
+            var decided = await attempt.RunAsync(earlier, services, () => db.SaveChangesAsync(cancellationToken), cancellationToken)
+                .ConfigureAwait(false);
+            if (db.Database.CurrentTransaction != transaction)
+                throw new InvalidOperationException("A decision must not end its transaction. Return Accept or Reject.");
+            if (!decided.IsAccepted)
+            {
+                await transaction.RollbackToSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
+                db.ChangeTracker.Clear();
+            }
+
+            db.Entry(decided).State = earlier is null ? EntityState.Added : EntityState.Modified;
+            await SaveLastAsync(db, cancellationToken).ConfigureAwait(false);
+            attempt.BeginCommit();
+        }
+    }
+
+    public Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken) => UseAsync((db, _) =>
+        Claims(db).Where(row => rooms.Contains(row.Room)).ToDictionaryAsync(row => row.Room, row => row.End, cancellationToken));
+
+    public Task DismissAsync(string room, string key, CancellationToken cancellationToken) => UseAsync((db, _) => Decisions(db, room)
+        .Where(row => row.Key == key).ExecuteUpdateAsync(set => set.SetProperty(row => row.Mismatch, (string?)null), cancellationToken));
+
+    public Task EraseAsync(string room, long before, CancellationToken cancellationToken) => UseAsync((db, _) => Decisions(db, room)
+        .Where(row => row.Content != null && (row.Position == null || row.Position < before))
+        .ExecuteUpdateAsync(set => set.SetProperty(row => row.Content, (byte[]?)null), cancellationToken));
+
+    // Without the room's row, no decision can commit any more.
+    public Task DeleteAsync(string room, CancellationToken cancellationToken) => UseAsync(async (db, _) =>
+        await Claims(db).Where(row => row.Room == room).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false)
+        + await Decisions(db, room).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false));
+
+    private static IQueryable<RoomClaim> Claims(DbContext db) => RoomTables.Query<RoomClaim>(db);
+
+    private static IQueryable<StoredDecision> Decisions(DbContext db, string room) =>
+        RoomTables.Query<StoredDecision>(db).Where(row => row.Room == room);
+
+    /// <summary>A failure ends the whole transaction, so EF Core's own savepoint would only cost two round trips.</summary>
+    private static Task<int> SaveLastAsync(DbContext db, CancellationToken cancellationToken)
+    {
+        db.Database.AutoSavepointsEnabled = false;
+        return db.SaveChangesAsync(cancellationToken);
+    }
+
+    /// <summary>The class 40 of SQLSTATE is for serialization failures and deadlocks.</summary>
+    private static bool IsConflict(Exception? failure) => failure is not null
+        && (failure is DbUpdateConcurrencyException or DbException { SqlState: ['4', '0', ..] } || IsConflict(failure.InnerException));
+
+    private async Task TransactAsync(
+        IsolationLevel isolation, Func<DbContext, IDbContextTransaction, IServiceProvider, Task> work, CancellationToken cancellationToken)
+    {
+        await _turns.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            // A handler that ignores the cancellation must not keep its turn.
+            await UseAsync((outer, _) => outer.Database.CreateExecutionStrategy().ExecuteAsync(RetryAsync, cancellationToken))
+                .WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            _turns.Release();
+        }
+
+        // Conflicts are normal at this isolation, and the default strategy does not retry.
+        async Task<bool> RetryAsync(CancellationToken token)
+        {
+            for (var attempt = 1; ; attempt++)
+            {
+                try
+                {
+                    return await UseAsync(RunAsync).ConfigureAwait(false);
+                }
+                catch (Exception failure) when (attempt < MostAttempts && IsConflict(failure))
+                {
+                    await Task.Delay(TimeSpan.FromMilliseconds(Random.Shared.Next(2 << attempt)), _time, token).ConfigureAwait(false);
+                }
+            }
+        }
+
+        async Task<bool> RunAsync(DbContext db, IServiceProvider services)
+        {
+            var transaction = await db.Database.BeginTransactionAsync(isolation, cancellationToken).ConfigureAwait(false);
+            await using var ending = transaction.ConfigureAwait(false);
+            if (_isPostgres) await db.Database.ExecuteSqlRawAsync(EndIfIdle, cancellationToken).ConfigureAwait(false);
+            await work(db, transaction, services).ConfigureAwait(false);
+            await transaction.CommitAsync(cancellationToken).ConfigureAwait(false);
+            return true;
+        }
+    }
+
+    private Task<T> UseAsync<T>(Func<DbContext, IServiceProvider, Task<T>> work) => RoomTables.UseAsync(_database.Context, _services, work);
+}

@@ -1,0 +1,149 @@
+using System.Data.Common;
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using System.Threading.Channels;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.Extensions.Logging;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Notices when a context changes what the mirrors of one host read. <c>SaveChanges</c> also saves a <see cref="MirrorNote"/>, so a crash
+/// does not hide the change. A statement such as <c>ExecuteUpdate</c> is noted only in memory, and concerns all rooms.
+/// </summary>
+internal sealed partial class ChangeInterceptor(Type context, Type state, string host)
+    : SaveChangesInterceptor, IDbCommandInterceptor, IDbTransactionInterceptor
+{
+    // Beyond this, one note stands for all rooms.
+    private const int MostNotes = 1000;
+
+    private readonly ConditionalWeakTable<DbContext, Changes> _uncommitted = [];
+    private readonly Channel<bool> _committed =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private bool _hasStatements;
+
+    public Type Context => context;
+
+    public Type State => state;
+
+    public string Host => host;
+
+    public List<MirrorSource> Sources { get; } = [];
+
+    /// <summary>Completes after a change was committed, or after <see cref="Signal"/>.</summary>
+    public async Task WaitAsync(CancellationToken stop) => await _committed.Reader.ReadAsync(stop).ConfigureAwait(false);
+
+    public void Signal() => _committed.Writer.TryWrite(true);
+
+    /// <summary>Whether statements were committed since the last call.</summary>
+    public bool TakeStatements() => Interlocked.Exchange(ref _hasStatements, false);
+
+    public override InterceptionResult<int> SavingChanges(DbContextEventData eventData, InterceptionResult<int> result)
+    {
+        var db = eventData.Context!;
+        DetachNotes(db);
+        if (result.HasResult || db.Model.FindEntityType(typeof(MirrorNote)) is null || FindRooms(db) is not [_, ..] rooms) return result;
+        var notes = _uncommitted.GetOrCreateValue(db).Notes;
+        notes.AddRange(rooms.Select(room => new MirrorNote(Guid.NewGuid(), host, room)));
+        db.AddRange(notes);
+        return result;
+    }
+
+    // The caller counts only its own entities.
+    public override int SavedChanges(SaveChangesCompletedEventData eventData, int result)
+    {
+        var notes = DetachNotes(eventData.Context!);
+        if (eventData.Context!.Database.CurrentTransaction is null) NoteCommitted(eventData.Context);
+        return result - notes;
+    }
+
+    public override void SaveChangesFailed(DbContextErrorEventData eventData) => DetachNotes(eventData.Context!);
+
+    public int NonQueryExecuted(DbCommand command, CommandExecutedEventData eventData, int result)
+    {
+        var isStatement = eventData.CommandSource is CommandSource.ExecuteUpdate or CommandSource.ExecuteDelete or CommandSource.ExecuteSqlRaw;
+        if (!isStatement || result <= 0 || eventData.Context is not { } db || !NamesMirroredTable(db, command.CommandText)) return result;
+        _uncommitted.GetOrCreateValue(db).HasStatements = true;
+        if (db.Database.CurrentTransaction is null) NoteCommitted(db);
+        return result;
+    }
+
+    public void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => NoteCommitted(eventData.Context);
+
+    public override ValueTask<InterceptionResult<int>> SavingChangesAsync(
+        DbContextEventData eventData, InterceptionResult<int> result, CancellationToken cancellationToken = default) =>
+        new(SavingChanges(eventData, result));
+
+    public override ValueTask<int> SavedChangesAsync(
+        SaveChangesCompletedEventData eventData, int result, CancellationToken cancellationToken = default) =>
+        new(SavedChanges(eventData, result));
+
+    public override Task SaveChangesFailedAsync(DbContextErrorEventData eventData, CancellationToken cancellationToken = default) =>
+        Task.FromResult(DetachNotes(eventData.Context!));
+
+    public ValueTask<int> NonQueryExecutedAsync(
+        DbCommand command, CommandExecutedEventData eventData, int result, CancellationToken cancellationToken = default) =>
+        new(NonQueryExecuted(command, eventData, result));
+
+    public Task TransactionCommittedAsync(
+        DbTransaction transaction, TransactionEndEventData eventData, CancellationToken cancellationToken = default)
+    {
+        NoteCommitted(eventData.Context);
+        return Task.CompletedTask;
+    }
+
+    [GeneratedRegex(@"\w+")]
+    private static partial Regex Words { get; }
+
+    private List<string?> FindRooms(DbContext db)
+    {
+        var tracked = db.ChangeTracker.Entries().ToList();
+        var changed = tracked.FindAll(static entry => entry.State != EntityState.Unchanged && !RoomTables.IsOwn(entry.Metadata));
+        try
+        {
+            var rooms = Sources.SelectMany(source => source.FindRooms(changed, tracked)).Distinct().Take(MostNotes + 1).ToList();
+            return rooms.Count > MostNotes || rooms.Contains(null) ? [null] : rooms.FindAll(static room => RoomMessage.IsName(room));
+        }
+        catch (Exception failure)
+        {
+            // The application's roomOf may throw anything. That must not fail its save.
+            db.GetService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms").RoomsNotFound(failure, context.Name);
+            return [null];
+        }
+    }
+
+    private bool NamesMirroredTable(DbContext db, string sql)
+    {
+        var words = Words.Matches(sql).Select(static word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        return db.Model.GetEntityTypes().Any(entity => !RoomTables.IsOwn(entity)
+            && entity.GetTableName() is { } table && words.Contains(Words.Match(table).Value)
+            && Sources.Exists(source => source.Reads(entity)));
+    }
+
+    private int DetachNotes(DbContext db)
+    {
+        if (!_uncommitted.TryGetValue(db, out var changes)) return 0;
+        var count = changes.Notes.Count;
+        changes.Notes.ForEach(note => db.Entry(note).State = EntityState.Detached);
+        changes.Notes.Clear();
+        return count;
+    }
+
+    /// <summary>SaveChanges commits its own transaction before it has ended. Its notes are still needed then.</summary>
+    private void NoteCommitted(DbContext? db)
+    {
+        if (db is null || !_uncommitted.TryGetValue(db, out var changes)) return;
+        if (changes.Notes is []) _uncommitted.Remove(db);
+        if (changes.HasStatements) Volatile.Write(ref _hasStatements, true);
+        Signal();
+    }
+
+    private sealed class Changes
+    {
+        public List<MirrorNote> Notes { get; } = [];
+
+        public bool HasStatements { get; set; }
+    }
+}

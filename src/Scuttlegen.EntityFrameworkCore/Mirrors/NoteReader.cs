@@ -1,0 +1,90 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Passes each <see cref="MirrorNote"/> on to its room, and then deletes it. Notes for all rooms take long, so they run beside the others.
+/// </summary>
+internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TState> host, IServiceProvider services) : BackgroundService
+{
+    private const int NotesPerQuery = 2000;
+
+    // Finds the notes of an instance that has crashed, and those of a transaction that EF Core has not committed itself.
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
+
+    // A rest lets many changes share one refresh.
+    private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(100), LongestRest = TimeSpan.FromSeconds(5);
+
+    private readonly TimeProvider _time = host.Parts.Time;
+    private Task _all = Task.CompletedTask;
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        RoomTables.Check(changes.Context, services);
+        return base.StartAsync(cancellationToken);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = _time.CreateTimer(_ => changes.Signal(), state: null, PollInterval, PollInterval);
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            await RunAndRestAsync(ReadAsync, stoppingToken).ConfigureAwait(false);
+            await changes.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        await _all.ConfigureAwait(false);
+    }
+
+    private async Task ReadAsync(CancellationToken stop)
+    {
+        var takesAll = _all.IsCompleted;
+        var notes = await UseAsync(db => RoomTables.Query<MirrorNote>(db)
+            .Where(note => note.Host == changes.Host && (takesAll || note.Room != null))
+            .OrderBy(static note => note.Id).Take(NotesPerQuery).ToListAsync(stop)).ConfigureAwait(false);
+        var forAll = notes.FindAll(static note => note.Room is null);
+        if (takesAll && (changes.TakeStatements() || forAll.Count > 0))
+        {
+            _all = Task.Run(() => RunAndRestAsync(token => PassOnAsync([null], forAll, token), stop), CancellationToken.None);
+            _ = _all.ContinueWith(_ => changes.Signal(), TaskScheduler.Default);
+        }
+
+        var others = notes.FindAll(static note => note.Room is not null);
+        await PassOnAsync(others.Select(static note => note.Room).Distinct(), others, stop).ConfigureAwait(false);
+        if (notes.Count == NotesPerQuery) changes.Signal();
+
+        // An instance that has no room open would never learn which entities matter.
+        if (changes.Sources.TrueForAll(static source => source.IsKnown)) return;
+        foreach (var room in await host.Parts.Rooms.FindNamesAsync("", 1).ConfigureAwait(false))
+            await UseAsync(db => Task.FromResult(changes.Sources.ConvertAll(source => source.Build(db, room)))).ConfigureAwait(false);
+    }
+
+    private async Task PassOnAsync(IEnumerable<string?> rooms, List<MirrorNote> notes, CancellationToken stop)
+    {
+        foreach (var room in rooms) await host.Duties!.NoteChangedAsync(room, stop).ConfigureAwait(false);
+        if (notes.ConvertAll(static note => note.Id) is not [_, ..] ids) return;
+        await UseAsync(db => RoomTables.Query<MirrorNote>(db).Where(note => ids.Contains(note.Id)).ExecuteDeleteAsync(stop))
+            .ConfigureAwait(false);
+    }
+
+    private async Task RunAndRestAsync(Func<CancellationToken, Task> work, CancellationToken stop)
+    {
+        var began = _time.GetTimestamp();
+        var rest = LongestRest;
+        try
+        {
+            await work(stop).ConfigureAwait(false);
+            rest = new TimeSpan(Math.Clamp(_time.GetElapsedTime(began).Ticks, ShortestRest.Ticks, LongestRest.Ticks));
+        }
+        catch (Exception failure)
+        {
+            if (!stop.IsCancellationRequested) host.Parts.Logger.NotesNotRead(failure, changes.Context.Name);
+        }
+
+        // The rest only spares the database. It must also end while an application's test keeps its clock still.
+        await Task.Delay(rest, TimeProvider.System, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private Task<T> UseAsync<T>(Func<DbContext, Task<T>> work) => RoomTables.UseAsync(changes.Context, services, (db, _) => work(db));
+}

@@ -1,0 +1,71 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.Extensions.DependencyInjection;
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>The tables that decisions and mirrors have in the application's database.</summary>
+internal static class RoomTables
+{
+    // A name, a slash and 16 digits.
+    private const int RoomIdLength = 81;
+
+    private static readonly Type[] Own = [typeof(RoomClaim), typeof(StoredDecision), typeof(MirrorNote), typeof(ProjectionMark)];
+
+    public static ModelBuilder AddTo(ModelBuilder model) => model
+        .Entity<RoomClaim>(static claim =>
+        {
+            claim.HasKey(static row => row.Room);
+            claim.Property(static row => row.Room).HasMaxLength(RoomIdLength);
+        })
+        .Entity<StoredDecision>(static decision =>
+        {
+            decision.ToTable("RoomDecision").HasKey(static row => new { row.Room, row.Key });
+            decision.HasIndex(static row => new { row.Room, row.Position });
+            decision.Property(static row => row.Room).HasMaxLength(RoomIdLength);
+            decision.Property(static row => row.Key).HasMaxLength(32);
+
+            // The application's conventions may limit all texts and bytes.
+            decision.Property(static row => row.Content).HasMaxLength(-1);
+            decision.Property(static row => row.Mismatch).HasMaxLength(-1);
+        })
+        .Entity<MirrorNote>(static note =>
+        {
+            note.Property(static row => row.Id).ValueGeneratedNever();
+            note.Property(static row => row.Host).HasMaxLength(256);
+            note.Property(static row => row.Room).HasMaxLength(64);
+        });
+
+    public static bool IsOwn(IEntityType entity) => Own.Contains(entity.ClrType);
+
+    public static IQueryable<TRow> Query<TRow>(DbContext db)
+        where TRow : class => db.Set<TRow>().AsNoTracking().IgnoreQueryFilters();
+
+    /// <returns>The name of the context's provider.</returns>
+    /// <exception cref="InvalidOperationException">The context is not registered, or its model lacks the tables.</exception>
+    public static string Check(Type context, IServiceProvider services) => UseAsync(context, services, (db, scope) =>
+    {
+        if (db.Model.FindEntityType(typeof(RoomClaim)) is null)
+            throw new InvalidOperationException($"Call model.AddRoomTables() in OnModelCreating of '{context.Name}', and add a migration.");
+
+        // Otherwise a handler would write outside of its transaction.
+        return ReferenceEquals(db, scope.GetRequiredService(context))
+            ? Task.FromResult(db.Database.ProviderName ?? "")
+            : throw new InvalidOperationException($"'{context.Name}' must be a scoped service, as AddDbContext makes it by default.");
+    }).GetAwaiter().GetResult();
+
+    /// <summary>Lends a new context, with its scope.</summary>
+    public static async Task<T> UseAsync<T>(Type context, IServiceProvider services, Func<DbContext, IServiceProvider, Task<T>> work)
+    {
+        var scope = services.CreateAsyncScope();
+        await using var closing = scope.ConfigureAwait(false);
+        return await work((DbContext)scope.ServiceProvider.GetRequiredService(context), scope.ServiceProvider).ConfigureAwait(false);
+    }
+}
+
+/// <summary>Says that a transaction has changed rows that mirrors read. It is deleted once the rooms know.</summary>
+/// <param name="Id">Random, so that two transactions never conflict here.</param>
+/// <param name="Host">The name of the rooms' store.</param>
+/// <param name="Room">The room; <see langword="null"/> for all.</param>
+internal sealed record MirrorNote(Guid Id, string Host, string? Room);

@@ -1,0 +1,24 @@
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>The <em>duties</em> that the application has given all rooms: decisions, mirrors and schedules.</summary>
+internal sealed class DutySettings<TState>
+{
+    public List<(Type Action, Func<string, DecisionCall<TState>, Task<Outcome>> Handle)> Decisions { get; } = [];
+
+    /// <summary>The database of all decisions. Its <see cref="IDecisionTables"/> are a service with this key.</summary>
+    public object? DecisionDatabase { get; set; }
+
+    public List<Mirror<TState>> Mirrors { get; } = [];
+
+    public OrderedDictionary<string, Func<TState, IEnumerable<(DateTimeOffset, IGossipAction)>>> Schedules { get; } = [];
+
+    /// <summary>Identifies the code of mirrors and schedules. If it changes, closed rooms may have new work.</summary>
+    public List<string> Build { get; } = [];
+
+    public bool IsEmpty => Decisions.Count + Mirrors.Count + Schedules.Count == 0;
+
+    public void AddToBuild(string name, Delegate code) =>
+        Build.Add($"{Uri.EscapeDataString(name)} {typeof(TState).Module.ModuleVersionId} {code.Method.Module.ModuleVersionId}");
+}

@@ -1,0 +1,136 @@
+using System.Runtime.CompilerServices;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Watches the duties of all rooms. It opens a closed room only if its schedule is due, if a query returns other rows than it has, or if
+/// the application's database has lost its decisions.
+/// </summary>
+internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TState> duties, IRoomRouter<TState> router)
+{
+    private const int RoomsPerQuery = 500;
+
+    // The periodic check takes a tenth of the time at most.
+    private const int RestPerCheck = 9;
+
+    // A room goes on with its refresh when the host stops waiting for it.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    public async Task WakeAlarmedAsync(CancellationToken stop)
+    {
+        if (duties.Settings.Schedules.Count == 0 || !router.CollectsFiles) return;
+        foreach (var room in await host.DutyList.FindAlarmedAsync(host.Time.GetUtcNow(), RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false))
+            await TryAsync(room, token => router.WakeAsync(room, token), stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Looks for changes that nobody has announced: those by plain SQL, and restores.</summary>
+    public async Task CheckAllAsync(CancellationToken stop)
+    {
+        if (!router.CollectsFiles || (duties.Tables is null && duties.Settings.Mirrors.Count == 0)) return;
+        var began = host.Time.GetTimestamp();
+        await foreach (var rooms in ListAsync(room: null, stop).ConfigureAwait(false))
+        {
+            foreach (var room in await FindRestoredAsync(rooms, stop).ConfigureAwait(false))
+                await TryAsync(room.Name, token => router.RetryAsync(room.Name, token), stop).ConfigureAwait(false);
+        }
+
+        await NoteChangedAsync(room: null, stop).ConfigureAwait(false);
+        await Task.Delay(RestPerCheck * host.Time.GetElapsedTime(began), host.Time, stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Makes sure that one room, or all, will refresh their mirrors. A room reports its own failures.</summary>
+    public async Task NoteChangedAsync(string? room, CancellationToken stop)
+    {
+        await foreach (var changed in FindChangedAsync(room, stop).ConfigureAwait(false))
+            await TryAsync(changed, token => router.RefreshAsync(changed, token), stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Refreshes the mirrors of one room or of all. Throws the first failure after the last room.</summary>
+    public async Task RefreshAsync(string? room, CancellationToken cancellationToken)
+    {
+        IOException? first = null;
+        await foreach (var changed in FindChangedAsync(room, cancellationToken).ConfigureAwait(false))
+        {
+            try
+            {
+                await router.RefreshAsync(changed, cancellationToken).ConfigureAwait(false);
+            }
+            catch (IOException failure)
+            {
+                first ??= new IOException($"The room '{changed}' is behind its database. {failure.Message}", failure);
+            }
+            catch (KeyNotFoundException) when (room is null)
+            {
+                // The room was deleted meanwhile.
+            }
+        }
+
+        if (first is not null) throw first;
+    }
+
+    private async IAsyncEnumerable<List<WatchedRoom>> ListAsync(string? room, [EnumeratorCancellation] CancellationToken stop)
+    {
+        if (room is not null)
+        {
+            if (await host.DutyList.FindAsync(room).WaitAsync(stop).ConfigureAwait(false) is { } found) yield return [found];
+            yield break;
+        }
+
+        var after = "";
+        while (await host.DutyList.FindAfterAsync(after, RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false) is [.., var last] rooms)
+        {
+            yield return rooms;
+            after = last.Name;
+        }
+    }
+
+    private async Task<List<WatchedRoom>> FindRestoredAsync(List<WatchedRoom> rooms, CancellationToken stop)
+    {
+        var deciding = rooms.FindAll(static room => room.DecidedEnd > 0);
+        if (duties.Tables is not { } tables || deciding is []) return [];
+        var ends = await tables.FindEndsAsync(deciding.ConvertAll(static room => room.Id), stop).ConfigureAwait(false);
+        return deciding.FindAll(room => ends.GetValueOrDefault(room.Id) < room.DecidedEnd);
+    }
+
+    /// <summary>The open rooms, and then the closed ones whose rows differ. Somebody may be looking at an open one.</summary>
+    private async IAsyncEnumerable<string> FindChangedAsync(string? name, [EnumeratorCancellation] CancellationToken stop)
+    {
+        if (duties.Settings.Mirrors.Count == 0) yield break;
+        var rooms = await ListAsync(name, stop).SelectMany(static some => some).ToListAsync(stop).ConfigureAwait(false);
+        foreach (var room in rooms.OrderBy(static room => room.Checksum is not null))
+        {
+            if (room.Checksum is null || room.Checksum != await TryReadChecksumAsync(room.Name, stop).ConfigureAwait(false))
+                yield return room.Name;
+        }
+    }
+
+    private async Task<long?> TryReadChecksumAsync(string room, CancellationToken stop)
+    {
+        try
+        {
+            var checksum = 0L;
+            foreach (var mirror in duties.Settings.Mirrors)
+                checksum ^= mirror.ChecksumOf(await duties.ReadAsync(mirror, room, stop).ConfigureAwait(false));
+            return checksum;
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            // The room then tries itself, and stays in the health check until its query works.
+            host.Logger.DutyNotChecked(failure, room);
+            return null;
+        }
+    }
+
+    private async Task TryAsync(string room, Func<CancellationToken, Task> work, CancellationToken stop)
+    {
+        try
+        {
+            await work(stop).WaitAsync(Patience, host.Time, stop).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            if (failure is not TimeoutException) host.Logger.DutyNotChecked(failure, room);
+            await host.DutyList.MarkDueAsync(room).ConfigureAwait(false);
+        }
+    }
+}

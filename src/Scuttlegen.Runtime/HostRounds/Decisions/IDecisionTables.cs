@@ -1,0 +1,76 @@
+namespace Scuttlegen.Hosting;
+
+/// <summary>
+/// The host's tables in the application's database. A decision exists once its row is committed there, with the handler's own changes.
+/// The room's log follows.
+/// </summary>
+internal interface IDecisionTables
+{
+    /// <summary>
+    /// Locks a room's row and gives it a new token, so that no earlier claim can commit anything more. In the same transaction it reads
+    /// decisions, and stores what <paramref name="review"/> makes of them.
+    /// </summary>
+    /// <param name="room">The room's id.</param>
+    /// <param name="from">Reads the decisions from this position on, and those without one.</param>
+    /// <param name="review">Gets the room's <see cref="RoomClaim.End"/> and the rows. Returns the new end, and the rows to write.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    Task<RoomClaim> ClaimAsync(
+        string room, long from, Func<DecisionRows, Task<DecisionRows>> review, CancellationToken cancellationToken);
+
+    /// <summary>Runs one decision in a transaction, several times if that conflicts with others. A rejection keeps only its row.</summary>
+    /// <exception cref="IOException">The room's row no longer equals the claim.</exception>
+    Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken);
+
+    /// <summary>The <see cref="RoomClaim.End"/> of those rooms that have a row.</summary>
+    Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken);
+
+    /// <summary>Ends the report of a <see cref="StoredDecision.Mismatch"/>.</summary>
+    Task DismissAsync(string room, string key, CancellationToken cancellationToken);
+
+    /// <summary>Deletes the content of the decisions before a position, and of those without one.</summary>
+    Task EraseAsync(string room, long before, CancellationToken cancellationToken);
+
+    Task DeleteAsync(string room, CancellationToken cancellationToken);
+}
+
+/// <summary>What happens within the transaction of a decision.</summary>
+internal interface IDecisionAttempt
+{
+    /// <inheritdoc cref="StoredDecision.Key"/>
+    string Key { get; }
+
+    /// <summary>The room's <see cref="RoomClaim.End"/> after this decision.</summary>
+    long End { get; }
+
+    /// <summary>Whether to look for an earlier row with this key. If there is one all the same, the insert fails.</summary>
+    bool MayBeStored { get; }
+
+    /// <summary>Calls the handlers, unless there is an earlier row, and returns the row to write.</summary>
+    /// <param name="earlier">The earlier row, if any.</param>
+    /// <param name="services">The scope of the transaction.</param>
+    /// <param name="save">Writes the changes of a handler, so that the next one sees them.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    Task<StoredDecision> RunAsync(StoredDecision? earlier, IServiceProvider services, Func<Task> save, CancellationToken cancellationToken);
+
+    /// <summary>Must be called before each commit.</summary>
+    /// <exception cref="OperationCanceledException">The room has given the attempt up, so it must not commit.</exception>
+    void BeginCommit();
+}
+
+/// <summary>The row of a room, as the opening that decides knows it.</summary>
+/// <param name="Room">The room's id.</param>
+/// <param name="Token">Changes with each claim.</param>
+/// <param name="End">The position after the last decided update. A restored database has a lower one.</param>
+internal sealed record RoomClaim(string Room, Guid Token, long End);
+
+/// <summary>A room's <see cref="RoomClaim.End"/>, with some of its decisions.</summary>
+internal sealed record DecisionRows(long End, List<StoredDecision> Rows);
+
+/// <summary>The row of a decision.</summary>
+/// <param name="Room">The room's id.</param>
+/// <param name="Key">Identifies the update, as 32 hexadecimal digits.</param>
+/// <param name="Position">Its position in the room's log; <see langword="null"/> if a restored log has gone on without it.</param>
+/// <param name="IsAccepted">The verdict.</param>
+/// <param name="Content">The <see cref="DecisionContent"/>; <see langword="null"/> once it is erased.</param>
+/// <param name="Mismatch">Says how log and database disagree, until that ends or an operator dismisses it.</param>
+internal sealed record StoredDecision(string Room, string Key, long? Position, bool IsAccepted, byte[]? Content, string? Mismatch = null);

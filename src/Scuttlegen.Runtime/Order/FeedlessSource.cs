@@ -1,0 +1,19 @@
+namespace Scuttlegen.Sync;
+
+/// <summary>
+/// A source of the authority whose updates stand only in confirmations. Their sequences therefore cannot overtake a pending update. It
+/// changes with the authority's own source, so no sequence is used twice after a restore.
+/// </summary>
+internal static class FeedlessSource
+{
+    private const ulong Mark = 0xFFFF_FFFF_0000_0000;
+
+    /// <summary>The source of answers, scheduled actions and mirrored rows.</summary>
+    public static Source ForNew(Source authority) => authority with { Incarnation = (authority.Incarnation << 1) | Mark };
+
+    /// <summary>The source of changes of membership that pass a waiting update in the authority's feed.</summary>
+    public static Source ForOvertaking(Source authority) => authority with { Incarnation = (authority.Incarnation << 1) | Mark | 1 };
+
+    /// <summary>Whether a source of the authority is one of these.</summary>
+    public static bool Is(Source source) => source.Incarnation >= Mark;
+}

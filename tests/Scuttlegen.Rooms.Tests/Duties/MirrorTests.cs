@@ -1,0 +1,160 @@
+using Microsoft.EntityFrameworkCore;
+using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tables;
+using Scuttlegen.Wire;
+using ServerPeer.Tests;
+
+namespace Scuttlegen.Rooms.Tests.Duties;
+
+public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
+{
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_device_follows_saves_and_statements_and_never_sees_half_a_refresh(bool inPostgres)
+    {
+        if (inPostgres) Postgres = await server.CreateDatabaseAsync();
+        await DeployAsync(MirrorArticles);
+        var ann = await OpenAsync("ann");
+        await Waiting.UntilAsync(() => ann.State.Articles.Count == 1);
+        var items = Enumerable.Range(0, 199).Select(static _ => new StockItem { Name = new string('x', 500) });
+        Assert.Equal(199, await SaveAsync(db => db.AddRange(items)));
+        await Waiting.UntilAsync(() => ann.State.Articles.Count == 200);
+        await InWarehouseAsync(static db => db.Items.ExecuteUpdateAsync(
+            static set => set.SetProperty(item => item.Price, 2).SetProperty(item => item.Name, item => item.Name + "y"), Soon));
+        await Waiting.UntilAsync(() => ann.State.Articles[200].Price == 2);
+
+        var history = ann.History;
+        Assert.InRange(history.Count(static update => update.Kind == "article.mirrored"), 9, 10);
+        var tables = history.Select(update => history.StateAt(update.Stamp).Articles).ToList();
+        var seen = tables.Where(static table => !table.IsEmpty).Select(static table => (table.Count, table.Sum(row => row.Price)));
+        Assert.Equal([(1, 0), (200, 0), (200, 400)], seen.Distinct());
+
+        // A snapshot may be taken between two parts.
+        var last = (RowsMirrored<int, Article>)history[^1].Action!;
+        Assert.False(tables[^2].Equals(tables[^3]));
+        foreach (var isCompact in (bool[])[false, true])
+        {
+            Assert.True(Copy(tables[^2], isCompact).Equals(tables[^2]));
+            Assert.True(TableCode.Apply(Copy(tables[^2], isCompact), last).Equals(tables[^1]));
+        }
+
+        Assert.Equal(0, TableCode.Apply(tables[^3], last).Sum(static row => row.Price));
+        await Waiting.UntilAsync(async () => await QueryAsync<Guid>("""SELECT "Id" FROM "MirrorNote" """) is []);
+    }
+
+    [Fact]
+    public async Task A_save_notes_only_the_rooms_of_its_entities_and_of_their_children()
+    {
+        await DeployAsync(MirrorInvoices);
+        await Host.RefreshAsync(Room, Soon);
+        await InWarehouseAsync(static async db =>
+        {
+            await using var transaction = await db.Database.BeginTransactionAsync(Soon);
+            var sale = db.Add(new Sale { Room = Room, Order = "a", Notes = { new SaleNote() } }).Entity;
+            Assert.Equal([Room], await TakeNotesAsync());
+            sale.Room = Other;
+            Assert.Equal([Room, Other], await TakeNotesAsync());
+            sale.Notes.Add(new SaleNote());
+            Assert.Equal([Other], await TakeNotesAsync());
+            db.Add(new StockItem());
+            Assert.Empty(await TakeNotesAsync());
+            db.ChangeTracker.Clear();
+            db.Remove(await db.Set<SaleNote>().OrderBy(static note => note.Id).FirstAsync(Soon));
+            Assert.Equal(["all"], await TakeNotesAsync());
+            return true;
+
+            async Task<List<string>> TakeNotesAsync()
+            {
+                await db.Set<MirrorNote>().ExecuteDeleteAsync(Soon);
+                await db.SaveChangesAsync(Soon);
+                return await db.Set<MirrorNote>().Select(static note => note.Room ?? "all").Order().ToListAsync(Soon);
+            }
+        });
+    }
+
+    [Fact]
+    public async Task The_timer_finds_the_changes_of_another_program_in_closed_rooms()
+    {
+        await DeployAsync(static rooms => MirrorInvoices(rooms.Configure(static o => o with { MirrorInterval = TimeSpan.FromSeconds(1) })));
+        await CloseRoomsAsync();
+        var version = await Host.Rooms.FindVersionAsync(Room);
+        await RunSqlAsync("""INSERT INTO Sales (Room, "Order", Time) VALUES ('mill', 'a', '')""");
+        await Waiting.UntilAsync(async () => !(await Host.Rooms.FindVersionAsync(Room))!.SequenceEqual(version!));
+        await Waiting.UntilAsync(async () => (await Host.ReadAsync(Room, Soon)).Invoices.Count == 1);
+    }
+
+    [Fact]
+    public async Task A_refresh_opens_only_rooms_that_differ_and_a_note_outlasts_the_process()
+    {
+        Time = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(DateTimeOffset.UtcNow);
+        await DeployAsync(MirrorInvoices);
+        await CloseRoomsAsync();
+        await DeployAsync(MirrorInvoices);
+        await RunSqlAsync("""INSERT INTO Sales (Room, "Order", Time) VALUES ('mill', 'a', '')""");
+        await Host.RefreshAsync(cancellationToken: Soon);
+        Assert.Equal([Room], Host.Rooms.Names());
+        Assert.Single((await Host.ReadAsync(Room, Soon)).Invoices);
+
+        await Company.StopAsync();
+        await RunSqlAsync($"DELETE FROM Sales; INSERT INTO MirrorNote VALUES ('{Guid.Empty}', 'account', 'mill')");
+        await DeployAsync(MirrorInvoices);
+        await Waiting.UntilAsync(() => Host.Rooms.List() is [{ Store.State.Invoices.IsEmpty: true }]);
+        await Assert.ThrowsAsync<KeyNotFoundException>(() => Host.RefreshAsync("nowhere", Soon));
+    }
+
+    [Fact]
+    public async Task A_failed_refresh_changes_nothing_and_is_reported_while_rules_for_edits_do_not_apply()
+    {
+        await DeployAsync(MirrorArticles);
+        await Host.RefreshAsync(Room, Soon);
+        await RunSqlAsync($"UPDATE Items SET Name = '{new string('x', 40_000)}'");
+        await Assert.ThrowsAsync<IOException>(() => Host.RefreshAsync(Room, Soon));
+        await WhenStuckAsync("The 'Article' with the key 1 cannot be sent");
+        Assert.Equal("Saw", (await Host.ReadAsync(Room, Soon)).Articles[1].Name);
+
+        await RunSqlAsync("UPDATE Items SET Name = ''");
+        await Host.RefreshAsync(Room, Soon);
+        Assert.Equal("", (await OpenAsync("ann")).State.Articles[1].Name);
+        await WhenHealthyAsync();
+    }
+
+    [Fact]
+    public async Task A_device_changes_mirrored_rows_only_through_a_decision()
+    {
+        await DeployAsync(static rooms => MirrorArticles(rooms.Decide(
+            static async (Proposal<RowPatched<int, Article>, Account> edit, Warehouse db) =>
+            {
+                db.Entry(await db.Items.SingleAsync(Soon)).CurrentValues.SetValues(edit.Action.Patch.Values.ToDictionary());
+                return edit.Accept();
+            })));
+        await Host.RefreshAsync(Room, Soon);
+        var (ann, bob) = (await OpenAsync("ann"), await OpenAsync("bob", Other));
+        var saw = ann.State.Articles[1];
+
+        Assert.Contains("has no decision", (await DecideAsync(ann, saw.PrepareRemove()))!.Message, StringComparison.Ordinal);
+        Assert.Equal("Articles.Mirrored", (await DecideAsync(ann, new RowsMirrored<int, Article>(0, true, [], [], [1])))!.DecidedBy);
+        Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Name = "Axe" })));
+        await Waiting.UntilAsync(() => bob.State.Articles.Find(1)?.Name == "Axe");
+    }
+
+    private static void MirrorArticles(RoomsBuilder<Account> rooms) =>
+        rooms.Mirror(static account => account.Articles, static (Warehouse db, string room) => Warehouse.Articles(db, room));
+
+    private static void MirrorInvoices(RoomsBuilder<Account> rooms) => rooms.Mirror(
+        static account => account.Invoices, static (Warehouse db, string room) => Warehouse.Invoices(db, room), (Sale sale) => sale.Room);
+
+    private static Table<int, Article> Copy(Table<int, Article> table, bool isCompact)
+    {
+        var writer = new CborWriter(new byte[1 << 20]) { IsCompact = isCompact };
+        CborCodec.Write(ref writer, table);
+        var reader = new CborReader(writer.Written) { IsCompact = isCompact };
+        return CborCodec.Read<Table<int, Article>>(ref reader);
+    }
+
+    private Task<int> SaveAsync(Action<Warehouse> change) => InWarehouseAsync(db =>
+    {
+        change(db);
+        return db.SaveChangesAsync(Soon);
+    });
+}
