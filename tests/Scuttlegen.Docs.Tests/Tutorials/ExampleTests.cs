@@ -85,6 +85,23 @@ public sealed partial class ExampleTests
         }
     }
 
+    [Fact]
+    public async Task Server_and_device_of_the_tutorial_for_an_existing_application_compile()
+    {
+        var page = Repository.Read("docs/tutorials/existing-application.md");
+        var examples = Example().Matches(page).Select(static example => example.Groups[1].Value).ToList();
+        foreach (var program in (string[])[examples[2], examples[4]])
+        {
+            var files = new Dictionary<string, string>
+            {
+                ["Office.cs"] = examples[0],
+                ["Depot.cs"] = examples[1],
+                ["Program.cs"] = "using Microsoft.AspNetCore.Builder; using Microsoft.Extensions.DependencyInjection;\n" + program,
+            };
+            Assert.Empty((await Compiler.CompileAsync(files, runAnalyzers: true, TestContext.Current.CancellationToken)).Findings);
+        }
+    }
+
     [GeneratedRegex(@"^ *```csharp\n(.*?)^ *```$", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Example();
 
