@@ -43,8 +43,9 @@ internal sealed class MarkFolder(string path)
         {
             return new FileStream(file, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
         }
-        catch (DirectoryNotFoundException)
+        catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
+            // .NET reports a missing file if another store has created the folder just after the attempt.
             DurableFolders.Create(path);
             return new FileStream(file, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
         }
