@@ -5,14 +5,6 @@ namespace Scuttlegen.Releases.Tests;
 /// <summary>Actions, CRDTs, names of stores and peers: a line for each value, as a release wrote it.</summary>
 public sealed class SampleTests
 {
-    // PrepareReplace makes these. Up to 0.3.0 it chose a place at which the new text lost its formats. The released bytes stay, and must
-    // still be read and written back unchanged.
-    private static readonly string[] Replacements =
-    [
-        "ReplicatedText.Edit", "ReplicatedText.Edit.json", "ReplicatedText.Delta", "ReplicatedText.Delta.json", "ReplicatedText.Replaced",
-        "ReplicatedText.Replaced.json", "Compact.Edited", "Compact.Edited.AndUsual", "ShortEdit.InOwnText", "ShortEdit.AcrossAuthors",
-    ];
-
     public static TheoryData<string, string> Files => Release.With(ReleaseFiles.Samples.Keys.Select(static file => (file, file)));
 
     public static TheoryData<string, string> Texts => Release.With(ReleaseFiles.Texts.Keys.Select(static file => (file, file)));
@@ -22,8 +14,10 @@ public sealed class SampleTests
     [Theory]
     [MemberData(nameof(Files))]
     public void Values_are_written_as_that_release_wrote_them(string version, string file) =>
-        AssertSame(version, file, (sample, released) =>
-            version is "0.1.0" or "0.2.0" or "0.3.0" && Replacements.Contains(sample.Name) ? sample.Rewrite(released) : sample.Text);
+        AssertSame(version, file, (sample, _) =>
+            version is "0.1.0" or "0.2.0" or "0.3.0" && ReleasedReplacements.Texts.TryGetValue(sample.Name, out var text)
+                ? text
+                : sample.Text);
 
     [Theory]
     [MemberData(nameof(Files))]

@@ -61,7 +61,7 @@ public sealed partial class ReplicatedText
             var last = differences.FindLastIndex(static difference => difference.NewLength > 0);
             var joined = differences[first] = differences[first].Through(differences[last]);
             differences.RemoveRange(first + 1, last - first);
-            (inserted, place) = (text[joined.NewStart..joined.NewEnd], PlaceOf(joined.OldStart, joined.OldLength));
+            (inserted, place) = (text[joined.NewStart..joined.NewEnd], PlaceOf(joined));
         }
 
         var deleted = new List<IdRun>();
@@ -76,8 +76,7 @@ public sealed partial class ReplicatedText
     // Insertions come first: if dispatching stops half-way, the replaced text is still there.
     private void Pack(TextEditPacker packer, Difference difference, string text)
     {
-        if (difference.NewLength > 0)
-            packer.Insert(PlaceOf(difference.OldStart, difference.OldLength), text[difference.NewStart..difference.NewEnd]);
+        if (difference.NewLength > 0) packer.Insert(PlaceOf(difference), text[difference.NewStart..difference.NewEnd]);
         packer.Delete(PrepareDeletion(difference.OldStart, difference.OldLength));
     }
 
@@ -92,11 +91,11 @@ public sealed partial class ReplicatedText
 
     /// <summary>
     /// A replacement goes inside the text that it replaces, behind the first character. So what others insert at either end of that text
-    /// stays on its side, and the new text has the formats of the old.
+    /// stays on its side.
     /// </summary>
-    private Insertion PlaceOf(int index, int length)
+    private Insertion PlaceOf(Difference difference)
     {
-        var firstWidth = length > 1 && char.IsHighSurrogate(Substring(index, 1)[0]) ? 2 : Math.Min(length, 1);
-        return PrepareInsertion(index + firstWidth);
+        var firstWidth = difference.OldLength > 1 && char.IsHighSurrogate(Substring(difference.OldStart, 1)[0]) ? 2 : 1;
+        return PrepareInsertion(difference.OldStart + (difference.OldLength > firstWidth ? firstWidth : 0));
     }
 }

@@ -35,7 +35,11 @@ public sealed partial class ReplicatedText
         RequireRange(index, length);
         RequireWholeCharacters(text);
         var deleted = PrepareDeletion(index, length);
-        return new Edit(text, text.Length == 0 ? default : PlaceOf(index, length), deleted);
+        if (text.Length == 0) return new Edit(text, default, deleted);
+
+        // A mark begins at its first character. So the new text goes after the first one that it replaces.
+        var firstWidth = length > 1 && char.IsHighSurrogate(Substring(index, 1)[0]) ? 2 : Math.Min(length, 1);
+        return new Edit(text, PrepareInsertion(index + firstWidth), deleted);
     }
 
     /// <summary>
@@ -138,11 +142,14 @@ public sealed partial class ReplicatedText
     /// <exception cref="ArgumentException">
     /// The range begins or ends inside a surrogate pair, or <paramref name="text"/> has a lone surrogate.
     /// </exception>
-    public Mutation<ReplicatedText, Delta> Replace(int index, int length, string text, Dot dot)
+    public Mutation<ReplicatedText, Delta> Replace(int index, int length, string text, Dot dot) =>
+        Apply(PrepareReplaceInFront(index, length, text), dot);
+
+    // Reducers may have called Replace, and their logs must replay as before. So here the new text goes before the old.
+    private Edit PrepareReplaceInFront(int index, int length, string text)
     {
-        // Reducers may have called this, and their logs must replay as before. So here the new text goes before the old.
         var edit = PrepareReplace(index, length, text);
-        return Apply(text.Length == 0 || length == 0 ? edit : new Edit(text, PrepareInsertion(index), edit.Deleted), dot);
+        return text.Length == 0 || length == 0 ? edit : new Edit(text, PrepareInsertion(index), edit.Deleted);
     }
 
     private Id FirstIdOf(Dot dot, int count) => count > 0 && count - 1 > uint.MaxValue - dot.N

@@ -25,7 +25,7 @@ public sealed class PlacesTests
         var list = ReplicatedList<string>.Empty.Insert(0, "a", First).Value.Insert(0, "b", Rejected).Value;
 
         Assert.Equal($"85F681{source}0883000101F6", Hex(new MemoEdited(Secret)));
-        Assert.Equal($"84F681{source}0183000101", Hex(new MemoEdited(Text.PrepareReplace(1, 1, "x"))));
+        Assert.Equal($"84F681{source}0183000101", Hex(new MemoEdited(Text.PrepareEdits([new TextChange(1, 1, "x")])[0])));
         Assert.Equal("85F68002F6F6", Hex(new MemoEdited(ReplicatedText.Empty.PrepareInsert(0, "ab"))));
         Assert.Equal("858100800883000101F6", Hex(new MemoTyped(Secret.ShortFor(First.Source))));
         Assert.Equal($"85F681{source}0283000100F6", Hex(new MemoRearranged(list.PrepareInsert(2, "c", "d"))));

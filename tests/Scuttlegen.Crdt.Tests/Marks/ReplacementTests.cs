@@ -16,9 +16,25 @@ public sealed class ReplacementTests
     {
         var writer = Writer.Of($"pay {word} now", new TextFormat(4, word.Length, key, value));
         var text = writer.Text;
-        Assert.All(
-            [text.PrepareReplace(4, word.Length, "six"), text.PrepareChangeTo("pay six now"), .. text.PrepareEditsTo("pay six now")],
-            edit => Assert.Equal(["pay ", "six", " now"], writer.Marks.Spans(text.Apply(edit, Next)).Select(static span => span.Text)));
+        var replaced = text.Apply(text.PrepareReplace(4, word.Length, "six"), Next);
+        Assert.Equal(["pay ", "six", " now"], writer.Marks.Spans(replaced).Select(static span => span.Text));
+    }
+
+    /// <summary>Reducers may have called these methods, and their logs must replay as before.</summary>
+    [Theory]
+    [InlineData("I", 4)]
+    [InlineData("🦊", 4)]
+    [InlineData("ten", 5)]
+    public void Diffs_and_changes_insert_where_the_last_release_did(string word, int place)
+    {
+        var text = Writer.Of($"pay {word} now").Text;
+        ReplicatedText.Edit[] edits =
+        [
+            text.PrepareChangeTo("pay six now"),
+            Assert.Single(text.PrepareEditsTo("pay six now")),
+            Assert.Single(text.PrepareEdits([new TextChange(4, word.Length, "six")])),
+        ];
+        Assert.All(edits, edit => Assert.Equal(text.PrepareInsert(place, "six").Insertion, edit.Insertion));
     }
 
     [Fact]
