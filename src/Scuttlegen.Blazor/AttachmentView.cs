@@ -44,6 +44,10 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
     [Parameter, EditorRequired]
     public string Name { get; set; } = "";
 
+    /// <summary>If set, a link with this text follows the image or player. It saves the file under <see cref="Name"/>.</summary>
+    [Parameter]
+    public string? SaveText { get; set; }
+
     /// <summary>Further attributes of the image, player or link, such as <c>class</c>.</summary>
     [Parameter(CaptureUnmatchedValues = true)]
     public IReadOnlyDictionary<string, object>? AdditionalAttributes { get; set; }
@@ -128,6 +132,13 @@ public sealed class AttachmentView : ComponentBase, IAsyncDisposable
                 builder.CloseElement();
                 break;
         }
+
+        if (SaveText is null || _showing is not { Address: not null, Type: not MediaTypes.Other } shown) return;
+        builder.OpenElement(16, "a");
+        builder.AddAttribute(17, "href", shown.Address);
+        builder.AddAttribute(18, "download", PlainName);
+        builder.AddContent(19, SaveText);
+        builder.CloseElement();
     }
 
     private static string Describe(Showing loading) => loading.Unavailable switch

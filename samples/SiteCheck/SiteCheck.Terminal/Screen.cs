@@ -23,7 +23,7 @@ internal static class Screen
         var print = PrintChanges<Site>(site => site.Inspections.ByPosition().SelectMany(inspection => Describe(site, inspection)));
         using var content = store.Subscribe(_ => print(store.State));
         print(store.State);
-        using var status = store.Sync.Subscribe(PrintChanges<SyncStatus>(Describe));
+        using var status = store.Sync.Subscribe(PrintChanges<SyncStatus>(sync => Describe(store.State, sync)));
         using var me = store.Join(new Viewing());
         var printViewers = PrintChanges<IEnumerable<string>>(names => [$"Also here: {string.Join(", ", names.DefaultIfEmpty("nobody"))}"]);
         me.SubscribeToOthers(_ => printViewers(Viewing.NamesOfOthers(store, me)));
@@ -36,7 +36,7 @@ internal static class Screen
             }
             else if (line is "undo" or "redo")
             {
-                if ((line == "undo" ? undo.Undo() : undo.Redo()) is { } refusal) Console.WriteLine(refusal.Message);
+                if ((line == "undo" ? undo.Undo() : undo.Redo()) is { } refusal) Console.WriteLine(Rejections.Explain(refusal));
             }
             else if (Parse(line, store.State) is not { } action)
             {
@@ -73,10 +73,10 @@ internal static class Screen
             .Select(found => $"  {found.Severity}: {found.Title}, for {found.Assignee ?? "nobody"}. {found.Notes}"),
     ];
 
-    private static IEnumerable<string> Describe(SyncStatus status) =>
+    private static IEnumerable<string> Describe(Site site, SyncStatus status) =>
     [
         $"{status.Phase}, {status.PendingCount} not yet on the server",
-        .. status.Rejected.Select(rejected => $"Rejected: {rejected.Update.Action}. {rejected.Cause.Message}"),
+        .. status.Rejected.Select(rejected => Rejections.Describe(site, rejected)),
     ];
 
     private static Action<T> PrintChanges<T>(Func<T, IEnumerable<string>> describe)

@@ -53,10 +53,12 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         var saved = page.Locator("a[download='page.gif']");
         Assert.Equal("application/octet-stream", await saved.EvaluateAsync<string>("async a => (await (await fetch(a.href)).blob()).type"));
 
+        await page.GetByText("from the last visit").WaitForAsync();
         await browser.SetOfflineAsync(false);
         await ShowsAsync(page, "SignedOut", pending: 5);
         await ClickAsync(page, "inspector");
         await ShowsAsync(page, "UpToDate", pending: 0);
+        await page.GetByText("from the last visit").WaitForAsync(new() { State = WaitForSelectorState.Detached });
         await laptop.UntilAsync(() => laptop.Findings is [_, { Title: "Loose plank", Author: "inspector" }, _]);
         Assert.Equal("North side", laptop.Findings[0].Notes.ToString());
         await page.GetByText("to send").WaitForAsync(new() { State = WaitForSelectorState.Detached });
@@ -73,6 +75,7 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await page.GetByAltText("from the laptop").EvaluateAsync("image => image.decode()");
 
         await UndoBesideAColleagueAsync(page, site);
+        await RescueRejectedWorkAsync(page, laptop, site);
 
         var tab = await browser.NewPageAsync();
         await tab.GotoAsync(company.Address);
@@ -81,7 +84,7 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await page.GetByText("Open shaft").WaitForAsync();
         await ClickAsync(page, "Close for good");
         await laptop.UntilAsync(() => laptop.Store.State.Inspections[inspection].Report is not null);
-        await page.GetByText($"Report {laptop.Inspection.Report}").WaitForAsync();
+        await page.GetByText($"Report {laptop.Store.State.Inspections[inspection].Report}").WaitForAsync();
 
         // Another user signs in, so the other tab stops. That user signs out.
         await ClickAsync(tab, "subcontractor");
@@ -111,6 +114,33 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         }
 
         await page.GetByText("Also here").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+    }
+
+    private static async Task RescueRejectedWorkAsync(IPage page, Device laptop, string site)
+    {
+        var (inspection, _) = await laptop.StartAsync("Cracked wall");
+        await page.GetByText("Cracked wall").WaitForAsync();
+        await ShowsAsync(page, "UpToDate", pending: 0);
+        await page.Context.SetOfflineAsync(true);
+        await ShowsAsync(page, "Offline", pending: 0);
+        await page.GetByLabel("Notes").First.FillAsync("Two metres long");
+        await AttachAsync(page, "crack.gif", Photo[..200], pending: 2);
+        Assert.Null(await laptop.AskAsync(new InspectionClosed(inspection)));
+        await page.Context.SetOfflineAsync(false);
+        await ShowsAsync(page, "UpToDate", pending: 0);
+
+        await page.ReloadAsync();
+        await ClickAsync(page, site);
+        var notices = page.Locator(".rejected");
+        await notices.GetByText("Two metres long").WaitForAsync();
+        await page.GetByText("the photo \"crack.gif\" of \"Cracked wall\". The inspection was already closed.").WaitForAsync();
+        await notices.GetByAltText("crack.gif").EvaluateAsync("image => image.decode()");
+        var saved = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Save the photo").ClickAsync());
+        Assert.Equal("crack.gif", saved.SuggestedFilename);
+        Assert.Equal(Photo[..200], await File.ReadAllBytesAsync(await saved.PathAsync(), TestContext.Current.CancellationToken));
+        await ClickAsync(page, "Discard the photo");
+        await ClickAsync(page, "Dismiss");
+        await Assertions.Expect(notices).ToHaveCountAsync(0, new() { Timeout = Patience });
     }
 
     private static Task ClickAsync(IPage page, string button) =>

@@ -32,6 +32,9 @@ public sealed class DeviceTests(Company company)
         await online.SeesAsync("UpToDate, 0 not yet on the server");
         await laptop.UntilAsync(() => laptop.Findings is [_, { Title: "Loose plank", Assignee: "inspector" }]);
         Assert.True(laptop.Inspection.Checklist[0].IsDone);
+        await online.SayAsync("assign inspector\nclose\ntick 2");
+        await online.SeesAsync("Not accepted: assigning \"Loose plank\" to inspector. It was already assigned to inspector.");
+        await online.SeesAsync("Not accepted: ticking \"Fire exits\" in \"Weekly round\". The inspection was already closed.");
 
         SampleProcess Terminal(string server) =>
             SampleProcess.StartProject("SiteCheck/SiteCheck.Terminal", "--server", server, "--site", site, "--folder", tablet.Folder);
@@ -132,7 +135,7 @@ public sealed class DeviceTests(Company company)
 
         Assert.Null(await subcontractor.AskAsync(new ItemTicked(inspection, 0, IsDone: true)));
         var rejection = await subcontractor.AskAsync(new InspectionClosed(inspection));
-        Assert.Contains("DispatchedBy", rejection?.DecidedBy, StringComparison.Ordinal);
+        Assert.Equal("Your role does not allow that.", Rejections.Explain(rejection!));
         await Assert.ThrowsAsync<UnauthorizedAccessException>(() => subcontractor.Sites.OpenAsync(other, Cancellation));
         await company.ListAsync<string>("manager", "/api/sites", sites => sites.Contains(other) && sites.Contains("harbour"));
         Assert.Equal(["harbour"], await company.ListAsync<string>("subcontractor", "/api/sites", _ => true));

@@ -1,4 +1,5 @@
 using Scuttlegen;
+using Scuttlegen.Sync;
 
 namespace SiteCheck;
 
@@ -8,10 +9,16 @@ public static class SiteRules
     public const string Inspector = "Inspector";
 
     [Guard]
-    public static bool IsOpen(Site site, IInspectionEdit action) => site.Inspections.Find(action.Inspection) is { IsClosed: false };
+    public static IReason? IsOpen(Site site, IInspectionEdit action) => site.Inspections.Find(action.Inspection) switch
+    {
+        null => new InspectionIsMissing(),
+        { IsClosed: true } => new InspectionIsClosed(),
+        _ => null,
+    };
 
     [Guard]
-    public static bool HasFinding(Site site, IFindingEdit action) => site.Findings.Find(action.Finding)?.Inspection == action.Inspection;
+    public static IReason? HasFinding(Site site, IFindingEdit action) =>
+        site.Findings.Find(action.Finding)?.Inspection == action.Inspection ? null : new FindingIsMissing();
 
     [Guard]
     public static bool IsNew(Site site, InspectionStarted action) => site.Inspections.Find(action.Inspection) is null;
@@ -25,8 +32,8 @@ public static class SiteRules
 
     /// <summary>Each accepted assignment sends a mail. So if two devices make the same one, only the first counts.</summary>
     [Guard]
-    public static bool ChangesAssignee(Site site, FindingAssigned action) =>
-        site.Findings.Find(action.Finding)?.Assignee != action.Assignee;
+    public static IReason? ChangesAssignee(Site site, FindingAssigned action) =>
+        site.Findings.Find(action.Finding)?.Assignee == action.Assignee ? new AlreadyAssigned(action.Assignee) : null;
 
     /// <summary>The effect that gives the number may run twice.</summary>
     [Guard]
