@@ -87,6 +87,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await APastedPhotoArrivesAsAThumbnailAsync(alice, bob);
         await ALongPasteArrivesAsync(alice, bob);
         Assert.InRange((await bob.Description().BoundingBoxAsync())!.Height, 400, 720);
+        await ACardShowsRaisedTextAsync(alice, bob);
         await BothTypeInATitleAsync(alice, bob);
         await ARemovedCardStaysOpenAndComesBackAsync(alice, bob);
         foreach (var page in pages) Assert.False(await page.GetByText("Something went wrong").IsVisibleAsync());
@@ -158,6 +159,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
               const pen = new OffscreenCanvas(2000, 1000).getContext('2d'), clipboardData = new DataTransfer();
               Object.assign(pen, { fillStyle: '#f6c445' }).fillRect(0, 0, 2000, 1000);
               const bytes = [await pen.canvas.convertToBlob(), new Uint8Array(200_000)];
+              clipboardData.items.add(new File([new Uint8Array(11_000_000)], 'huge.png', { type: 'image/png' }));
               clipboardData.items.add(new File(bytes, 'bench.png', { type: 'image/png' }));
               editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
             }
@@ -168,6 +170,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         Assert.Equal(0, await photo.CountAsync());
         await thumbnail.ClickAsync();
         Assert.Equal(2000, await photo.EvaluateAsync<int>(Width));
+        await alice.GetByText("huge.png was not added").WaitForAsync();
     }
 
     /// <summary>The host would make a device that it admits a writer.</summary>
@@ -299,6 +302,16 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         await alice.Keyboard.InsertTextAsync(paste);
         await alice.Keyboard.TypeAsync("ok");
         await DescriptionIsAsync($"Helpers:\nBobby\nAlice{paste}ok\nThanks!", alice, bob);
+    }
+
+    private static async Task ACardShowsRaisedTextAsync(IPage alice, IPage bob)
+    {
+        await alice.Keyboard.PressAsync("Control+Home");
+        await alice.Keyboard.PressAsync("Shift+End");
+
+        // A real click could take the focus before Quill has noticed the selection.
+        await alice.Locator(".ql-script[value=super]").DispatchEventAsync("click");
+        await bob.Locator(".card [data-script=super]").GetByText("Helpers:").WaitForAsync();
     }
 
     private static async Task DescriptionIsAsync(string text, params IPage[] pages)

@@ -8,6 +8,7 @@ const losses = {
     media: 'Videos, drawings and other embedded content were left out.',
     tables: 'Tables were pasted as lines of text.',
     formulas: 'Formulas were pasted without their layout.',
+    numbers: 'Lists were numbered again.',
 };
 
 // Spreadsheets may let a cell span thousands of others.
@@ -65,6 +66,7 @@ export class Pastes {
             media.replaceChildren();
         }
         if (body.querySelector('math')) this.#report('formulas');
+        if ([...body.querySelectorAll('ol')].some(hasOwnNumbers)) this.#report('numbers');
         for (const table of body.querySelectorAll('table')) {
             fillSpans([...table.rows]);
             if ([...table.rows].some(row => row.cells.length > 1)) this.#report('tables');
@@ -106,6 +108,12 @@ function fileOf(image, number) {
         if (error.name === 'InvalidCharacterError') return null;
         throw error;
     }
+}
+
+/** Whether a list counts otherwise than 1, 2, 3. */
+function hasOwnNumbers(list) {
+    return list.start !== 1 || list.reversed || !['', '1'].includes(list.type)
+        || [...list.querySelectorAll(':scope > li')].some((item, index) => item.hasAttribute('value') && item.value !== index + 1);
 }
 
 function format(text, attributes) {

@@ -191,6 +191,8 @@ public sealed class SharedQuillTests(Chromium chromium) : EditorPageTests
         await Expect(losses).ToContainTextAsync(["Pictures", "Videos", "Tables"]);
         await page.Keyboard.TypeAsync("!");
         await Expect(losses).ToHaveCountAsync(0);
+        await PasteAsync(page, "<ol start=5><li>Five</li></ol>");
+        await Expect(losses).ToHaveTextAsync(["Lists were numbered again."]);
         AssertNothingWentWrong();
     }
 
