@@ -51,7 +51,7 @@ simulate() (
 )
 
 build "$simulation"
-{ simulate && simulate --host; } || { cat "$log"; echo "The simulation fails without being broken." >&2; exit 2; }
+{ simulate && simulate --host && simulate --decisions; } || { cat "$log"; echo "The simulation fails without being broken." >&2; exit 2; }
 
 wanted="$*"
 survived=0

@@ -43,6 +43,7 @@ public static class DatabaseExtensions
         if (!database.Equals(duties.DecisionDatabase ??= database))
             throw new ArgumentException("A group has one transaction, so all decisions of a host need the same context and isolation.");
         rooms.Services.TryAddKeyedSingleton<IDecisionTables>(database, (services, _) => new DecisionTables(database, services));
+        if (duties.Decisions is []) rooms.Services.ConfigureDbContext<TContext>(static o => o.AddInterceptors(TransactionGuard.Instance));
         duties.Decisions.Add((typeof(TAction), HandleAsync));
         return rooms;
 
@@ -109,7 +110,8 @@ public static class DatabaseExtensions
         var source = new MirrorSource((db, room) => query((TContext)db, room), located, roomOf);
         FindInterceptor<TState, TContext>(rooms).Sources.Add(source);
         duties.Mirrors.Add(new Mirror<TState, TKey, TRow>(table, (room, services, cancellationToken) =>
-            ((IQueryable<TRow>)source.Build(services.GetRequiredService<TContext>(), room)).AsNoTracking().ToArrayAsync(cancellationToken)));
+            ((IQueryable<TRow>)source.Build(services.GetRequiredService<TContext>(), room)).AsNoTracking()
+                .ToArrayAsync(cancellationToken)));
         duties.AddToBuild(typeof(TRow).Name, query);
         return rooms;
     }
@@ -119,7 +121,8 @@ public static class DatabaseExtensions
         where TContext : DbContext
     {
         var known = rooms.Services.Select(static service => service.ImplementationInstance).OfType<ChangeInterceptor>();
-        if (known.FirstOrDefault(static each => each.Context == typeof(TContext) && each.State == typeof(TState)) is { } found) return found;
+        if (known.FirstOrDefault(static each => each.Context == typeof(TContext) && each.State == typeof(TState)) is { } found)
+            return found;
         var added = new ChangeInterceptor(typeof(TContext), typeof(TState), rooms.Settings.CreateTable().StoreName);
         rooms.Services
             .AddSingleton(added)

@@ -1,5 +1,7 @@
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Hosting;
 
@@ -41,6 +43,23 @@ internal static class RoomTables
 
     public static IQueryable<TRow> Query<TRow>(DbContext db)
         where TRow : class => db.Set<TRow>().AsNoTracking().IgnoreQueryFilters();
+
+    /// <summary>Bypasses <c>SaveChanges</c>, where the application may audit or validate all that it sees.</summary>
+    public static async Task InsertAsync(DbContext db, object row, CancellationToken cancellationToken)
+    {
+        var names = db.GetService<ISqlGenerationHelper>();
+        var entity = db.Model.FindEntityType(row.GetType())!;
+
+        // The application may have given all entities further columns.
+        var columns = entity.GetProperties().Where(static each => !each.IsShadowProperty() || each.ValueGenerated == ValueGenerated.Never);
+        using var command = db.Database.GetDbConnection().CreateCommand();
+        var values = columns.Select((column, index) => column.GetRelationalTypeMapping().CreateParameter(
+            command, $"p{index}", column.PropertyInfo?.GetValue(row) ?? column.Sentinel, column.IsNullable));
+        var sql = $"INSERT INTO {names.DelimitIdentifier(entity.GetTableName()!, entity.GetSchema())} "
+            + $"({string.Join(", ", columns.Select(column => names.DelimitIdentifier(column.GetColumnName())))}) "
+            + $"VALUES ({string.Join(", ", columns.Select(static (_, index) => $"{{{index}}}"))})";
+        await db.Database.ExecuteSqlRawAsync(sql, values.ToList(), cancellationToken).ConfigureAwait(false);
+    }
 
     /// <returns>The name of the context's provider.</returns>
     /// <exception cref="InvalidOperationException">The context is not registered, or its model lacks the tables.</exception>

@@ -15,11 +15,12 @@ if (!TryRead("--seeds", 1000, out var seeds) || !TryRead("--first", 0, out var f
 {
     Console.Error.WriteLine(
         "Usage: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
-        + "[--seeds N] [--first S] [--copies] [--cuts] [--authority] [--host] [--trace]");
+        + "[--seeds N] [--first S] [--copies] [--cuts] [--authority] [--host] [--decisions] [--trace]");
     return 2;
 }
 
-if (args.Contains("--host")) return Scuttlegen.Simulation.Host.HostRuns.Run(first, seeds, args.Contains("--trace"));
+if (args.Contains("--host") || args.Contains("--decisions"))
+    return Scuttlegen.Simulation.Host.HostRuns.Run(first, seeds, args.Contains("--trace"), args.Contains("--decisions"));
 var extras = (args.Contains("--copies") ? Extras.Copies : Extras.None) | (args.Contains("--cuts") ? Extras.Cuts : Extras.None);
 if (args.Contains("--authority")) extras = Extras.Authority;
 var watch = Stopwatch.StartNew();

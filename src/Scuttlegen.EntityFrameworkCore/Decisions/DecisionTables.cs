@@ -55,20 +55,18 @@ internal sealed class DecisionTables : IDecisionTables
             if (await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.Token, claim.Token), cancellationToken)
                 .ConfigureAwait(false) == 0)
             {
-                db.Add(claim with { End = 0 });
-                await db.SaveChangesAsync(cancellationToken).ConfigureAwait(false);
+                await RoomTables.InsertAsync(db, claim with { End = 0 }, cancellationToken).ConfigureAwait(false);
             }
 
             var end = await row.Select(static each => each.End).SingleAsync(cancellationToken).ConfigureAwait(false);
             var stored = await Decisions(db, room).Where(each => each.Position >= from)
-                .Concat(Decisions(db, room).Where(static each => each.Position == null)).ToListAsync(cancellationToken).ConfigureAwait(false);
+                .Concat(Decisions(db, room).Where(static each => each.Position == null))
+                .ToListAsync(cancellationToken).ConfigureAwait(false);
             var reviewed = await review(new DecisionRows(end, stored)).ConfigureAwait(false);
             claim = claim with { End = reviewed.End };
-            db.ChangeTracker.Clear();
-            if (claim.End != end) db.Update(claim);
-            var keys = stored.Select(static each => each.Key).ToHashSet();
-            foreach (var each in reviewed.Rows) db.Entry(each).State = keys.Contains(each.Key) ? EntityState.Modified : EntityState.Added;
-            await db.SaveChangesAsync(cancellationToken).ConfigureAwait(false);
+            if (claim.End != end)
+                await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.End, claim.End), cancellationToken).ConfigureAwait(false);
+            foreach (var each in reviewed.Rows) await WriteAsync(db, each, mayExist: true, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -89,18 +87,12 @@ internal sealed class DecisionTables : IDecisionTables
                 : null;
 
             await transaction.CreateSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
-            var decided = await attempt.RunAsync(earlier, services, () => db.SaveChangesAsync(cancellationToken), cancellationToken)
+            var decided = await TransactionGuard.Instance
+                .RunAsync(db, () => attempt.RunAsync(earlier, services, () => SaveAsync(db, cancellationToken), cancellationToken))
                 .ConfigureAwait(false);
-            if (db.Database.CurrentTransaction != transaction)
-                throw new InvalidOperationException("A decision must not end its transaction. Return Accept or Reject.");
-            if (!decided.IsAccepted)
-            {
-                await transaction.RollbackToSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
-                db.ChangeTracker.Clear();
-            }
-
-            db.Entry(decided).State = earlier is null ? EntityState.Added : EntityState.Modified;
-            await SaveLastAsync(db, cancellationToken).ConfigureAwait(false);
+            if (db.Database.CurrentTransaction != transaction) throw new InvalidOperationException(TransactionGuard.Message);
+            if (!decided.IsAccepted) await transaction.RollbackToSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
+            await WriteAsync(db, decided, mayExist: earlier is not null, cancellationToken).ConfigureAwait(false);
             attempt.BeginCommit();
         }
     }
@@ -125,11 +117,14 @@ internal sealed class DecisionTables : IDecisionTables
     private static IQueryable<StoredDecision> Decisions(DbContext db, string room) =>
         RoomTables.Query<StoredDecision>(db).Where(row => row.Room == room);
 
-    /// <summary>A failure ends the whole transaction, so EF Core's own savepoint would only cost two round trips.</summary>
-    private static Task<int> SaveLastAsync(DbContext db, CancellationToken cancellationToken)
+    private static Task SaveAsync(DbContext db, CancellationToken cancellationToken) =>
+        db.ChangeTracker.HasChanges() ? db.SaveChangesAsync(cancellationToken) : Task.CompletedTask;
+
+    private static async Task WriteAsync(DbContext db, StoredDecision row, bool mayExist, CancellationToken cancellationToken)
     {
-        db.Database.AutoSavepointsEnabled = false;
-        return db.SaveChangesAsync(cancellationToken);
+        if (mayExist)
+            await Decisions(db, row.Room).Where(each => each.Key == row.Key).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false);
+        await RoomTables.InsertAsync(db, row, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>The class 40 of SQLSTATE is for serialization failures and deadlocks.</summary>

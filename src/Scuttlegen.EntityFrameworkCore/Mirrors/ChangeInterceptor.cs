@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using System.Threading.Channels;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.Extensions.Logging;
@@ -16,8 +17,8 @@ namespace Scuttlegen.Rooms;
 internal sealed partial class ChangeInterceptor(Type context, Type state, string host)
     : SaveChangesInterceptor, IDbCommandInterceptor, IDbTransactionInterceptor
 {
-    // Beyond this, one note stands for all rooms.
-    private const int MostNotes = 1000;
+    // Beyond these, one note stands for all rooms.
+    private const int MostNotes = 1000, MostLookups = 32;
 
     private readonly ConditionalWeakTable<DbContext, Changes> _uncommitted = [];
     private readonly Channel<bool> _committed =
@@ -40,16 +41,8 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
     /// <summary>Whether statements were committed since the last call.</summary>
     public bool TakeStatements() => Interlocked.Exchange(ref _hasStatements, false);
 
-    public override InterceptionResult<int> SavingChanges(DbContextEventData eventData, InterceptionResult<int> result)
-    {
-        var db = eventData.Context!;
-        DetachNotes(db);
-        if (result.HasResult || db.Model.FindEntityType(typeof(MirrorNote)) is null || FindRooms(db) is not [_, ..] rooms) return result;
-        var notes = _uncommitted.GetOrCreateValue(db).Notes;
-        notes.AddRange(rooms.Select(room => new MirrorNote(Guid.NewGuid(), host, room)));
-        db.AddRange(notes);
-        return result;
-    }
+    public override InterceptionResult<int> SavingChanges(DbContextEventData eventData, InterceptionResult<int> result) =>
+        AddNotesAsync(eventData.Context!, result, static entry => Task.FromResult(entry.GetDatabaseValues())).GetAwaiter().GetResult();
 
     // The caller counts only its own entities.
     public override int SavedChanges(SaveChangesCompletedEventData eventData, int result)
@@ -63,7 +56,8 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
 
     public int NonQueryExecuted(DbCommand command, CommandExecutedEventData eventData, int result)
     {
-        var isStatement = eventData.CommandSource is CommandSource.ExecuteUpdate or CommandSource.ExecuteDelete or CommandSource.ExecuteSqlRaw;
+        var isStatement =
+            eventData.CommandSource is CommandSource.ExecuteUpdate or CommandSource.ExecuteDelete or CommandSource.ExecuteSqlRaw;
         if (!isStatement || result <= 0 || eventData.Context is not { } db || !NamesMirroredTable(db, command.CommandText)) return result;
         _uncommitted.GetOrCreateValue(db).HasStatements = true;
         if (db.Database.CurrentTransaction is null) NoteCommitted(db);
@@ -74,7 +68,7 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
 
     public override ValueTask<InterceptionResult<int>> SavingChangesAsync(
         DbContextEventData eventData, InterceptionResult<int> result, CancellationToken cancellationToken = default) =>
-        new(SavingChanges(eventData, result));
+        new(AddNotesAsync(eventData.Context!, result, entry => entry.GetDatabaseValuesAsync(cancellationToken)));
 
     public override ValueTask<int> SavedChangesAsync(
         SaveChangesCompletedEventData eventData, int result, CancellationToken cancellationToken = default) =>
@@ -97,14 +91,29 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
     [GeneratedRegex(@"\w+")]
     private static partial Regex Words { get; }
 
-    private List<string?> FindRooms(DbContext db)
+    private async Task<InterceptionResult<int>> AddNotesAsync(
+        DbContext db, InterceptionResult<int> result, Func<EntityEntry, Task<PropertyValues?>> read)
+    {
+        DetachNotes(db);
+        if (result.HasResult || db.Model.FindEntityType(typeof(MirrorNote)) is null) return result;
+        foreach (var room in await FindRoomsAsync(db, read).ConfigureAwait(false))
+            _uncommitted.GetOrCreateValue(db).Notes.Add(db.Add(new MirrorNote(Guid.NewGuid(), host, room)).Entity);
+        return result;
+    }
+
+    private async Task<List<string?>> FindRoomsAsync(DbContext db, Func<EntityEntry, Task<PropertyValues?>> read)
     {
         var tracked = db.ChangeTracker.Entries().ToList();
         var changed = tracked.FindAll(static entry => entry.State != EntityState.Unchanged && !RoomTables.IsOwn(entry.Metadata));
+        var located = Sources.SelectMany(source => source.Locate(changed, tracked), static (source, entry) => (source, entry)).ToList();
+        var existing = located.Select(static each => each.entry).Where(static entry => entry?.State != EntityState.Added).ToHashSet();
+        if (existing.Contains(null) || existing.Count > MostLookups) return [null];
+        var stored = new Dictionary<EntityEntry, PropertyValues?>();
+        foreach (var entry in existing) stored[entry!] = await read(entry!).ConfigureAwait(false);
         try
         {
-            var rooms = Sources.SelectMany(source => source.FindRooms(changed, tracked)).Distinct().Take(MostNotes + 1).ToList();
-            return rooms.Count > MostNotes || rooms.Contains(null) ? [null] : rooms.FindAll(static room => RoomMessage.IsName(room));
+            var rooms = located.SelectMany(each => each.source.FindRooms(each.entry!, stored.GetValueOrDefault(each.entry!))).ToHashSet();
+            return rooms.Count > MostNotes ? [null] : [.. rooms.Where(static room => RoomMessage.IsName(room))];
         }
         catch (Exception failure)
         {
@@ -117,9 +126,10 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
     private bool NamesMirroredTable(DbContext db, string sql)
     {
         var words = Words.Matches(sql).Select(static word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        return db.Model.GetEntityTypes().Any(entity => !RoomTables.IsOwn(entity)
-            && entity.GetTableName() is { } table && words.Contains(Words.Match(table).Value)
-            && Sources.Exists(source => source.Reads(entity)));
+        var named = db.Model.GetEntityTypes().Where(entity => words.Contains(Words.Match(entity.GetTableName() ?? "").Value)).ToList();
+
+        // The host's own statements have a column Room, which may also be a table of the application.
+        return !named.Exists(RoomTables.IsOwn) && named.Exists(entity => Sources.Exists(source => source.Reads(entity)));
     }
 
     private int DetachNotes(DbContext db)

@@ -29,29 +29,28 @@ internal sealed class MirrorSource(Func<DbContext, string, IQueryable> query, Ty
 
     public bool Reads(IEntityType entity) => !IsKnown
         || _read.Any(type => type.IsAssignableFrom(entity.ClrType) || entity.ClrType.IsAssignableFrom(type))
-        || entity.GetForeignKeys().Any(key => (key.IsOwnership || key.GetReferencingSkipNavigations().Any()) && Reads(key.PrincipalEntityType));
+        || entity.GetForeignKeys()
+            .Any(key => (key.IsOwnership || key.GetReferencingSkipNavigations().Any()) && Reads(key.PrincipalEntityType));
 
-    /// <summary>The rooms that some changes concern. <see langword="null"/> stands for all rooms.</summary>
-    public IEnumerable<string?> FindRooms(List<EntityEntry> changed, List<EntityEntry> tracked)
+    /// <summary>The entities whose rooms some changes concern. <see langword="null"/> stands for all rooms.</summary>
+    public IEnumerable<EntityEntry?> Locate(List<EntityEntry> changed, List<EntityEntry> tracked) =>
+        from ofType in changed.GroupBy(static entry => (Type: entry.Metadata, IsDeleted: entry.State == EntityState.Deleted))
+        let type = ofType.Key.Type
+
+        // A deletion may cascade to rows that the context has not loaded.
+        where Reads(type) || (ofType.Key.IsDeleted && type.GetReferencingForeignKeys().Any(key => Reads(key.DeclaringEntityType)))
+        from entry in IsLocated(type) ? ofType : FindParents(type, ofType, tracked)
+        select entry;
+
+    /// <summary>The rooms of an entity before and after its change.</summary>
+    /// <param name="entry">The entity.</param>
+    /// <param name="stored">Its row in the database, if it has one. An attached entity does not know its other values.</param>
+    public IEnumerable<string> FindRooms(EntityEntry entry, PropertyValues? stored)
     {
-        foreach (var ofType in changed.GroupBy(static entry => (Type: entry.Metadata, IsDeleted: entry.State == EntityState.Deleted)))
-        {
-            // A deletion may cascade to rows that the context has not loaded.
-            var (type, isDeleted) = ofType.Key;
-            if (!Reads(type) && !(isDeleted && type.GetReferencingForeignKeys().Any(key => Reads(key.DeclaringEntityType)))) continue;
-            foreach (var entry in IsLocated(type) ? ofType : FindParents(type, ofType, tracked))
-            {
-                if (entry is null)
-                {
-                    yield return null;
-                    yield break;
-                }
-
-                // The entity may have moved from one room to another.
-                if (roomOf!(entry.Entity) is { } now) yield return now;
-                if (entry.State != EntityState.Added && roomOf(entry.OriginalValues.ToObject()) is { } before) yield return before;
-            }
-        }
+        var after = stored?.Clone();
+        foreach (var member in entry.Properties.Where(static member => member.IsModified)) after?[member.Metadata] = member.CurrentValue;
+        object[] versions = stored is null ? [entry.Entity] : [stored.ToObject(), after!.ToObject()];
+        return versions.Select(roomOf!).OfType<string>();
     }
 
     private bool IsLocated(IEntityType type) => located?.IsAssignableFrom(type.ClrType) == true;

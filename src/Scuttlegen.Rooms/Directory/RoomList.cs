@@ -90,7 +90,8 @@ internal sealed class RoomList(Database database, string build)
         var version = await database.FindVersionAsync(name).ConfigureAwait(false) ?? throw new RoomDeletedException(name);
         if (IsOfOpening(version)) version = NewVersion();
         var marks = await database
-            .QueryAsync("SELECT version, epoch FROM room WHERE name = @0", static row => (IsOfOpening((byte[])row[0]), row.GetInt64(1)), name)
+            .QueryAsync(
+                "SELECT version, epoch FROM room WHERE name = @0", static row => (IsOfOpening((byte[])row[0]), row.GetInt64(1)), name)
             .ConfigureAwait(false);
         byte[] opening = [.. OpeningMark, .. NewVersion().AsSpan(OpeningMark.Length)];
         var rooms = await database.QueryAsync(

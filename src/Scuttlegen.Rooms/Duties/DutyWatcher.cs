@@ -19,8 +19,8 @@ internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TSt
     public async Task WakeAlarmedAsync(CancellationToken stop)
     {
         if (duties.Settings.Schedules.Count == 0 || !router.CollectsFiles) return;
-        foreach (var room in await host.DutyList.FindAlarmedAsync(host.Time.GetUtcNow(), RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false))
-            await TryAsync(room, token => router.WakeAsync(room, token), stop).ConfigureAwait(false);
+        var alarmed = await host.DutyList.FindAlarmedAsync(host.Time.GetUtcNow(), RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false);
+        foreach (var room in alarmed) await TryAsync(room, token => router.WakeAsync(room, token), stop).ConfigureAwait(false);
     }
 
     /// <summary>Looks for changes that nobody has announced: those by plain SQL, and restores.</summary>

@@ -62,7 +62,8 @@ internal sealed class HostDuties<TState>
         async Task<object> QueryAsync()
         {
             var scope = _services.CreateAsyncScope();
-            await using (scope.ConfigureAwait(false)) return await mirror.ReadAsync(room, scope.ServiceProvider, stop).ConfigureAwait(false);
+            await using (scope.ConfigureAwait(false))
+                return await mirror.ReadAsync(room, scope.ServiceProvider, stop).ConfigureAwait(false);
         }
     }
 }

@@ -5,6 +5,8 @@ namespace Scuttlegen.Rooms;
 /// <summary>The decisions, mirrors and schedules of one open room.</summary>
 internal sealed class RoomDuties<TState>
 {
+    private static readonly TimeSpan LongestFilling = TimeSpan.FromSeconds(10);
+
     private readonly HostParts<TState> _host;
     private readonly HostDuties<TState> _duties;
     private readonly ListedRoom _room;
@@ -28,7 +30,8 @@ internal sealed class RoomDuties<TState>
 
         if (settings.Mirrors.Count > 0)
             Mirrors = new(_lender, settings.Mirrors) { ReadAsync = (mirror, stop) => _duties.ReadAsync(mirror, room.Name, stop) };
-        _schedules = [.. settings.Schedules.Select(schedule => new ScheduleConsumer<TState>(_lender, Decider, schedule.Key, schedule.Value))];
+        _schedules =
+            [.. settings.Schedules.Select(schedule => new ScheduleConsumer<TState>(_lender, Decider, schedule.Key, schedule.Value))];
 
         Func<DecisionCall<TState>, Task<Outcome>> ForRoom(Func<string, DecisionCall<TState>, Task<Outcome>> handle) =>
             call => handle(room.Name, call);
@@ -52,6 +55,14 @@ internal sealed class RoomDuties<TState>
 
     /// <summary>Starts the loops, which run until they are stopped.</summary>
     public Task[] Start(CancellationToken stop) => Decider is null ? [] : [Decider.RunAsync(stop), KeepNotingEndAsync(Decider, stop)];
+
+    /// <summary>Waits a little for the first rows of a new room, or a device's first sync would say that there are none.</summary>
+    public async Task WhenFilledAsync(TState state, CancellationToken cancellationToken)
+    {
+        if (Mirrors?.FirstAttempt is not { IsCompleted: false } first || IsInDoubt || _lender.Pause is not null) return;
+        if (_duties.Settings.Mirrors.Exists(mirror => mirror.IsEmptyIn(state)))
+            await first.WaitAsync(LongestFilling, _host.Time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     /// <summary>Deletes the copies of decided updates in the application's database.</summary>
     public Task EraseAsync(CancellationToken cancellationToken) =>

@@ -14,7 +14,7 @@ public sealed partial class RoomHost<TState>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="InvalidOperationException">The host has no mirror.</exception>
     /// <exception cref="KeyNotFoundException">There is no such room.</exception>
-    /// <exception cref="IOException">A query has failed, or a room is paused or cannot be opened. The other rooms are refreshed.</exception>
+    /// <exception cref="IOException">A query has failed, or a room is paused or cannot be opened. The others are refreshed.</exception>
     public async Task RefreshAsync(string? room = null, CancellationToken cancellationToken = default)
     {
         if (Parts.Settings.Duties.Mirrors is [])

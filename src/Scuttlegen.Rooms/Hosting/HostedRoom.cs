@@ -100,7 +100,12 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var limits = new RoomLimits<TState>(host);
         var store = limits.Store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
-        HostedRoom<TState> room = new(host, listed, log, members, duties, earlier) { Store = store, Transport = transport, Limits = limits };
+        var room = new HostedRoom<TState>(host, listed, log, members, duties, earlier)
+        {
+            Store = store,
+            Transport = transport,
+            Limits = limits,
+        };
         try
         {
             await room.StartAsync(lost.Task, changed).ConfigureAwait(false);
@@ -214,6 +219,10 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         }
     }
 
+    /// <inheritdoc cref="RoomDuties{TState}.WhenFilledAsync"/>
+    public Task WhenFilledAsync(CancellationToken cancellationToken) =>
+        _duties?.WhenFilledAsync(Store.State, cancellationToken) ?? Task.CompletedTask;
+
     public async Task RefreshAsync(CancellationToken cancellationToken)
     {
         if (_duties?.Mirrors is not { } mirrors) throw new IOException($"The instance of the room '{Name}' runs a build without mirrors.");
@@ -254,7 +263,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         if (_duties?.IsInDoubt == true) return;
         if (_duties is not null) await _duties.NoteClosedAsync(Store.ConfirmedState).ConfigureAwait(false);
         var updates = _log.End.Updates;
-        var version = updates == _updates ? _version : RoomList.NewVersion();
+        var version = updates == _updates && !_log.HasUnshown ? _version : RoomList.NewVersion();
         await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, IsWorkDone).ConfigureAwait(false);
     }
 

@@ -20,6 +20,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         {
             if (key is not null) use.Room.Members.AddSeat(use, key.Value, decision.User, dropped);
             if (await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
+            await use.Room.WhenFilledAsync(cancellationToken).ConfigureAwait(false);
 
             // A new member changes the room. The device is about to get that, and need not sync again for it.
             await use.Room.RenewVersionAsync(known: -1, cancellationToken).ConfigureAwait(false);

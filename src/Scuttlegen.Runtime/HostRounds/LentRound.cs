@@ -46,7 +46,8 @@ internal sealed class LentRound<TState>(FinalLog<TState> log, Tip<TState> tip, u
         var version = table.ApplicationVersion;
         var entry = UpdateDecoder<TState>.Quiet(table, new RoomEncryption(default, null))
             .DecodeAccepted(action.Kind, action.Payload, new Stamp(time, source), sequence, date, index, version);
-        var header = new BatchHeader(sequence, Count: 1, time, 0, date, [action.Kind], HasUnknownCriticalExtension: false, Version: version);
+        var header = new BatchHeader(
+            sequence, Count: 1, time, 0, date, [action.Kind], HasUnknownCriticalExtension: false, Version: version);
         return new PendingUpdate(new Origin(source, Batch: 0, sequence), entry, header, action.Kind, action.Payload);
     }
 

@@ -38,7 +38,7 @@ internal sealed class ScheduleConsumer<TState>(
     {
         while (BehindSince is null && _plan is { } plan)
         {
-            var left = Math.Min(plan.Next?.Subtract(_log.Time.GetUtcNow()).TotalMilliseconds ?? double.MaxValue, LongestWait.TotalMilliseconds);
+            var left = Math.Min((plan.Next - _log.Time.GetUtcNow() ?? LongestWait).TotalMilliseconds, LongestWait.TotalMilliseconds);
             using var due = new CancellationTokenSource(TimeSpan.FromMilliseconds(Math.Max(1, Math.Ceiling(left))), _log.Time);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, due.Token);
             Task changed = _log.ReadStateAsync(position => position != plan.Position, either.Token);

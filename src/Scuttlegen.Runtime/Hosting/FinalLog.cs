@@ -35,7 +35,11 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     public FinalPosition End => driver.Use(EndOf);
 
     /// <summary>Whether no update waits for a verdict.</summary>
-    public bool IsDecided => driver.Use(static replica => replica.Order is null or { IsShown: true, Pending.IsEmpty: true });
+    public bool IsDecided => driver.Use(static replica => replica.Order is null or { IsSettled: true });
+
+    /// <summary>Whether the log has verdicts beyond <see cref="End"/>, which the state does not show yet.</summary>
+    public bool HasUnshown =>
+        driver.Use(static replica => replica.Authority?.Confirmer.WrittenPosition > replica.Order?.Shown.End.Position);
 
     /// <summary>Whether the confirmed state ends early, because this version of the application cannot read an accepted update.</summary>
     public bool IsTooOld => driver.Use(static replica => replica.Order?.Shown.Unreadable is not null);

@@ -22,6 +22,8 @@ internal sealed class ConfirmationReader(ConfirmationChain chain, RoomEncryption
     /// <summary>Notes that a feed was read up to the end of a batch.</summary>
     public void Skip(Feed feed, ulong sequence) => _next[feed] = feed.FirstBatchAfter(sequence);
 
+    public bool HasRead(Feed feed) => _next.GetValueOrDefault(feed) >= feed.BatchCount;
+
     /// <summary>Reads the new batches of a feed.</summary>
     /// <returns>Whether more than <paramref name="most"/> were new, so that some are left.</returns>
     public bool Read(Feed feed, int most = int.MaxValue)

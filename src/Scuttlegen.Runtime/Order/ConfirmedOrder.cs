@@ -109,6 +109,13 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     /// <summary>Whether the confirmed state of the history results from the whole chain.</summary>
     public bool IsShown => !_mustRebuild && Shown.End == Chain.End && _timeline.Cut == _start.Cut;
 
+    /// <summary>
+    /// Whether the confirmed state results from all that the feeds hold. A confirmation that was just written may have new updates,
+    /// which were never pending.
+    /// </summary>
+    public bool IsSettled =>
+        IsShown && Pending.IsEmpty && (Waits is null || !IsAuthority(_own.Feed.Source.Peer) || _reader.HasRead(_own.Feed));
+
     /// <summary>Set if this build cannot read an accepted update of the chain.</summary>
     public UpgradeNeeded? Unreadable => _view.Unreadable;
 
@@ -263,7 +270,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         };
     }
 
-    public byte[]? Save() => IsShown && Pending.IsEmpty ? SavedOrder<TState>.Write(this, _feeds, _timeline) : null;
+    public byte[]? Save() => IsSettled ? SavedOrder<TState>.Write(this, _feeds, _timeline) : null;
 
     /// <summary>Returns the extension <c>seen</c> for this peer's next batch.</summary>
     public byte[]? TakeSeen() => _names.TakeSeen(Decided, peer => _table.MayWriteIn(_timeline.State, peer));

@@ -94,7 +94,8 @@ public sealed class ClockTests
         await ann.FlushAsync(Cancel);
         await using var phone = await PlainDriveStore.OpenAsync(WithClock(2), Cancel);
 
-        await Eventually.Holds(() => phone.Sync.Status is { Phase: SyncPhase.Stalled, Cause: SyncCause.Clock }, () => $"{phone.Sync.Status}");
+        await Eventually.Holds(
+            () => phone.Sync.Status is { Phase: SyncPhase.Stalled, Cause: SyncCause.Clock }, () => $"{phone.Sync.Status}");
         Assert.False(phone.Sync.Status.HasSynced);
         _clock.DaysAhead = 0;
         await phone.Sync.WhenUpToDateAsync(Cancel);

@@ -74,6 +74,8 @@ public sealed class FolderTests
             "Driver", "Encryption", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire",
         ],
         ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire"],
+        ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Wire"],
+        ["HostRounds"] = ["Access", "Actions", "Encryption", "History", "Hosting", "Ids", "Jobs", "Order", "Replica", "Tables", "Wire"],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
         [

@@ -5,13 +5,13 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Scuttlegen.Rooms.Tests.Duties;
 
 /// <summary>A host with two accounts beside a warehouse, which has ten saws at first.</summary>
-public abstract class AccountRig : IAsyncDisposable
+public abstract class AccountRig(string? folder = null) : IAsyncDisposable
 {
     protected const string Room = "mill", Other = "yard";
 
     private readonly Dictionary<string, RoomSet<AccountStore>> _devices = [];
 
-    private protected Company Company { get; init; } = new();
+    private protected Company Company { get; } = new(folder);
 
     private protected Accidents Accidents { get; } = new();
 
@@ -44,7 +44,8 @@ public abstract class AccountRig : IAsyncDisposable
             await db.SaveChangesAsync(Soon);
         }
 
-        Company.Configure = (_, services) => configure(services.AddSingleton(Time)
+        Company.Configure = (sites, _) => configure(sites.UseSqliteFolder(PathOf($"unused-{Environment.ProcessId}")).Services
+            .AddSingleton(Time)
             .AddDbContextPool<Warehouse>(options => Connect(options).AddInterceptors(Accidents))
             .AddRooms<AccountStore, Account>(AccountStore.OpenAsync, o => Company.ConfigureRooms(o).UseEd25519(PathOf("server.key")))
             .UseSqliteFolder(PathOf("accounts"))
@@ -114,7 +115,8 @@ public abstract class AccountRig : IAsyncDisposable
     protected Task WhenHealthyAsync() => Waiting.UntilAsync(async () => await Host.ListStuckAsync(Soon) is []);
 
     /// <summary>Opens the warehouse as another program would.</summary>
-    private protected Warehouse OpenUnwatched() => new((DbContextOptions<Warehouse>)Connect(new DbContextOptionsBuilder<Warehouse>()).Options);
+    private protected Warehouse OpenUnwatched() =>
+        new((DbContextOptions<Warehouse>)Connect(new DbContextOptionsBuilder<Warehouse>()).Options);
 
     private protected async Task<T> InWarehouseAsync<T>(Func<Warehouse, Task<T>> work)
     {

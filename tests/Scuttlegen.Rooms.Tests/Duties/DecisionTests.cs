@@ -40,7 +40,8 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
     {
         if (inPostgres) Postgres = await server.CreateDatabaseAsync();
         await DeployAsync(Decide);
-        var orders = Enumerable.Range(0, 24).Select(number => Host.DispatchAsync(number % 2 == 0 ? Room : Other, new Placed($"{number}"), Soon));
+        var orders = Enumerable.Range(0, 24)
+            .Select(number => Host.DispatchAsync(number % 2 == 0 ? Room : Other, new Placed($"{number}"), Soon));
         var accepted = (await Task.WhenAll(orders)).Index().Where(static each => each.Item is null).Select(static each => $"{each.Index}");
         Assert.Equal(10, accepted.Count());
         Assert.Equal(accepted.Order(), (await SalesAsync()).Order());
@@ -133,11 +134,13 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
     [Theory]
     [InlineData("open", "Mark it [DispatchedBy(AccessRole.Owner)]")]
     [InlineData("refused", "'AccountStore.HasNumber' refuses")]
-    public async Task A_faulty_answer_commits_nothing_and_an_operator_can_reject_its_update(string order, string report)
+    [InlineData("commits", "must not end its transaction")]
+    public async Task A_faulty_handler_commits_nothing_and_an_operator_can_reject_its_update(string order, string report)
     {
         await DeployAsync(static rooms => rooms.Decide(static async (Proposal<Placed, Account> proposal, Warehouse db) =>
         {
             await Warehouse.DecideAsync(proposal, db);
+            if (proposal.Action.Order == "commits") await db.Database.CommitTransactionAsync(Soon);
             return proposal.Accept(proposal.Action.Order == "open" ? new Remarked("paid") : new Booked("a", Number: 0));
         }));
         var verdict = DecideAsync(await OpenAsync("ann"), new Placed(order));
@@ -247,7 +250,8 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
     public async Task A_decision_that_could_never_run_stops_the_start()
     {
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            DeployAsync(static rooms => rooms.Decide(static (Proposal<Found, Account> found, Warehouse _) => Task.FromResult(found.Accept()))));
+            DeployAsync(static rooms =>
+                rooms.Decide(static (Proposal<Found, Account> found, Warehouse _) => Task.FromResult(found.Accept()))));
         Assert.Equal("Decide names 'Found', but the store 'account' reduces no such action.", refusal.Message);
     }
 

@@ -62,6 +62,13 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
             db.ChangeTracker.Clear();
             db.Remove(await db.Set<SaleNote>().OrderBy(static note => note.Id).FirstAsync(Soon));
             Assert.Equal(["all"], await TakeNotesAsync());
+
+            // Attached entities do not know their rooms.
+            db.Update(new Sale { Id = sale.Id, Room = Room, Order = "a" });
+            Assert.Equal([Room, Other], await TakeNotesAsync());
+            db.ChangeTracker.Clear();
+            db.Remove(new Sale { Id = sale.Id, Room = "", Order = "" });
+            Assert.Equal([Room], await TakeNotesAsync());
             return true;
 
             async Task<List<string>> TakeNotesAsync()

@@ -34,6 +34,13 @@ internal sealed class Warehouse(DbContextOptions<Warehouse> options) : DbContext
         return item.Stock;
     }
 
+    public override Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken = default)
+    {
+        // An audit would copy whatever it sees here.
+        Assert.DoesNotContain(ChangeTracker.Entries(), static entry => RoomTables.IsOwn(entry.Metadata));
+        return base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken);
+    }
+
     protected override void OnModelCreating(ModelBuilder modelBuilder) => modelBuilder.AddRoomTables();
 }
 

@@ -21,6 +21,9 @@ internal sealed class Instance(Company company, string office, bool isPatient) :
 
     public Process Process { get; private set; } = null!;
 
+    /// <summary>The first argument, which chooses the application that the process runs.</summary>
+    public string Role { get; init; } = Argument;
+
     public int SiloPort { get; } = OwnServer.FindFreePort();
 
     public int Port { get; private set; }
@@ -71,7 +74,7 @@ internal sealed class Instance(Company company, string office, bool isPatient) :
     public async Task StartAsync()
     {
         Process?.Dispose();
-        string[] arguments = [Argument, company.Folder, company.Database!, office, $"{SiloPort}", $"{Build}", $"{isPatient}"];
+        string[] arguments = [Role, company.Folder, company.Database!, office, $"{SiloPort}", $"{Build}", $"{isPatient}"];
         Process = Process.Start(new ProcessStartInfo("dotnet", [typeof(Instance).Assembly.Location, .. arguments])
         {
             RedirectStandardInput = true,

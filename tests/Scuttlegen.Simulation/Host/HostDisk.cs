@@ -17,6 +17,9 @@ internal sealed class HostDisk : IDisposable
 
     public bool IsFull { get; set; }
 
+    /// <summary>Whether each write checks the room's epoch, as in PostgreSQL.</summary>
+    public bool IsShared { get; set; }
+
     public static Genesis GenesisOf(string room) => Genesis.Create(SimulatedProcess.KeyOf(Owner), room, nonce: new byte[Genesis.NonceSize]);
 
     public static async Task<HostDisk> CreateAsync(SimulatedProcess installer, IEnumerable<string> rooms)
@@ -57,7 +60,8 @@ internal sealed class HostDisk : IDisposable
         public override Task<T> InTransactionAsync<T>(object?[] subjects, Func<DbConnection, Task<T>> work) => UseAsync(work);
 
         public override IFeedStorage CreateLog(ListedRoom room, Action<Exception> lost) => new LogFile(
-            disk._logs[room.Name], () => disk.IsFull ? throw new IOException("The disk is full.") : process.WorkAsync());
+            disk._logs[room.Name],
+            () => disk.IsFull ? throw new IOException("The disk is full.") : disk.IsShared ? WorkIfLastAsync(room) : process.WorkAsync());
 
         public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
@@ -66,6 +70,12 @@ internal sealed class HostDisk : IDisposable
 
         public override void Dispose()
         {
+        }
+
+        private async Task WorkIfLastAsync(ListedRoom room)
+        {
+            await process.WorkAsync();
+            if (!await new DutyList(this).IsLastOpeningAsync(room)) throw new IOException("Another instance has the room.");
         }
     }
 }

@@ -4,7 +4,7 @@ using Scuttlegen.Sync;
 namespace Scuttlegen.Simulation.Host;
 
 /// <summary>Compares what host and devices say with the host's disk, and with what has reached the back office.</summary>
-internal sealed class HostInvariants(SimulatedProcess observer, BackOffice office, IReadOnlyList<SimulatedDevice> devices)
+internal sealed class HostInvariants(SimulatedProcess observer, BackOffice office, IReadOnlyList<SimulatedDevice<ShopStore>> devices)
 {
     public const int OrderInFullRoom = -1;
 

@@ -9,7 +9,7 @@ internal static class HostRuns
     private static readonly TimeSpan Longest = TimeSpan.FromHours(2);
 
     /// <returns>The exit code.</returns>
-    public static int Run(int first, int seeds, bool traces)
+    public static int Run(int first, int seeds, bool traces, bool decides)
     {
         if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
             throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
@@ -19,13 +19,14 @@ internal static class HostRuns
             var world = new World(seed, traces ? Console.WriteLine : null);
             try
             {
-                Task.Run(() => RunAsync(world)).GetAwaiter().GetResult();
+                Task.Run(() => RunAsync(world, decides)).GetAwaiter().GetResult();
             }
             catch (Exception failure)
             {
                 Console.WriteLine($"Seed {seed} failed: {failure}");
                 Console.WriteLine(
-                    $"dotnet run -c Release --project tests/Scuttlegen.Simulation -- --host --first {seed} --seeds 1 --trace");
+                    "dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
+                    + $"{(decides ? "--decisions" : "--host")} --first {seed} --seeds 1 --trace");
                 return 1;
             }
 
@@ -37,10 +38,10 @@ internal static class HostRuns
         return 0;
     }
 
-    private static async Task RunAsync(World world)
+    private static async Task RunAsync(World world, bool decides)
     {
-        using var scenario = new HostScenario(world);
-        var running = scenario.RunAsync();
+        using var scenario = decides ? null : new HostScenario(world);
+        var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world);
         while (true)
         {
             while (ThreadPool.PendingWorkItemCount > 0) await Task.Yield();

@@ -13,7 +13,7 @@ internal sealed class HostScenario : IDisposable
     private readonly World _world;
     private readonly SimulatedProcess _clock;
     private readonly BackOffice _office;
-    private readonly SimulatedDevice[] _devices;
+    private readonly SimulatedDevice<ShopStore>[] _devices;
     private readonly HostInvariants _invariants;
     private readonly TaskCompletionSource _failed = new();
     private readonly double _chanceOfCheckpoints;
@@ -29,8 +29,11 @@ internal sealed class HostScenario : IDisposable
         _chanceOfCheckpoints = Any([0, 0.5, 1]);
         _clock = new SimulatedProcess(world, HostDisk.Owner);
         _office = new BackOffice(what => _failed.TrySetException(new InvalidOperationException(what)));
-        _devices = [new(world, "ann", () => _host, Watch), new(world, "bob", () => _host, Watch)];
+        _devices = [Device("ann"), Device("bob")];
         _invariants = new HostInvariants(_clock, _office, _devices);
+
+        SimulatedDevice<ShopStore> Device(string name) =>
+            new(world, name, () => _host, Watch, ShopStore.OpenAsync, static store => store.ConfirmedState.Orders);
     }
 
     public Task RunAsync() => Task.WhenAny(PlayAsync(), _failed.Task).Unwrap();

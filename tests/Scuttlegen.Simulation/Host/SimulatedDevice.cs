@@ -9,14 +9,23 @@ namespace Scuttlegen.Simulation.Host;
 /// <param name="name">The name of the user.</param>
 /// <param name="findHost">Returns the host, if it is running.</param>
 /// <param name="watch">Gets work in the background, which must not fail.</param>
+/// <param name="open">Opens a store.</param>
+/// <param name="findConfirmed">Returns the confirmed orders of a store.</param>
 #pragma warning disable CA1001 // A killed process disposes of nothing.
-internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHost?> findHost, Action<Task> watch)
+internal sealed class SimulatedDevice<TStore>(
+    World world,
+    string name,
+    Func<SimulatedHost?> findHost,
+    Action<Task> watch,
+    Func<Func<StoreOptions, StoreOptions>, CancellationToken, ValueTask<TStore>> open,
+    Func<TStore, IEnumerable<int>> findConfirmed)
+    where TStore : class, IGossipStore
 #pragma warning restore CA1001
 {
     private readonly Dictionary<string, StrongBox<LogContent>> _disk = [];
-    private readonly SortedDictionary<string, RoomLease<ShopStore>> _leases = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, RoomLease<TStore>> _leases = new(StringComparer.Ordinal);
     private SimulatedProcess? _process;
-    private RoomSet<ShopStore> _rooms = null!;
+    private RoomSet<TStore> _rooms = null!;
     private MemoryDuplex[] _connection = [];
 
     public string Name => name;
@@ -31,7 +40,7 @@ internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHo
         }
     } = true;
 
-    public IEnumerable<(string Room, ShopStore Store)> OpenRooms => _leases.Select(static lease => (lease.Key, lease.Value.Store));
+    public IEnumerable<(string Room, TStore Store)> OpenRooms => _leases.Select(static lease => (lease.Key, lease.Value.Store));
 
     /// <summary>The orders that were confirmed in rooms that it has closed.</summary>
     public HashSet<int> Confirmed { get; } = [];
@@ -47,8 +56,8 @@ internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHo
         _leases.Clear();
         Disconnect();
         var process = _process = new SimulatedProcess(world, name);
-        _rooms = new RoomSet<ShopStore>(
-            ShopStore.OpenAsync,
+        _rooms = new RoomSet<TStore>(
+            open,
             $"ws://{SimulatedHost.Name}/shops",
             (room, options) => process.Configure(options) with { StorageFactory = _ => new LogFile(FileOf(room), process.WorkAsync) },
             configureConnection: options => options with
@@ -61,7 +70,7 @@ internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHo
         await _rooms.ListAsync();
     }
 
-    public async Task<ShopStore> OpenAsync(string room)
+    public async Task<TStore> OpenAsync(string room)
     {
         if (!_leases.TryGetValue(room, out var lease)) lease = _leases[room] = await _rooms.OpenAsync(room);
         return lease.Store;
@@ -70,7 +79,7 @@ internal sealed class SimulatedDevice(World world, string name, Func<SimulatedHo
     public async Task CloseAllAsync()
     {
         var leases = _leases.Values.ToList();
-        var confirmed = leases.SelectMany(static lease => lease.Store.ConfirmedState.Orders).ToList();
+        var confirmed = leases.SelectMany(lease => findConfirmed(lease.Store)).ToList();
         _leases.Clear();
         foreach (var lease in leases) await lease.DisposeAsync();
         Confirmed.UnionWith(confirmed);

@@ -59,11 +59,15 @@ internal abstract class SimulatedHost(SimulatedProcess process)
                 await office.CallAsync(BackOffice.SignIn, process);
                 return new RoomAccess(AccessRole.Writer, "A customer");
             });
-            var provider = services.BuildServiceProvider();
-            var service = provider.GetRequiredService<IHostedService>();
-            await service.StartAsync(CancellationToken.None);
-            return new Of<TState>(process, provider.GetRequiredService<RoomHost<TState>>(), service);
+            return await StartAsync<TState>(process, services.BuildServiceProvider());
         }
+    }
+
+    public static async Task<SimulatedHost> StartAsync<TState>(SimulatedProcess process, IServiceProvider provider)
+    {
+        var service = provider.GetRequiredService<IHostedService>();
+        await service.StartAsync(CancellationToken.None);
+        return new Of<TState>(process, provider.GetRequiredService<RoomHost<TState>>(), service);
     }
 
     public abstract Task ServeAsync(string user, Stream connection);

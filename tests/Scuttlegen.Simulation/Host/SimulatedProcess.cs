@@ -22,6 +22,12 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
 
     public Task Killed => _killed.Task;
 
+    /// <summary>Whether its timers are held back, as if it had got SIGSTOP.</summary>
+    public bool IsFrozen { get; set; }
+
+    /// <summary>Called before and after each write. It may kill or freeze the process.</summary>
+    public Action? Working { get; set; }
+
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
     public static PeerId KeyOf(string name) => new(SHA256.HashData(Encoding.UTF8.GetBytes(name)));
@@ -32,7 +38,11 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
         Task.Delay(TimeSpan.FromSeconds(seconds), this, cancellationToken);
 
     /// <summary>The time that a disk or a service takes.</summary>
-    public Task WorkAsync() => Killed.IsCompleted || world.Chance(0.5) ? WaitAsync(0.1) : Task.CompletedTask;
+    public Task WorkAsync()
+    {
+        Working?.Invoke();
+        return Killed.IsCompleted || IsFrozen || world.Chance(0.5) ? WaitAsync(0.1) : Task.CompletedTask;
+    }
 
     public StoreOptions Configure(StoreOptions options) => options.UseSigner(_ => new TestSigner(KeyOf(name))) with
     {
@@ -81,8 +91,8 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
             process.World.Schedule(Tick * Math.Max(1, Math.Ceiling(dueTime / Tick)), () =>
             {
                 if (change != _changes || _isDisposed || process.Killed.IsCompleted) return;
-                if (period > TimeSpan.Zero) Change(period, period);
-                callback();
+                if (process.IsFrozen || period > TimeSpan.Zero) Change(process.IsFrozen ? Tick : period, period);
+                if (!process.IsFrozen) callback();
             });
             return true;
         }

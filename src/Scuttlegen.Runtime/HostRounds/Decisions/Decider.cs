@@ -31,7 +31,8 @@ internal sealed class Decider<TState>(RoundLender<TState> lender, DecisionSettin
         select KeyValuePair.Create(backlog.Key ?? Reconciling, new Failure(backlog, Update: null, Pause: default, RetryAt: default)));
 
     private readonly ConcurrentDictionary<string, bool> _skipped = [];
-    private volatile bool _mustReconcile = earlier.Any(static backlog => IsMismatch(backlog) || backlog.Consumer == FailurePrefix + Reconciling);
+    private volatile bool _mustReconcile =
+        earlier.Any(static backlog => IsMismatch(backlog) || backlog.Consumer == FailurePrefix + Reconciling);
     private volatile bool _isBusy;
 
     // A slow failure is followed by as much time for the other updates.

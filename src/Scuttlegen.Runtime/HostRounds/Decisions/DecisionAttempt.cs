@@ -71,13 +71,14 @@ internal sealed class DecisionAttempt<TState>(
             where handler.Route.Takes(part.Action)
             select (Part: handler.Route.Convert(part), handler.Handle);
         var answers = new List<IGossipAction>();
-        foreach (var (index, (part, handle)) in calls.Index())
+        foreach (var (part, handle) in calls)
         {
-            if (index > 0) await save().ConfigureAwait(false);
             var call = new DecisionCall<TState>(part, lent.Tip.State, UserId, lent.ServerTime, services, cancellationToken);
             var outcome = await handle(call).ConfigureAwait(false);
-            if (!outcome.IsAccepted) return (Cause(Refused) with { Kind = part.Kind, GivenReason = EncodedReason.Of(outcome.Reason) }, null);
+            if (!outcome.IsAccepted)
+                return (Cause(Refused) with { Kind = part.Kind, GivenReason = EncodedReason.Of(outcome.Reason) }, null);
             answers.AddRange(outcome.Answers);
+            await save().ConfigureAwait(false);
         }
 
         return (null, answers is [] ? null : lent.EncodeOwn(answers));
@@ -96,7 +97,7 @@ internal sealed class DecisionAttempt<TState>(
     {
         var round = lent.Judge(answer is { } action ? [update, lent.Stamp(action, update)] : [update]);
         if (round.Decisions.Find(static decision => decision.Cause is not null)?.Cause is { } refusal)
-            throw new InvalidOperationException($"The decision was not committed, because '{refusal.Kind}' would have no effect. {refusal}");
+            throw new InvalidOperationException($"Nothing was committed, because '{refusal.Kind}' would have no effect. {refusal}");
         return round.Payloads.Count == 1 ? round : Reject(Cause(TooLarge));
     }
 

@@ -48,7 +48,7 @@ internal interface IDecisionAttempt
     /// <summary>Calls the handlers, unless there is an earlier row, and returns the row to write.</summary>
     /// <param name="earlier">The earlier row, if any.</param>
     /// <param name="services">The scope of the transaction.</param>
-    /// <param name="save">Writes the changes of a handler, so that the next one sees them.</param>
+    /// <param name="save">Writes the changes of a handler that has accepted.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     Task<StoredDecision> RunAsync(StoredDecision? earlier, IServiceProvider services, Func<Task> save, CancellationToken cancellationToken);
 

@@ -123,7 +123,8 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, DecisionSet
         return new Review(Math.Min(stored.End, position), unlogged, apart);
 
         bool IsNew(Decision decision) => _log.Driver.Use(replica =>
-            !replica.Order!.Decided.Contains(decision.Key) && decision.Sequence > replica.Order.Decided.LastSequenceOf(decision.Stamp.Source));
+            !replica.Order!.Decided.Contains(decision.Key)
+            && decision.Sequence > replica.Order.Decided.LastSequenceOf(decision.Stamp.Source));
     }
 
     /// <summary>Names the accepted updates from a position on, whose decisions a restored database lacks.</summary>

@@ -16,6 +16,8 @@ internal abstract class Mirror<TState>
 
     public abstract object TableIn(TState state);
 
+    public abstract bool IsEmptyIn(TState state);
+
     /// <summary>Runs the query of a room, and returns its rows as a table.</summary>
     public abstract Task<object> ReadAsync(string room, IServiceProvider services, CancellationToken cancellationToken);
 
@@ -39,6 +41,8 @@ internal sealed class Mirror<TState, TKey, TRow>(
     public override Type Action => typeof(RowsMirrored<TKey, TRow>);
 
     public override object TableIn(TState state) => select(state);
+
+    public override bool IsEmptyIn(TState state) => select(state).IsEmpty;
 
     public override async Task<object> ReadAsync(string room, IServiceProvider services, CancellationToken cancellationToken) =>
         TableCode.Create<TKey, TRow>(await query(room, services, cancellationToken).ConfigureAwait(false));
@@ -99,7 +103,7 @@ internal sealed class Mirror<TState, TKey, TRow>(
         }
         catch (Exception failure) when (failure is ArgumentException or WireFormatException or NullReferenceException)
         {
-            throw new InvalidDataException($"The '{typeof(TRow).Name}' with the key {key} cannot be sent. Change it or the query.", failure);
+            throw new InvalidDataException($"The '{typeof(TRow).Name}' with the key {key} cannot be sent. Mend or omit it.", failure);
         }
     }
 }

@@ -21,8 +21,11 @@ internal sealed class MirrorConsumer<TState> : Consumer
         _mirrors = mirrors;
         _host = lender.Log.Driver.Self.Peer;
         lender.Log.Driver.Use(replica => replica.Authority!.Confirmer.Judge.Refuse = RefuseUndecidedEdit);
-        Ask();
+        FirstAttempt = Ask();
     }
+
+    /// <summary>Completes when the first refresh of this opening has ended, in whatever way.</summary>
+    public Task FirstAttempt { get; }
 
     /// <summary>Runs a query. It must end when its token is cancelled.</summary>
     public required Func<Mirror<TState>, CancellationToken, Task<object>> ReadAsync { get; init; }

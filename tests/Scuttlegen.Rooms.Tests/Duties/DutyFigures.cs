@@ -1,0 +1,91 @@
+using System.Data;
+using System.Diagnostics;
+using Microsoft.EntityFrameworkCore;
+using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tables;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Rooms.Tests.Duties;
+
+[Trait("Run", "ByHand")]
+public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
+{
+    /// <summary>The three take turns, so that other work on the machine slows all alike. The first half warms up.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Cost_of_a_decision(bool inPostgres)
+    {
+        await using var server = new OwnServer(flushes: true);
+        if (inPostgres) Postgres = (await server.StartAsync()).Database;
+        await DeployAsync(rooms => (inPostgres ? rooms.UsePostgres(Postgres!) : rooms)
+            .Decide<Account, Placed, Warehouse>(Warehouse.DecideAsync));
+        await RunSqlAsync("""UPDATE "Items" SET "Stock" = 1000000""");
+        var ann = await OpenAsync("ann");
+        Func<Task>[] kinds =
+            [() => InWarehouseAsync(SellAsync), () => DecideAsync(ann, new Remarked("a")), () => DecideAsync(ann, new Placed("a"))];
+        var times = new List<double>();
+        for (var run = 0; run < 6000; run++)
+        {
+            var began = Stopwatch.GetTimestamp();
+            await kinds[run % 3]();
+            times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
+        }
+
+        Assert.Equal(4000, (await SalesAsync()).Count);
+        output.WriteLine($"bare transaction {Median(0):0.00} ms, ordinary verdict {Median(1):0.00} ms, decision {Median(2):0.00} ms");
+        await Company.StopAsync();
+
+        double Median(int kind) => times.Skip(3000).Where((_, run) => run % 3 == kind).Order().ElementAt(500);
+
+        static async Task<int> SellAsync(Warehouse db)
+        {
+            await using var transaction = await db.Database.BeginTransactionAsync(IsolationLevel.Serializable);
+            var left = await db.SellAsync(new Sale { Room = Room, Order = "a" }, 1);
+            await transaction.CommitAsync();
+            return left;
+        }
+    }
+
+    /// <summary>Counts all bytes that a connected device receives, including the next checkpoint.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Cost_of_a_repricing(bool hasCheckpoints)
+    {
+        await DeployAsync(rooms => rooms.Configure(o => o with { Checkpoints = hasCheckpoints })
+            .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, Warehouse.Articles));
+        await RunSqlAsync("""
+            WITH n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
+            INSERT INTO Items (Name, Price, Stock) SELECT hex(randomblob(20)), printf('%.2f', i % 977 / 7.0), i % 500 FROM n
+            """);
+        var ann = await OpenAsync("ann");
+        await RefreshAsync(expectsCheckpoint: hasCheckpoints);
+        foreach (var every in (int[])[1, 10])
+        {
+            var (before, received) = (ann.State.Articles, ann.Statistics.BytesReceived);
+            await RunSqlAsync($"UPDATE Items SET Price = printf('%.2f', Price + 0.11) WHERE Id % {every} = 0");
+            var time = await RefreshAsync(hasCheckpoints && every == 1);
+            Table<int, Article> changed = [.. ann.State.Articles.ChangesSince(before).Select(static change => change.After!)];
+            output.WriteLine(
+                $"{changed.Count} rows of {SizeOf(changed)} bytes: {ann.Statistics.BytesReceived - received} received, {time} ms");
+        }
+
+        async Task<long> RefreshAsync(bool expectsCheckpoint)
+        {
+            var watch = Stopwatch.StartNew();
+            await Host.RefreshAsync(Room, Soon);
+            await ann.Sync.WhenUpToDateAsync(Soon);
+            watch.Stop();
+            await Waiting.UntilAsync(() => !expectsCheckpoint || ann.History.Count < 5);
+            return watch.ElapsedMilliseconds;
+        }
+
+        static int SizeOf(Table<int, Article> table)
+        {
+            var writer = new CborWriter(new byte[4 << 20]);
+            CborCodec.Write(ref writer, table);
+            return writer.Length;
+        }
+    }
+}

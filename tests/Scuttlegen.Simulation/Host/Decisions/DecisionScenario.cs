@@ -1,0 +1,202 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Hosting;
+using Scuttlegen.Rooms;
+
+namespace Scuttlegen.Simulation.Host.Decisions;
+
+/// <summary>Devices and the host order from one stock in two rooms. The host crashes or freezes around any write.</summary>
+internal sealed class DecisionScenario(World world, SimulatedProcess clock, HostDisk disk)
+{
+    private const int Steps = 80;
+
+    private static readonly string[] Rooms = ["north", "south"];
+
+    private readonly Ledger _ledger = new(world) { ChanceOfLoss = world.UpTo(2) / 8.0 };
+    private readonly bool _hasCheckpoints = world.Chance(0.5);
+    private readonly List<SimulatedDevice<DeskStore>> _devices = [];
+    private readonly List<Task> _sessions = [];
+    private readonly HashSet<int> _placed = [];
+    private double _chanceOfAccident = world.UpTo(3) / 60.0;
+    private SimulatedHost _host = null!;
+    private RoomHost<Desk> _rooms = null!;
+    private int _orders;
+
+    private bool IsRunning => _host.Process is { IsFrozen: false, Killed.IsCompleted: false };
+
+    public static async Task RunAsync(World world)
+    {
+        using var clock = new SimulatedProcess(world, HostDisk.Owner);
+        using var disk = await HostDisk.CreateAsync(clock, Rooms);
+        disk.IsShared = true;
+        await new DecisionScenario(world, clock, disk).PlayAsync();
+    }
+
+    private async Task PlayAsync()
+    {
+        await StartHostAsync();
+        await AddDeviceAsync();
+        (int Weight, Func<Task> Run)[] steps =
+        [
+            (14, OrderAsync),
+            (2, () => Unawaited(_rooms.DispatchAsync(Any(Rooms), new Asked(++_orders)))),
+            (4, async () => (await Any(_devices).OpenAsync(Any(Rooms))).Dispatch(new Locked(world.Chance(0.4)))),
+            (2, () => Task.FromResult(_ledger.Content = _ledger.Content.Restock(4))),
+            (3, () => Unawaited(_rooms.RefreshAsync())),
+            (3, () => Task.FromResult(_ledger.IsDown = world.Chance(0.3))),
+            (2, () => Task.FromResult(Any(_devices).IsOnline = world.Chance(0.6))),
+            (2, () => Any(_devices).CloseAllAsync()),
+            (1, () => _devices.Count < 4 ? AddDeviceAsync() : Any(_devices).StartAsync()),
+            (1, () => Unawaited(_rooms.CutAsync(Any(Rooms), new CutOptions { OlderThan = TimeSpan.Zero }))),
+            (1, () => Unawaited(_rooms.Rooms.CloseAsync(Any(Rooms)))),
+            (1, () => clock.WaitAsync(70)),
+        ];
+        var choices = steps.SelectMany(static each => Enumerable.Repeat(each.Run, each.Weight)).ToArray();
+        foreach (var step in world.Random.GetItems(choices, Steps))
+        {
+            await step();
+            await clock.WaitAsync(world.UpTo(15) / 10.0);
+            foreach (var (_, store) in _devices.SelectMany(static device => device.OpenRooms)) CheckAlways(store.ConfirmedState);
+            if (!IsRunning) await ReplaceHostAsync();
+        }
+
+        _chanceOfAccident = _ledger.ChanceOfLoss = 0;
+        _ledger.IsDown = false;
+        foreach (var device in _devices)
+        {
+            device.IsOnline = true;
+            await device.CloseAllAsync();
+        }
+
+        if (!IsRunning) await ReplaceHostAsync();
+        await clock.WaitAsync(700);
+        await CheckEndAsync();
+    }
+
+    /// <summary>A job's call may fail, or die with its host.</summary>
+    private Task Unawaited(Task call)
+    {
+        _ = call.ContinueWith(ended => world.Trace($"  a call has ended: {ended.Exception?.Message}"), TaskScheduler.Default);
+        return Task.CompletedTask;
+    }
+
+    private void CheckAlways(Desk confirmed)
+    {
+        Assert.Equal(confirmed.Orders, confirmed.Sales.Select(static sale => sale.Order));
+        Assert.Empty(confirmed.Orders.Except(_ledger.Content.Sales.Select(static sale => sale.Order)));
+        Assert.True(_ledger.Content.Level.Stock >= 0);
+    }
+
+    private async Task CheckEndAsync()
+    {
+        Assert.Empty(await _host.ListStuckAsync());
+        Assert.Equal(0, _rooms.Rooms.Count);
+        Assert.DoesNotContain(_ledger.Content.Decisions, static row => row.Position is null);
+        var rejected = new HashSet<int>();
+        foreach (var room in Rooms)
+        {
+            // The first state after opening shows what was done while nobody looked.
+            var desk = await _rooms.ReadAsync(room);
+            CheckAlways(desk);
+            Assert.Equal(_ledger.Content.Sales.Where(sale => sale.Room == room).Select(static sale => (sale.Time, sale.Order)), desk.Sales);
+            Assert.Equal(desk.Orders.Order(), desk.Shipments.Order());
+            Assert.Equal([_ledger.Content.Level], desk.Levels);
+            await CheckLevelsAscendAsync(room);
+            foreach (var device in _devices)
+            {
+                var store = await device.OpenAsync(room);
+                await store.Sync.WhenUpToDateAsync();
+                Assert.Equal(desk.Sales, store.State.Sales);
+                foreach (var update in store.Sync.Status.Rejected)
+                {
+                    var orders = update.Update.GetParts().Select(static part => ((Asked)part.Action!).Order).ToList();
+                    Assert.Contains(update.Cause.As<NotSold>()?.Order ?? 0, orders);
+                    rejected.UnionWith(orders);
+                    world.See("a reason");
+                }
+            }
+        }
+
+        var sold = _ledger.Content.Sales.ConvertAll(static sale => sale.Order);
+        Assert.Distinct(sold);
+        Assert.Equal(_placed.Except(rejected).Order(), _placed.Intersect(sold).Order());
+        await Task.WhenAll(_sessions.Where(static session => session.IsFaulted));
+    }
+
+    /// <summary>An older read must not overwrite the answer of a decision.</summary>
+    private async Task CheckLevelsAscendAsync(string room)
+    {
+        using var use = await _rooms.Rooms.UseAsync(room, isVisit: true, CancellationToken.None);
+        var changes = use.Room.Store.History.WithStates().Select(static each => each.State.Levels.Find(1)?.Changes ?? 0).ToList();
+        Assert.Equal(changes.Order(), changes);
+    }
+
+    private async Task OrderAsync()
+    {
+        var store = await Any(_devices).OpenAsync(Any(Rooms));
+        var orders = Enumerable.Range(0, world.Chance(0.2) ? 3 : 1).Select(_ => ++_orders).ToList();
+        await store.DispatchAsync(orders.ConvertAll<IGossipAction>(static order => new Asked(order)));
+        _placed.UnionWith(orders);
+    }
+
+    /// <summary>A device needs the host when it first opens a room.</summary>
+    private async Task AddDeviceAsync()
+    {
+        _devices.Add(new(world, $"r{_devices.Count}", () => IsRunning ? _host : null, _sessions.Add, DeskStore.OpenAsync, static _ => []));
+        await _devices[^1].StartAsync();
+        foreach (var room in Rooms)
+        {
+            for (var opening = _devices[^1].OpenAsync(room); !opening.IsCompletedSuccessfully; await clock.WaitAsync(1))
+            {
+                if (opening.IsFaulted) opening = _devices[^1].OpenAsync(room);
+                if (!IsRunning) await ReplaceHostAsync();
+            }
+        }
+    }
+
+    /// <summary>A frozen host goes on beside its successor for a while, until it learns that it was given up.</summary>
+    private async Task ReplaceHostAsync()
+    {
+        var old = _host.Process;
+        _devices.ForEach(static device => device.Disconnect());
+        var thaw = SimulatedProcess.Tick * world.Random.Next(1, 100);
+        world.Schedule(thaw, () => old.IsFrozen = false);
+        world.Schedule(thaw + TimeSpan.FromSeconds(3), old.Kill);
+        await StartHostAsync();
+    }
+
+    private async Task StartHostAsync()
+    {
+        var process = new SimulatedProcess(world, HostDisk.Owner);
+        process.Working = () =>
+        {
+            if (!world.Chance(_chanceOfAccident)) return;
+            process.Working = null;
+            process.IsFrozen = world.Chance(0.5);
+            if (!process.IsFrozen) process.Kill();
+            world.See(process.IsFrozen ? "a frozen host" : "a crash");
+            world.Trace($"the host stops; frozen: {process.IsFrozen}");
+        };
+        var services = new ServiceCollection().AddSingleton<TimeProvider>(process).AddSingleton<ILoggerFactory>(process);
+        var settings = services.AddKeyedSingleton(_ledger, _ledger.OpenIn(process))
+            .AddRooms<DeskStore, Desk>(DeskStore.OpenAsync, process.Configure)
+            .Configure(o => o with { IdleTimeout = TimeSpan.FromSeconds(5), Checkpoints = _hasCheckpoints })
+            .Authorize(static (_, _, _) => Task.FromResult<RoomAccess?>(new RoomAccess(AccessRole.Writer, "A rep")))
+            .Schedule("shipping", static desk =>
+                from sale in desk.Sales
+                where !desk.Shipments.Contains(sale.Order)
+                select (sale.Time.AddSeconds(20), new Shipped(sale.Order)))
+            .Settings;
+        settings.OpenDatabase = _ => Task.FromResult(disk.OpenIn(process));
+        settings.CheckpointBytes = world.Random.Next(500, 5000);
+        settings.MaxLoadedBytes = world.Random.Next(1, 9000);
+        settings.Duties.DecisionDatabase = _ledger;
+        settings.Duties.Decisions.Add((typeof(Asked), Ledger.SellAsync));
+        settings.Duties.Mirrors.Add(new Mirror<Desk, int, Level>(static desk => desk.Levels, (_, _, _) => _ledger.ReadAsync(process)));
+        var provider = services.BuildServiceProvider();
+        _host = await SimulatedHost.StartAsync<Desk>(process, provider);
+        _rooms = provider.GetRequiredService<RoomHost<Desk>>();
+    }
+
+    private T Any<T>(IReadOnlyList<T> items) => items[world.Random.Next(items.Count)];
+}

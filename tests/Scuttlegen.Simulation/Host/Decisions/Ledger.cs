@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Simulation.Host.Decisions;
+
+/// <summary>The application's database. A transaction works on a copy, and conflicts with any commit since it began.</summary>
+internal sealed class Ledger(World world)
+{
+    public Rows Content { get; set; } = new(new Level(1, Stock: 10, Changes: 0), [], [], []);
+
+    public bool IsDown { get; set; }
+
+    /// <summary>How often the connection ends during a commit.</summary>
+    public double ChanceOfLoss { get; set; }
+
+    public static Task<Outcome> SellAsync(string room, DecisionCall<Desk> call)
+    {
+        var transaction = (Transaction)call.Services;
+        var order = ((Asked)call.Update.Action!).Order;
+        var rows = transaction.Rows =
+            transaction.Rows.Restock(-1) with { Sales = transaction.Rows.Sales.Add((room, call.ServerTime, order)) };
+        return Task.FromResult<Outcome>(
+            rows.Level.Stock < 0 ? new(false, [], new NotSold(order)) : new(true, [new Sold(order, rows.Level)], null));
+    }
+
+    public async Task<Level[]> ReadAsync(SimulatedProcess process)
+    {
+        var level = IsDown ? throw new IOException("The database is down.") : Content.Level;
+        await process.WaitAsync(world.UpTo(20) / 10.0);
+        return [level];
+    }
+
+    public IDecisionTables OpenIn(SimulatedProcess process) => new Tables(this, process);
+
+    /// <summary>Ignores cancellation, as a frozen process does.</summary>
+    private async Task TransactAsync(SimulatedProcess process, Func<Transaction, Task> work)
+    {
+        while (true)
+        {
+            await process.WorkAsync();
+            var before = IsDown ? throw new IOException("The database is down.") : Content;
+            var transaction = new Transaction { Rows = before };
+            await work(transaction);
+            await process.WorkAsync();
+            if (world.Chance(ChanceOfLoss))
+            {
+                // The commit may arrive later, or never.
+                world.See("a commit without an answer");
+                if (world.Chance(0.5)) TryCommit();
+                else world.Schedule(SimulatedProcess.Tick * world.Random.Next(1, 5), () => TryCommit());
+                throw new IOException("The connection is lost.");
+            }
+
+            if (TryCommit()) break;
+
+            bool TryCommit()
+            {
+                if (!ReferenceEquals(Content, before)) return false;
+                Content = transaction.Rows;
+                return true;
+            }
+        }
+
+        await process.WorkAsync();
+    }
+
+    internal sealed record Rows(
+        Level Level,
+        ImmutableList<(string Room, DateTimeOffset Time, int Order)> Sales,
+        ImmutableDictionary<string, RoomClaim> Claims,
+        ImmutableList<StoredDecision> Decisions)
+    {
+        public Rows Restock(int count) => this with { Level = new Level(1, Level.Stock + count, Level.Changes + 1) };
+    }
+
+    private sealed class Transaction : IServiceProvider
+    {
+        public required Rows Rows { get; set; }
+
+        public object? GetService(Type serviceType) => null;
+    }
+
+    private sealed class Tables(Ledger ledger, SimulatedProcess process) : IDecisionTables
+    {
+        public async Task<RoomClaim> ClaimAsync(
+            string room, long from, Func<DecisionRows, Task<DecisionRows>> review, CancellationToken cancellationToken)
+        {
+            var claim = new RoomClaim(room, Guid.NewGuid(), End: 0);
+            await ledger.TransactAsync(process, async transaction =>
+            {
+                var rows = transaction.Rows;
+                var found = rows.Decisions.FindAll(row => row.Room == room && row.Position >= from);
+                if (!found.IsEmpty) process.World.See("an unlogged decision");
+                var reviewed = await review(new DecisionRows(rows.Claims.GetValueOrDefault(room)?.End ?? 0, [.. found]));
+                claim = claim with { End = reviewed.End };
+                transaction.Rows =
+                    rows with { Claims = rows.Claims.SetItem(room, claim), Decisions = rows.Decisions.AddRange(reviewed.Rows) };
+            });
+            return claim;
+        }
+
+        // It never looks for an earlier row. Without a restore, the claim alone must keep an update from being decided twice.
+        public Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken) =>
+            ledger.TransactAsync(process, async transaction =>
+            {
+                var before = transaction.Rows;
+                if (before.Claims[claim.Room] != claim)
+                {
+                    process.World.See("a stale claim");
+                    throw new IOException("The room's row has changed.");
+                }
+
+                var decided = await attempt.RunAsync(earlier: null, transaction, process.WorkAsync, cancellationToken);
+                transaction.Rows = (decided.IsAccepted ? transaction.Rows : before) with
+                {
+                    Claims = before.Claims.SetItem(claim.Room, claim with { End = attempt.End }),
+                    Decisions = before.Decisions.Add(decided),
+                };
+                attempt.BeginCommit();
+            });
+
+        public Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken) =>
+            Task.FromResult(ledger.Content.Claims.Values.ToDictionary(static claim => claim.Room, static claim => claim.End));
+
+        public Task DismissAsync(string room, string key, CancellationToken cancellationToken) => throw new NotSupportedException();
+
+        public Task EraseAsync(string room, long before, CancellationToken cancellationToken) => throw new NotSupportedException();
+
+        public Task DeleteAsync(string room, CancellationToken cancellationToken) => throw new NotSupportedException();
+    }
+}
