@@ -39,7 +39,7 @@ public sealed record RoomHostOptions
 
     /// <summary>
     /// How often the host looks for changes that other programs have made in the application's database. It runs the mirrors' queries for
-    /// all rooms, and notices if a restore has lost decisions. That takes a tenth of the time at most. Default five minutes.
+    /// all rooms, which takes a tenth of the time at most. Default five minutes.
     /// </summary>
     public TimeSpan MirrorInterval { get; init; } = TimeSpan.FromMinutes(5);
 

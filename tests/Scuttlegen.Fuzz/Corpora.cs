@@ -25,6 +25,8 @@ internal static class Corpora
             [new CborNode { Major = CborNode.Bytes, Content = BinaryDelta.Create(new byte[99], [1, .. new byte[98], 2], 99)! }.ToBytes()],
             static bytes => BinaryDelta.Apply(new byte[99], new CborReader(bytes).ReadBytes(), new byte[100])),
         new("pages", [new Sync.PageMessage(Lab.SourceOf(1), 1, [FirstBatch]).ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFrame),
+        new("reasons", [new Sync.ReasonList(Lab.SourceOf(1), [(1, new("late", [0x80])), (2, null)]).ToBytes(new(Lab.Store, null))],
+            static bytes => Sync.ReasonList.Read(bytes, new(Lab.Store, null))),
         new("values", Values.Encoded, Values.Read),
         .. CrdtCorpora.All,
         .. TableCorpora.All,
@@ -59,6 +61,7 @@ internal static class Corpora
             case MessageType.ChunkRequest: ChunkRequest.Read(ref reader); break;
             case MessageType.PageRequest: Sync.PageRequest.Read(ref reader); break;
             case MessageType.Page: Sync.PageMessage.Read(ref reader); break;
+            case MessageType.ReasonRequest or MessageType.Reasons: Sync.ReasonList.ReadMessage(ref reader, new(Lab.Store, null)); break;
             case MessageType.Chunks: ChunksMessage.Read(ref reader); break;
             case MessageType.Compare: CompareMessage.Read(ref reader); break;
             case MessageType.Differences: DifferencesMessage.Read(ref reader); break;

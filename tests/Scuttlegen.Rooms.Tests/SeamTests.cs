@@ -5,10 +5,13 @@ namespace Scuttlegen.Rooms.Tests;
 
 public sealed class SeamTests
 {
-    [Fact]
-    public void Of_the_internal_types_of_the_runtime_a_host_uses_only_those_for_hosting()
+    [Theory]
+    [InlineData(typeof(RoomAccess), "Backoff")]
+    [InlineData(typeof(DatabaseExtensions), "")]
+    [InlineData(typeof(OrleansExtensions), "")]
+    public void Of_the_internal_types_of_the_runtime_a_host_uses_only_those_for_hosting(Type ofPackage, string exceptions)
     {
-        using var assembly = new PEReader(File.OpenRead(typeof(RoomAccess).Assembly.Location));
+        using var assembly = new PEReader(File.OpenRead(ofPackage.Assembly.Location));
         var metadata = assembly.GetMetadataReader();
         var others =
             from reference in metadata.TypeReferences.Select(metadata.GetTypeReference)
@@ -16,6 +19,6 @@ public sealed class SeamTests
             let type = typeof(StoreOptions).Assembly.GetType(name)
             where type is { IsPublic: false, Namespace: not "Scuttlegen.Hosting" }
             select type.Name;
-        Assert.Equal(["Backoff"], others);
+        Assert.Equal(exceptions, string.Join(' ', others));
     }
 }

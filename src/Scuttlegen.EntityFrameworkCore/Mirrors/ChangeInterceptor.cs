@@ -110,10 +110,11 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
         if (existing.Contains(null) || existing.Count > MostLookups) return [null];
         var stored = new Dictionary<EntityEntry, PropertyValues?>();
         foreach (var entry in existing) stored[entry!] = await read(entry!).ConfigureAwait(false);
+        if (stored.ContainsValue(null)) return [null];
         try
         {
             var rooms = located.SelectMany(each => each.source.FindRooms(each.entry!, stored.GetValueOrDefault(each.entry!))).ToHashSet();
-            return rooms.Count > MostNotes ? [null] : [.. rooms.Where(static room => RoomMessage.IsName(room))];
+            return rooms.Count > MostNotes || !rooms.All(RoomMessage.IsName) ? [null] : [.. rooms];
         }
         catch (Exception failure)
         {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq.Expressions;
+using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
@@ -55,7 +56,7 @@ internal sealed class MirrorSource(Func<DbContext, string, IQueryable> query, Ty
 
     private bool IsLocated(IEntityType type) => located?.IsAssignableFrom(type.ClrType) == true;
 
-    /// <summary>The line of an order is in the order's room. A parent is <see langword="null"/> if the context does not track it.</summary>
+    /// <summary>The line of an order is in the order's room. A parent is <see langword="null"/> if it is not known.</summary>
     private IEnumerable<EntityEntry?> FindParents(IEntityType type, IEnumerable<EntityEntry> children, List<EntityEntry> tracked)
     {
         if (type.GetForeignKeys().Where(key => IsLocated(key.PrincipalEntityType)).ToList()
@@ -65,7 +66,16 @@ internal sealed class MirrorSource(Func<DbContext, string, IQueryable> query, Ty
         return children.Select(child => child.Property(reference))
             .Select(static link => link.IsModified ? null : link.CurrentValue)
             .Distinct()
-            .Select(parent => parents[parent].FirstOrDefault());
+            .Select(parent => parents[parent].FirstOrDefault() ?? StandInFor(parent));
+
+        // The context does not track the result. Its key is enough to read its row.
+        EntityEntry? StandInFor(object? parent)
+        {
+            if (parent is null || !key.PrincipalKey.IsPrimaryKey() || key.PrincipalEntityType.IsAbstract()) return null;
+            var entry = tracked[0].Context.Entry(RuntimeHelpers.GetUninitializedObject(key.PrincipalEntityType.ClrType));
+            entry.Property(id).CurrentValue = parent;
+            return entry;
+        }
     }
 
     private sealed class TypeFinder : ExpressionVisitor

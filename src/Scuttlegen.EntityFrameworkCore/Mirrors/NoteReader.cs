@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.Extensions.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -19,10 +20,17 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
     private readonly TimeProvider _time = host.Parts.Time;
     private Task _all = Task.CompletedTask;
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken cancellationToken)
     {
         RoomTables.Check(changes.Context, services);
-        return base.StartAsync(cancellationToken);
+        var options = await UseAsync(static db => Task.FromResult(db.GetService<IDbContextOptions>())).ConfigureAwait(false);
+        if (options.FindExtension<CoreOptionsExtension>()?.Interceptors?.Contains(changes) != true)
+        {
+            host.Parts.Logger.Mistake($"Mirrors follow the changes of '{changes.Context.Name}' only on their timer. "
+                + "Register it with AddDbContext, and pass its DbContextOptions to the base class.");
+        }
+
+        await base.StartAsync(cancellationToken).ConfigureAwait(false);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -36,7 +36,7 @@ internal static class StoreTables
             }
 
             if (Find(property, Mirrored) is not null)
-                Add([edits.Last()], new RightModel(slice.Name + ".Mirrored", "Owner", Roles: default, Since: 1), "mirrored", checks: []);
+                Add([edits[edits.Count - 1]], new(slice.Name + ".Mirrored", "Owner", Roles: default, Since: 1), "mirrored", checks: []);
 
             var table = new TableModel(slice.Name, edits, guard, rules.Count == 0 ? "no rules" : string.Join("; ", rules));
             store = store with { Tables = store.Tables.Append(table).ToEquatableArray() };

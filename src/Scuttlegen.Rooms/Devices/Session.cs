@@ -98,7 +98,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         await Task.WhenAny(closed, serving).ConfigureAwait(false);
         End();
         await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (serving.Exception?.InnerException is IOException failure)
+        if (serving.Exception?.InnerException is (IOException or StoreFaultedException or ObjectDisposedException) and var failure)
         {
             _host.Logger.SessionFailed(failure, _remote);
             Send(RoomMessageType.Unavailable, "", "The host's storage is full, fails, or cannot be reached."u8.ToArray());

@@ -23,17 +23,24 @@ internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TSt
         foreach (var room in alarmed) await TryAsync(room, token => router.WakeAsync(room, token), stop).ConfigureAwait(false);
     }
 
-    /// <summary>Looks for changes that nobody has announced: those by plain SQL, and restores.</summary>
-    public async Task CheckAllAsync(CancellationToken stop)
+    /// <summary>Lets the rooms whose decisions the application's database has lost report that.</summary>
+    public async Task CheckDecisionsAsync(CancellationToken stop)
     {
-        if (!router.CollectsFiles || (duties.Tables is null && duties.Settings.Mirrors.Count == 0)) return;
-        var began = host.Time.GetTimestamp();
+        if (duties.Tables is not { } tables || !router.CollectsFiles) return;
         await foreach (var rooms in ListAsync(room: null, stop).ConfigureAwait(false))
         {
-            foreach (var room in await FindRestoredAsync(rooms, stop).ConfigureAwait(false))
+            if (rooms.FindAll(static room => room.DecidedEnd > 0) is not [_, ..] deciding) continue;
+            var ends = await tables.FindEndsAsync(deciding.ConvertAll(static room => room.Id), stop).ConfigureAwait(false);
+            foreach (var room in deciding.Where(room => ends.GetValueOrDefault(room.Id) < room.DecidedEnd))
                 await TryAsync(room.Name, token => router.RetryAsync(room.Name, token), stop).ConfigureAwait(false);
         }
+    }
 
+    /// <summary>Looks for changes that other programs have made.</summary>
+    public async Task CheckMirrorsAsync(CancellationToken stop)
+    {
+        if (!router.CollectsFiles) return;
+        var began = host.Time.GetTimestamp();
         await NoteChangedAsync(room: null, stop).ConfigureAwait(false);
         await Task.Delay(RestPerCheck * host.Time.GetElapsedTime(began), host.Time, stop).ConfigureAwait(false);
     }
@@ -82,14 +89,6 @@ internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TSt
             yield return rooms;
             after = last.Name;
         }
-    }
-
-    private async Task<List<WatchedRoom>> FindRestoredAsync(List<WatchedRoom> rooms, CancellationToken stop)
-    {
-        var deciding = rooms.FindAll(static room => room.DecidedEnd > 0);
-        if (duties.Tables is not { } tables || deciding is []) return [];
-        var ends = await tables.FindEndsAsync(deciding.ConvertAll(static room => room.Id), stop).ConfigureAwait(false);
-        return deciding.FindAll(room => ends.GetValueOrDefault(room.Id) < room.DecidedEnd);
     }
 
     /// <summary>The open rooms, and then the closed ones whose rows differ. Somebody may be looking at an open one.</summary>

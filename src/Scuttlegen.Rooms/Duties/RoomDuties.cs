@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -10,8 +11,10 @@ internal sealed class RoomDuties<TState>
     private readonly HostParts<TState> _host;
     private readonly HostDuties<TState> _duties;
     private readonly ListedRoom _room;
+    private readonly long _notedEnd;
     private readonly RoundLender<TState> _lender;
     private readonly List<ScheduleConsumer<TState>> _schedules;
+    private readonly ConcurrentDictionary<PeerId, string?> _users = [];
 
     /// <summary>Call this before the store's first turn.</summary>
     public RoomDuties(HostParts<TState> host, ListedRoom room, FinalLog<TState> log, long decidedEnd, List<Backlog> earlier)
@@ -19,12 +22,13 @@ internal sealed class RoomDuties<TState>
         _host = host;
         _duties = host.Duties!;
         _room = room;
+        _notedEnd = decidedEnd;
         _lender = new RoundLender<TState>(log, _duties.Routes, room.WasInterrupted);
         var settings = _duties.Settings;
         if (_duties.Tables is { } tables)
         {
             var handlers = _duties.Routes.Zip(settings.Decisions.Select(decision => ForRoom(decision.Handle)));
-            var decisions = new DecisionSettings<TState>(Id, tables, [.. handlers], host.Users.FindOwnerAsync, CheckOwnerAsync, decidedEnd);
+            var decisions = new DecisionSettings<TState>(Id, tables, [.. handlers], FindUserAsync, CheckOwnerAsync, decidedEnd);
             Decider = new Decider<TState>(_lender, decisions, earlier);
         }
 
@@ -71,9 +75,14 @@ internal sealed class RoomDuties<TState>
     /// <summary>Stores what the host needs to watch the room while it is closed.</summary>
     public Task NoteClosedAsync(TState confirmed)
     {
+        if (IsInDoubt) return _host.DutyList.NoteDecidedAsync(_room, Decider!.End);
         var checksum = _duties.Settings.Mirrors.Aggregate(0L, (sum, mirror) => sum ^ mirror.ChecksumOf(mirror.TableIn(confirmed)));
         return _host.DutyList.NoteClosedAsync(_room, Alarm, checksum, Decider?.End);
     }
+
+    /// <summary>A key stays with its first user.</summary>
+    private async Task<string?> FindUserAsync(PeerId author) =>
+        _users.GetValueOrDefault(author) ?? (_users[author] = await _host.Users.FindOwnerAsync(author).ConfigureAwait(false));
 
     private async Task CheckOwnerAsync()
     {
@@ -85,7 +94,7 @@ internal sealed class RoomDuties<TState>
     private async Task KeepNotingEndAsync(Decider<TState> decider, CancellationToken stop)
     {
         using var timer = new PeriodicTimer(HostProgress<TState>.Interval, _host.Time);
-        for (var noted = decider.End; await timer.WaitForNextTickAsync(stop).ConfigureAwait(false);)
+        for (var noted = _notedEnd; await timer.WaitForNextTickAsync(stop).ConfigureAwait(false);)
         {
             try
             {

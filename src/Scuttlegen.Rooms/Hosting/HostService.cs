@@ -46,7 +46,8 @@ internal sealed class HostService<TState> : BackgroundService, IAsyncDisposable
 
     private Task WatchDutiesAsync(CancellationToken stop) => _host.Duties is not { } duties ? Task.CompletedTask : Task.WhenAll(
         PollAsync(TimeSpan.FromSeconds(1), duties.WakeAlarmedAsync, stop),
-        PollAsync(_host.Parts.Options.MirrorInterval, duties.CheckAllAsync, stop));
+        PollAsync(TimeSpan.FromSeconds(15), duties.CheckDecisionsAsync, stop),
+        PollAsync(_host.Parts.Options.MirrorInterval, duties.CheckMirrorsAsync, stop));
 
     private async Task ReadChangesAsync(CancellationToken stop)
     {

@@ -260,8 +260,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         await Progress.StoreAsync(static _ => true).ConfigureAwait(false);
 
         // It also keeps the mark if the next opening has to look for an unlogged decision.
-        if (_duties?.IsInDoubt == true) return;
         if (_duties is not null) await _duties.NoteClosedAsync(Store.ConfirmedState).ConfigureAwait(false);
+        if (_duties?.IsInDoubt == true) return;
         var updates = _log.End.Updates;
         var version = updates == _updates && !_log.HasUnshown ? _version : RoomList.NewVersion();
         await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, IsWorkDone).ConfigureAwait(false);

@@ -43,6 +43,9 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     /// <summary>Whether a mirror is reading. Decisions wait, or its older rows could overwrite their results.</summary>
     public bool IsMirrorReading { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
+    /// <summary>The end of a restored log, with all that devices have returned; 0 if this opening has not resumed one.</summary>
+    public long RestoredEnd { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
+
     public bool IsWanted => _requests.Exists(static request => request.IsReady());
 
     /// <summary>Why the room decides nothing until an operator acts, if so.</summary>
@@ -90,7 +93,13 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         && _requests.Remove(next)
         && next.Round.TrySetResult(new LentRound<TState>(_log, tip, term, date));
 
-    public void Resumed() => IsInDoubt = _decided.Count > 0;
+    public void Resumed()
+    {
+        IsInDoubt = _decided.Count > 0;
+
+        // A restored storage has a new source.
+        if (_replica.Order!.Chain.End is var end && end.Writer != _replica.Self) RestoredEnd = (long)end.Position;
+    }
 
     private bool Add(Request request)
     {

@@ -92,15 +92,17 @@ internal sealed class ReasonServer : Module
     {
         var keys = _storage is null ? [] : await _storage.ListKeysAsync(Prefix + asked.Source, cancellationToken).ConfigureAwait(false);
         var found = new Dictionary<ulong, EncodedReason?>();
-        foreach (var key in asked.Items.Select(item => FirstFrom(KeyOf(asked.Source, item.Time))).OfType<string>().Distinct())
+
+        // The first list from a time on may belong to a round that a crash has kept out of the log. A later one has the reason then.
+        foreach (var key in keys.Order(StringComparer.Ordinal))
         {
+            if (asked.Items.All(item => found.ContainsKey(item.Time) || string.CompareOrdinal(key, KeyOf(asked.Source, item.Time)) < 0))
+                continue;
             if (await _storage!.ReadValueAsync(key, cancellationToken).ConfigureAwait(false) is not { } value) continue;
             foreach (var (time, reason) in ReasonList.Read(value, encryption).Items) found[time] = reason;
         }
 
         return asked with { Items = Array.ConvertAll(asked.Items, item => (item.Time, found.GetValueOrDefault(item.Time))) };
-
-        string? FirstFrom(string least) => keys.Where(key => string.CompareOrdinal(key, least) >= 0).Min(StringComparer.Ordinal);
     }
 
     private void Receive((ReasonList List, ulong? Token) request, Arrival arrival)

@@ -27,6 +27,7 @@ internal sealed class StateConsent<TState> : Module
 
     // The position and the cut of the state that this build has written last, and when it did so.
     private (ulong Position, ulong Cut, TimeSpan At)? _written;
+    private bool _agreesWithStored;
 
     private StateConsent(Replica<TState> replica, IKeyValueStorage storage, ILogger logger)
     {
@@ -79,6 +80,9 @@ internal sealed class StateConsent<TState> : Module
         var (position, timeline) = (_replica.Order!.Shown.End.Position, _replica.Parts.Timeline);
         if (position == 0 || _replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return;
 
+        // After a rollback this state lacks appended members. The later build would take that for a change of its reducers.
+        if (timeline.Decoder.KindWithSkippedMembers is not null && _agreesWithStored) return;
+
         // A cut may have deleted the stored state, so write it again at once. Keep up with the saved state, too: to compute an earlier one,
         // the next build would have to hold all updates in memory.
         var isClosing = _replica.Context.IsClosing;
@@ -116,7 +120,9 @@ internal sealed class StateConsent<TState> : Module
         var (history, first) = (_replica.GetHistory(), _replica.Order!.Start.Covered.End.Position);
         if (position < first || position - first > (ulong)history.ConfirmedCount || history.IsHalted) return;
         var before = _replica.Table.ReadSnapshot(version, ref reader);
-        if (StateMembers.FindDifferences(_replica.Table, history.StateAfter((int)(position - first)), before) is not { } parts) return;
+        var parts = StateMembers.FindDifferences(_replica.Table, history.StateAfter((int)(position - first)), before);
+        _agreesWithStored = parts is null;
+        if (_agreesWithStored) return;
         _replica.Authority!.Pause.Doubt($"This build computes another state from the confirmed updates than the last one{parts}. {Advice}");
     }
 

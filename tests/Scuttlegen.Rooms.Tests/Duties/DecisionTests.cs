@@ -199,22 +199,36 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         await DeployAsync(Decide);
         Assert.True(await Host.SkipAsync(Room, (await WhenStuckAsync("the restored room lacks")).Key!, Soon));
         await WhenHealthyAsync();
+    }
 
-        void Restore(string from, string to)
-        {
-            Directory.Move(PathOf(to), PathOf(to + ".lost"));
-            Company.Copy(from, to);
-        }
+    [Fact]
+    public async Task After_a_restore_of_both_sides_the_decisions_that_a_device_returns_are_reported()
+    {
+        await DeployAsync(Decide);
+        var ann = await OpenAsync("ann");
+        await Company.StopAsync();
+        Company.Copy("accounts", "backup");
+        await DeployAsync(Decide);
+        Assert.Null(await DecideAsync(ann, new Placed("a")));
+        await Company.StopAsync();
+        Restore("backup", "accounts");
+        await RunSqlAsync("DELETE FROM RoomDecision; DELETE FROM RoomClaim; DELETE FROM Sales");
+
+        await DeployAsync(Decide);
+        await Waiting.UntilAsync(async () => (await LinesAsync()).Any());
+        await Host.ResumeAsync(Soon);
+        await WhenStuckAsync("lacks the decisions on 1 accepted updates");
     }
 
     [Fact]
     public async Task A_restored_database_is_reported_with_the_updates_of_a_closed_room()
     {
-        await DeployAsync(static rooms => Decide(rooms.Configure(static o => o with { MirrorInterval = TimeSpan.FromSeconds(1) })));
+        await DeployAsync(Decide);
         foreach (var order in (Placed[])[new("kept"), new("lost"), new("rejected", 99), new("lost too")])
             await Host.DispatchAsync(Room, order, Soon);
         await CloseRoomsAsync();
         await RunSqlAsync("DELETE FROM RoomDecision WHERE Position > 0; UPDATE RoomClaim SET End = 1");
+        await Host.Duties!.CheckDecisionsAsync(Soon);
 
         var report = await WhenStuckAsync("lacks the decisions on 2 accepted updates. The first are: Placed");
         Assert.Null(await Host.DispatchAsync(Room, new Placed("next"), Soon));
@@ -256,4 +270,10 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
     }
 
     private static void Decide(RoomsBuilder<Account> rooms) => rooms.Decide<Account, Placed, Warehouse>(Warehouse.DecideAsync);
+
+    private void Restore(string from, string to)
+    {
+        Directory.Move(PathOf(to), PathOf(to + ".lost"));
+        Company.Copy(from, to);
+    }
 }

@@ -61,6 +61,9 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
             Assert.Empty(await TakeNotesAsync());
             db.ChangeTracker.Clear();
             db.Remove(await db.Set<SaleNote>().OrderBy(static note => note.Id).FirstAsync(Soon));
+            Assert.Equal([Other], await TakeNotesAsync());
+            Assert.Empty(db.ChangeTracker.Entries());
+            db.Remove(new SaleNote { Id = sale.Notes[1].Id });
             Assert.Equal(["all"], await TakeNotesAsync());
 
             // Attached entities do not know their rooms.
@@ -132,7 +135,8 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
         await DeployAsync(static rooms => MirrorArticles(rooms.Decide(
             static async (Proposal<RowPatched<int, Article>, Account> edit, Warehouse db) =>
             {
-                db.Entry(await db.Items.SingleAsync(Soon)).CurrentValues.SetValues(edit.Action.Patch.Values.ToDictionary());
+                var values = edit.Action.Patch.Values.Where(static member => member.Key != nameof(Article.Stock)).ToDictionary();
+                db.Entry(await db.Items.SingleAsync(Soon)).CurrentValues.SetValues(values);
                 return edit.Accept();
             })));
         await Host.RefreshAsync(Room, Soon);
@@ -141,6 +145,8 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
 
         Assert.Contains("has no decision", (await DecideAsync(ann, saw.PrepareRemove()))!.Message, StringComparison.Ordinal);
         Assert.Equal("Articles.Mirrored", (await DecideAsync(ann, new RowsMirrored<int, Article>(0, true, [], [], [1])))!.DecidedBy);
+        Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Stock = 99 })));
+        await Waiting.UntilAsync(() => ann.State.Articles[1].Stock == 10);
         Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Name = "Axe" })));
         await Waiting.UntilAsync(() => bob.State.Articles.Find(1)?.Name == "Axe");
     }

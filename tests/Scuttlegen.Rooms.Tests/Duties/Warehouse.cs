@@ -73,6 +73,8 @@ internal sealed class Sale
 internal sealed class SaleNote
 {
     public int Id { get; set; }
+
+    public int SaleId { get; set; }
 }
 
 /// <summary>Lets transactions fail to begin, and does something around the commit of a sale.</summary>

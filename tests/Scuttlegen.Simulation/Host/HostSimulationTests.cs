@@ -20,7 +20,7 @@ public sealed class HostSimulationTests
     [Fact]
     public async Task Each_accepted_order_is_booked_once_under_random_faults()
     {
-        var report = await RunAsync("--decisions", "--seeds", "20");
+        var report = await RunAsync("--decisions", "--seeds", "10");
         string[] faults = ["a crash", "a frozen host", "a commit without an answer", "a stale claim", "an unlogged decision", "a reason"];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }

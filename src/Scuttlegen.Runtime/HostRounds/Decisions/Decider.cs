@@ -18,6 +18,7 @@ internal sealed class Decider<TState>(RoundLender<TState> lender, DecisionSettin
     private const string FailurePrefix = "decision/", MismatchPrefix = "mismatch/", Reconciling = "room";
 
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1));
+    private static readonly TimeSpan LongestRest = TimeSpan.FromSeconds(3);
 
     private readonly FinalLog<TState> _log = lender.Log;
     private readonly Reconciler<TState> _reconciler = new(lender, settings);
@@ -35,7 +36,7 @@ internal sealed class Decider<TState>(RoundLender<TState> lender, DecisionSettin
         earlier.Any(static backlog => IsMismatch(backlog) || backlog.Consumer == FailurePrefix + Reconciling);
     private volatile bool _isBusy;
 
-    // A slow failure is followed by as much time for the other updates.
+    // A slow failure is followed by some time for the updates that need no decision.
     private TimeSpan _restsUntil;
 
     /// <inheritdoc cref="RoomClaim.End"/>
@@ -108,7 +109,7 @@ internal sealed class Decider<TState>(RoundLender<TState> lender, DecisionSettin
             {
                 // Handlers and database providers may throw anything, also when they are cancelled.
                 stop.ThrowIfCancellationRequested();
-                _restsUntil = Now + (Now - began);
+                _restsUntil = Now + new TimeSpan(Math.Min((Now - began).Ticks, LongestRest.Ticks));
                 NoteFailure(key, update, failure);
             }
             finally

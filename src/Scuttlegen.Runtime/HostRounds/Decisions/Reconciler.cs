@@ -10,7 +10,7 @@ namespace Scuttlegen.Hosting;
 /// </summary>
 internal sealed class Reconciler<TState>(RoundLender<TState> lender, DecisionSettings<TState> settings)
 {
-    private const int MostNamedUpdates = 50;
+    private const int MostNamedUpdates = 50, MostPages = 100;
     private const string WhatToDo = "Make up for that, and then call SkipAsync.";
 
     private readonly FinalLog<TState> _log = lender.Log;
@@ -22,8 +22,15 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, DecisionSet
 
     public RoomClaim? Claim { get; private set; }
 
-    /// <inheritdoc cref="RoomClaim.End"/>
-    public long End { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); } = settings.KnownEnd;
+    /// <summary>
+    /// The database must have the decisions before this position. If both sides were restored, devices may have returned some that
+    /// neither side has noted.
+    /// </summary>
+    public long End
+    {
+        get => Math.Max(Volatile.Read(ref field), lender.RestoredEnd);
+        private set => Volatile.Write(ref field, value);
+    } = settings.KnownEnd;
 
     /// <summary>The rows without a position, each with its report, if any.</summary>
     public ImmutableDictionary<string, string?> Apart => Volatile.Read(ref _apart);
@@ -95,7 +102,8 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, DecisionSet
             await settings.CheckOwnerAsync().ConfigureAwait(false);
             review = Compare(stored, (long)position);
             var known = Math.Min(End, (long)position);
-            if (stored.End < known) review.Apart.Add(await ReportGapAsync(stored.End, known, cancellationToken).ConfigureAwait(false));
+            if (stored.End < known && await DescribeGapAsync(stored.End, cancellationToken).ConfigureAwait(false) is { } gap)
+                review.Apart.Add(new(settings.Room, $"{stored.End:x16}{known:x16}", Position: null, IsAccepted: false, Content: null, gap));
             cancellationToken.ThrowIfCancellationRequested();
             return new DecisionRows(Math.Max(review.End, known), [.. review.Apart.Except(stored.Rows)]);
         }
@@ -127,13 +135,14 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, DecisionSet
             && decision.Sequence > replica.Order.Decided.LastSequenceOf(decision.Stamp.Source));
     }
 
-    /// <summary>Names the accepted updates from a position on, whose decisions a restored database lacks.</summary>
-    private async Task<StoredDecision> ReportGapAsync(long from, long until, CancellationToken cancellationToken)
+    /// <summary>Names the accepted updates from a position on, whose decisions a restored database lacks, if there are any.</summary>
+    private async Task<string?> DescribeGapAsync(long from, CancellationToken cancellationToken)
     {
         await _log.Driver.WatchAsync(static replica => replica.Order!.IsShown ? replica : null, cancellationToken).ConfigureAwait(false);
         var position = _log.End.Updates;
         var lost = new List<string>();
         byte[]? bookmark = null;
+        var pages = 0;
         do
         {
             (var page, bookmark) = await _log.History.ReadPageAsync(bookmark, cancellationToken).ConfigureAwait(false);
@@ -143,13 +152,13 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, DecisionSet
                     lost.Add(Describe(update.Kind, update.Stamp, decidedAt));
             }
         }
-        while (bookmark is not null && position > from);
+        while (bookmark is not null && position > from && ++pages < MostPages);
 
-        var count = position > from ? $"at least {lost.Count}" : $"{lost.Count}";
-        var report = $"The restored database lacks the decisions on {count} accepted updates. "
-            + $"The first are: {string.Join(", ", Enumerable.Reverse(lost).Take(MostNamedUpdates))}. {WhatToDo}";
-        var isHarmless = lost is [] && position <= from;
-        return new(settings.Room, $"{from:x16}{until:x16}", Position: null, IsAccepted: false, Content: null, isHarmless ? null : report);
+        var named = $"The restored database lacks the decisions on {lost.Count} accepted updates. "
+            + $"The first are: {string.Join(", ", Enumerable.Reverse(lost).Take(MostNamedUpdates))}. ";
+        var unread = $"After a restore, the database may lack decisions among {position - from} erased or much older updates. ";
+        var report = (lost is [] ? "" : named) + (position > from ? unread : "");
+        return report.Length == 0 ? null : report + WhatToDo;
 
         bool IsDecided(Update part) => settings.Handlers.Any(handler => handler.Route.Takes(part.Action));
     }

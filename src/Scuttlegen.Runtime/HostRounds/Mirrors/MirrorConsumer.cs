@@ -20,7 +20,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
         _lender = lender;
         _mirrors = mirrors;
         _host = lender.Log.Driver.Self.Peer;
-        lender.Log.Driver.Use(replica => replica.Authority!.Confirmer.Judge.Refuse = RefuseUndecidedEdit);
+        lender.Log.Driver.Use(replica => replica.Authority!.Confirmer.Judge.Refuse = CheckEdit);
         FirstAttempt = Ask();
     }
 
@@ -82,12 +82,19 @@ internal sealed class MirrorConsumer<TState> : Consumer
         }
     }
 
-    /// <summary>The next refresh would silently undo such an edit.</summary>
-    private string? RefuseUndecidedEdit(PendingUpdate update, TState before, TState after) =>
-        update.Key.Source.Peer != _host && !_lender.NeedsDecision(update)
-        && _mirrors.FirstOrDefault(mirror => !mirror.TableIn(before).Equals(mirror.TableIn(after))) is { } changed
-            ? $"it changes mirrored rows of '{changed.Row.Name}', and the host has no decision for it."
-            : null;
+    /// <summary>Refuses a device's edit that the database never hears of, because the next refresh would silently undo it.</summary>
+    private string? CheckEdit(PendingUpdate update, TState before, TState after)
+    {
+        var isOwn = update.Key.Source.Peer == _host;
+        if (isOwn && FeedlessSource.Is(update.Key.Source)) return null;
+        if (_mirrors.FirstOrDefault(mirror => !mirror.TableIn(before).Equals(mirror.TableIn(after))) is not { } changed) return null;
+        if (!isOwn && !_lender.NeedsDecision(update))
+            return $"it changes mirrored rows of '{changed.Row.Name}', and the host has no decision for it.";
+
+        // The handler may save only a part of the edit. The refresh waits for this round.
+        Ask();
+        return null;
+    }
 
     private async Task RunAsync(CancellationToken stop)
     {

@@ -109,8 +109,10 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
                 Assert.Equal(desk.Sales, store.State.Sales);
                 foreach (var update in store.Sync.Status.Rejected)
                 {
-                    var orders = update.Update.GetParts().Select(static part => ((Asked)part.Action!).Order).ToList();
-                    Assert.Contains(update.Cause.As<NotSold>()?.Order ?? 0, orders);
+                    var orders = update.Update.GetParts().Select(static part => (part.Action as Asked)?.Order ?? -1).ToList();
+
+                    // Two crashes in the judging of one update reject it.
+                    Assert.True(update.Cause.IsPoison || orders.Contains(update.Cause.As<NotSold>()?.Order ?? 0), $"{update}");
                     rejected.UnionWith(orders);
                     world.See("a reason");
                 }
