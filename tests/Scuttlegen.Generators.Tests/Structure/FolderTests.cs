@@ -66,7 +66,7 @@ public sealed class FolderTests
         ["Sync"] =
         [
             "Actions", "Archives", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
-            "Modules", "Order", "Ports", "Replica", "Wire",
+            "Modules", "Order", "Ports", "Reasons", "Replica", "Wire",
         ],
         ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
         ["Audit"] =
@@ -74,13 +74,17 @@ public sealed class FolderTests
             "Driver", "Encryption", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire",
         ],
         ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire"],
-        ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Wire"],
-        ["HostRounds"] = ["Access", "Actions", "Encryption", "History", "Hosting", "Ids", "Jobs", "Order", "Replica", "Tables", "Wire"],
+        ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Wire"],
+        ["HostRounds"] =
+        [
+            "Access", "Actions", "Encryption", "Feeds", "Generated", "History", "Hosting", "Ids", "Jobs", "Order", "Replica", "Tables",
+            "Wire",
+        ],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
         [
             "Actions", "Attachments", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
-            "Options", "Order", "Ports", "Replica", "Saving", "Sync", "Wire",
+            "Options", "Order", "Ports", "Reasons", "Replica", "Saving", "Sync", "Wire",
         ],
         ["Store"] =
         [

@@ -60,7 +60,8 @@ public sealed class DecisionTrials(PostgreSqlServer server, ITestOutputHelper ou
 
     private async Task ReplaceFrozenAsync(Instance frozen, Task decided)
     {
-        await frozen.SignalAsync("STOP");
+        // It stops itself. This only takes it out of the load balancer.
+        await frozen.SignalAsync("0");
         await OwnServer.RunSqlAsync(Company.Database!, $"""
             UPDATE scuttlegen.silo SET status = {(int)Orleans.Runtime.SiloStatus.Dead} WHERE address LIKE '%:{frozen.SiloPort}@%';
             UPDATE scuttlegen.membership SET version = version + 1

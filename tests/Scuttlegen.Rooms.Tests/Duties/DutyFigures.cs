@@ -49,15 +49,18 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
 
     /// <summary>Counts all bytes that a connected device receives, including the next checkpoint.</summary>
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Cost_of_a_repricing(bool hasCheckpoints)
+    [InlineData(false, 40)]
+    [InlineData(true, 40)]
+    [InlineData(true, 16)]
+    public async Task Cost_of_a_repricing(bool hasCheckpoints, int nameLength)
     {
         await DeployAsync(rooms => rooms.Configure(o => o with { Checkpoints = hasCheckpoints })
-            .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, Warehouse.Articles));
-        await RunSqlAsync("""
+            .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, Warehouse.Articles)
+            .Settings.CheckpointBytes = 200_000);
+        await RunSqlAsync($"""
             WITH n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
-            INSERT INTO Items (Name, Price, Stock) SELECT hex(randomblob(20)), printf('%.2f', i % 977 / 7.0), i % 500 FROM n
+            INSERT INTO Items (Name, Price, Stock)
+            SELECT hex(randomblob({nameLength / 2})), printf('%.2f', i % 977 / 7.0), i % 500 FROM n
             """);
         var ann = await OpenAsync("ann");
         await RefreshAsync(expectsCheckpoint: hasCheckpoints);
