@@ -11,6 +11,9 @@ namespace Scuttlegen.Wire;
 internal static class BinaryDelta
 {
     private const int Block = 32;
+
+    // Between two changed values, as in a repriced table, less than a block stays the same. It is sought just after the last copy.
+    private const int ShortestCopy = 12, LongestChange = 64, LargestShift = 4;
     private const ulong Multiplier = 0x9E3779B97F4A7C15;
 
     /// <returns>The delta; <see langword="null"/> if it would be longer than <paramref name="maxBytes"/>.</returns>
@@ -22,17 +25,21 @@ internal static class BinaryDelta
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);
         var done = 0;
+        var copiedUntil = 0;
         for (var next = 0; next + Block <= target.Length && writer.Length + next - done <= maxBytes; next++)
         {
             var from = blocks[SlotOf(target[next..], blocks.Length)];
             var length = old[from..].CommonPrefixLength(target[next..]);
-            if (length < Block) continue;
+            if (length < Block)
+                (from, length) = next - done > LongestChange ? default : FindNear(old, copiedUntil + next - done, target[next..]);
+            if (length == 0) continue;
 
             for (; from > 0 && next > done && old[from - 1] == target[next - 1]; length++) (from, next) = (from - 1, next - 1);
             if (next > done) writer.WriteBytes(target[done..next]);
             writer.WriteUInt32((uint)from);
             writer.WriteUInt32((uint)length);
             done = next + length;
+            copiedUntil = from + length;
             next = done - 1;
         }
         if (writer.Length + FieldSize.UInt32 + target.Length - done > maxBytes) return null;
@@ -54,6 +61,16 @@ internal static class BinaryDelta
             target = target[piece.Length..];
         }
         if (!target.IsEmpty) throw DoesNotFit(reader.Position);
+    }
+
+    private static (int From, int Length) FindNear(ReadOnlySpan<byte> old, int expected, ReadOnlySpan<byte> rest)
+    {
+        for (var from = Math.Max(expected - LargestShift, 0); from <= Math.Min(expected + LargestShift, old.Length); from++)
+        {
+            if (old[from..].CommonPrefixLength(rest) is >= ShortestCopy and var length) return (from, length);
+        }
+
+        return default;
     }
 
     private static ReadOnlySpan<byte> Slice(ReadOnlySpan<byte> old, long from, long length, int position) =>
