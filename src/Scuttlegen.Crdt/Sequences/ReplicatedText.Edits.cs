@@ -37,6 +37,9 @@ public sealed partial class ReplicatedText
         var deleted = PrepareDeletion(index, length);
         if (text.Length == 0) return new Edit(text, default, deleted);
 
+        // Released reducers may call this method, and their logs must replay as before.
+        if (Runtime.RejectedEdits.IsReducing) return new Edit(text, PrepareInsertion(index), deleted);
+
         // A mark begins at its first character. So the new text goes after the first one that it replaces.
         var firstWidth = length > 1 && char.IsHighSurrogate(Substring(index, 1)[0]) ? 2 : Math.Min(length, 1);
         return new Edit(text, PrepareInsertion(index + firstWidth), deleted);

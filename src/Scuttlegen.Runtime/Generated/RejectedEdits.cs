@@ -17,6 +17,12 @@ public static class RejectedEdits
     [ThreadStatic]
     private static List<byte[]>? _collected;
 
+    [ThreadStatic]
+    private static int _folds;
+
+    /// <summary>Whether a store runs a guard or a reducer on this thread, with or without an authority.</summary>
+    public static bool IsReducing => _folds > 0;
+
     /// <summary>Whether <see cref="GetPlaces"/> is writing an action on this thread. Edits then call <see cref="Collect"/>.</summary>
     public static bool IsCollecting => _collected is not null;
 
@@ -79,6 +85,7 @@ public static class RejectedEdits
     /// <summary>Offers the places of a context on this thread, until the result is disposed.</summary>
     internal static Offered Offer(ReplayContext context)
     {
+        _folds++;
         if (context.Places is not { IsEmpty: false } || _running == context) return default;
         _running = context;
         return new Offered(isOn: true);
@@ -89,6 +96,7 @@ public static class RejectedEdits
     {
         public void Dispose()
         {
+            _folds--;
             if (isOn) _running = null;
         }
     }

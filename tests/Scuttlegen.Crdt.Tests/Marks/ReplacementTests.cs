@@ -38,6 +38,15 @@ public sealed class ReplacementTests
     }
 
     [Fact]
+    public void In_a_reducer_the_new_text_goes_where_it_did_in_all_releases()
+    {
+        var text = Writer.Of("pay ten now").Text;
+        using (Runtime.RejectedEdits.Offer(new ReplayContext(default, new SourceTable())))
+            Assert.Equal(text.PrepareInsert(4, "six").Insertion, text.PrepareReplace(4, 3, "six").Insertion);
+        Assert.Equal(text.PrepareInsert(5, "six").Insertion, text.PrepareReplace(4, 3, "six").Insertion);
+    }
+
+    [Fact]
     public void Plain_text_after_a_bold_word_stays_plain()
     {
         var writer = Writer.Of("pay.", new TextFormat(0, 3, "bold", "true"));
