@@ -161,6 +161,20 @@ public sealed class CheckpointTests
         Assert.Null(BinaryDelta.Create(Draw(1000), Draw(1000), maxBytes: 999));
     }
 
+    [Fact]
+    public void A_delta_copies_what_short_rows_keep()
+    {
+        var names = Enumerable.Range(0, 500).Select(_ => Draw(24)).ToList();
+        byte[] old = [.. names.SelectMany(WithPrice)], target = [.. names.SelectMany(WithPrice)];
+        var delta = BinaryDelta.Create(old, target, maxBytes: target.Length / 2);
+        Assert.NotNull(delta);
+        var result = new byte[target.Length];
+        BinaryDelta.Apply(old, delta, result);
+        Assert.Equal(target, result);
+
+        byte[] WithPrice(byte[] name) => [.. name, .. Draw(_random.Next(1, 4))];
+    }
+
     private static LedgerTable NewTable() => new() { WithAuthority = true, HashesStates = true };
 
     private byte[] Draw(int length)
