@@ -144,7 +144,7 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
         var saw = ann.State.Articles[1];
 
         Assert.Contains("has no decision", (await DecideAsync(ann, saw.PrepareRemove()))!.Message, StringComparison.Ordinal);
-        Assert.Equal("Articles.Mirrored", (await DecideAsync(ann, new RowsMirrored<int, Article>(0, true, [], [], [1])))!.DecidedBy);
+        Assert.Equal("Articles.Mirrored", (await DecideAsync(ann, new RowsMirrored<int, Article>(0, true, [], [], [new(1)])))!.DecidedBy);
         Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Stock = 99 })));
         await Waiting.UntilAsync(() => ann.State.Articles[1].Stock == 10);
         Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Name = "Axe" })));

@@ -13,19 +13,21 @@ public sealed class ScheduleTests : AccountRig
         await Host.DispatchAsync(Room, new Quoted("never", DateTimeOffset.MaxValue), Soon);
         await CloseRoomsAsync();
 
+        var version = await Host.Rooms.FindVersionAsync(Room);
         var clock = new FakeTimeProvider(ends.AddSeconds(-3));
         Time = clock;
         await DeployAsync(Schedule);
-        await Waiting.UntilAsync(() =>
-        {
-            if (Host.Rooms.Count > 0) return true;
-            clock.Advance(TimeSpan.FromSeconds(1));
-            return false;
-        });
-        await Waiting.UntilAsync(async () => (await LinesAsync()).Any());
+        await AdvanceUntilAsync(async () => !(await Host.Rooms.FindVersionAsync(Room))!.SequenceEqual(version!));
+        await AdvanceUntilAsync(async () => (await LinesAsync()).Any());
         await CloseRoomsAsync();
         Assert.Equal(["a expired"], await LinesAsync());
         Assert.InRange((await Host.ReadAsync(Room, Soon)).Changed, ends, clock.GetUtcNow());
+
+        Task AdvanceUntilAsync(Func<Task<bool>> condition) => Waiting.UntilAsync(() =>
+        {
+            clock.Advance(TimeSpan.FromMilliseconds(200));
+            return condition();
+        });
     }
 
     [Fact]

@@ -62,12 +62,12 @@ internal sealed class Mirror<TState, TKey, TRow>(
         var parts = new List<IGossipAction>();
         var rows = ImmutableArray.CreateBuilder<TRow>();
         var patches = ImmutableArray.CreateBuilder<RowPatched<TKey, TRow>>();
-        var removed = ImmutableArray.CreateBuilder<TKey>();
+        var removed = ImmutableArray.CreateBuilder<RowRemoved<TKey, TRow>>();
         var bytes = 0;
         foreach (var (before, after) in ((Table<TKey, TRow>)wanted).ChangesSince(present))
         {
             var key = Table<TKey, TRow>.KeyOf(after ?? before!);
-            if (after is null) Add(removed, key, Table<TKey, TRow>.Format.WriteKey, key);
+            if (after is null) Add(removed, new(key), ActionCodec.Write, key);
             else if (before is null || !IsPatchable(before, after)) Add(rows, after, TRow.Schema.WriteRow, key);
             else Add(patches, new(key, Patch<TRow>.Between(before, after)), ActionCodec.Write, key);
         }

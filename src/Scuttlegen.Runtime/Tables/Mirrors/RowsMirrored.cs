@@ -14,11 +14,14 @@ namespace Scuttlegen.Tables;
 /// <param name="IsLast">Whether the refresh is complete.</param>
 /// <param name="Rows">The new rows, and those with a change that no patch can hold.</param>
 /// <param name="Patches">The other changes.</param>
-/// <param name="Removed">The keys of the rows that are gone.</param>
+/// <param name="Removed">The rows that are gone.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RowsMirrored<TKey, TRow>(
-    int Part, bool IsLast, ImmutableArray<TRow> Rows, ImmutableArray<RowPatched<TKey, TRow>> Patches, ImmutableArray<TKey> Removed)
-    : IGossipAction<RowsMirrored<TKey, TRow>>
+    int Part,
+    bool IsLast,
+    ImmutableArray<TRow> Rows,
+    ImmutableArray<RowPatched<TKey, TRow>> Patches,
+    ImmutableArray<RowRemoved<TKey, TRow>> Removed) : IGossipAction<RowsMirrored<TKey, TRow>>
     where TKey : notnull
     where TRow : class, IRow<TRow>
 {
@@ -36,7 +39,7 @@ public sealed record RowsMirrored<TKey, TRow>(
         writer.WriteBoolean(action.IsLast);
         WriteAll(ref writer, action.Rows, TRow.Schema.WriteRow);
         WriteAll(ref writer, action.Patches, ActionCodec.Write);
-        WriteAll(ref writer, action.Removed, Table<TKey, TRow>.Format.WriteKey);
+        WriteAll(ref writer, action.Removed, ActionCodec.Write);
     }
 
     static RowsMirrored<TKey, TRow> IGossipAction<RowsMirrored<TKey, TRow>>.Read(ref CborReader reader)
@@ -48,7 +51,7 @@ public sealed record RowsMirrored<TKey, TRow>(
             reader.ReadBoolean(),
             ReadAll(ref reader, TRow.Schema.ReadRow),
             ReadAll(ref reader, ActionCodec.Read<RowPatched<TKey, TRow>>),
-            ReadAll(ref reader, Table<TKey, TRow>.Format.ReadKey));
+            ReadAll(ref reader, ActionCodec.Read<RowRemoved<TKey, TRow>>));
         reader.Leave();
         return action;
     }

@@ -20,7 +20,7 @@ public sealed partial class Table<TKey, TRow>
         {
             foreach (var row in rows) table = table.Set(row);
             foreach (var (key, patch) in patches) table = table.Find(key) is { } row ? table.With(row, patch.ApplyTo(row)) : table;
-            table = table.RemoveRange(removed);
+            foreach (var gone in removed) table = table.Remove(gone.Key);
         }
 
         return table;
