@@ -58,8 +58,8 @@ public sealed class OwnSiloTests(PostgreSqlServer server)
         var refusal = await Assert.ThrowsAnyAsync<Exception>(() => early.StartAsync());
         Assert.Contains("ClusterId 'blue one'", refusal.Message, StringComparison.Ordinal);
 
-        // A silo that has not started cannot be stopped.
-        await ((IAsyncDisposable)early.Services).DisposeAsync();
+        // A silo that has not started cannot be stopped. If it is disposed, its grain directory spins until the process ends.
+        early.Host.Parts.Dispose();
 
         await blue.StopAsync();
         blue.Configure = Join("green");
