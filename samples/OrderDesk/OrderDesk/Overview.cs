@@ -3,7 +3,7 @@ using Scuttlegen;
 
 namespace OrderDesk;
 
-/// <summary>What the start page shows of a customer.</summary>
+/// <summary>A customer's summary for the start page.</summary>
 public sealed record Overview(string Name, string City, ImmutableList<OpenOrder> Orders, int Rejected)
 {
     public static Overview Of(CustomerStore store)

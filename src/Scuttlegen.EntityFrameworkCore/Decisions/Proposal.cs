@@ -53,7 +53,7 @@ public sealed class Proposal<TAction, TState>
     public Verdict Reject(IReason? reason = null) => new(new Outcome(IsAccepted: false, Answers: [], reason));
 }
 
-/// <summary>What a decision returns. A <see cref="Proposal{TAction, TState}"/> makes it.</summary>
+/// <summary>The result of a decision. A <see cref="Proposal{TAction, TState}"/> makes it.</summary>
 public sealed class Verdict
 {
     internal Verdict(Outcome outcome) => Outcome = outcome;

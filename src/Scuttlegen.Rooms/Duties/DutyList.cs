@@ -1,6 +1,6 @@
 namespace Scuttlegen.Rooms;
 
-/// <summary>What the host knows of a room's duties without opening it.</summary>
+/// <summary>The stored facts about a room's duties. Reading them does not open the room.</summary>
 /// <param name="Name">The room's name.</param>
 /// <param name="Id">Its id in the application's database.</param>
 /// <param name="Checksum">That of its mirrored tables; <see langword="null"/> unless it is closed, and was closed well.</param>

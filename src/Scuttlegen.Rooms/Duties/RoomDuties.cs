@@ -60,7 +60,7 @@ internal sealed class RoomDuties<TState>
     /// <summary>Starts the loops, which run until they are stopped.</summary>
     public Task[] Start(CancellationToken stop) => Decider is null ? [] : [Decider.RunAsync(stop), KeepNotingEndAsync(Decider, stop)];
 
-    /// <summary>Waits a little for the first rows of a new room, or a device's first sync would say that there are none.</summary>
+    /// <summary>Waits a little for the first rows of a new room, so that a device's first sync does not show empty tables.</summary>
     public async Task WhenFilledAsync(TState state, CancellationToken cancellationToken)
     {
         if (Mirrors?.FirstAttempt is not { IsCompleted: false } first || IsInDoubt || _lender.Pause is not null) return;

@@ -121,7 +121,7 @@ public sealed class ReplayContext
     /// <summary>Whether the updates after the confirmed ones are predictions, on which peers need not agree.</summary>
     internal bool Predicts { get; set; }
 
-    /// <summary>What the last guard that gives reasons has returned.</summary>
+    /// <summary>The result of the last guard that returns a reason.</summary>
     internal Sync.IReason? Reason { get; set; }
 
     /// <summary>The last update that ran out of memory or stack, and could not be skipped.</summary>

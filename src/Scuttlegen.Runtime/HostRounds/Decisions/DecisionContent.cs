@@ -3,7 +3,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Hosting;
 
-/// <summary>What the database keeps of a decision: <c>[date, confirmation, reason or null]</c>, sealed.</summary>
+/// <summary>The stored content of a decision: <c>[date, confirmation, reason or null]</c>, sealed.</summary>
 internal static class DecisionContent
 {
     private const string Purpose = "decision";

@@ -3,7 +3,7 @@ using Scuttlegen.Sync;
 
 namespace Scuttlegen.Hosting;
 
-/// <summary>What the decisions of one opening of a room need from its host.</summary>
+/// <summary>The handlers and services for the decisions of one opening of a room.</summary>
 /// <param name="Room">The room's id in the tables. A new room with the name of a deleted one has another.</param>
 /// <param name="Tables">The application's database.</param>
 /// <param name="Handlers">The application's handlers, in the order in which they were added.</param>
@@ -26,5 +26,5 @@ internal sealed record DecisionSettings<TState>(
 internal sealed record DecisionCall<TState>(
     Update Update, TState State, string? UserId, DateTimeOffset ServerTime, IServiceProvider Services, CancellationToken CancellationToken);
 
-/// <summary>What a handler has decided.</summary>
+/// <summary>A handler's verdict, with its answers or its reason.</summary>
 internal sealed record Outcome(bool IsAccepted, IGossipAction[] Answers, IReason? Reason);

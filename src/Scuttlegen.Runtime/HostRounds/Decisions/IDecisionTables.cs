@@ -33,7 +33,7 @@ internal interface IDecisionTables
     Task DeleteAsync(string room, CancellationToken cancellationToken);
 }
 
-/// <summary>What happens within the transaction of a decision.</summary>
+/// <summary>The room's steps within the transaction of a decision.</summary>
 internal interface IDecisionAttempt
 {
     /// <inheritdoc cref="StoredDecision.Key"/>
