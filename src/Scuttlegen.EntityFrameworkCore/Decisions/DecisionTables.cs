@@ -2,7 +2,6 @@ using System.Data;
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Storage;
-using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -23,7 +22,6 @@ internal sealed class DecisionTables : IDecisionTables
 
     private readonly DecisionDatabase _database;
     private readonly IServiceProvider _services;
-    private readonly TimeProvider _time;
     private readonly SemaphoreSlim _turns;
     private readonly bool _isPostgres;
 
@@ -32,7 +30,6 @@ internal sealed class DecisionTables : IDecisionTables
     {
         _database = database;
         _services = services;
-        _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
         var provider = RoomTables.Check(database.Context, services);
         _isPostgres = provider.StartsWith("Npgsql", StringComparison.Ordinal);
 
@@ -157,7 +154,9 @@ internal sealed class DecisionTables : IDecisionTables
                 }
                 catch (Exception failure) when (attempt < MostAttempts && IsConflict(failure))
                 {
-                    await Task.Delay(TimeSpan.FromMilliseconds(Random.Shared.Next(2 << attempt)), _time, token).ConfigureAwait(false);
+                    // A random pause separates the two transactions. It must also end while an application's test keeps its clock still.
+                    var pause = TimeSpan.FromMilliseconds(Random.Shared.Next(2 << attempt));
+                    await Task.Delay(pause, TimeProvider.System, token).ConfigureAwait(false);
                 }
             }
         }
