@@ -65,6 +65,9 @@ internal sealed class OwnServer(bool flushes = false) : IAsyncDisposable
         }
 
         var settings = $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync={flushes} -c restore_command=false";
+
+        // Each database of a finished test still has a pool of idle connections.
+        settings += " -c max_connections=400";
         await RunAsync("pg_ctl", "start", "-D", _data, "-l", "log", "-t", "180", "-o", settings);
         using var patience = new CancellationTokenSource(Eventually.Patience);
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
