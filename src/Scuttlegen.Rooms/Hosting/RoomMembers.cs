@@ -108,7 +108,7 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         }
 
         // A paused room decides nothing, but holds the keys' updates back.
-        if (store.Health.AuthorityPause is null) await PassAsync(store, new Check()).ConfigureAwait(false);
+        if (store.Health.AuthorityPause is null) await WaitForVerdictsAsync(store).ConfigureAwait(false);
     }
 
     /// <summary>Checks the keys that <see cref="MayConfirm"/> asks for, until it is stopped.</summary>
@@ -125,9 +125,7 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {
                 // Authorize is the application's code, and may throw anything.
-                host.Logger.AccessNotChecked(failure, room);
-                await Task.Delay(RetryAfter, host.Time, stop).ConfigureAwait(false);
-                _unchecked.Writer.TryWrite(key);
+                await CheckAgainAsync(key, failure, stop).ConfigureAwait(false);
             }
         }
     }
@@ -156,7 +154,7 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
                 throw;
             }
 
-            _ = PassAsync(store, check);
+            _ = PassAsync(store, key, check);
             return access;
         }
         finally
@@ -243,18 +241,42 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     }
 
     /// <summary>Lets the key's updates through once the changes of membership are decided. Never fails.</summary>
-    private async Task PassAsync(Store<TState> store, Check check)
+    private async Task PassAsync(Store<TState> store, PeerId key, Check check)
     {
-        // Only an authority has pending updates to wait for. The wait ends with an exception if the room closes first.
-        if (IsAuthority && store.Sync.Status.Pending.Where(static update => Members.IsChangedBy(update.Action)).ToList() is [.., var last])
+        try
         {
-            Task verdict = store.Sync.WhenConfirmedAsync(last.Stamp);
-            await verdict.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (!verdict.IsCompletedSuccessfully) return;
+            if (!await WaitForVerdictsAsync(store).ConfigureAwait(false)) return;
+            check.Pass(host.Time);
+            wake();
         }
+        catch (Exception failure)
+        {
+            await CheckAgainAsync(key, failure, CancellationToken.None).ConfigureAwait(false);
+        }
+    }
 
-        check.Pass(host.Time);
-        wake();
+    /// <returns>Whether the changes of membership were decided before the room closed or failed.</returns>
+    private async Task<bool> WaitForVerdictsAsync(Store<TState> store)
+    {
+        try
+        {
+            // Only an authority has pending updates to wait for.
+            var pending = IsAuthority ? store.Sync.Status.Pending : [];
+            if (pending.Where(static update => Members.IsChangedBy(update.Action)).ToList() is [.., var last])
+                await store.Sync.WhenConfirmedAsync(last.Stamp).ConfigureAwait(false);
+            return true;
+        }
+        catch (Exception end) when (end is ObjectDisposedException or StoreFaultedException)
+        {
+            return false;
+        }
+    }
+
+    private async Task CheckAgainAsync(PeerId key, Exception failure, CancellationToken stop)
+    {
+        host.Logger.AccessNotChecked(failure, room);
+        await Task.Delay(RetryAfter, host.Time, stop).ConfigureAwait(false);
+        _unchecked.Writer.TryWrite(key);
     }
 
     private sealed class Check

@@ -109,7 +109,7 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
     public void BeginWaiting(Stamp stamp)
     {
         var isUnwritten = stamp.Time > Own.Feed.LastTime && stamp.Time <= Own.Outbox.LastTime;
-        if (stamp.Source == _replica.Self && !isUnwritten && !_order.OwnVerdicts.IsAwaited(stamp) && !_order.TryGetVerdict(stamp, out _))
+        if (stamp.Source == _replica.Self && !isUnwritten && !_order.OwnVerdicts.IsAwaited(stamp) && !TryFindVerdict(stamp, out _))
         {
             throw new ArgumentException(
                 $"This peer has sent no update with the stamp {stamp:S}. Local actions get no verdict.", nameof(stamp));
@@ -134,7 +134,7 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
 
     private bool TryFindVerdict(Stamp stamp, out UnappliedCause? cause)
     {
-        if (_waiters[stamp].Verdict is { } verdict)
+        if (_waiters.GetValueOrDefault(stamp)?.Verdict is { } verdict)
         {
             cause = verdict.Rejection?.Decision.Cause;
             return true;

@@ -7,6 +7,8 @@ namespace Scuttlegen.Rooms.Tests.Duties;
 
 public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
 {
+    private Store<Account> HostStore => Host.Rooms.List().Single(static room => room.Name == Room).Store;
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -90,7 +92,7 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         // Eve may have built on the order that she sees.
         await Waiting.UntilAsync(() => eve.State.Lines.Contains("job"));
         var dependant = DecideAsync(eve, new Remarked("seen"));
-        await Waiting.UntilAsync(() => Host.Rooms.List()[0].Store.State.Lines.Contains("seen"));
+        await Waiting.UntilAsync(() => HostStore.State.Lines.Contains("seen"));
         Assert.Equal(["hello"], await LinesAsync());
 
         Accidents.IsDown = false;
@@ -98,6 +100,21 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         Assert.All(await Task.WhenAll(later, job, dependant), Assert.Null);
         Assert.Equal(["a", "job"], (await SalesAsync()).Order());
         await WhenHealthyAsync();
+    }
+
+    [Fact]
+    public async Task The_verdict_on_a_change_of_members_that_passed_a_stuck_decision_is_found_afterwards_too()
+    {
+        await DeployAsync(Decide);
+        Assert.Null(await DecideAsync(await OpenAsync("ann"), new Remarked("hello")));
+        Accidents.IsDown = true;
+        HostStore.Dispatch([new Placed("a")]);
+
+        var stamp = HostStore.Dispatch([new AccessRevoked(HostStore.State.Access.Persons.Single().Key)]);
+        await Waiting.UntilAsync(() => HostStore.Sync.Status.PendingCount == 1);
+
+        Assert.DoesNotContain(HostStore.History, update => update.Stamp == stamp);
+        Assert.Null(await HostStore.Sync.WhenConfirmedAsync(stamp, Soon));
     }
 
     [Theory]
@@ -247,7 +264,7 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         await CloseDevicesAsync();
         await CloseRoomsAsync();
         await Host.DispatchAsync(Room, new Placed("b"), Soon);
-        Assert.Equal([1UL, 2UL], Host.Rooms.List()[0].Store.History.Where(static u => u.Action is Booked).Select(static u => u.Sequence));
+        Assert.Equal([1UL, 2UL], HostStore.History.Where(static u => u.Action is Booked).Select(static u => u.Sequence));
 
         await Host.CutAsync(Room, new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Soon);
         Assert.Equal([true, true], await QueryAsync<bool>("SELECT Content IS NULL FROM RoomDecision"));
