@@ -87,6 +87,41 @@ public sealed class ReturnTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_device_that_was_asked_keeps_its_rooms_through_a_restart_and_a_sign_out_until_it_has_returned_them()
+    {
+        await _company.StartAsync("mill");
+        await VisitAsync("ann-laptop", "mill");
+        await BackUpAsync();
+        await _company.Host.DispatchAsync("mill", new Found("rust"), Soon);
+        await VisitAsync("ann-laptop", "mill");
+        await RestoreAsync();
+        var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using (var failing = _company.Device<SiteStore>(FailToOpen, "ann-laptop"))
+        {
+            await failing.ListAsync(Soon);
+            await asked.Task.WaitAsync(Soon);
+        }
+
+        Assert.False(await _company.Device("ann-laptop").SignOutAsync(UnsentWork.Keep, Soon));
+
+        await using (var ann = _company.Device("ann-laptop"))
+        {
+            await ann.ListAsync(Soon);
+            await WhenReturnedAsync();
+        }
+
+        Assert.True(await _company.Device("ann-laptop").SignOutAsync(UnsentWork.Keep, Soon));
+        await _company.Host.ResumeAsync(Soon);
+        await Waiting.UntilAsync(async () => (await _company.Host.ReadAsync("mill", Soon)).Findings.Count == 1);
+
+        ValueTask<SiteStore> FailToOpen(Func<StoreOptions, StoreOptions> configure, CancellationToken cancellationToken)
+        {
+            asked.TrySetResult();
+            throw new IOException("The disk is busy.");
+        }
+    }
+
+    [Fact]
     public async Task A_returned_room_deletes_a_user_whom_the_restore_has_brought_back()
     {
         await _company.StartAsync("mill", "harbour");

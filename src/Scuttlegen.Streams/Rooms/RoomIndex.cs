@@ -14,7 +14,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     /// <summary>The name of the storage. No room can have it.</summary>
     public const string Name = "_rooms";
 
-    private const string Records = "rooms/", Marks = "unsent/", Erasures = "erased/", Deletions = "deleted/";
+    private const string Records = "rooms/", Marks = "unsent/", Erasures = "erased/", Deletions = "deleted/", Owed = "owed";
 
     // Only a restore needs them, and it undoes the latest deletions.
     private const int MostDeletions = 1024;
@@ -90,6 +90,15 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     {
         foreach (var key in (await values.ListKeysAsync(Deletions).ConfigureAwait(false)).SkipLast(kept))
             await values.DeleteValueAsync(key).ConfigureAwait(false);
+    }
+
+    /// <summary>Whether a restored host has asked for the rooms, and has not had them yet.</summary>
+    public async Task<bool> ReadOwedAsync() => await values.ReadValueAsync(Owed).ConfigureAwait(false) is not null;
+
+    public async Task WriteOwedAsync(bool isOwed)
+    {
+        if (isOwed) await values.WriteValueAsync(Owed, (byte[])[1]).ConfigureAwait(false);
+        else if (await ReadOwedAsync().ConfigureAwait(false)) await values.DeleteValueAsync(Owed).ConfigureAwait(false);
     }
 
     /// <summary>The rooms may share their file with the index.</summary>

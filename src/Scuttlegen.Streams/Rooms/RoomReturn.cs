@@ -7,7 +7,7 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// After a restore of the host, keeps each room of this device open until the host has fetched all of it. The host asks on each connection
-/// until that is done, so the device stores nothing about it.
+/// until that is done. The device stores that it was asked, so that a later sign-out without a connection keeps the rooms.
 /// </summary>
 internal sealed class RoomReturn<TStore>
     where TStore : class, IGossipStore
@@ -25,9 +25,9 @@ internal sealed class RoomReturn<TStore>
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<string, TaskCompletionSource<bool>> _answers = [];
 
-    // The ticket of the last connection on which the host has asked.
-    private readonly Channel<string> _asked =
-        Channel.CreateBounded<string>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+    // The host's last greeting.
+    private readonly Channel<(string Ticket, bool IsAsked)> _greetings =
+        Channel.CreateBounded<(string, bool)>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
 
     private volatile TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -60,8 +60,12 @@ internal sealed class RoomReturn<TStore>
         };
     }
 
+    private bool IsAsked => Volatile.Read(ref _owedOn) is not null;
+
+    private bool IsGreeted => _connection.Ticket is { } ticket && ticket == _greetedOn;
+
     /// <summary>Whether the host waits for the rooms. This device may have the last copy of some updates.</summary>
-    public bool IsOwed => Volatile.Read(ref _owedOn) is not null;
+    public async Task<bool> IsOwedAsync() => (!IsGreeted && await _rooms.Index.ReadOwedAsync().ConfigureAwait(false)) || IsAsked;
 
     /// <summary>Waits until the host needs nothing from this device, or cannot be reached.</summary>
     public async Task WaitAsync(CancellationToken cancellationToken)
@@ -69,40 +73,56 @@ internal sealed class RoomReturn<TStore>
         while (true)
         {
             var changed = _changed.Task;
-            if (IsGreeted() && !IsOwed) return;
+            if (IsGreeted && !IsAsked) return;
             await changed.WaitAsync(LongestGreeting, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             cancellationToken.ThrowIfCancellationRequested();
-            if (!IsGreeted()) return;
+            if (!IsGreeted) return;
         }
-
-        bool IsGreeted() => _connection.Ticket is { } ticket && ticket == _greetedOn;
     }
 
     /// <summary>Runs until it is stopped. Never fails.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        using var stopping = stop.Register(() => _asked.Writer.TryComplete());
-        await foreach (var ticket in _asked.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
+        using var stopping = stop.Register(() => _greetings.Writer.TryComplete());
+        await foreach (var (ticket, isAsked) in _greetings.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
             try
             {
-                await _rooms.LoadAsync(all: true).ConfigureAwait(false);
-                foreach (var deleted in await _rooms.Index.ListDeletionsAsync().ConfigureAwait(false)) _connection.Send(deleted, ticket);
+                await StoreOwedAsync(isAsked).ConfigureAwait(false);
+                if (isAsked) await ReturnAllAsync(ticket, stop).ConfigureAwait(false);
             }
             catch (Exception failure)
             {
                 // The host asks again on the next connection.
                 _logger.RoomNotSynced(failure, RoomIndex.Name);
-                continue;
             }
+        }
+    }
 
-            var left = new ConcurrentQueue<DeviceRoom<TStore>>(
-                _rooms.Loaded.Where(static room => room.Record is not null).OrderBy(static room => room.Name, StringComparer.Ordinal));
-            await Task.WhenAll(Enumerable.Range(0, MostRoomsAtOnce).Select(_ => ReturnAsync(left, ticket, stop))).ConfigureAwait(false);
-            if (!left.IsEmpty) continue;
-            _connection.Send(new RoomMessage(RoomMessageType.Returned), ticket);
-            Interlocked.CompareExchange(ref _owedOn, null, ticket);
-            Signal();
+    private async Task ReturnAllAsync(string ticket, CancellationToken stop)
+    {
+        await _rooms.LoadAsync(all: true).ConfigureAwait(false);
+        foreach (var deleted in await _rooms.Index.ListDeletionsAsync().ConfigureAwait(false)) _connection.Send(deleted, ticket);
+        var left = new ConcurrentQueue<DeviceRoom<TStore>>(
+            _rooms.Loaded.Where(static room => room.Record is not null).OrderBy(static room => room.Name, StringComparer.Ordinal));
+        await Task.WhenAll(Enumerable.Range(0, MostRoomsAtOnce).Select(_ => ReturnAsync(left, ticket, stop))).ConfigureAwait(false);
+        if (!left.IsEmpty) return;
+        _connection.Send(new RoomMessage(RoomMessageType.Returned), ticket);
+        await StoreOwedAsync(isOwed: false).ConfigureAwait(false);
+        Interlocked.CompareExchange(ref _owedOn, null, ticket);
+        Signal();
+    }
+
+    private async Task StoreOwedAsync(bool isOwed)
+    {
+        try
+        {
+            await _rooms.Index.WriteOwedAsync(isOwed).ConfigureAwait(false);
+        }
+        catch (IOException failure)
+        {
+            // That must not keep the rooms from the host.
+            _logger.RoomNotSynced(failure, RoomIndex.Name);
         }
     }
 
@@ -110,7 +130,7 @@ internal sealed class RoomReturn<TStore>
     {
         Volatile.Write(ref _owedOn, isAsked ? ticket : null);
         _greetedOn = ticket;
-        if (isAsked) _asked.Writer.TryWrite(ticket);
+        _greetings.Writer.TryWrite((ticket, isAsked));
         Signal();
     }
 

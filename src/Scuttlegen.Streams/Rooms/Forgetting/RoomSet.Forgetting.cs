@@ -36,7 +36,8 @@ public sealed partial class RoomSet<TStore>
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
         if (unsent == UnsentWork.Send) await SendAsync(room, either.Token).ConfigureAwait(false);
-        return MayForget(unsent) && await _forgetter.ForgetAsync(room, unsent, either.Token).ConfigureAwait(false);
+        return await MayForgetAsync(unsent).ConfigureAwait(false)
+            && await _forgetter.ForgetAsync(room, unsent, either.Token).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -80,15 +81,17 @@ public sealed partial class RoomSet<TStore>
 
     Task IRoomSet.SendAllAsync(CancellationToken cancellationToken) => SendAsync(OtherTabs.AllRooms, cancellationToken);
 
-    Task<bool> IRoomSet.ForgetAllAsync(UnsentWork unsent, List<Exception> failures, CancellationToken cancellationToken) =>
-        MayForget(unsent) ? _forgetter.ForgetAllAsync(unsent, failures, cancellationToken) : Task.FromResult(false);
+    async Task<bool> IRoomSet.ForgetAllAsync(UnsentWork unsent, List<Exception> failures, CancellationToken cancellationToken) =>
+        await MayForgetAsync(unsent).ConfigureAwait(false)
+        && await _forgetter.ForgetAllAsync(unsent, failures, cancellationToken).ConfigureAwait(false);
 
     void IRoomSet.RaiseSignedOut() => Raise(SignedOut);
 
     private static void Check(UnsentWork unsent) =>
         ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)unsent, (uint)UnsentWork.Discard, nameof(unsent));
 
-    private bool MayForget(UnsentWork unsent) => unsent == UnsentWork.Discard || !_return.IsOwed;
+    private async Task<bool> MayForgetAsync(UnsentWork unsent) =>
+        unsent == UnsentWork.Discard || !await _return.IsOwedAsync().ConfigureAwait(false);
 
     private async Task SendAsync(string room, CancellationToken cancellationToken)
     {
