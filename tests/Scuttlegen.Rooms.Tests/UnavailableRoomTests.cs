@@ -1,3 +1,4 @@
+using Scuttlegen.Encryption;
 using static Scuttlegen.Rooms.Tests.Company;
 
 namespace Scuttlegen.Rooms.Tests;
@@ -23,5 +24,24 @@ public sealed class UnavailableRoomTests
             Assert.Contains(reason, failure.Message, StringComparison.Ordinal);
             Assert.DoesNotContain("secret", failure.Message, StringComparison.Ordinal);
         }
+    }
+
+    [Fact]
+    public async Task A_host_that_lacks_a_writers_room_key_says_so_until_it_has_it()
+    {
+        var key = RoomKey.Create();
+        await using var company = new Company { ConfigureDevices = options => options.UseRoomKey(key) };
+        await company.StartAsync("mill");
+        await using var ann = company.Device("ann-laptop");
+        var store = (await ann.OpenAsync("mill", Soon)).Store;
+        await store.Sync.WhenFirstSyncedAsync(Soon);
+        var verdict = store.DecideAsync(new Found("rust"));
+        await company.HealthSaysAsync("lacks their room key");
+
+        await company.StopAsync();
+        company.ConfigureRooms = company.ConfigureDevices;
+        await company.StartAsync();
+        Assert.Null(await verdict);
+        await company.HealthSaysAsync("Healthy");
     }
 }

@@ -305,6 +305,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             ?? health.MissingCut?.Message
             ?? health.AuthorityPause?.Message
             ?? health.UpgradeNeeded?.Message
+            ?? _log.KeyProblem
             ?? (health.StoringFor >= _host.Options.StuckAfter ? "A write to its log does not end." : null)
             ?? (_projections.Count > 0 ? _log.Obstacle : null)
             ?? _log.CheckpointProblem

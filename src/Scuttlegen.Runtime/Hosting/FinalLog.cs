@@ -50,6 +50,11 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     /// <inheritdoc cref="CheckpointMaker{TState}.Problem"/>
     public string? CheckpointProblem => driver.Use(static replica => replica.Checkpoints?.Problem);
 
+    /// <summary>Says whose updates get no verdict because the authority cannot decrypt them, if anybody's.</summary>
+    public string? KeyProblem => driver.Use(static replica => replica.Order?.FindUnreadableOfWriter(lacksKey: true)) is { } update
+        ? $"It holds back updates of {update.Key.Source:S}, because it lacks their room key. Give the host that key."
+        : null;
+
     /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
     public void Wake() => _ = driver.TakeTurnAsync();
 

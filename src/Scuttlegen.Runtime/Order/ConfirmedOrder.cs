@@ -136,11 +136,14 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     /// <summary>Says why the authority holds back the updates of a writer, if an upgrade would end that.</summary>
     public UpgradeNeeded? FindHeldBack()
     {
-        var update = Pending.Unreadable.FirstOrDefault(update => update.Entry.Cause?.Reason != UnappliedReason.MissingRoomKey
-            && _table.MayWriteIn(_timeline.State, update.Key.Source.Peer));
-        if (update is null) return null;
+        if (FindUnreadableOfWriter(lacksKey: false) is not { } update) return null;
         return new UpgradeNeeded($"It holds back updates of {update.Key.Source:S}. {WhyUnreadable(update.Entry, update.Header.Version)}");
     }
+
+    /// <summary>Finds a writer's pending update that this peer cannot read, for lack of a room key or for another reason.</summary>
+    public PendingUpdate? FindUnreadableOfWriter(bool lacksKey) => Pending.Unreadable.FirstOrDefault(update =>
+        lacksKey == (update.Entry.Cause?.Reason == UnappliedReason.MissingRoomKey)
+        && _table.MayWriteIn(_timeline.State, update.Key.Source.Peer));
 
     /// <summary>Lets the order begin with a cut. The feeds must already begin after it.</summary>
     public void BeginWith(SignedCut cut, TState state, CoveredOrder? covered)
