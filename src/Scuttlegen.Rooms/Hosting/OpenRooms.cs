@@ -35,7 +35,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Slot> _slots = [];
 
-    // The rooms that have failed to open or while they were open, until they have closed well.
+    // The rooms that have failed to open or while they were open, until they have closed well or opened elsewhere.
     private readonly Dictionary<string, (Exception Cause, long At, TimeSpan Pause, DateTimeOffset Since)> _failures = [];
     private readonly CancellationTokenSource _stop = new();
 
@@ -66,6 +66,21 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         {
             var closed = _failures.Where(failure => _slots.GetValueOrDefault(failure.Key) is not { Room: not null, HasFailed: false });
             return [.. closed.Select(static failure => (failure.Key, failure.Value.Cause, failure.Value.Since))];
+        }
+    }
+
+    /// <summary>The closed rooms whose pause after a failure is over.</summary>
+    public List<string> ListRetryable()
+    {
+        lock (_gate) return [.. _failures.Keys.Where(IsRetryable)];
+    }
+
+    /// <summary>Forgets the failure of a room that is gone or has opened elsewhere, unless it has just failed here again.</summary>
+    public void ForgetFailure(string name)
+    {
+        lock (_gate)
+        {
+            if (IsRetryable(name)) _failures.Remove(name);
         }
     }
 
@@ -177,6 +192,10 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             return Task.WhenAll(_slots.Values.Select(slot => Close(slot)).ToList());
         }
     }
+
+    /// <summary>Needs the lock.</summary>
+    private bool IsRetryable(string name) =>
+        !_slots.ContainsKey(name) && _failures.TryGetValue(name, out var failure) && host.Time.GetElapsedTime(failure.At) >= failure.Pause;
 
     /// <summary>Needs the lock. Whether a room has been idle for some time beyond its timeout.</summary>
     private bool HasIdledFor(Slot slot, TimeSpan more) =>

@@ -9,11 +9,13 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1), Rest = TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<string, (DueRoom Room, long At)> _swept = [];
-    private string _last = "";
+    private string _last = "", _lastRetried = "";
     private volatile WaitingRoom? _waiting;
 
     /// <summary>The next room that waits to be opened, if any, and since when rooms have had to wait.</summary>
     public WaitingRoom? Waiting => _waiting;
+
+    private int Capacity => Math.Min(MostRoomsAtOnce, host.Options.MaxOpenRooms - rooms.Count);
 
     /// <summary>Runs until it is stopped.</summary>
     public async Task RunAsync(CancellationToken stop)
@@ -25,6 +27,7 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
             {
                 rooms.CloseIdle();
                 await SweepAsync(stop).ConfigureAwait(false);
+                await RetryFailedAsync(stop).ConfigureAwait(false);
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {
@@ -47,7 +50,7 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
         var due = (await host.Rooms.FindDueAsync(_last, limit, others).ConfigureAwait(false))
             .Where(room => !rooms.Contains(room.Name) && !IsResting(room))
             .ToList();
-        var chosen = due.Take(Math.Min(MostRoomsAtOnce, host.Options.MaxOpenRooms - rooms.Count)).ToList();
+        var chosen = due.Take(Capacity).ToList();
         _waiting = due.Count == 0 ? null : new WaitingRoom(due[0].Name, _waiting?.Since ?? host.Time.GetUtcNow());
 
         // A full host keeps its place in the list, or the last rooms might never get their turn.
@@ -61,6 +64,21 @@ internal sealed class Sweeper<TState>(HostParts<TState> host, OpenRooms<TState> 
         }
 
         if (chosen.Count == due.Count) _waiting = null;
+    }
+
+    /// <summary>A room that has failed here need not be due: another instance may have taken it over, finished it or deleted it.</summary>
+    private async Task RetryFailedAsync(CancellationToken stop)
+    {
+        var next = rooms.ListRetryable()
+            .OrderBy(name => string.CompareOrdinal(name, _lastRetried) <= 0)
+            .ThenBy(static name => name, StringComparer.Ordinal);
+        foreach (var name in next.Take(Capacity).ToList())
+        {
+            // A room that fails again stays listed.
+            var opening = router.WakeAsync(_lastRetried = name, stop);
+            await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (opening.IsCompletedSuccessfully || !await rooms.ExistsAsync(name).ConfigureAwait(false)) rooms.ForgetFailure(name);
+        }
     }
 
     /// <summary>A room need not rest if it has finished its work since the sweep and has new work, or if it was resumed since.</summary>

@@ -218,6 +218,19 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_instance_stops_reporting_a_failed_room_that_another_one_serves()
+    {
+        await StartAsync();
+        await using var ann = _holder.Device("ann-laptop");
+        await using var lease = await ann.OpenAsync(Room, Soon);
+        _other.ConfigureRooms = static _ => throw new IOException("A setting is missing.");
+        await Assert.ThrowsAsync<IOException>(() => _other.Host.Rooms.UseAsync(Room, isVisit: false, Soon));
+
+        Assert.Null(await lease.Store.DecideAsync(new Found("rust")));
+        await _other.HealthSaysAsync("Healthy");
+    }
+
+    [Fact]
     public async Task A_follower_hears_of_changes_on_another_instance_and_a_stopped_instance_leaves_its_work_to_it()
     {
         await StartAsync();
