@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Freezes a release: everything that later versions must read, and the public API that they must keep.
-#   eng/freeze-release.sh 0.4.0 [PACKAGES]
+#   eng/freeze-release.sh 0.5.0 [PACKAGES]
 # Packs this checkout under that version. PACKAGES is a folder with packages that were already made of this commit: they are not packed again.
-# With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.4.0, and pages fill IndexedDB.
+# With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.5.0, and pages fill IndexedDB.
 # Then the public API, the analyzers' rules and the program's wire contract move from "unshipped" to "shipped" (docs/compatibility.md).
 # Needs nats-server, Chromium, and PostgreSQL with Debian's pg_virtualenv.
 set -euo pipefail
@@ -11,7 +11,7 @@ cd "$(dirname "$0")/.."
 
 version="${1:-}"
 if [[ $# -gt 2 || ! "$version" =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]]; then
-  echo "Usage: eng/freeze-release.sh VERSION [PACKAGES], for example 0.4.0." >&2
+  echo "Usage: eng/freeze-release.sh VERSION [PACKAGES], for example 0.5.0." >&2
   exit 2
 fi
 
@@ -87,7 +87,7 @@ SCUTTLEGEN_TOOL="$temporary/tool/scuttlegen" SCUTTLEGEN_NATS="$address" \
 
 echo "Filling IndexedDB in Chromium"
 SCUTTLEGEN_RELEASE_FOLDER="$temporary/files" dotnet run --project tests/Scuttlegen.Browser.Tests --configuration Release -- \
-  --filter-class '*ReleasedDatabaseTests' '*ReleasedRoomsTests' --filter-method '*_put_back' --fail-skips on
+  --filter-class '*ReleasedDatabaseTests' '*ReleasedRoomsTests' '*ReleasedDepotTests' --filter-method '*_put_back' --fail-skips on
 
 # Later versions run this release's own peer, host and device beside theirs.
 mkdir "$temporary/files/peer"

@@ -50,18 +50,27 @@ public sealed class ReleasedRoomsTests(Chromium chromium) : IDisposable
     /// <summary>Starts the host, and opens the page that it serves.</summary>
     internal static async Task<IPage> StartAsync(SiteHost host, IBrowserContext user)
     {
-        var assets = typeof(ReleasedRoomsTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-            .Single(static attribute => attribute.Key == "ReleasePageAssets").Value;
-        host.ConfigureBuilder = builder => builder.WebHost.UseSetting(WebHostDefaults.StaticWebAssetsKey, assets).UseStaticWebAssets();
-        host.ConfigureApplication += static site => site.UseStaticFiles(new StaticFileOptions { ServeUnknownFileTypes = true });
+        host.ConfigureBuilder = AddPage;
+        host.ConfigureApplication += ServePage;
         await host.StartAsync();
         return await OpenTabAsync(host, user);
     }
 
-    internal static async Task<IPage> OpenTabAsync(SiteHost host, IBrowserContext user)
+    internal static void AddPage(WebApplicationBuilder builder)
+    {
+        var assets = typeof(ReleasedRoomsTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+            .Single(static attribute => attribute.Key == "ReleasePageAssets").Value;
+        builder.WebHost.UseSetting(WebHostDefaults.StaticWebAssetsKey, assets).UseStaticWebAssets();
+    }
+
+    internal static void ServePage(WebApplication site) => site.UseStaticFiles(new StaticFileOptions { ServeUnknownFileTypes = true });
+
+    internal static Task<IPage> OpenTabAsync(SiteHost host, IBrowserContext user) => OpenTabAsync(host.Origin, user);
+
+    internal static async Task<IPage> OpenTabAsync(Uri origin, IBrowserContext user)
     {
         var page = await user.NewPageAsync();
-        await page.GotoAsync($"{host.Origin}index.html");
+        await page.GotoAsync($"{origin}index.html");
         await page.EvaluateAsync("() => Blazor.start()");
         return page;
     }

@@ -24,7 +24,7 @@ internal static class MessageText
             case MessageType.StateProbe: return Describe(StateProbeMessage.Read(ref reader));
             case MessageType.Compare: return Describe(CompareMessage.Read(ref reader));
             case MessageType.Differences: return Describe(DifferencesMessage.Read(ref reader));
-            case MessageType.Farewell: return [$"{FarewellMessage.Read(ref reader).DigestHash:x16}"];
+            case MessageType.Farewell: return [OrNull(FarewellMessage.Read(ref reader).DigestHash, OfHash)];
             case MessageType.Leave:
                 reader.SkipValue();
                 return [];

@@ -11,7 +11,7 @@ namespace Scuttlegen.Releases.Tests;
 /// <param name="database">The connection string of PostgreSQL; <see langword="null"/> for a folder.</param>
 internal sealed class SitePeers(string? database) : IAsyncDisposable
 {
-    private readonly Stack<IAsyncDisposable> _running = [];
+    private readonly RunningPeers _running = new();
     private string _address = "";
 
     /// <summary>The releases that have a host and a device.</summary>
@@ -30,8 +30,8 @@ internal sealed class SitePeers(string? database) : IAsyncDisposable
     /// <param name="failing">A call that always fails on this host.</param>
     public async Task<dynamic> StartHostAsync(string? version, string? failing = null)
     {
-        await StopAsync();
-        var host = Create<SiteHost>(version, Folder, database);
+        await _running.StopAllAsync();
+        var host = _running.Create<SiteHost>(version, Folder, database);
         host.Handle = (Func<string, string, CancellationToken, Task>)Handle;
         if (HasCheckpoints && host is SiteHost ours) ours.ConfigureBuilder = UseCheckpoints;
         await host.StartAsync();
@@ -47,14 +47,14 @@ internal sealed class SitePeers(string? database) : IAsyncDisposable
 
     /// <summary>Opens a device of the host that runs now.</summary>
     public dynamic OpenDevice(string? version, string user = "ann", int number = SiteBackup.WorkingDevice) =>
-        Create<SqliteSiteDevice>(version, _address, user, number, Folder, TimeProvider.System);
+        _running.Create<SqliteSiteDevice>(version, _address, user, number, Folder, TimeProvider.System);
 
     /// <summary>Opens Ann's device for one step of its work.</summary>
     public async Task RunDeviceAsync(string? version, string step)
     {
         var device = OpenDevice(version);
         await device.RunAsync(step);
-        await _running.Pop().DisposeAsync();
+        await _running.StopLastAsync();
     }
 
     public Task UntilCalledAsync(params string[] calls) => Waiting.UntilAsync(
@@ -63,7 +63,7 @@ internal sealed class SitePeers(string? database) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await StopAsync();
+        await _running.StopAllAsync();
         Directory.Delete(Folder, recursive: true);
     }
 
@@ -73,17 +73,5 @@ internal sealed class SitePeers(string? database) : IAsyncDisposable
         var settings = builder.Services.Single(static service => service.ServiceType.Name == "RoomSettings`1").ImplementationInstance!;
         settings.GetType().GetProperty("Options")!.SetValue(settings, new Rooms.RoomHostOptions { Checkpoints = true });
         settings.GetType().GetProperty("CheckpointBytes")!.SetValue(settings, 500);
-    }
-
-    private async Task StopAsync()
-    {
-        while (_running.TryPop(out var peer)) await peer.DisposeAsync();
-    }
-
-    private dynamic Create<T>(string? version, params object?[] arguments)
-    {
-        var type = version is null ? typeof(T) : new Release(version).Assemblies.TypeOf(typeof(T));
-        _running.Push((IAsyncDisposable)Activator.CreateInstance(type, arguments)!);
-        return _running.Peek();
     }
 }

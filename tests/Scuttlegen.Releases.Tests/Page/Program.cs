@@ -16,15 +16,27 @@ public static class Program
     {
         using var key = await BrowserKey.LoadOrCreateAsync();
         var roomKeys = await BrowserRoomKeys.CreateAsync(Convert.FromHexString(roomKey));
-        await using var device = new SiteDevice(address, "ann", Configure);
+        await using var device = new SiteDevice(address, "ann", (room, options) =>
+            Configure(options, room, roomKeys, isPast).UseIndexedDb(room).UseBrowserKey(key));
         if (step is not null) await device.RunAsync(step);
         return await device.DescribeAsync();
+    }
 
-        StoreOptions Configure(string room, StoreOptions options)
-        {
-            if (isPast) options = options with { TimeProvider = new PastClock() };
-            if (room == Site.EncryptedRoom) options = options.UseBrowserRoomKeys(roomKeys);
-            return options.UseIndexedDb(room).UseBrowserKey(key);
-        }
+    /// <summary>Does the same for Ann's device of the depots, which keeps all rooms in one database.</summary>
+    [JSInvokable]
+    public static async Task<string[]> RunDepotAsync(string address, string roomKey, bool isPast, string? step)
+    {
+        using var key = await BrowserKey.LoadOrCreateAsync();
+        var roomKeys = await BrowserRoomKeys.CreateAsync(Convert.FromHexString(roomKey));
+        await using var device = new DepotDevice(address, "ann", (room, options) =>
+            Configure(options, room, roomKeys, isPast).UseIndexedDb("ann", room).UseBrowserKey(key));
+        if (step is not null) await device.RunAsync(step);
+        return await device.DescribeAsync();
+    }
+
+    private static StoreOptions Configure(StoreOptions options, string room, BrowserRoomKeys roomKeys, bool isPast)
+    {
+        if (isPast) options = options with { TimeProvider = new PastClock() };
+        return room == Site.EncryptedRoom ? options.UseBrowserRoomKeys(roomKeys) : options;
     }
 }

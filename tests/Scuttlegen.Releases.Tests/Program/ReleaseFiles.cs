@@ -16,6 +16,7 @@ public static class ReleaseFiles
         ["erasures.txt"] = ErasureSamples.All,
         ["identities.txt"] = Identities.All,
         ["marks.txt"] = MarkSamples.All,
+        ["tables.txt"] = StockSamples.All,
         ["texts.txt"] = TextSamples.All,
     };
 
@@ -50,6 +51,7 @@ public static class ReleaseFiles
         .. CutLogs.All,
         .. ConfirmedLogs.All,
         .. TimedLogs.All,
+        StockSamples.Log,
     ];
 
     public static IReadOnlyList<Conversation> Conversations { get; } =
@@ -91,6 +93,8 @@ public static class ReleaseFiles
         var database = $"Host={Variable("PGHOST")};Port={Variable("PGPORT")};Database={Variable("PGDATABASE")}";
         await SiteBackup.WriteAsync(Path.Combine(folder, SiteBackup.OfFolder), database: null);
         await SiteBackup.WriteAsync(Path.Combine(folder, SiteBackup.OfPostgres), database);
+        await DepotBackup.WriteAsync(Path.Combine(folder, DepotBackup.OfFolder), database: null);
+        await DepotBackup.WriteAsync(Path.Combine(folder, DepotBackup.OfPostgres), database);
 
         // The tool works on the files above, and reads its own export.
         await WriteLinesAsync(ServeTour.FileName, [ServeTour.Configuration]);
