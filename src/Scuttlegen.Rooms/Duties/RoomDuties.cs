@@ -15,6 +15,7 @@ internal sealed class RoomDuties<TState>
     private readonly RoundLender<TState> _lender;
     private readonly List<ScheduleConsumer<TState>> _schedules;
     private readonly ConcurrentDictionary<PeerId, string?> _users = [];
+    private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Call this before the store's first turn.</summary>
     public RoomDuties(HostParts<TState> host, ListedRoom room, FinalLog<TState> log, long decidedEnd, List<Backlog> earlier)
@@ -57,8 +58,9 @@ internal sealed class RoomDuties<TState>
 
     private DateTimeOffset? Alarm => _schedules.Min(static schedule => schedule.Next);
 
-    /// <summary>Starts the loops, which run until they are stopped.</summary>
-    public Task[] Start(CancellationToken stop) => Decider is null ? [] : [Decider.RunAsync(stop), KeepNotingEndAsync(Decider, stop)];
+    /// <summary>Starts the loops, which run until they are stopped. One fails if another instance has opened the room.</summary>
+    public Task[] Start(CancellationToken stop) =>
+        Decider is null ? [] : [Decider.RunAsync(stop), KeepNotingEndAsync(Decider, stop), _lost.Task.WaitAsync(stop)];
 
     /// <summary>Waits a little for the first rows of a new room, so that a device's first sync does not show empty tables.</summary>
     public async Task WhenFilledAsync(TState state, CancellationToken cancellationToken)
@@ -84,10 +86,13 @@ internal sealed class RoomDuties<TState>
     private async Task<string?> FindUserAsync(PeerId author) =>
         _users.GetValueOrDefault(author) ?? (_users[author] = await _host.Users.FindOwnerAsync(author).ConfigureAwait(false));
 
+    /// <summary>An earlier opening can never claim the room, so it closes instead of trying again.</summary>
     private async Task CheckOwnerAsync()
     {
-        if (!await _host.DutyList.IsLastOpeningAsync(_room).ConfigureAwait(false))
-            throw new IOException($"The room '{_room.Name}' was deleted, or another instance has opened it.");
+        if (await _host.DutyList.IsLastOpeningAsync(_room).ConfigureAwait(false)) return;
+        var cause = new IOException($"The room '{_room.Name}' was deleted, or another instance has opened it.");
+        _lost.TrySetException(cause);
+        throw cause;
     }
 
     /// <summary>A crash and a restore of the application's database may come together, so this cannot wait until the room closes.</summary>
