@@ -127,7 +127,7 @@ internal sealed class Confirmer<TState>(
         {
             if (probation.CrashesOf(first.Key) < IProbation.CrashesToReject)
             {
-                _lane.Start(DecideSingly(probation, tip, term, date, updates));
+                _lane.Start(DecideOnProbation(probation, tip, term, date, updates));
                 return null;
             }
 
@@ -163,8 +163,11 @@ internal sealed class Confirmer<TState>(
         return _date = _date - now is > 0 and <= LongestWaitForClock ? _date : now;
     }
 
-    /// <summary>A round on probation. An update during which the process has died gets a round of its own.</summary>
-    private Job<Round<TState>> DecideSingly(IProbation probation, Tip<TState> tip, ulong term, long date, List<PendingUpdate> updates)
+    /// <summary>
+    /// An update during which the process has died gets a round of its own. A backlog is judged in runs, or it would take a write of the
+    /// storage for each update.
+    /// </summary>
+    private Job<Round<TState>> DecideOnProbation(IProbation probation, Tip<TState> tip, ulong term, long date, List<PendingUpdate> updates)
     {
         var unsuspected = updates.Take(MostUpdatesInTurn).TakeWhile(update => probation.CrashesOf(update.Key) == 0).Count();
         var round = new Round<TState>(tip.End.Hash, Payloads: [], tip, Decisions: [], date);
@@ -172,7 +175,11 @@ internal sealed class Confirmer<TState>(
 
         async ValueTask<Round<TState>> DecideAsync(IJobContext job)
         {
-            await probation.JudgeAsync(updates[..Math.Max(unsuspected, 1)], Decide, job.CancellationToken).ConfigureAwait(false);
+            var chosen = updates[..Math.Max(unsuspected, 1)];
+            var isRun = unsuspected == MostUpdatesInTurn
+                && await probation.TryJudgeRunAsync(chosen, () => round = judge.Decide(tip, term, date, chosen), job.CancellationToken)
+                    .ConfigureAwait(false);
+            if (!isRun) await probation.JudgeAsync(chosen, Decide, job.CancellationToken).ConfigureAwait(false);
             return round;
         }
 

@@ -3,8 +3,8 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Sync;
 
 /// <summary>
-/// Finds the update that kills an authority's process. After an unclean exit, the authority judges one update at a time for a while, and
-/// notes each durably first.
+/// Finds the update that kills an authority's process. After an unclean exit, the authority notes for a while what it is about to
+/// judge: one update, or a whole run of a backlog. If the process dies in a run, its updates are judged one at a time.
 /// </summary>
 internal interface IProbation
 {
@@ -15,6 +15,10 @@ internal interface IProbation
 
     /// <summary>How often the process has died while it judged an update.</summary>
     int CrashesOf(Origin update);
+
+    /// <summary>Notes updates without crashes as one run and judges them, unless the process has died in a run with one of them.</summary>
+    /// <returns>Whether <paramref name="judge"/> was called.</returns>
+    Task<bool> TryJudgeRunAsync(List<PendingUpdate> updates, Action judge, CancellationToken cancellationToken);
 
     /// <summary>Notes each update and judges it, until <paramref name="judge"/> returns <see langword="false"/>.</summary>
     /// <param name="updates">Updates without crashes, or a single one.</param>

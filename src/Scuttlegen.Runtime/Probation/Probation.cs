@@ -9,17 +9,20 @@ namespace Scuttlegen.Sync;
 /// <inheritdoc cref="IProbation"/>
 /// <remarks>
 /// The note is the CBOR sequence <c>end of the probation, source, batch, sequence, …</c>. It names an update once for each attempt to judge
-/// it that has not ended.
+/// it that has not ended. The note of a run has the same form.
 /// </remarks>
 internal sealed partial class Probation(ModuleContext context, IKeyValueStorage storage, ILogger logger) : Module, IProbation
 {
-    private const string NoteKey = "order/probation", OpenKey = "order/open";
+    private const string NoteKey = "order/probation", RunKey = "order/probation-run", OpenKey = "order/open";
     private const int MostAttempts = 64;
 
     // The fatal update may not have been stored. Its author needs time to connect and to send it again.
     private static readonly TimeSpan Duration = TimeSpan.FromMinutes(10);
 
     private volatile ImmutableList<Origin> _crashed = [];
+
+    // The run in which the process has died. That does not count against any of its updates.
+    private ImmutableList<Origin> _crashedRun = [];
     private long _endsAt;
     private TimeSpan _leftAtOpening;
     private bool _isMarkedOpen;
@@ -51,6 +54,22 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
 
     public int CrashesOf(Origin update) => _crashed.Count(crashed => crashed == update);
 
+    public async Task<bool> TryJudgeRunAsync(List<PendingUpdate> updates, Action judge, CancellationToken cancellationToken)
+    {
+        if (updates.Exists(update => _crashedRun.Contains(update.Key))) return false;
+        using var entered = await ProbationGate.Of(context.Options.TimeProvider).EnterAsync(isAlone: false).ConfigureAwait(false);
+        try
+        {
+            await WriteAsync(RunKey, [.. updates.Select(static update => update.Key)], cancellationToken).ConfigureAwait(false);
+            judge();
+            return true;
+        }
+        finally
+        {
+            await storage.DeleteValueAsync(RunKey, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
     public async Task JudgeAsync(List<PendingUpdate> updates, Func<PendingUpdate, bool> judge, CancellationToken cancellationToken)
     {
         var gate = ProbationGate.Of(context.Options.TimeProvider);
@@ -59,14 +78,14 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
         {
             foreach (var update in updates)
             {
-                await WriteAsync(_crashed.Add(update.Key), cancellationToken).ConfigureAwait(false);
+                await WriteAsync(NoteKey, _crashed.Add(update.Key), cancellationToken).ConfigureAwait(false);
                 _crashed = _crashed.Remove(update.Key);
                 if (!judge(update)) break;
             }
         }
         finally
         {
-            await WriteAsync(_crashed, cancellationToken).ConfigureAwait(false);
+            await WriteAsync(NoteKey, _crashed, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -84,7 +103,7 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
         }
     }
 
-    [LoggerMessage(1153, LogLevel.Information, "The authority was not closed last time. For a while, it judges one update at a time.")]
+    [LoggerMessage(1153, LogLevel.Information, "The authority was not closed last time. For a while, it notes what it judges.")]
     private static partial void LogInterrupted(ILogger logger);
 
     [LoggerMessage(1154, LogLevel.Warning, "The process has died while it judged update {Sequence} of {Source}.")]
@@ -98,17 +117,25 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
         var now = context.Options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
         var latestEnd = now + (long)Duration.TotalMilliseconds;
         var note = await storage.ReadValueAsync(NoteKey, cancellationToken).ConfigureAwait(false);
-        if (note is not null) Read(note);
+        var run = note is null ? null : await storage.ReadValueAsync(RunKey, cancellationToken).ConfigureAwait(false);
+        (_endsAt, _crashed) = Read(note);
+        _crashedRun = Read(run).Updates;
         if (context.Options.Hosting?.WasInterrupted ?? await MarkOpenAsync(cancellationToken).ConfigureAwait(false))
         {
             LogInterrupted(logger);
             if (_crashed is [.., var last]) LogSuspect(logger, last.Sequence, last.Source);
             _endsAt = latestEnd;
-            await WriteAsync(_crashed, cancellationToken).ConfigureAwait(false);
+            await WriteAsync(NoteKey, _crashed, cancellationToken).ConfigureAwait(false);
         }
 
         if (_endsAt > now && _endsAt <= latestEnd) _leftAtOpening = TimeSpan.FromMilliseconds(_endsAt - now);
-        else if (note is not null) await storage.DeleteValueAsync(NoteKey, cancellationToken).ConfigureAwait(false);
+        else if (note is not null) await DeleteNotesAsync().ConfigureAwait(false);
+
+        async ValueTask DeleteNotesAsync()
+        {
+            if (run is not null) await storage.DeleteValueAsync(RunKey, cancellationToken).ConfigureAwait(false);
+            await storage.DeleteValueAsync(NoteKey, cancellationToken).ConfigureAwait(false);
+        }
     }
 
     /// <returns>Whether the mark of the last opening was still there.</returns>
@@ -120,21 +147,26 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
         return false;
     }
 
-    private void Read(byte[] note)
+    private (long EndsAt, ImmutableList<Origin> Updates) Read(byte[]? note)
     {
+        (long EndsAt, ImmutableList<Origin> Updates) read = (0, []);
+        if (note is null) return read;
         try
         {
             var reader = new CborReader(note);
-            _endsAt = reader.ReadInt64();
-            while (!reader.IsAtEnd) _crashed = _crashed.Add(new Origin(reader.ReadSource(), reader.ReadHash64(), reader.ReadUInt64()));
+            read.EndsAt = reader.ReadInt64();
+            while (!reader.IsAtEnd)
+                read.Updates = read.Updates.Add(new Origin(reader.ReadSource(), reader.ReadHash64(), reader.ReadUInt64()));
         }
         catch (WireFormatException damaged)
         {
             LogNotNoted(logger, damaged.Message);
         }
+
+        return read;
     }
 
-    private ValueTask WriteAsync(ImmutableList<Origin> attempts, CancellationToken cancellationToken)
+    private ValueTask WriteAsync(string key, ImmutableList<Origin> attempts, CancellationToken cancellationToken)
     {
         var writer = new CborWriter(new byte[FieldSize.UInt64 + (attempts.Count * (FieldSize.Source + (2 * FieldSize.UInt64)))]);
         writer.WriteInt64(_endsAt);
@@ -145,6 +177,6 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
             writer.WriteUInt64(update.Sequence);
         }
 
-        return storage.WriteValueAsync(NoteKey, writer.Written.ToArray(), cancellationToken);
+        return storage.WriteValueAsync(key, writer.Written.ToArray(), cancellationToken);
     }
 }

@@ -25,6 +25,12 @@ public sealed class HostSimulationTests
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("--host", 5520032)] // A backlog on probation.
+    [InlineData("--decisions", 147210000)] // A frozen instance opens a room after its successor has.
+    public async Task A_seed_that_has_failed_passes(string mode, int seed) =>
+        Assert.Contains("1 seeds passed", await RunAsync(mode, "--first", $"{seed}", "--seeds", "1"), StringComparison.Ordinal);
+
     [Fact]
     [Slow]
     public async Task A_seed_repeats_its_run_in_another_process() =>
