@@ -2,8 +2,9 @@ using System.Diagnostics;
 using System.Globalization;
 using Scuttlegen.Simulation;
 
-// Without --seeds or --first, run the tests like any other test project.
-if (!args.Contains("--seeds") && !args.Contains("--first"))
+// Without --seeds, --first or --search, run the tests like any other test project.
+var searches = args.Contains("--search");
+if (!args.Contains("--seeds") && !args.Contains("--first") && !searches)
 {
     return args.Contains("-automated") || args.Contains("@@")
         ? await Xunit.Runner.InProc.SystemConsole.ConsoleRunner.Run(args)
@@ -11,12 +12,21 @@ if (!args.Contains("--seeds") && !args.Contains("--first"))
             args, SelfRegisteredExtensions.AddSelfRegisteredExtensions);
 }
 
-if (!TryRead("--seeds", 1000, out var seeds) || !TryRead("--first", 0, out var first) || seeds < 1 || first < 0)
+if (!TryRead("--seeds", searches ? int.MaxValue : 1000, out var seeds)
+    || !TryRead("--first", searches ? Random.Shared.Next(1_000_000, 2_000_000_000) : 0, out var first)
+    || !TryRead("--search", 0, out var minutes)
+    || seeds < 1)
 {
     Console.Error.WriteLine(
         "Usage: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
-        + "[--seeds N] [--first S] [--copies] [--cuts] [--authority] [--host] [--decisions] [--trace]");
+        + "[--search MINUTES] [--seeds N] [--first S] [--plain] [--copies] [--cuts] [--authority] [--host] [--decisions] [--trace]");
     return 2;
+}
+
+if (searches)
+{
+    var named = Search.Modes.Where(mode => args.Contains(mode.Option)).ToList();
+    return Search.Run(named.Count > 0 ? named : Search.Modes, first, seeds, TimeSpan.FromMinutes(minutes), Console.WriteLine) ? 0 : 1;
 }
 
 if (args.Contains("--host") || args.Contains("--decisions"))

@@ -11,22 +11,12 @@ internal static class HostRuns
     /// <returns>The exit code.</returns>
     public static int Run(int first, int seeds, bool traces, bool decides)
     {
-        if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
-            throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
         var seen = new SortedDictionary<string, long>(StringComparer.Ordinal);
         for (var seed = first; seed < first + seeds; seed++)
         {
-            var world = new World(seed, traces ? Console.WriteLine : null);
-            try
+            if (Run(seed, decides, traces ? Console.WriteLine : null, out var world) is { } failure)
             {
-                Task.Run(() => RunAsync(world, decides)).GetAwaiter().GetResult();
-            }
-            catch (Exception failure)
-            {
-                Console.WriteLine($"Seed {seed} failed: {failure}");
-                Console.WriteLine(
-                    "dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
-                    + $"{(decides ? "--decisions" : "--host")} --first {seed} --seeds 1 --trace");
+                Console.WriteLine(failure);
                 return 1;
             }
 
@@ -36,6 +26,25 @@ internal static class HostRuns
         foreach (var (what, times) in seen) Console.WriteLine($"{times,12} x {what}");
         Console.WriteLine($"{seeds} seeds passed.");
         return 0;
+    }
+
+    /// <summary>Runs one seed.</summary>
+    /// <returns>The failure; <see langword="null"/> if the seed passed.</returns>
+    public static string? Run(int seed, bool decides, Action<string>? trace, out World world)
+    {
+        if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
+            throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
+        var created = world = new World(seed, trace);
+        try
+        {
+            Task.Run(() => RunAsync(created, decides)).GetAwaiter().GetResult();
+            return null;
+        }
+        catch (Exception failure)
+        {
+            return $"Seed {seed} failed: {failure}\nTo replay it: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
+                + $"{(decides ? "--decisions" : "--host")} --first {seed} --seeds 1 --trace";
+        }
     }
 
     private static async Task RunAsync(World world, bool decides)
