@@ -4,7 +4,10 @@ namespace Scuttlegen;
 /// Passes frames and reports from other threads to the next turn. When the inbox is full, it drops and counts new frames. This peer then
 /// asks other peers for the updates in them. Of the reports about the connection and about lost frames, it keeps only the newest ones.
 /// </summary>
-/// <param name="maxBytes">How many bytes of frames may wait, including <see cref="BytesPerFrame"/> for each frame.</param>
+/// <param name="maxBytes">
+/// The inbox is full once this many bytes wait, including <see cref="BytesPerFrame"/> for each frame. The frame that fills it is kept,
+/// whatever its size. An answer carries at least one run or fork proof, so it cannot be made smaller, and would be dropped each time.
+/// </param>
 internal sealed class Inbox(int maxBytes)
 {
     // The memory that a frame needs besides its content, so that many tiny frames fill the inbox, too.
@@ -14,7 +17,7 @@ internal sealed class Inbox(int maxBytes)
     private readonly List<byte[]> _frames = [];
     private readonly List<byte[]> _taken = [];
     private TurnInput _reports;
-    private int _bytes;
+    private long _bytes;
     private long _dropped;
     private long _added;
 
@@ -30,7 +33,7 @@ internal sealed class Inbox(int maxBytes)
     {
         lock (_gate)
         {
-            if (frame.Length + BytesPerFrame > maxBytes - _bytes)
+            if (_bytes >= maxBytes)
             {
                 Interlocked.Increment(ref _dropped);
                 return false;
@@ -69,7 +72,7 @@ internal sealed class Inbox(int maxBytes)
         _taken.Clear();
         lock (_gate)
         {
-            var bytes = 0;
+            var bytes = 0L;
             while (_taken.Count < _frames.Count && bytes < mostBytes)
             {
                 _taken.Add(_frames[_taken.Count]);

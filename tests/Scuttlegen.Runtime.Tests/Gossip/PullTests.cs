@@ -310,12 +310,22 @@ public class PullTests
     public void A_full_inbox_drops_frames_until_it_is_emptied()
     {
         var inbox = new Inbox(maxBytes: 1000);
-        Assert.True(inbox.TryAdd(new byte[800]));
-        Assert.False(inbox.TryAdd(new byte[800]));
+        Assert.True(inbox.TryAdd(new byte[950]));
+        Assert.False(inbox.TryAdd(new byte[1]));
         Assert.Equal(1, inbox.Dropped);
-        Assert.Equal(800, Assert.Single(inbox.TakeAll().Frames!).Length);
+        Assert.Equal(950, Assert.Single(inbox.TakeAll().Frames!).Length);
         Assert.True(inbox.TryAdd(new byte[800]));
         Assert.Single(inbox.TakeAll().Frames!);
         Assert.Empty(inbox.TakeAll().Frames!);
+    }
+
+    [Fact]
+    public void An_inbox_that_is_not_full_takes_a_frame_of_any_size()
+    {
+        var inbox = new Inbox(maxBytes: 1000);
+        Assert.True(inbox.TryAdd(new byte[100]));
+        Assert.True(inbox.TryAdd(new byte[5000]));
+        Assert.False(inbox.TryAdd(new byte[5000]));
+        Assert.Equal([100, 5000], inbox.TakeAll().Frames!.Select(static frame => frame.Length));
     }
 }
