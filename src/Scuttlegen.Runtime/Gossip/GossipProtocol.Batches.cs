@@ -8,10 +8,13 @@ internal sealed partial class GossipProtocol
     private IEnumerable<WorkStep> ReceiveLive(BatchSection[] sections, Arrival arrival)
     {
         foreach (var step in BatchSection.ReadBatches(sections)) yield return step;
+
+        // An archive, and a storage that other processes share, pass their batches as live messages too. They answer no pulls.
+        var mayPull = !ReadsElsewhere && arrival.Sender != Self;
         foreach (var section in sections)
         {
             var first = _feeds.TryGet(section.Source, out var feed) ? feed.BatchCount : 0;
-            foreach (var _ in ReceiveSection(section, arrival)) yield return default;
+            foreach (var _ in ReceiveSection(section, arrival, waitsForProofs: mayPull)) yield return default;
 
             // If the transport reaches only neighbours, relay the batches that have just entered the feed. Each peer relays a batch only
             // once, so the relaying ends even if the peers form a circle.
@@ -45,14 +48,14 @@ internal sealed partial class GossipProtocol
 
     /// <summary>
     /// Offers the batches of a section to the intake, up to the first one that cannot enter. Batches that one signature covers (a run) are
-    /// judged together.
+    /// judged together. If <paramref name="waitsForProofs"/> is set, stops at a run that <see cref="LacksProofFor"/>, and plans a pull.
     /// </summary>
     /// <returns>
     /// After each step of the work, how many batches of that step count as progress of the pull. A batch counts if a feed holds it now,
     /// even if a live message brought it earlier. Evidence (<see cref="BatchOutcome.Evidence"/>) counts if it is new. Evidence that was
     /// held already counts if it is now noted for the next pull (<see cref="NoteProgress"/>).
     /// </returns>
-    private IEnumerable<int> ReceiveSection(BatchSection section, Arrival arrival)
+    private IEnumerable<int> ReceiveSection(BatchSection section, Arrival arrival, bool waitsForProofs)
     {
         var now = arrival.Now;
 
@@ -65,6 +68,11 @@ internal sealed partial class GossipProtocol
             var run = section.RunAt(first, _feeds.Signatures.AreRequired);
             var judgedRun = _intake.Judge(section.Source, chain, run, now);
             length = run.Length;
+            if (waitsForProofs && judgedRun.Verdict.Outcome == BatchOutcome.Accepted && LacksProofFor(section.Source, run))
+            {
+                PlanPull(arrival.Sender, now);
+                break;
+            }
 
             // End the step after judging a long run, because that takes as long as taking its batches.
             if (length > BatchSection.BatchesPerStep) yield return 0;
@@ -88,6 +96,22 @@ internal sealed partial class GossipProtocol
         }
 
         yield return progress;
+    }
+
+    /// <summary>
+    /// Whether a run is the next one of its feed, and has a re-issue that claims a place which no fork proof has freed here yet. Until the
+    /// proof arrives, the history would show that update under another id, and edits that name this id would be lost.
+    /// </summary>
+    private bool LacksProofFor(Source source, ReadOnlySpan<Batch> run)
+    {
+        foreach (var batch in run)
+        {
+            if (batch.Header.Place is not { } place) continue;
+            if (_feeds.TryGet(place.Source, out var forked) && place.Sequence > forked.FrozenAt) continue;
+            return run[0].Header.FirstSequence == (_feeds.TryGet(source, out var feed) ? feed.LastSequence : 0) + 1;
+        }
+
+        return false;
     }
 
     /// <summary>

@@ -135,7 +135,10 @@ internal sealed partial class GossipProtocol
         var firstNew = _feeds.TryGet(from, out var feed) ? feed.BatchCount : 0;
         var excluded = _excluded.Count;
         var taken = ReceiveProofs(reply.Proofs, arrival);
-        foreach (var progress in reply.Sections.SelectMany(section => ReceiveSection(section, arrival)))
+
+        // The next answer may bring more proofs. Wait for them only while new ones come, because some proofs never do.
+        var waitsForProofs = reply.More && taken > 0;
+        foreach (var progress in reply.Sections.SelectMany(section => ReceiveSection(section, arrival, waitsForProofs)))
         {
             taken += progress;
             yield return default;

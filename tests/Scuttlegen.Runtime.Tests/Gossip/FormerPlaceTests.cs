@@ -116,11 +116,12 @@ public class FormerPlaceTests
         held.Append(first);
         held.Append(branches[0]);
 
+        // The re-issues come in replies. In live messages they would wait for the proofs.
         (string Name, byte[] Frame)[] records =
         [
             ("feed", LiveMessage.ToFrame(Lab.Store, Lab.SourceOf(9), new FeedSection(held, 0, 2))),
-            ("one", LiveMessage.ToFrame(Lab.Store, Lab.SourceOf(9), new FeedSection(ones, 0, 2))),
-            ("other", LiveMessage.ToFrame(Lab.Store, Lab.SourceOf(9), new FeedSection(others, 0, 3))),
+            ("one", ReplyMessage.ToFrame(Lab.Store, Lab.SourceOf(9), request: 0, more: false, [new FeedSection(ones, 0, 2)])),
+            ("other", ReplyMessage.ToFrame(Lab.Store, Lab.SourceOf(9), request: 0, more: false, [new FeedSection(others, 0, 3)])),
             ("later", ProofMessage.ToFrame(Lab.Store, Lab.SourceOf(9), later)),
             ("earlier", ProofMessage.ToFrame(Lab.Store, Lab.SourceOf(9), earlier)),
         ];
@@ -164,6 +165,46 @@ public class FormerPlaceTests
                 Assert.Equal(1 + amounts.Sum(), replica.State.Value);
             }
         }
+    }
+
+    [Theory]
+    [InlineData("live", false)]
+    [InlineData("a reply with another proof and more to come", false)]
+    [InlineData("a reply with more to come", true)]
+    [InlineData("the last reply", true)]
+    [InlineData("a shared storage", true)]
+    [InlineData("an archive", true)]
+    public void A_reissue_waits_for_the_fork_proof_only_if_a_pull_will_bring_it_again(string way, bool isTakenAtOnce)
+    {
+        var (source, sender) = (Lab.SourceOf(1), Lab.SourceOf(9));
+        var again = new Feed(Lab.Store, source with { Incarnation = 11 }, 0);
+        again.Append(BatchOf(1, 20, 42, new Origin(source, 1, 1), new FormerPlace(source, 1, 5)));
+        var section = new FeedSection(again, 0, 1);
+        var replica = new Lab(1).Add(7).Replica;
+        replica.Parts.Gossip.ReadsElsewhere = way == "an archive";
+        var frame = way switch
+        {
+            "live" or "an archive" => LiveMessage.ToFrame(Lab.Store, sender, section),
+            "a shared storage" => LiveMessage.ToFrame(Lab.Store, replica.Self, section),
+            "the last reply" => Reply(more: false, ProofOf(Lab.SourceOf(2))),
+            "a reply with more to come" => Reply(more: true),
+            _ => Reply(more: true, ProofOf(Lab.SourceOf(2))),
+        };
+
+        replica.Receive(frame, TimeSpan.Zero);
+        Assert.Equal(isTakenAtOnce, replica.Parts.Feeds.TryGet(again.Source, out var feed) && feed.BatchCount == 1);
+
+        replica.Parts.Gossip.ReadsElsewhere = false;
+        replica.Receive(ProofMessage.ToFrame(Lab.Store, sender, ProofOf(source)), TimeSpan.Zero);
+        replica.Receive(frame, TimeSpan.Zero);
+        replica.EndTurn(TimeSpan.FromHours(1));
+        Assert.Equal($"5-{source} 1 {new Added(42)}", Lab.Describe(Assert.Single(replica.GetHistory())));
+
+        byte[] Reply(bool more, params List<ForkProof> proofs) =>
+            ReplyMessage.ToFrame(Lab.Store, sender, request: 0, more, [section], proofs: proofs);
+
+        static ForkProof ProofOf(Source forked) => ForkProof.Create(
+            Lab.Store, forked, ChainHash.StartOf(Lab.Store, forked), ForkBranch.Of([BatchOf(1, 5, 42)]), ForkBranch.Of([BatchOf(1, 6, 43)]));
     }
 
     [Fact]
