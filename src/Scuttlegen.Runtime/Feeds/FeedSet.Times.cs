@@ -12,6 +12,9 @@ internal sealed partial class FeedSet
     /// <summary>The peer whose times are always accepted: the authority.</summary>
     public PeerId? TimeKeeper { get; set; }
 
+    /// <summary>Whether the store orders by the clock, and this peer goes on from the authority's times whatever its clock says.</summary>
+    public bool FollowsTimeKeeper => !_timeLimit.FollowsLog && TimeKeeper is not null;
+
     /// <summary>The latest time that a batch of any other peer may have now.</summary>
     public ulong LatestAcceptedTime => Math.Max(_timeLimit.Latest(LastTime, _cutTime), LatestAfterTimeKeeper);
 
@@ -20,9 +23,9 @@ internal sealed partial class FeedSet
         ? []
         : _refusedTimes.Where(item => Proofs.Of(item.Key) is null && IsTooFarAhead(item.Value, LastTime)).Select(static item => item.Key);
 
-    private ulong LatestAfterTimeKeeper => _timeLimit.FollowsLog || TimeKeeper is null
-        ? 0
-        : _feeds.Max(feed => feed.Source.Peer == TimeKeeper ? feed.LastTime : 0) + LeadAfterTimeKeeper;
+    private ulong LatestAfterTimeKeeper => FollowsTimeKeeper
+        ? _feeds.Max(feed => feed.Source.Peer == TimeKeeper ? feed.LastTime : 0) + LeadAfterTimeKeeper
+        : 0;
 
     /// <summary>Lowers <see cref="LastTime"/>, so that new updates do not follow batches that the authority will not accept.</summary>
     public void ForgetTimesAfter(ulong time) => LastTime = Math.Max(

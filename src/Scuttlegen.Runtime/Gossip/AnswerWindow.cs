@@ -20,6 +20,9 @@ internal sealed class AnswerWindow(ModuleContext context)
     // The first request that has timed out since the last answer.
     private (uint Request, TimeSpan SentAt)? _missed;
 
+    // The peer that was greeted to find out whether its answer is lost.
+    private Source? _checked;
+
     /// <summary>How many bytes to ask for.</summary>
     public int Bytes => Math.Min(_bytes, context.Requests.Budget);
 
@@ -37,6 +40,25 @@ internal sealed class AnswerWindow(ModuleContext context)
         _bytes = Math.Max((int)(carried / Math.Max(timeouts, 1.0 / MostGrowth)), FewestBytes);
         _expected = Target * (timeouts * Bytes / carried);
         _missed = null;
+        _checked = null;
+    }
+
+    /// <summary>
+    /// Call this at each heartbeat of the asked peer. If its answer takes longer than the shortest timeout, greets it. The peer answers the
+    /// greeting after the request, so the answer to the greeting shows a loss long before the timeout. TCP's tail loss probe does the same
+    /// (RFC 8985).
+    /// </summary>
+    public void CheckForLoss(Source asked, TimeSpan waited)
+    {
+        if (waited < Target || waited >= Timeout) return;
+        _checked = asked;
+        context.Requests.Greet(asked, context.Requests.Addresses.TokenFrom(asked), asks: true);
+    }
+
+    /// <summary>Notes that a peer has answered a greeting. If that came from <see cref="CheckForLoss"/>, the request times out.</summary>
+    public void NoteGreeted(Source from)
+    {
+        if (from == _checked) _expected = TimeSpan.Zero;
     }
 
     /// <summary>Notes that a request has timed out. Its answer may be lost, or still on its way.</summary>
@@ -59,5 +81,6 @@ internal sealed class AnswerWindow(ModuleContext context)
         _bytes = FewestBytes;
         _expected = TimeSpan.Zero;
         _missed = null;
+        _checked = null;
     }
 }

@@ -9,12 +9,16 @@ namespace Scuttlegen.Gossip;
 /// </content>
 internal sealed partial class GossipProtocol
 {
+    /// <summary>Raised when a peer has answered a greeting of this peer.</summary>
+    public event Action<Source>? Greeted;
+
     private void ReceiveGreeting(GreetingMessage greeting, Arrival arrival)
     {
         var (from, now) = arrival;
         var wasProven = _addresses.IsProven(from);
         var isProven = _addresses.IsProof(from, greeting.Shown);
         var isNewToken = isProven && _addresses.Note(from, greeting.Token);
+        if (isProven && !greeting.Asks) Greeted?.Invoke(from);
 
         // Do not ask the peer to show our token if it showed that token before and shows a different one now. It probably got the different
         // one from a second process that runs under our address. A peer shows only the newest token that it got, so if both processes kept

@@ -43,6 +43,7 @@ internal sealed partial class GossipProtocol : Module
         _session = (ulong)context.Random.NextInt64();
         _sessionSignature = feeds.Signatures.SignSession(Self, _session);
         _window = new AnswerWindow(context);
+        Greeted += _window.NoteGreeted;
         _digestChanges = new DigestChanges(_options.PullTimeout);
 
         // Heartbeats, live batches and proofs under this peer's own source can show that another process uses this source.
@@ -222,6 +223,7 @@ internal sealed partial class GossipProtocol : Module
         }
 
         foreach (var module in _context.Modules) module.HeartbeatReceived(member, heartbeat, now);
+        if (_pull is { } pull && pull.From == from) _window.CheckForLoss(from, now - pull.SentAt);
         CompareDigests(from, heartbeat.DigestHash, now);
         if (heartbeat.DigestHash != _feeds.DigestHash) return;
         _context.Output.ReconciledPeers.Add(from);

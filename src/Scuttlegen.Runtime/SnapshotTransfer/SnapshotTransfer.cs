@@ -36,6 +36,7 @@ internal sealed class SnapshotTransfer : Module
     {
         (_context, _gossip, _feeds, _beginning) = (context, gossip, feeds, CutRecord.Beginning(context.Store, context.Options.Genesis));
         _window = new AnswerWindow(context);
+        gossip.Greeted += _window.NoteGreeted;
         _hashing = context.Jobs.AddLane();
         context.Messages.Add(MessageType.Cut, CutMessage.ReadWithPatch, (offer, arrival) => ReceiveCut(offer.Chain, offer.Patch, arrival));
         context.Messages.Add(MessageType.ChunkRequest, ChunkRequest.Read, ReceiveChunkRequest);
@@ -71,6 +72,11 @@ internal sealed class SnapshotTransfer : Module
         _fetch!.From = null;
         _window.Reset();
         _gossip.PlanPull(null, now);
+    }
+
+    public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
+    {
+        if (_fetch is { IsComplete: false } fetch && fetch.From == member.Source) _window.CheckForLoss(member.Source, now - fetch.AskedAt);
     }
 
     /// <summary>Whether this peer needs the snapshot of a cut: it is valid, better than its own, and not known to be unreadable.</summary>
@@ -177,9 +183,11 @@ internal sealed class SnapshotTransfer : Module
     /// <summary>
     /// Says why the logical time of a cut is refused; <see langword="null"/> if it is not. A store without signatures refuses a time that
     /// is too far ahead of its feeds. Anybody can make a cut there, and a very high time would leave no later times for new updates.
+    /// An authority whose times have no limit is the exception (<see cref="FeedSet.FollowsTimeKeeper"/>). A cut holds only times that it
+    /// has accepted, and replaces the batches from which this peer would learn them. Anybody could write under its name anyway.
     /// </summary>
     private string? FindTimeFault(CutRecord record) =>
-        !_feeds.Signatures.AreRequired && _feeds.IsTooFarAhead(record.Time, _feeds.LastTime)
+        !_feeds.Signatures.AreRequired && !_feeds.FollowsTimeKeeper && _feeds.IsTooFarAhead(record.Time, _feeds.LastTime)
             ? $"its logical time {record.Time} is too far ahead of {_feeds.LastTime}"
             : null;
 

@@ -1,3 +1,5 @@
+using Scuttlegen.Wire;
+
 namespace Scuttlegen.Tests.Gossip;
 
 public sealed class SlowLinkTests
@@ -20,5 +22,33 @@ public sealed class SlowLinkTests
         lab.Run(seconds: 1.2 * AllBytes / lab.BytesPerSecond.Value);
         Assert.Equal(server.Replica.Parts.Feeds.DigestHash, device.Replica.Parts.Feeds.DigestHash);
         Assert.InRange(lab.BytesSent, AllBytes, 1.15 * AllBytes);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_lost_answer_after_a_slow_one_is_soon_asked_for_again(bool isCut)
+    {
+        var lab = new Lab(seed: 1);
+        var server = lab.Add(1, table: new LedgerTable { HashesStates = true });
+        server.WriteAt(0, [.. Enumerable.Range(0, 20).Select(static _ => new Noted(new string('x', NoteBytes)))]);
+        server.Turn();
+        if (isCut) Assert.NotNull(server.CutLog());
+        var device = lab.Add(2, table: new LedgerTable { HashesStates = true });
+
+        // The first answer takes so long that the device would wait half a minute for the second one, which is lost.
+        var answers = 0;
+        lab.Loses = frame =>
+        {
+            if (SentFrame.TypeOf(frame) != (isCut ? MessageType.Chunks : MessageType.Reply) || frame.Length < NoteBytes) return false;
+            if (++answers > 1) return answers == 2;
+            lab.Skip(TimeSpan.FromSeconds(10));
+            server.Replica.Parts.Gossip.SendHeartbeatNow();
+            foreach (var (_, heartbeat) in server.Turn()) device.Replica.Receive(heartbeat, lab.Now);
+            return false;
+        };
+        lab.Run(seconds: 10 + 4);
+        Assert.True(answers > 2);
+        Assert.Equal(server.Replica.Parts.Feeds.DigestHash, device.Replica.Parts.Feeds.DigestHash);
     }
 }
