@@ -10,7 +10,7 @@ namespace Scuttlegen.Simulation;
 internal sealed class BoardFold(BoardVersion version, Board start)
 {
     private readonly List<string> _notes = [.. start.Notes];
-    private readonly Dictionary<ulong, Card> _cards = start.Cards.ToDictionary();
+    private ImmutableSortedDictionary<ulong, Card> _cards = start.Cards;
     private long _value = start.Value;
     private int _stock = start.Stock;
     private long _tally = start.Tally;
@@ -18,7 +18,7 @@ internal sealed class BoardFold(BoardVersion version, Board start)
     private long _sales = version.Read(start).Sales;
     private int _minimum = version.Read(start).Minimum;
 
-    public Board State => new(_value, [.. _notes], _stock, _tally, _summary, _cards.ToImmutableSortedDictionary(), _sales, _minimum);
+    public Board State => new(_value, [.. _notes], _stock, _tally, _summary, _cards, _sales, _minimum);
 
     /// <summary>Applies the actions of one update: all of them, or none.</summary>
     /// <param name="actions">The actions.</param>
@@ -81,12 +81,12 @@ internal sealed class BoardFold(BoardVersion version, Board start)
                     _stock = Math.Min(_stock + action.Amount, version.MaxStock);
                     break;
                 case BoardKind.Titled:
-                    _cards.Add(
+                    _cards = _cards.Add(
                         DrawStream.Create(SimulatedPeer.Store, source, drawSequence, BoardTable.TitledReducer).NextUInt64(),
                         new Card(action.Number, 0));
                     break;
                 case BoardKind.Touched when _cards.TryGetValue(BoardTable.IdIn(action), out var card):
-                    _cards[BoardTable.IdIn(action)] = card with { TouchedBy = action.Number };
+                    _cards = _cards.SetItem(BoardTable.IdIn(action), card with { TouchedBy = action.Number });
                     break;
             }
         }
@@ -100,8 +100,7 @@ internal sealed class BoardFold(BoardVersion version, Board start)
         _minimum = state.Minimum;
         _notes.Clear();
         _notes.AddRange(state.Notes);
-        _cards.Clear();
-        foreach (var (id, card) in state.Cards) _cards.Add(id, card);
+        _cards = state.Cards;
     }
 
     private void Note(string note)

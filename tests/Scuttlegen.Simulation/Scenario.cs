@@ -156,8 +156,8 @@ internal sealed class Scenario : IScenario
 
     private SimulatedPeer AddPeer(SimulatedDisk disk, BoardTable table)
     {
-        // The inbox must have room for the largest reply that the peer asks for. It must also have room for a full batch, which large
-        // notes, re-issues and signed runs can need, and for a snapshot.
+        // The inbox of a slow peer has room for the largest reply that the peer asks for. With large notes, re-issues, signed runs and
+        // snapshots, it also has room for a full batch.
         var isSlow = _world.Chance(0.25);
         var hasLargeFrames = _hasLargeNotes || _withCopies || _withCuts || _isSigned;
         var replyBytes = isSlow || _world.Chance(0.3) ? 1000 * _world.UpTo(isSlow ? 4 : 60) : 64 * 1024;
@@ -281,6 +281,10 @@ internal sealed class Scenario : IScenario
         {
             peer.IsDiskFull = false;
             peer.MaxDiskMilliseconds = 5;
+
+            // Slow jobs are a fault too. Each reply waits for the admission of the one before it, so with them no fixed time is enough
+            // for a peer that gets its updates 1 kB at a time.
+            peer.MaxJobMilliseconds = 50;
             peer.MaxResultMilliseconds = 50;
             peer.MaxStepMilliseconds = 5;
             if (peer.Pause > TimeSpan.FromMilliseconds(50)) peer.Pause = TimeSpan.FromMilliseconds(50);

@@ -75,6 +75,7 @@ internal sealed class SimulatedDisk(Source self)
     /// <summary>Deletes the first batches of some feeds, up to a sequence.</summary>
     public int Forget(IReadOnlyDictionary<Source, ulong> forgotten)
     {
+        if (forgotten.Count == 0) return 0;
         var count = _batches.RemoveAll(batch =>
             forgotten.TryGetValue(batch.Source, out var last) && BatchHeader.Read(batch.Header.Span).LastSequence <= last);
         _forgotten += count;

@@ -3,7 +3,8 @@ namespace Scuttlegen.Simulation;
 /// <content>Runs jobs in virtual time. A job begins after a random time, and its result comes after another one.</content>
 internal sealed partial class SimulatedPeer : IJobRunner
 {
-    private const int MaxJobMilliseconds = 300;
+    /// <summary>The longest time until a job begins.</summary>
+    public int MaxJobMilliseconds { get; set; } = 300;
 
     void IJobRunner.Start(Job job)
     {

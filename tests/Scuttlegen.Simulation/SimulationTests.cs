@@ -36,6 +36,14 @@ public class SimulationTests
     [MemberData(nameof(Blocks))]
     public void Peers_converge_and_lose_no_update_when_logs_are_cut(int block) => Assert.Empty(Run(Extras.Cuts, block).Failures);
 
+    /// <summary>Each of these seeds has found a fault that few others find.</summary>
+    [Theory]
+    [InlineData(7310187, nameof(Extras.None))]
+    [InlineData(7311010, nameof(Extras.None))]
+    [InlineData(5520276, nameof(Extras.Cuts))]
+    public void A_seed_that_once_failed_passes(int seed, string extras) =>
+        Assert.Null(Runs.Run(seed, Enum.Parse<Extras>(extras), trace: null, out _));
+
     [Fact, Slow]
     public void Logs_are_cut_in_every_way()
     {

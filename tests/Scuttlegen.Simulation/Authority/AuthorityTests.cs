@@ -20,6 +20,10 @@ public class AuthorityTests
     [InlineData(6522)]
     [InlineData(11882)]
     [InlineData(16807)]
+    [InlineData(1000149)]
+    [InlineData(5520173)]
+    [InlineData(194060397)]
+    [InlineData(194060493)]
     public void A_seed_that_once_failed_passes(int seed) => Assert.Null(Runs.Run(seed, Extras.Authority, trace: null, out _));
 
     /// <summary>A fault that never happens would not be tested.</summary>
