@@ -1,4 +1,5 @@
 using System.Globalization;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Simulation;
 
@@ -123,9 +124,10 @@ internal sealed class Scenario : IScenario
 
         _world.RunUntil(Work);
         MakePeace();
-        _world.RunUntil(Work + (_withCopies ? 2 * Peace : Peace));
+        var throttled = _hasQuotas ? _peers.Max(TimeThatQuotasDemand) : TimeSpan.Zero;
+        _world.RunUntil(Work + throttled + (_withCopies ? 2 * Peace : Peace));
         _invariants.CheckAll(_faults.HasForged);
-        var longest = LongestToAgree;
+        var longest = LongestToAgree + throttled;
         if (_hasAdmissions || _hasQuotas) longest += LongestLeftAlone;
         if (_withCuts) longest += LongestToBeginWithCut;
         if (ConvergedAfter > longest && !_withCopies)
@@ -297,6 +299,25 @@ internal sealed class Scenario : IScenario
         }
 
         Watch();
+    }
+
+    /// <summary>
+    /// How long the quotas make it take until a peer has the batches that only other disks hold now. A peer that agreed sooner would break
+    /// a quota, so no fixed time is right: a feed with large notes needs half a minute at 10 kB a second.
+    /// </summary>
+    private TimeSpan TimeThatQuotasDemand(SimulatedPeer peer)
+    {
+        var lacking = _peers.SelectMany(static other => other.Disk.Batches).ExceptBy(peer.Disk.Batches.Select(KeyOf), KeyOf).ToList();
+        var quotas = peer.Options.Quotas;
+        var link = _peers.Min(static other => Math.Min(
+            other.Options.Quotas.SentBytesPerSecond!.Value, other.Options.Quotas.ReceivedBytesPerSecond!.Value));
+        var feeds = lacking.GroupBy(static batch => batch.Source).Select(
+            feed => Math.Max(feed.Sum(BytesOf) / quotas.BytesPerSecond!.Value, feed.Sum(UpdatesOf) / quotas.UpdatesPerSecond!.Value));
+        return TimeSpan.FromSeconds(feeds.Append(lacking.Sum(BytesOf) / link).Max());
+
+        static (Source, ulong) KeyOf(StoredBatch batch) => (batch.Source, batch.ChainBefore);
+        static double BytesOf(StoredBatch batch) => batch.Header.Length + batch.Body.Length;
+        static double UpdatesOf(StoredBatch batch) => BatchHeader.Read(batch.Header.Span).Count;
     }
 
     private void Watch()

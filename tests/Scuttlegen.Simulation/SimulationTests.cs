@@ -38,6 +38,7 @@ public class SimulationTests
 
     /// <summary>Each of these seeds has found a fault that few others find.</summary>
     [Theory]
+    [InlineData(2001722, nameof(Extras.None))]
     [InlineData(7310187, nameof(Extras.None))]
     [InlineData(7311010, nameof(Extras.None))]
     [InlineData(5520276, nameof(Extras.Cuts))]
