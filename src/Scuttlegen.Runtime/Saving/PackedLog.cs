@@ -6,7 +6,7 @@ namespace Scuttlegen;
 
 /// <summary>
 /// Holds the batches of a saved state in memory as they were stored, for a storage that cannot look them up later. Nothing parses or
-/// hashes them until they are needed.
+/// hashes them until they are needed, except for the end of a feed without signatures.
 /// </summary>
 /// <param name="outlines">The feeds of the saved state.</param>
 internal sealed class PackedLog(ImmutableArray<FeedOutline> outlines)
@@ -16,8 +16,8 @@ internal sealed class PackedLog(ImmutableArray<FeedOutline> outlines)
 
     private bool _isIrregular;
 
-    /// <summary>Whether the added batches are those of the saved state, as far as their numbers and stored chain hashes show.</summary>
-    public bool IsComplete => !_isIrregular && _feeds.Values.All(static feed => feed.IsComplete());
+    /// <summary>Whether the added batches are those of the saved state, as far as their numbers and chain hashes show.</summary>
+    public bool IsComplete => !_isIrregular && _feeds.Values.All(static feed => feed.IsComplete() && feed.EndsAtHead());
 
     /// <summary>Keeps a batch, if the saved state contains it.</summary>
     public bool TryAdd(in StoredBatch batch)
@@ -56,5 +56,18 @@ internal sealed class PackedLog(ImmutableArray<FeedOutline> outlines)
             CountBefore(segment.FirstSequence) is var first
             && CountBefore(segment.LastSequence + 1) - first == segment.Count
             && Batches[first].ChainBefore == segment.Before.Prefix);
+
+        /// <summary>
+        /// Whether the last segment is on the branch of the saved state. After a restore, the log may hold as many batches of another one.
+        /// An equal signature shows the same as the chain hash, and saves a browser the hashing.
+        /// </summary>
+        public bool EndsAtHead()
+        {
+            var isSigned = Outline.Signatures is [.., var (_, signature)] && signature.Span.SequenceEqual(Batches[^1].Signature.Span);
+            var last = Outline.Segments[^1];
+            return isSigned
+                || Batches[^last.Count..].Aggregate(last.Before, static (hash, batch) => hash.Next(batch.Header.Span, batch.Body.Span))
+                    == Outline.Head;
+        }
     }
 }

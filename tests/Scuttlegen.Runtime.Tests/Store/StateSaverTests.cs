@@ -78,6 +78,7 @@ public sealed class StateSaverTests
     [InlineData("a batch twice", true)]
     [InlineData("a missing batch", false)]
     [InlineData("a fork", false)]
+    [InlineData("another branch of the same length", false)]
     public async Task The_batches_of_a_saved_state_stay_packed_if_all_are_there(string change, bool staysPacked)
     {
         for (var i = 0; i < 4; i++) Write(500);
@@ -86,6 +87,7 @@ public sealed class StateSaverTests
         if (change == "a batch twice") _log.Add(_log[1]);
         if (change == "a missing batch") _log.RemoveAt(1);
         if (change == "a fork") _log.Add(_log[1] with { Body = new byte[1] });
+        if (change == "another branch of the same length") _log[3] = _log[3] with { Body = _log[3].Body[1..] };
 
         var next = new Replica<Ledger>(_replica.Table, Lab.Store, _replica.Self, new(), new Random(1));
         var saver = new StateSaver<Ledger>(next, _storage, default, NullLogger.Instance) { KeepsPacked = true };

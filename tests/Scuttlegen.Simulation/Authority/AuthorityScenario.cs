@@ -329,7 +329,7 @@ internal sealed class AuthorityScenario : IScenario
     /// <summary>Runs until all peers have agreed for a while, and checks that they are quiet then.</summary>
     private void AwaitAgreement()
     {
-        var (second, turns) = (TimeSpan.FromSeconds(1), 0);
+        var (second, turns) = (TimeSpan.FromSeconds(1), _watches.Values.Sum(static watch => watch.Turns));
         for (var since = _world.Now; _world.Now - since < Quiet;)
         {
             _world.RunUntil(_world.Now + second);
