@@ -54,6 +54,9 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
                 _running = null;
                 _nextCheck = now + policy.Pause + ((now - began) * PauseFactor);
                 attempt.ThrowIfFailed();
+
+                // A cut ends at a confirmation. While an effect is within the first one, a checkpoint stays due but covers nothing.
+                if (attempt.Chain is null) _nextCheck += CheckInterval;
             }
             if (_running is not null || now < _nextCheck || replica.Context.IsClosing) return;
 

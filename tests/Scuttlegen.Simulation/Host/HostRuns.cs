@@ -6,6 +6,9 @@ namespace Scuttlegen.Simulation.Host;
 /// </summary>
 internal static class HostRuns
 {
+    // Far more than any step needs.
+    private const int MostWorkAtOneTime = 200_000;
+
     private static readonly TimeSpan Longest = TimeSpan.FromHours(2);
 
     /// <returns>The exit code.</returns>
@@ -37,23 +40,35 @@ internal static class HostRuns
         var created = world = new World(seed, trace);
         try
         {
-            Task.Run(() => RunAsync(created, decides)).GetAwaiter().GetResult();
+            Task.Run(() => RunAsync(created, seed, decides)).GetAwaiter().GetResult();
             return null;
         }
         catch (Exception failure)
         {
-            return $"Seed {seed} failed: {failure}\nTo replay it: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
-                + $"{(decides ? "--decisions" : "--host")} --first {seed} --seeds 1 --trace";
+            return Describe(seed, decides, $"{failure}");
         }
     }
 
-    private static async Task RunAsync(World world, bool decides)
+    private static string Describe(int seed, bool decides, string failure) =>
+        $"Seed {seed} failed: {failure}\nTo replay it: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
+        + $"{(decides ? "--decisions" : "--host")} --first {seed} --seeds 1 --trace";
+
+    private static async Task RunAsync(World world, int seed, bool decides)
     {
         using var scenario = decides ? null : new HostScenario(world);
         var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world);
         while (true)
         {
-            while (ThreadPool.PendingWorkItemCount > 0) await Task.Yield();
+            for (var work = 0; ThreadPool.PendingWorkItemCount > 0; work++)
+            {
+                await Task.Yield();
+                if (work < MostWorkAtOneTime) continue;
+
+                // Nothing can stop such work, and it would keep the time of all later seeds from passing.
+                Console.WriteLine(Describe(seed, decides, $"At {world.Now}, work goes on for ever. No further seed can run here."));
+                Environment.Exit(1);
+            }
+
             if (running.IsCompleted) break;
             if (world.Now > Longest) throw new TimeoutException("A step of the scenario waits for ever.");
             world.RunUntil(world.Now + SimulatedProcess.Tick);

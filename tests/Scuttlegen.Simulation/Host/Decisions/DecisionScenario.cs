@@ -36,30 +36,32 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
     {
         await StartHostAsync();
         await AddDeviceAsync();
-        (int Weight, Func<Task> Run)[] steps =
+        (int Weight, string Name, Func<Task> Run)[] steps =
         [
-            (14, OrderAsync),
-            (2, () => Unawaited(_rooms.DispatchAsync(Any(Rooms), new Asked(++_orders)))),
-            (4, async () => (await Any(_devices).OpenAsync(Any(Rooms))).Dispatch(new Locked(world.Chance(0.4)))),
-            (2, () => Task.FromResult(_ledger.Content = _ledger.Content.Restock(4))),
-            (3, () => Unawaited(_rooms.RefreshAsync())),
-            (3, () => Task.FromResult(_ledger.IsDown = world.Chance(0.3))),
-            (2, () => Task.FromResult(Any(_devices).IsOnline = world.Chance(0.6))),
-            (2, () => Any(_devices).CloseAllAsync()),
-            (1, () => _devices.Count < 4 ? AddDeviceAsync() : Any(_devices).StartAsync()),
-            (1, () => Unawaited(_rooms.CutAsync(Any(Rooms), new CutOptions { OlderThan = TimeSpan.Zero }))),
-            (1, () => Unawaited(_rooms.Rooms.CloseAsync(Any(Rooms)))),
-            (1, () => clock.WaitAsync(70)),
+            (14, "an order", OrderAsync),
+            (2, "the host orders", () => Unawaited(_rooms.DispatchAsync(Any(Rooms), new Asked(++_orders)))),
+            (4, "a lock changes", async () => (await Any(_devices).OpenAsync(Any(Rooms))).Dispatch(new Locked(world.Chance(0.4)))),
+            (2, "new stock", () => Task.FromResult(_ledger.Content = _ledger.Content.Restock(4))),
+            (3, "a refresh", () => Unawaited(_rooms.RefreshAsync())),
+            (3, "the database changes", () => Task.FromResult(_ledger.IsDown = world.Chance(0.3))),
+            (2, "a network changes", () => Task.FromResult(Any(_devices).IsOnline = world.Chance(0.6))),
+            (2, "rooms close", () => Any(_devices).CloseAllAsync()),
+            (1, "a device starts", () => _devices.Count < 4 ? AddDeviceAsync() : Any(_devices).StartAsync()),
+            (1, "a cut", () => Unawaited(_rooms.CutAsync(Any(Rooms), new CutOptions { OlderThan = TimeSpan.Zero }))),
+            (1, "a room is closed", () => Unawaited(_rooms.Rooms.CloseAsync(Any(Rooms)))),
+            (1, "time passes", () => clock.WaitAsync(70)),
         ];
-        var choices = steps.SelectMany(static each => Enumerable.Repeat(each.Run, each.Weight)).ToArray();
-        foreach (var step in world.Random.GetItems(choices, Steps))
+        var choices = steps.SelectMany(static each => Enumerable.Repeat(each, each.Weight)).ToArray();
+        foreach (var (_, name, step) in world.Random.GetItems(choices, Steps))
         {
+            world.Trace($"{name}");
             await step();
             await clock.WaitAsync(world.UpTo(15) / 10.0);
             foreach (var (_, store) in _devices.SelectMany(static device => device.OpenRooms)) CheckAlways(store.ConfirmedState);
             if (!IsRunning) await ReplaceHostAsync();
         }
 
+        world.Trace($"the faults end");
         _chanceOfAccident = _ledger.ChanceOfLoss = 0;
         _ledger.IsDown = false;
         foreach (var device in _devices)
@@ -104,6 +106,7 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
             await CheckLevelsAscendAsync(room);
             foreach (var device in _devices)
             {
+                world.Trace($"{device.Name} opens {room}");
                 var store = await device.OpenAsync(room);
                 await store.Sync.WhenUpToDateAsync();
                 Assert.Equal(desk.Sales, store.State.Sales);
