@@ -56,6 +56,21 @@ public sealed class Confirmed<TAction, TState>
     /// Dispatches an action in this room as the host, and waits for its verdict. If an earlier call with this <see cref="Key"/> has had an
     /// equal action accepted, it is not dispatched again, even after a crash. So take its ids from the key, and its times from the update.
     /// </summary>
+    /// <remarks>
+    /// A later answer may have undone the action, as a refund undoes a charge. So if the action is left out, and the handler does not go on
+    /// to repeat all answers that followed it, the host logs an error and lists the call in <see cref="RoomHost{TState}.ListStuckAsync"/>.
+    /// To avoid that, say what you mean with <see cref="DispatchAsync(IGossipAction, bool)"/>.
+    /// </remarks>
     /// <returns>Why the action was rejected; <see langword="null"/> if it was accepted, now or before.</returns>
-    public Task<UnappliedCause?> DispatchAsync(IGossipAction action) => _call.DispatchAsync(action);
+    public Task<UnappliedCause?> DispatchAsync(IGossipAction action) => _call.DispatchAsync(action, again: null);
+
+    /// <summary>Dispatches an action in this room as the host, and waits for its verdict. You say whether a retry repeats it.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="again">
+    /// With <see langword="true"/>, each attempt dispatches the action, such as a charge after a refund. A crash can also repeat an attempt
+    /// that has succeeded, so let a guard refuse the action while it is in force. With <see langword="false"/>, an equal action of an
+    /// earlier attempt stands for it whatever has followed, and the host does not report that.
+    /// </param>
+    /// <inheritdoc cref="DispatchAsync(IGossipAction)" path="/returns"/>
+    public Task<UnappliedCause?> DispatchAsync(IGossipAction action, bool again) => _call.DispatchAsync(action, again);
 }

@@ -34,9 +34,9 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
 
     private IEnumerable<EffectConsumer<TState>> Effects => _loops.Select(static loop => loop.Consumer).OfType<EffectConsumer<TState>>();
 
-    /// <summary>What the consumers have not done yet, and what effects have missed.</summary>
-    public IEnumerable<Backlog> FindBacklogs() =>
-        _loops.Select(static loop => loop.FindBacklog()).Concat(Effects.Select(static effect => effect.FindGap())).OfType<Backlog>();
+    /// <summary>What the consumers have not done yet, and what effects have missed or left out.</summary>
+    public IEnumerable<Backlog> FindBacklogs() => _loops.Select(static loop => loop.FindBacklog())
+        .Concat(Effects.SelectMany(static effect => new[] { effect.FindGap(), effect.FindDoubt() })).OfType<Backlog>();
 
     /// <summary>Runs until <paramref name="stop"/> is cancelled, and then stores the leases.</summary>
     /// <exception cref="IOException">The leases cannot be stored.</exception>
@@ -66,6 +66,11 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
         {
             await withGap.AcceptGapAsync().ConfigureAwait(false);
             return true;
+        }
+
+        foreach (var effect in Effects)
+        {
+            if (await effect.TryAcceptDoubtAsync(key).ConfigureAwait(false)) return true;
         }
 
         if (_loops.FirstOrDefault(loop => loop.FindBacklog()?.Key == key) is not { } stuck) return false;

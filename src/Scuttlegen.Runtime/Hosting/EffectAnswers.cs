@@ -1,9 +1,18 @@
 namespace Scuttlegen.Hosting;
 
+/// <summary>Dispatches an answer of an effect, and returns the verdict.</summary>
+/// <param name="action">The answer.</param>
+/// <param name="again">Whether it counts again after an equal one of an earlier attempt; <see langword="null"/> if not said.</param>
+internal delegate Task<UnappliedCause?> AnswerDispatch(IGossipAction action, bool? again);
+
 /// <summary>
 /// Dispatches the <em>answers</em> of one effect, each once. The batch of an answer names the call and the action in its header. So the log
 /// itself says what earlier attempts have done, also after a crash, or when devices have returned what a backup lacked.
 /// </summary>
+/// <remarks>
+/// Leaving an answer out is right only if the call's accepted answers end as those of the present attempt do. Otherwise a later one, such
+/// as a refund, may have undone it. The lease then gets an <see cref="EffectDoubt"/>.
+/// </remarks>
 internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
 {
     private readonly Lock _gate = new();
@@ -18,33 +27,45 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
     private ActionKinds<TState> Kinds => field ??= new ActionKinds<TState>(Driver.Table);
 
     /// <summary>Returns the function with which one attempt dispatches.</summary>
-    public Func<IGossipAction, Task<UnappliedCause?>> BeginCall(string key, CancellationToken cancellationToken)
+    public AnswerDispatch BeginCall(string key, FinalUpdate update, CancellationToken cancellationToken)
     {
         lock (_gate)
         {
-            var call = new Call(key, cancellationToken) { Queued = _ended };
+            var call = new Call(key, update, cancellationToken) { Queued = _ended };
             if (_current?.Key == key) _current.IsReplaced = true;
             _current = call;
-            return action => Enqueue(call, action);
+            return (action, again) => Enqueue(call, action, again);
         }
     }
 
-    public Task WhenDecidedAsync(CancellationToken cancellationToken)
+    /// <summary>Waits for the verdicts on the answers of the present attempt, and then stores or ends the doubt about its call.</summary>
+    public Task EndCallAsync(CancellationToken cancellationToken)
     {
-        lock (_gate) return _ended.WaitAsync(cancellationToken);
+        lock (_gate)
+        {
+            var review = ReviewAfterAsync(_current!, _ended);
+            _current!.Queued = _ended = WhenEndedAsync(_ended, review);
+            return review.WaitAsync(cancellationToken);
+        }
+
+        async Task ReviewAfterAsync(Call call, Task decided)
+        {
+            await decided.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            await ReviewAsync(call).ConfigureAwait(false);
+        }
     }
 
     private static async Task WhenEndedAsync(Task earlier, Task verdict) =>
         await Task.WhenAll(earlier, verdict).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Actions enter the log in the order of the calls, even if the handler does not wait between them.</summary>
-    private Task<UnappliedCause?> Enqueue(Call call, IGossipAction action)
+    private Task<UnappliedCause?> Enqueue(Call call, IGossipAction action, bool? again)
     {
         ArgumentNullException.ThrowIfNull(action);
         lock (_gate)
         {
             if (call.IsReplaced) throw new InvalidOperationException("This call of the effect has ended, and is being tried again.");
-            var begun = BeginAsync(call, action, call.Queued);
+            var begun = BeginAsync(call, action, again, call.Queued);
             var verdict = begun.Unwrap();
             call.Queued = begun;
             _ended = WhenEndedAsync(_ended, verdict);
@@ -52,16 +73,49 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
         }
     }
 
-    private async Task<Task<UnappliedCause?>> BeginAsync(Call call, IGossipAction action, Task previous)
+    private async Task<Task<UnappliedCause?>> BeginAsync(Call call, IGossipAction action, bool? again, Task previous)
     {
         // The caller of the previous dispatch gets its exception.
         await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         var parts = Kinds.Join([action]).Parts;
         var tag = AnswerTag.Of(call.Key, parts[0].KindName, new ActionEncoder<TState>(Driver.Table).Encode(parts[0].Kind, action));
         call.Earlier ??= await FindEarlierAsync(call).ConfigureAwait(false);
-        if (call.Earlier.Remove(tag.Action)) return Task.FromResult<UnappliedCause?>(null);
+        if (again != true && call.TryRepeat(tag.Action) is { } number)
+        {
+            var doubt = new EffectDoubt(call.Update.After.Position, call.Update.Update.Stamp, parts[0].KindName, number, Driver.WallClock);
+            call.Answers.Add(new Answer(tag.Action, Verdict: null, again is null ? doubt : null));
+
+            // The handler acts on the result. If it then crashes, the next attempt may find nothing left to do, and dispatch nothing.
+            await ReviewAsync(call).ConfigureAwait(false);
+            return Task.FromResult<UnappliedCause?>(null);
+        }
+
         var answer = new ActionGroup(parts) { Answer = Driver.Use(replica => tag.ToBytes(replica.Context.Encryption)) };
-        return DispatchAsync(answer, call.CancellationToken);
+        var verdict = DispatchAsync(answer, call.CancellationToken);
+        call.Answers.Add(new Answer(tag.Action, verdict, Doubt: null));
+        return verdict;
+    }
+
+    /// <summary>Compares the answers of an attempt with all accepted ones of its call, from the last to the first.</summary>
+    private async Task ReviewAsync(Call call)
+    {
+        if (call.Earlier is not { Count: > 0 } earlier) return;
+
+        // The caller of a dispatch gets its exception.
+        await Task.WhenAll(call.Answers.Select(static answer => answer.Verdict).OfType<Task>())
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        List<string> accepted = [.. earlier, .. call.Answers.Where(static answer => answer.IsNew).Select(static answer => answer.Hash)];
+        var unmatched = accepted.Count;
+        EffectDoubt? doubt = null;
+        foreach (var answer in Enumerable.Reverse(call.Answers))
+        {
+            if (unmatched > 0 && accepted[unmatched - 1] == answer.Hash) unmatched--;
+            else doubt = answer.Doubt ?? doubt;
+        }
+
+        var stored = lease.Doubts.GetValueOrDefault(call.Key);
+        if (doubt is not null ? stored is null || doubt.Answers < stored.Answers : unmatched <= stored?.Answers)
+            await log.Leases.SetDoubtAsync(lease, call.Key, doubt).ConfigureAwait(false);
     }
 
     private async Task<UnappliedCause?> DispatchAsync(ActionGroup answer, CancellationToken cancellationToken)
@@ -85,19 +139,43 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
         bool AreDecided(Replica<TState> replica) => replica.DurableCount >= written && !replica.Order!.Pending.Has(replica.Self.Peer, time);
     }
 
-    /// <summary>One attempt of the handler.</summary>
-    private sealed class Call(string key, CancellationToken cancellationToken)
+    /// <summary>One action that an attempt has asked to dispatch.</summary>
+    /// <param name="Hash">See <see cref="AnswerTag.Action"/>.</param>
+    /// <param name="Verdict">Its verdict; <see langword="null"/> if it was left out.</param>
+    /// <param name="Doubt">Set if it was left out, and the handler has not said that it counts only once.</param>
+    private sealed record Answer(string Hash, Task<UnappliedCause?>? Verdict, EffectDoubt? Doubt)
     {
+        public bool IsNew => Verdict is { IsCompletedSuccessfully: true, Result: null };
+    }
+
+    /// <summary>One attempt of the handler.</summary>
+    private sealed class Call(string key, FinalUpdate update, CancellationToken cancellationToken)
+    {
+        private readonly HashSet<int> _repeated = [];
+
         public string Key => key;
+
+        public FinalUpdate Update => update;
 
         public CancellationToken CancellationToken => cancellationToken;
 
         /// <summary>Completes when the next dispatch may begin.</summary>
         public required Task Queued { get; set; }
 
-        /// <summary>The accepted answers of earlier attempts that this one has not repeated yet.</summary>
+        /// <summary>The hashes of the accepted answers of earlier attempts, in the order of the log.</summary>
         public List<string>? Earlier { get; set; }
 
+        public List<Answer> Answers { get; } = [];
+
         public bool IsReplaced { get; set; }
+
+        /// <summary>Takes the first equal one of the earlier answers that this attempt has not repeated yet.</summary>
+        /// <returns>Its number, counted from 1; <see langword="null"/> if there is none.</returns>
+        public int? TryRepeat(string hash)
+        {
+            var index = Earlier!.IndexOf(hash);
+            while (index >= 0 && !_repeated.Add(index)) index = Earlier.IndexOf(hash, index + 1);
+            return index < 0 ? null : index + 1;
+        }
     }
 }

@@ -19,13 +19,13 @@ internal sealed record EffectCall<TState>(
     TState State,
     TState StateAfterAction,
     string Key,
-    Func<IGossipAction, Task<UnappliedCause?>> DispatchAsync,
+    AnswerDispatch DispatchAsync,
     CancellationToken CancellationToken);
 
 /// <summary>Gives an effect the accepted actions of its type: in order, one at a time, and at least once.</summary>
 internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute route, Func<EffectCall<TState>, Task> handle) : Consumer
 {
-    private const string IdPrefix = "effect/", GapPrefix = "gap/";
+    private const string IdPrefix = "effect/", GapPrefix = "gap/", DoubtPrefix = "doubt/";
 
     private readonly Lease _lease = log.Leases[route.Name];
     private readonly EffectAnswers<TState> _answers = new(log, log.Leases[route.Name]);
@@ -42,7 +42,7 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
 
     /// <summary>The name of the effect that has a backlog; <see langword="null"/> if it is that of another consumer.</summary>
     public static string? NameIn(Backlog backlog) =>
-        backlog.Consumer.Split('/', count: 2) is [var kind, var name] && $"{kind}/" is IdPrefix or GapPrefix ? name : null;
+        backlog.Consumer.Split('/', count: 2) is [var kind, var name] && $"{kind}/" is IdPrefix or GapPrefix or DoubtPrefix ? name : null;
 
     public override async Task<Work> NextAsync(CancellationToken stop)
     {
@@ -81,6 +81,36 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
 
     public Task AcceptGapAsync() => log.Leases.SetGapAsync(_lease, gap: null);
 
+    /// <summary>The oldest finished call with a doubt, unless an operator has accepted that.</summary>
+    public Backlog? FindDoubt()
+    {
+        var doubts = FindDoubtsOfPassedCalls();
+        if (doubts is []) return null;
+        var (key, doubt) = doubts.MinBy(static each => each.Value.End);
+        var problem = $"{Title} has left out the answer '{doubt.Kind}' for the update {doubt.Stamp:S}, because an earlier attempt had "
+            + "dispatched it. A later answer may have undone it. Check the room, and then call SkipAsync."
+            + (doubts.Count > 1 ? $" Further such calls: {doubts.Count - 1}." : "");
+        return new Backlog(DoubtPrefix + route.Name, DateTimeOffset.FromUnixTimeMilliseconds(doubt.FoundAt), problem, HasFailed: true)
+        {
+            Key = key,
+        };
+    }
+
+    /// <returns>Whether the finished call with this key had a doubt.</returns>
+    public async Task<bool> TryAcceptDoubtAsync(string key)
+    {
+        if (!FindDoubtsOfPassedCalls().Exists(doubt => doubt.Key == key)) return false;
+        await log.Leases.SetDoubtAsync(_lease, key, doubt: null).ConfigureAwait(false);
+        return true;
+    }
+
+    /// <summary>A call that the lease has not passed may still repeat the later answers.</summary>
+    private List<KeyValuePair<string, EffectDoubt>> FindDoubtsOfPassedCalls()
+    {
+        var position = _lease.Cursor.Position;
+        return [.. _lease.Doubts.Where(doubt => doubt.Value.End <= position)];
+    }
+
     private async Task NoteGapAsync(EffectCursor end)
     {
         // After a crash, the stored gap may hold some of these updates already.
@@ -112,7 +142,7 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
     private async Task CallAsync(
         Update part, FinalUpdate update, TState state, TState afterAction, string key, CancellationToken cancellationToken)
     {
-        var dispatch = _answers.BeginCall(key, cancellationToken);
+        var dispatch = _answers.BeginCall(key, update, cancellationToken);
         var call = new EffectCall<TState>(
             route.Convert(part), log.History.AuthorOf(update.Key), update.ServerTime, state, afterAction, key, dispatch, cancellationToken);
 
@@ -120,7 +150,8 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
         await Task.Run(() => handle(call), cancellationToken).WaitAsync(cancellationToken).ConfigureAwait(false);
 
         // It may also have left a dispatch running. The lease must not pass the action before that is decided.
-        await _answers.WhenDecidedAsync(cancellationToken).ConfigureAwait(false);
+        await _answers.EndCallAsync(cancellationToken).ConfigureAwait(false);
+        if (_lease.Doubts.TryGetValue(key, out var doubt)) log.Logger.AnswerLeftOut(route.Name, doubt.Kind, doubt.Stamp, key);
         _unfinished = null;
     }
 

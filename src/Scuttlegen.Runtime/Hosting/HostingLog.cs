@@ -25,4 +25,12 @@ internal static partial class HostingLog
 
     [LoggerMessage(1166, LogLevel.Information, "The database had decided the update {Stamp}. The log has that verdict now.")]
     public static partial void DecisionRecovered(this ILogger logger, Stamp stamp);
+
+    [LoggerMessage(
+        1167,
+        LogLevel.Error,
+        "The effect '{Effect}' has left out the answer '{Kind}' for the update {Stamp}, because an earlier attempt had dispatched it. "
+        + "A later answer may have undone it. Check the room, and call SkipAsync with the key {Key}. "
+        + "In the effect, pass 'again' to DispatchAsync.")]
+    public static partial void AnswerLeftOut(this ILogger logger, string effect, string kind, Stamp stamp, string key);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Hosting;
@@ -7,6 +8,7 @@ internal sealed class Lease(string name)
 {
     private readonly Lock _gate = new();
     private volatile EffectGap? _gap;
+    private ImmutableDictionary<string, EffectDoubt> _doubts = ImmutableDictionary<string, EffectDoubt>.Empty;
 
     public string Name => name;
 
@@ -28,6 +30,12 @@ internal sealed class Lease(string name)
 
     /// <summary>The updates that the effect has missed, until an operator accepts that.</summary>
     public EffectGap? Gap { get => _gap; set => _gap = value; }
+
+    /// <summary>The doubts by the keys of their calls, until an attempt or an operator ends them.</summary>
+    public ImmutableDictionary<string, EffectDoubt> Doubts => Volatile.Read(ref _doubts);
+
+    public void SetDoubt(string key, EffectDoubt? doubt) =>
+        ImmutableInterlocked.Update(ref _doubts, doubts => doubt is null ? doubts.Remove(key) : doubts.SetItem(key, doubt));
 }
 
 /// <summary>

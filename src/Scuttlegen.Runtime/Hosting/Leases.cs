@@ -5,10 +5,11 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Hosting;
 
-/// <summary>Keeps the leases of a store's effects in its local values, with their gaps and the calls that operators have skipped.</summary>
+/// <summary>Keeps the leases of a store's effects in its local values, with their gaps, doubts and skipped calls.</summary>
 internal sealed class Leases
 {
     private const string CursorPrefix = "effect/", NotePrefix = "effect-", GapPrefix = "effect-gap/", SkipPrefix = "effect-skip/";
+    private const string DoubtPrefix = "effect-doubt/";
 
     private readonly IKeyValueStorage _storage;
     private readonly ImmutableArray<Lease> _leases;
@@ -44,6 +45,9 @@ internal sealed class Leases
                     lease.Stored = lease.Cursor = EffectCursor.Read(cursor);
                 if (notes.Contains(KeyOf(GapPrefix, lease)))
                     lease.Gap = EffectGap.Read(await storage.ReadValueAsync(KeyOf(GapPrefix, lease), stop).ConfigureAwait(false));
+                var prefix = KeyOfDoubt(lease, call: "");
+                foreach (var key in notes.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)))
+                    lease.SetDoubt(key[prefix.Length..], EffectDoubt.Read(await storage.ReadValueAsync(key, stop).ConfigureAwait(false)));
             }
             catch (WireFormatException damaged)
             {
@@ -88,6 +92,14 @@ internal sealed class Leases
         lease.Gap = gap;
     }
 
+    public async Task SetDoubtAsync(Lease lease, string call, EffectDoubt? doubt)
+    {
+        var key = KeyOfDoubt(lease, call);
+        if (doubt is null) await _storage.DeleteValueAsync(key).ConfigureAwait(false);
+        else await _storage.WriteValueAsync(key, doubt.ToBytes()).ConfigureAwait(false);
+        lease.SetDoubt(call, doubt);
+    }
+
     public bool IsSkipped(string key) => Volatile.Read(ref _skipped).Contains(key);
 
     /// <summary>Notes a skipped call for good. A cursor cannot do that: it may move back, and does not stop inside a group.</summary>
@@ -96,6 +108,8 @@ internal sealed class Leases
         await _storage.WriteValueAsync(SkipPrefix + key, ReadOnlyMemory<byte>.Empty).ConfigureAwait(false);
         ImmutableInterlocked.Update(ref _skipped, keys => keys.Add(key));
     }
+
+    private static string KeyOfDoubt(Lease lease, string call) => $"{KeyOf(DoubtPrefix, lease)}/{call}";
 
     private static string KeyOf(string prefix, Lease lease) => prefix + Uri.EscapeDataString(lease.Name);
 }
