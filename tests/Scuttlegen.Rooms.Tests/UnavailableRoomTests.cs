@@ -1,28 +1,85 @@
+using System.Collections.Concurrent;
 using Scuttlegen.Encryption;
+using Scuttlegen.Sync;
+using Scuttlegen.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
 namespace Scuttlegen.Rooms.Tests;
 
 public sealed class UnavailableRoomTests
 {
-    [Fact]
-    public async Task A_first_opening_says_why_the_host_cannot_serve_it()
-    {
-        await Task.WhenAll(
-            FailsAsync("cannot check what the user may do", static company =>
-                Task.FromResult(company.Access[("ann", "mill")] = static () => throw new FormatException("secret"))),
-            FailsAsync("too many rooms", static company => company.Host.Rooms.UseAsync("dock", isVisit: true, Soon)),
-            FailsAsync("room's storage", static company => Task.FromResult(Directory.CreateDirectory(company.PathOf("mill")))),
-            FailsAsync("host's storage", static company => company.Host.Parts.Database.ExecuteAsync("PRAGMA query_only = ON")));
+    private readonly RunningClock _clock = new();
+    private readonly Delays _delays = new();
 
-        static async Task FailsAsync(string reason, Func<Company, Task> damage)
+    [Theory]
+    [InlineData("cannot check what the user may do", SyncCause.ServerFailure)]
+    [InlineData("too many rooms", SyncCause.ServerFull)]
+    [InlineData("room's storage", SyncCause.ServerFailure)]
+    [InlineData("host's storage", SyncCause.ServerFailure)]
+    public async Task A_first_opening_says_why_it_waits_and_fails_after_five_minutes(string reason, SyncCause cause)
+    {
+        await using var company = new Company { Configure = static (rooms, _) => rooms.Configure(o => o with { MaxOpenRooms = 1 }) };
+        await company.StartAsync("mill", "dock");
+        await (reason switch
         {
-            await using var company = new Company { Configure = static (rooms, _) => rooms.Configure(o => o with { MaxOpenRooms = 1 }) };
-            await damage(await company.StartAsync("mill", "dock"));
-            await using var ann = company.Device("ann-laptop");
-            var failure = await Assert.ThrowsAsync<TransportUnavailableException>(() => ann.OpenAsync("mill", Soon));
-            Assert.Contains(reason, failure.Message, StringComparison.Ordinal);
-            Assert.DoesNotContain("secret", failure.Message, StringComparison.Ordinal);
+            "too many rooms" => company.Host.Rooms.UseAsync("dock", isVisit: true, Soon),
+            "room's storage" => Task.FromResult(Directory.CreateDirectory(company.PathOf("mill"))),
+            "host's storage" => company.Host.Parts.Database.ExecuteAsync("PRAGMA query_only = ON"),
+            _ => (Task)Task.FromResult(company.Access[("ann", "mill")] = static () => throw new FormatException("secret")),
+        });
+        await using var ann = company.Device("ann-laptop", configure: o => o with { TimeProvider = _clock });
+        var opening = ann.OpenAsync("mill", progress: null, _delays, Soon);
+        await _delays.SayAsync(cause, reason);
+
+        _clock.Jump(TimeSpan.FromMinutes(5));
+        var failure = await Assert.ThrowsAsync<TransportUnavailableException>(() => opening);
+        Assert.Contains(reason, failure.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_first_opening_outlasts_an_outage()
+    {
+        await using var company = new Company();
+        await company.StartAsync("mill");
+        await company.StopAsync();
+        var calls = 0;
+        company.Access[("ann", "mill")] = () =>
+            Interlocked.Increment(ref calls) <= 3 ? throw new IOException() : new RoomAccess(AccessRole.Writer, "ann");
+
+        // The device asks every five seconds of its clock.
+        await using var ann = company.Device("ann-laptop", configure: o => o with { TimeProvider = new RunningClock { Speed = 4 } });
+        var opening = ann.OpenAsync("mill", progress: null, _delays, Soon);
+        await _delays.SayAsync(SyncCause.None, "");
+        await company.StartAsync();
+        await _delays.SayAsync(SyncCause.ServerFailure, "cannot check");
+        Assert.Null(await (await opening).Store.DecideAsync(new Found("rust")));
+    }
+
+    [Fact]
+    public async Task An_opening_waits_for_the_first_sync_of_a_room_whose_genesis_has_arrived()
+    {
+        await using var company = new Company();
+        await company.StartAsync("mill", "dock");
+        var (isDown, openings) = (true, 0);
+        await using var ann = company.Device<SiteStore>(OpenAsync, "ann-laptop");
+        await ann.OpenAsync("dock", Soon);
+        await Assert.ThrowsAsync<FormatException>(() => ann.OpenAsync("mill", Soon));
+
+        var opening = HasSyncedWhenOpenAsync();
+        await _delays.SayAsync(SyncCause.ServerFailure, "cannot check");
+        isDown = false;
+        await company.Host.RecheckRoomAsync("mill", Soon);
+        Assert.True(await opening);
+
+        async Task<bool> HasSyncedWhenOpenAsync() =>
+            (await ann.OpenAsync("mill", progress: null, _delays, Soon)).Store.Sync.Status.HasSynced;
+
+        ValueTask<SiteStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, CancellationToken cancellationToken)
+        {
+            if (Interlocked.Increment(ref openings) != 2) return SiteStore.OpenAsync(configure, cancellationToken);
+            company.Access[("ann", "mill")] = () => isDown ? throw new IOException() : new RoomAccess(AccessRole.Writer, "ann");
+            throw new FormatException();
         }
     }
 
@@ -43,5 +100,16 @@ public sealed class UnavailableRoomTests
         await company.StartAsync();
         Assert.Null(await verdict);
         await company.HealthSaysAsync("Healthy");
+    }
+
+    private sealed class Delays : IProgress<(SyncCause Cause, string Detail)>
+    {
+        private readonly ConcurrentQueue<(SyncCause Cause, string Detail)> _reported = [];
+
+        public void Report((SyncCause Cause, string Detail) value) => _reported.Enqueue(value);
+
+        public Task SayAsync(SyncCause cause, string part) => Waiting.UntilAsync(
+            () => _reported.Any(delay => delay.Cause == cause && delay.Detail.Contains(part, StringComparison.Ordinal)),
+            () => string.Join(' ', _reported));
     }
 }

@@ -8,7 +8,6 @@ namespace Scuttlegen.Rooms;
 internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 {
     private static readonly TimeSpan RetryUnavailable = TimeSpan.FromSeconds(5), RetryForbidden = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LongestFailover = TimeSpan.FromMinutes(5);
 
     private readonly StreamTransport _transport;
     private readonly ISigner _signer;
@@ -30,6 +29,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 
     // The transport reports a refusal only once, however often the host repeats it.
     private (ConnectionRefusal Refusal, string Reason)? _refused;
+    private string? _whyOffline;
     private bool _isDisposed;
 
     /// <param name="options">Says which host to dial.</param>
@@ -55,6 +55,12 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         Watched = new WatchedRooms(_gate, Send);
         _nextAttempt = options.ReconnectDelayMax + TimeSpan.FromSeconds(1);
     }
+
+    /// <summary>How long a first opening waits for a host that answers, but cannot serve the room. A failover may take that long.</summary>
+    public static TimeSpan LongestOutage { get; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Raised under the lock with the reason why a room does not open now. Without a room, it holds for all.</summary>
+    public event Action<string?, SyncCause, string>? Delayed;
 
     /// <summary>Raised under the lock after each connect.</summary>
     public event Action? Connected;
@@ -116,6 +122,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                 throw new InvalidOperationException($"At most {RoomMessage.MaxOpen} rooms can be open at a time. Dispose some leases.");
             var seat = _seats[room] = new Seat(this, room, known);
             seat.Ask();
+            if (!IsConnected && _whyOffline is { } reason) Delayed?.Invoke(room, SyncCause.None, reason);
 
             // The user may just have signed in, so an earlier refusal counts only if the next attempt does not end it.
             if (_refused is not null || (_owner != this && !IsConnected)) seat.Retry.Change(_nextAttempt, Timeout.InfiniteTimeSpan);
@@ -209,7 +216,11 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 
     void ITransportReceiver.OnDisconnected(string reason)
     {
-        lock (_gate) IsConnected = false;
+        lock (_gate)
+        {
+            (IsConnected, _whyOffline) = (false, reason);
+            Delayed?.Invoke(null, SyncCause.None, reason);
+        }
     }
 
     void ITransportReceiver.OnRefused(ConnectionRefusal refusal, string reason)
@@ -255,7 +266,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         private readonly string _room;
         private readonly TaskCompletionSource<Genesis> _genesis = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private (ConnectionRefusal Refusal, string Reason)? _refused;
-        private (string? Reason, long Since) _unavailable;
+        private long? _unavailableSince;
         private TaskCompletionSource _answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private volatile bool _isReplaced;
 
@@ -316,16 +327,14 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             Receiver?.OnRefused(refusal, reason);
         }
 
-        /// <summary>A first opening has no status that could show the reason. So it fails, unless a retry helps.</summary>
+        /// <summary>A first opening fails once the host has said this for <see cref="LongestOutage"/>.</summary>
         public void Unavailable(string reason)
         {
-            if (reason != _unavailable.Reason) _unavailable = (reason, _connection._time.GetTimestamp());
-
-            // If the host names no cause, the room may be moving to another instance.
-            var patience = reason == RoomMessage.CannotOpen(_room) ? LongestFailover : RetryUnavailable / 2;
-            if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailable.Since) > patience)
+            _unavailableSince ??= _connection._time.GetTimestamp();
+            if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailableSince.Value) > LongestOutage)
                 _genesis.SetException(new TransportUnavailableException(reason));
             var isFull = reason.EndsWith(RoomMessage.HostIsFull, StringComparison.Ordinal);
+            _connection.Delayed?.Invoke(_room, isFull ? SyncCause.ServerFull : SyncCause.ServerFailure, reason);
             _refused = (isFull ? ConnectionRefusal.ServerFull : ConnectionRefusal.ServerFailure, reason);
             Receiver?.OnRefused(_refused.Value.Refusal, reason);
         }

@@ -133,7 +133,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     /// that the device knows, the store's sync status says so.
     /// </exception>
     /// <exception cref="TransportUnavailableException">
-    /// The room is new to this device, and the host keeps failing to open it. The message says why. Try again later.
+    /// The room is new to this device, and the host has failed to open it for five minutes. The message says why. Try again later.
     /// </exception>
     /// <exception cref="InvalidOperationException">64 rooms are open already.</exception>
     /// <exception cref="IOException">The storage cannot be opened.</exception>
@@ -146,7 +146,19 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     /// <param name="room">The room's name.</param>
     /// <param name="progress">Gets the <see cref="SyncStatus.Progress"/> of a first sync that fetches a snapshot.</param>
     /// <param name="cancellationToken">Ends the wait for the host.</param>
-    public async Task<RoomLease<TStore>> OpenAsync(string room, IProgress<double>? progress, CancellationToken cancellationToken)
+    public Task<RoomLease<TStore>> OpenAsync(string room, IProgress<double>? progress, CancellationToken cancellationToken) =>
+        OpenAsync(room, progress, delays: null, cancellationToken);
+
+    /// <inheritdoc cref="OpenAsync(string, CancellationToken)" path="/summary|/exception"/>
+    /// <param name="room">The room's name.</param>
+    /// <param name="progress">Gets the <see cref="SyncStatus.Progress"/> of a first sync that fetches a snapshot.</param>
+    /// <param name="delays">
+    /// Gets the reason why a first opening waits, whenever that changes. The cause is <see cref="SyncCause.ServerFull"/>,
+    /// <see cref="SyncCause.ServerFailure"/>, or <see cref="SyncCause.None"/> if the host cannot be reached. The detail is a sentence.
+    /// </param>
+    /// <param name="cancellationToken">Ends the wait for the host.</param>
+    public async Task<RoomLease<TStore>> OpenAsync(
+        string room, IProgress<double>? progress, IProgress<(SyncCause Cause, string Detail)>? delays, CancellationToken cancellationToken)
     {
         RoomMessage.CheckName(room);
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
@@ -154,18 +166,31 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         await found.LoadAsync().ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
         var isNew = found.Record is null;
-        var lease = await found.LeaseAsync(either.Token).ConfigureAwait(false);
+        var reporter = new DelayReporter(delays, _logger);
+        RoomLease<TStore>? lease = null;
+        if (isNew) _connection.Delayed += Report;
         try
         {
+            lease = await found.LeaseAsync(either.Token).ConfigureAwait(false);
+
             // Until then the state does not say that this device may write.
             if (isNew || _connection.IsConnected)
-                await WaitForFirstSyncAsync(lease, progress, either.Token).ConfigureAwait(false);
+                await WaitForFirstSyncAsync(lease, progress, reporter, either.Token).ConfigureAwait(false);
             return lease;
         }
-        catch
+        catch when (lease is not null)
         {
             await lease.DisposeAsync().ConfigureAwait(false);
             throw;
+        }
+        finally
+        {
+            _connection.Delayed -= Report;
+        }
+
+        void Report(string? delayed, SyncCause cause, string detail)
+        {
+            if ((delayed ?? room) == room) reporter.Report(cause, detail);
         }
     }
 
@@ -270,16 +295,31 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         };
     }
 
-    /// <summary>Waits for the first sync, unless the status shows that it will not come soon.</summary>
-    private static Task WaitForFirstSyncAsync(RoomLease<TStore> lease, IProgress<double>? progress, CancellationToken cancellationToken)
+    /// <summary>Waits for the first sync, unless the status shows that it will not come soon, or the host fails for too long.</summary>
+    private async Task WaitForFirstSyncAsync(
+        RoomLease<TStore> lease, IProgress<double>? progress, DelayReporter reporter, CancellationToken cancellationToken)
     {
-        return lease.Store.Sync.Status.HasSynced ? Task.CompletedTask : lease.WaitUntilAsync(HasEnded, cancellationToken);
+        if (lease.Store.Sync.Status.HasSynced) return;
+        await lease.WaitUntilAsync(status => HasEnded(status) || IsOutage(status), cancellationToken).ConfigureAwait(false);
+        if (lease.Ended.IsCompleted || HasEnded(lease.Store.Sync.Status)) return;
+        using var outage = new CancellationTokenSource(HostConnection.LongestOutage, _indexOptions.TimeProvider);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, outage.Token);
+        try
+        {
+            await lease.WaitUntilAsync(HasEnded, either.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The store is open, and its status says why it has not synced.
+        }
+
+        static bool IsOutage(SyncStatus status) => status.Cause is SyncCause.ServerFull or SyncCause.ServerFailure;
 
         bool HasEnded(SyncStatus status)
         {
             if (status.Progress is { } share) progress?.Report(share);
-            return status.HasSynced || status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp)
-                || status.Cause is SyncCause.ServerFull or SyncCause.ServerFailure;
+            if (IsOutage(status)) reporter.Report(status.Cause, status.Detail);
+            return status.HasSynced || status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp);
         }
     }
 

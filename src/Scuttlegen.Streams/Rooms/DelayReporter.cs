@@ -1,0 +1,37 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Streams;
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Tells the application why an opening waits: each change once, in order, and under no lock of the caller.</summary>
+internal sealed class DelayReporter(IProgress<(SyncCause Cause, string Detail)>? delays, ILogger logger)
+{
+    private readonly Lock _gate = new();
+    private (SyncCause Cause, string Detail)? _last;
+    private Task _reported = Task.CompletedTask;
+
+    public void Report(SyncCause cause, string detail)
+    {
+        lock (_gate)
+        {
+            // A failing host also closes connections. Its own reason says more than that.
+            if (delays is null || _last == (cause, detail) || (cause == SyncCause.None && _last is (not SyncCause.None, _))) return;
+            _last = (cause, detail);
+            _reported = ReportAfterAsync(_reported, cause, detail);
+        }
+    }
+
+    private async Task ReportAfterAsync(Task previous, SyncCause cause, string detail)
+    {
+        await previous.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        try
+        {
+            delays!.Report((cause, detail));
+        }
+        catch (Exception failure)
+        {
+            logger.HandlerThrew(failure);
+        }
+    }
+}
