@@ -5,6 +5,13 @@ namespace Scuttlegen.Rooms;
 
 public sealed partial class RoomHost<TState>
 {
+    // These claims identify the user or describe a sign-in, so a principal that a job makes usually lacks them.
+    private static readonly string[] ClaimsOfSignIn =
+    [
+        "sub", "iss", "aud", "exp", "nbf", "iat", "jti", "sid", "azp", "amr", "nonce", "auth_time",
+        ClaimTypes.NameIdentifier, ClaimTypes.AuthenticationMethod,
+    ];
+
     /// <summary>Finds a user by id.</summary>
     /// <param name="id">The user's id: see <see cref="RoomsBuilder{TState}.IdentifyUsers"/>.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -61,6 +68,10 @@ public sealed partial class RoomHost<TState>
     /// Replaces a user's claims, and then does what <see cref="RecheckUserAsync"/> does. From now on
     /// <see cref="RoomsBuilder{TState}.Authorize"/> gets these claims in place of those in the user's present cookies and tokens.
     /// </summary>
+    /// <remarks>
+    /// A claim that <paramref name="user"/> lacks is taken away, so a principal with only an id and a name can lock the user out. The host
+    /// then logs a warning with the types of the lost claims. To keep the user's claims, call <see cref="RecheckUserAsync"/>.
+    /// </remarks>
     /// <param name="user">The user with all present claims. If it has only its id, nothing is replaced.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="ArgumentException">No claim identifies the user.</exception>
@@ -158,9 +169,24 @@ public sealed partial class RoomHost<TState>
         }
         else if (Parts.Database.HasReportTables && hasClaims)
         {
-            foreach (var person in persons) await Parts.SignIns.ReplaceAsync(person, user, Parts.Time.GetUtcNow()).ConfigureAwait(false);
+            foreach (var person in persons)
+            {
+                var lost = await FindLostClaimsAsync(person, user).ConfigureAwait(false);
+                await Parts.SignIns.ReplaceAsync(person, user, Parts.Time.GetUtcNow()).ConfigureAwait(false);
+                if (lost is not "") Parts.Logger.ClaimsTakenAway(person, lost);
+            }
         }
 
         await Task.WhenAll(persons.Select(Router.RecheckAsync)).ConfigureAwait(false);
+    }
+
+    /// <summary>Names the types of claims that a person's sign-ins have, and a principal lacks. Values may be personal data.</summary>
+    private async Task<string> FindLostClaimsAsync(PeerId person, ClaimsPrincipal user)
+    {
+        var signIns = await Parts.SignIns.OfAsync(person).ConfigureAwait(false);
+        var present = signIns.Where(static signIn => signIn.Claims is not [])
+            .SelectMany(static signIn => SignedInUser.Decode(signIn.Claims).Claims).Select(static claim => claim.Type);
+        var kept = user.Claims.Select(static claim => claim.Type).Concat(ClaimsOfSignIn);
+        return string.Join(", ", present.Except(kept, StringComparer.OrdinalIgnoreCase).Order(StringComparer.Ordinal));
     }
 }

@@ -101,6 +101,13 @@ internal static partial class RoomsLog
         + "The host has deleted that user again. Repeat the erasure.")]
     public static partial void UserDeletedAgain(this ILogger logger, PeerId person, string room);
 
+    [LoggerMessage(
+        4146,
+        LogLevel.Warning,
+        "RecheckAsync has taken these claims from the person {Person}, because the given principal lacks them: {Types}. "
+        + "If you did not mean that, call it again with all claims. To ask Authorize again and keep the claims, call RecheckUserAsync.")]
+    public static partial void ClaimsTakenAway(this ILogger logger, PeerId person, string types);
+
     [LoggerMessage(4151, LogLevel.Error, "The projection '{Name}' has failed. It is tried again.")]
     public static partial void TableNotWritten(this ILogger logger, Exception exception, string name);
 

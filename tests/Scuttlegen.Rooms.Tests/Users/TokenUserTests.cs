@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication.JwtBearer;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 using Scuttlegen.Rooms.Tests.Postgres;
@@ -77,6 +78,19 @@ public sealed class TokenUserTests(PostgreSqlServer server) : IAsyncDisposable
         await EnterAsync("watch", Issue("read"));
         await Host.RecheckAsync(MadeByJob(new Claim("name", Name), new Claim("may", "inspect")), Soon);
         Assert.Null(await (await EnterAsync("laptop", token)).DecideAsync(new Closed()));
+    }
+
+    [Fact]
+    public async Task A_recheck_warns_of_the_claims_that_it_takes_away()
+    {
+        await StartAsync();
+        await EnterAsync("laptop", Issue("write"));
+        await Host.RecheckAsync(MadeByJob(), Soon);
+        await Host.RecheckAsync(MadeByJob(new Claim("name", "Ann B."), new Claim("may", "inspect")), Soon);
+        Assert.Equal(0, _company.Log.Count(LogLevel.Warning, "RecheckAsync"));
+
+        await Host.RecheckAsync(MadeByJob(new Claim("name", "Ann B.")), Soon);
+        Assert.Equal(1, _company.Log.Count(LogLevel.Warning, "lacks them: may. "));
     }
 
     [Theory]
