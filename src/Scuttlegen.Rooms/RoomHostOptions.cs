@@ -6,6 +6,8 @@ namespace Scuttlegen.Rooms;
 /// <summary>The limits of a host of rooms. Set them with <c>Configure</c> after <c>AddRooms</c>, in code or from configuration.</summary>
 public sealed record RoomHostOptions
 {
+    private long? _bytesPerSecondPerPerson;
+
     /// <summary>
     /// Whether devices start from a recent snapshot, so that an old room opens as fast as a new one with the same state. The host then
     /// compacts each log by itself, and sends a device only the accepted updates of others. <see cref="Store{TState}.History"/> begins at
@@ -46,9 +48,12 @@ public sealed record RoomHostOptions
     /// <summary>
     /// How many bytes of updates one person may write a second, on all devices and in all rooms of one instance. Each update counts 64
     /// bytes more than it has. Two minutes' worth may come at once. Further updates stay pending on the device until their turn. There is
-    /// no limit between a restore and <see cref="RoomHost{TState}.ResumeAsync"/>. Default 256 KiB.
+    /// no limit between a restore and <see cref="RoomHost{TState}.ResumeAsync"/>. Default 256 KiB. Unless you set it, an instance also
+    /// has a reserve of 256 MiB a day for imports, which a person can use while nobody else writes.
     /// </summary>
-    public long BytesPerSecondPerPerson { get; init; } = 256 << 10;
+    public long BytesPerSecondPerPerson { get => _bytesPerSecondPerPerson ?? 256 << 10; init => _bytesPerSecondPerPerson = value; }
+
+    internal long ReserveBytesPerDay => _bytesPerSecondPerPerson is null ? 256 << 20 : 0;
 
     /// <summary>
     /// The size of a room's encoded state beyond which the room is full. It then rejects the updates of devices that make the state larger.
@@ -96,6 +101,9 @@ public sealed record RoomHostOptions
         {
             var bound = this with { };
             section.Bind(bound, static binder => binder.ErrorOnUnknownConfiguration = true);
+
+            // The binder also assigns the properties that the section does not name.
+            if (section[nameof(BytesPerSecondPerPerson)] is null) bound._bytesPerSecondPerPerson = _bytesPerSecondPerPerson;
             return bound;
         }
         catch (InvalidOperationException failure)

@@ -24,6 +24,7 @@ internal static class Corpora
             "deltas",
             [new CborNode { Major = CborNode.Bytes, Content = BinaryDelta.Create(new byte[99], [1, .. new byte[98], 2], 99)! }.ToBytes()],
             static bytes => BinaryDelta.Apply(new byte[99], new CborReader(bytes).ReadBytes(), new byte[100])),
+        new("conditions", [ThrottlingHeartbeat.ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFrame),
         new("pages", [new Sync.PageMessage(Lab.SourceOf(1), 1, [FirstBatch]).ToFrame(Lab.Store, Lab.SourceOf(1))], ReadFrame),
         new("reasons", [new Sync.ReasonList(Lab.SourceOf(1), [(1, new("late", [0x80])), (2, null)]).ToBytes(new(Lab.Store, null))],
             static bytes => Sync.ReasonList.Read(bytes, new(Lab.Store, null))),
@@ -40,6 +41,11 @@ internal static class Corpora
         Disks.SelectMany(static disk => disk.Batches).Select(static batch => Batch.Read(batch.Header.Span, batch.Body.Span)).First();
 
     /// <summary>A frame, as the protocol reads it.</summary>
+    private static HeartbeatMessage ThrottlingHeartbeat => new(1, default, null, null, Session: 1)
+    {
+        Condition = new(IsServer: true, Sync.SyncCause.None) { Throttled = [Lab.SourceOf(2).Peer, Lab.SourceOf(3).Peer] },
+    };
+
     private static void ReadFrame(byte[] bytes)
     {
         _ = GossipFrame.UseOf(bytes);

@@ -20,6 +20,13 @@ public sealed class HostOptionsTests
     public void A_wrong_or_ambiguous_setting_is_named(string key, string value) =>
         Assert.Contains(key, Assert.ThrowsAny<ArgumentException>(() => Read($"{key}={value}")).Message, StringComparison.Ordinal);
 
+    [Fact]
+    public void A_rate_that_is_set_has_no_reserve()
+    {
+        Assert.True(Read("MaxOpenRooms=5").ReserveBytesPerDay > 50 << 20);
+        Assert.Equal(0, Read("BytesPerSecondPerPerson=262144").ReserveBytesPerDay);
+    }
+
     private static RoomHostOptions Read(params string[] settings) =>
         new ServiceCollection().AddRooms<SiteStore, Site>(SiteStore.OpenAsync, static options => options)
             .Limit(maxOpen: 7)

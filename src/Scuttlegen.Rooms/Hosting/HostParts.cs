@@ -29,7 +29,7 @@ internal sealed class HostParts<TState> : IDisposable
         (Settings, _services, Time) = (settings, services, services.GetService<TimeProvider>() ?? TimeProvider.System);
         Loggers = services.GetRequiredService<ILoggerFactory>();
         Logger = Loggers.CreateLogger("Scuttlegen.Rooms");
-        Rates = new WriteRates(Options.BytesPerSecondPerPerson, Time);
+        Rates = new WriteRates(Options.BytesPerSecondPerPerson, Options.ReserveBytesPerDay, Time);
         Sending = new SendBudget(Options.MaxUnsentBytes);
         Consumers = new HostConsumers<TState>(settings, services, Logger);
         Duties = settings.Duties.IsEmpty ? null : new HostDuties<TState>(settings, services, Time);

@@ -29,6 +29,8 @@ internal sealed partial class FeedIntake
     /// <inheritdoc cref="SourceQuotas.UnknownKinds"/>
     public ImmutableArray<(Source Source, string Kind)> UnknownKinds => _quotas.UnknownKinds;
 
+    public ThrottledAuthors Throttled => _quotas.Throttled;
+
     /// <summary>
     /// Restores the feeds from their saved outlines, without reading their batches: these stay in the storage until they are needed. Call
     /// this method after all proofs were loaded, and before the first batch is loaded.

@@ -25,6 +25,8 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
     /// <summary>The limits of a host, whose rate counts for all devices and rooms of a person.</summary>
     public IRoomLimits? Room { get; init; }
 
+    public ThrottledAuthors Throttled { get; } = new();
+
     private bool HasRates => quotas.UpdatesPerSecond is not null || quotas.BytesPerSecond is not null;
 
     /// <summary>Says which quota keeps a source's batches from entering now; <see langword="null"/> if none does.</summary>
@@ -50,6 +52,14 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
         if (quotas.MaxPayloadBytes < WireLimits.MaxPayloadBytes && HasTooLargePayload(source, newBatches))
             return $"one of its actions has more than {quotas.MaxPayloadBytes} bytes ({nameof(Quotas)}.{nameof(Quotas.MaxPayloadBytes)})";
 
+        var rate = FindExceededRate(source, now, out wait);
+        if (rate is not null) Throttled.NoteRefused(source.Peer, wait, now);
+        return rate;
+    }
+
+    private string? FindExceededRate(Source source, TimeSpan now, out TimeSpan wait)
+    {
+        wait = TimeSpan.Zero;
         if (Room is not null && (wait = Room.FindWait(source.Peer)) > TimeSpan.Zero)
             return "its person writes faster than the host allows (RoomHostOptions.BytesPerSecondPerPerson)";
 
@@ -85,8 +95,10 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
             if (!isKnown(kind)) NoteUnknown(source, kind);
         }
 
-        if (now is not null) Room?.NoteWritten(source.Peer, batch.Header.Count, batch.Length);
-        if (now is not { } when || !HasRates) return;
+        if (now is not { } when) return;
+        Room?.NoteWritten(source.Peer, batch.Header.Count, batch.Length);
+        Throttled.NoteAdmitted(source.Peer, when);
+        if (!HasRates) return;
         ref var rate = ref RateOf(source, when);
         rate.Updates.Take(batch.Header.Count, when);
         rate.Bytes.Take(batch.Length, when);

@@ -34,4 +34,7 @@ public enum SyncCause
 
     /// <summary>The history is halted (<see cref="StoreHealth.Halt"/>).</summary>
     Halted = 9,
+
+    /// <summary>This device or its user has written faster than the server allows. Pending updates wait for their turn.</summary>
+    Throttled = 10,
 }

@@ -46,8 +46,11 @@ internal sealed class Conditions<TState> : Module
     {
         var authority = _replica.Authority;
         ulong? limit = authority is not null && _replica.Table.OrdersByClock ? _replica.Parts.Feeds.LatestAcceptedTime : null;
-        var condition = new PeerCondition(IsServer, Cause, authority?.Confirmer.Probation?.IsOn == true, limit);
-        return condition is (_, SyncCause.None, false, null) ? heartbeat : heartbeat with { Condition = condition };
+        var condition = new PeerCondition(IsServer, Cause, authority?.Confirmer.Probation?.IsOn == true, limit)
+        {
+            Throttled = IsServer ? _replica.Parts.Intake.Throttled.List(_context.Now) : [],
+        };
+        return condition is (_, SyncCause.None, false, null) { Throttled: [] } ? heartbeat : heartbeat with { Condition = condition };
     }
 
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)

@@ -199,6 +199,7 @@ internal sealed class SyncTracker<TState> : Module
                 (SyncPhase.Stalled, _) => stall!.Cause,
                 (SyncPhase.Offline, ConnectionRefusal.ServerFull) => SyncCause.ServerFull,
                 (SyncPhase.Offline, ConnectionRefusal.ServerFailure) => SyncCause.ServerFailure,
+                (SyncPhase.CatchingUp, _) when stall?.Cause == SyncCause.Throttled => SyncCause.Throttled,
                 (SyncPhase.UpToDate, _) => _replica.Conditions.OfServer?.Cause ?? SyncCause.None,
                 _ => SyncCause.None,
             },
@@ -312,6 +313,8 @@ internal sealed class SyncTracker<TState> : Module
         : _replica.Conditions.OfServer?.Cause is { } cause and not (SyncCause.None or SyncCause.RoomFull)
             ? new(cause, cause == SyncCause.ServerPaused ? "The server is paused, and may lack updates." : "The server cannot decide now.")
         : AreStampsAhead() ? new(SyncCause.Clock, "Pending updates are dated far ahead of the other side's clock. Check the date.")
+        : _replica.Conditions.OfServer?.Throttled.Contains(_replica.Self.Peer) == true && _pending.GetPending().Count > 0
+            ? new(SyncCause.Throttled, "This device or its user has written faster than the server allows. Updates wait for their turn.")
         : Verdicts?.IsOverdue == true ? new(SyncCause.NoVerdict, AwaitedVerdicts<TState>.OverdueDetail)
         : null;
 

@@ -110,8 +110,8 @@ internal readonly record struct HeartbeatMessage(
     public byte[] ToFrame(StoreId store, Source sender)
     {
         // The peer's name, the build's name and the build's version each take at most 3 bytes per character. The other fields, except the
-        // signature, fit into 192 bytes.
-        var buffer = new byte[Frame.MaxHeadBytes + 192 + (3 * 3 * MaxNameLength) + Signature.Length];
+        // signature and the throttled keys, fit into 192 bytes.
+        var buffer = new byte[Frame.MaxHeadBytes + 192 + (3 * 3 * MaxNameLength) + Signature.Length + (Condition?.ThrottledBytes ?? 0)];
         var writer = new CborWriter(buffer);
         Frame.WriteHead(ref writer, store, sender, MessageType.Heartbeat);
 

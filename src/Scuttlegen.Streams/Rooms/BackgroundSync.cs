@@ -166,6 +166,7 @@ internal sealed class BackgroundSync<TStore>
                 using var watch = lease.Store.Sync.Subscribe(status => stalled.CancelAfter(status.Phase switch
                 {
                     SyncPhase.CatchingUp or SyncPhase.UpToDate => Timeout.InfiniteTimeSpan,
+                    SyncPhase.Stalled when status.Cause == SyncCause.Throttled => Timeout.InfiniteTimeSpan,
 
                     // The room has caught up, and waits for something else, such as the end of a pause.
                     SyncPhase.Stalled => Patience / 10,

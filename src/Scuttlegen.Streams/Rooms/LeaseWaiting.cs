@@ -29,7 +29,9 @@ internal static class LeaseWaiting
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var working = work(end.Token);
         var blocked = lease.WaitUntilAsync(
-            static status => status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp or SyncPhase.UpToDate), end.Token);
+            static status => status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp or SyncPhase.UpToDate)
+                && status.Cause != SyncCause.Throttled,
+            end.Token);
         var first = await Task.WhenAny(working, blocked).ConfigureAwait(false);
         await end.CancelAsync().ConfigureAwait(false);
         await Task.WhenAll(working, blocked).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
