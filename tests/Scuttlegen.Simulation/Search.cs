@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using System.Globalization;
 using Scuttlegen.Simulation.Host;
 
 namespace Scuttlegen.Simulation;
 
-/// <summary>Runs consecutive seeds of several modes for a given time, goes on after a failure, and prints how often each mode fails.</summary>
+/// <summary>Runs seeds of several modes for a given time, goes on after a failure, and prints how often each mode fails.</summary>
 internal static class Search
 {
     /// <summary>All modes. Those of a host limit the thread pool for good, so they come last.</summary>
@@ -29,9 +30,11 @@ internal static class Search
         var results = modes.Select(mode => Run(mode, first, mostSeeds, time / modes.Count, print)).ToList();
         foreach (var (mode, seeds, failed, processorTime) in results)
         {
-            var (rate, seconds) = (100.0 * failed.Count / seeds, processorTime.TotalSeconds / seeds);
-            print(FormattableString.Invariant($"{mode.Option}: seeds {first} to {first + seeds - 1}, {seconds:F3} s of processor time each; ")
-                + FormattableString.Invariant($"{failed.Count} of {seeds} failed ({rate:F2} %) {string.Join(' ', failed)}").TrimEnd());
+            var line = string.Create(
+                CultureInfo.InvariantCulture,
+                $"{mode.Option}: seeds {first} to {first + seeds - 1}, {processorTime.TotalSeconds / seeds:F3} s of processor time each; "
+                + $"{failed.Count} of {seeds} failed ({100.0 * failed.Count / seeds:F2} %) {string.Join(' ', failed)}");
+            print(line.TrimEnd());
         }
 
         return results.TrueForAll(static result => result.Failed.Count == 0);

@@ -204,7 +204,7 @@ public class FormerPlaceTests
             ReplyMessage.ToFrame(Lab.Store, sender, request: 0, more, [section], proofs: proofs);
 
         static ForkProof ProofOf(Source forked) => ForkProof.Create(
-            Lab.Store, forked, ChainHash.StartOf(Lab.Store, forked), ForkBranch.Of([BatchOf(1, 5, 42)]), ForkBranch.Of([BatchOf(1, 6, 43)]));
+            Lab.Store, forked, ChainHash.StartOf(Lab.Store, forked), ForkBranch.Of([BatchOf(1, 5, 42)]), ForkBranch.Of([BatchOf(1, 6, 1)]));
     }
 
     [Fact]
