@@ -79,8 +79,9 @@ internal sealed class Reissues
             .Select(item => (item.Origin, item.Reissue, _overrides.GetValueOrDefault(item.Reissue.Id))),
     ];
 
-    /// <summary>Whether there is a re-issue of an update.</summary>
-    public bool Exists(Origin origin) => _byOrigin.ContainsKey(origin);
+    /// <summary>Whether there is a re-issue of an update; if <paramref name="withPlace"/> is set, one that claims a place.</summary>
+    public bool Exists(Origin origin, bool withPlace) =>
+        _byOrigin.TryGetValue(origin, out var reissues) && (!withPlace || reissues.Exists(static item => item.FormerPlace is not null));
 
     /// <summary>Adds a re-issue of the update <paramref name="origin"/>.</summary>
     public void Add(Origin origin, in Reissue reissue)

@@ -108,7 +108,10 @@ internal sealed class Reissuer<TState>(
         for (var i = 0; updates.MoveNext(); i++)
         {
             var origin = first with { Sequence = first.Sequence + (uint)i };
-            if (timeline.Reissues.Exists(origin) || feeds.Holds(origin)) continue;
+
+            // A clone may have written the update again without its place. That does not replace a re-issue that had the place.
+            var claimsAgain = header.Place is { } claimed && !feeds.IsTooFarAhead(claimed.After(i).Time, own.LastTime);
+            if (timeline.Reissues.Exists(origin, withPlace: claimsAgain) || feeds.Holds(origin)) continue;
 
             // Skip a payload that exceeds the limit; only a forged one can. It might not fit into a batch whose header also names an
             // origin.

@@ -208,6 +208,38 @@ public class FormerPlaceTests
     }
 
     [Fact]
+    public void A_reissue_that_is_cut_off_claims_its_place_again_although_a_clone_wrote_one_without()
+    {
+        var lab = new Lab(1);
+        var (source, sender) = (Lab.SourceOf(1), Lab.SourceOf(9));
+        var origin = new Origin(source, 1, 1);
+        var placed = new Feed(Lab.Store, source with { Incarnation = 11 }, 0);
+        var plain = new Feed(Lab.Store, source with { Incarnation = 12 }, 0);
+        placed.Append(BatchOf(1, 20, 42, origin, new FormerPlace(source, 1, 5)));
+        plain.Append(BatchOf(1, 21, 42, origin));
+        var author = lab.Add(new Lab.Disk(source with { Incarnation = 13 }));
+        byte[][] frames =
+        [
+            ProofOf(source, BatchOf(1, 5, 42)),
+            LiveMessage.ToFrame(Lab.Store, sender, new FeedSection(placed, 0, 1)),
+            LiveMessage.ToFrame(Lab.Store, sender, new FeedSection(plain, 0, 1)),
+            ProofOf(placed.Source, placed[0]),
+        ];
+
+        foreach (var frame in frames) author.Replica.Receive(frame, lab.Now);
+        lab.Run(1);
+
+        var shown = author.Replica.GetHistory().Where(static update => update.Action is not null);
+        Assert.Equal($"5-{source} 1 {new Added(42)}", Lab.Describe(Assert.Single(shown)));
+        author.Start();
+        lab.Run(1);
+        Assert.Equal(1, author.Count<UpdatesReissued>());
+
+        byte[] ProofOf(Source forked, Batch first) => ProofMessage.ToFrame(Lab.Store, sender, ForkProof.Create(
+            Lab.Store, forked, ChainHash.StartOf(Lab.Store, forked), ForkBranch.Of([first]), ForkBranch.Of([BatchOf(1, 6, 1)])));
+    }
+
+    [Fact]
     public void A_batch_with_an_invalid_former_place_is_refused()
     {
         var source = Lab.SourceOf(1);
