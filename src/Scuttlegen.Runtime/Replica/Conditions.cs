@@ -12,6 +12,9 @@ internal sealed class Conditions<TState> : Module
     private Source _server;
     private SyncCause _announced;
 
+    // The authority's last heartbeat, if this peer is a server too.
+    private (Source Sender, ulong? TimeLimit)? _ofAuthority;
+
     public Conditions(Replica<TState> replica)
     {
         _replica = replica;
@@ -25,6 +28,15 @@ internal sealed class Conditions<TState> : Module
 
     /// <summary>The condition of the server; <see langword="null"/> if it is away, or has nothing to say.</summary>
     public PeerCondition? OfServer => LastOfServer is { } last && _context.Members.TryGet(_server, out _) ? last : null;
+
+    /// <summary>
+    /// The latest time that the authority accepts; <see langword="null"/> if it is away, or is this peer. A server needs that too while it
+    /// may not confirm, before and after a handover.
+    /// </summary>
+    public ulong? TimeLimit =>
+        _ofAuthority is var (sender, limit) && sender.Peer == _replica.Order?.Authority && _context.Members.TryGet(sender, out _)
+            ? limit
+            : OfServer?.TimeLimit;
 
     private bool IsServer => _replica.Authority is not null || _context.Options.Hosting is not null;
 
@@ -58,6 +70,8 @@ internal sealed class Conditions<TState> : Module
         member.IsHalted = heartbeat.Condition?.Cause == SyncCause.Halted;
         var peer = member.Source.Peer;
         var condition = heartbeat.Condition is { IsServer: true } said && MayBeServer(peer) ? said : null;
+        if (IsServer && peer == _replica.Order?.Authority && peer != _replica.Self.Peer)
+            _ofAuthority = (member.Source, condition?.TimeLimit);
         if (IsServer || (condition is null && peer != _server.Peer && peer != _replica.Order?.Authority)) return;
         _server = member.Source;
         LastOfServer = condition;

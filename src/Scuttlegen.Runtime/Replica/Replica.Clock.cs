@@ -17,7 +17,7 @@ internal sealed partial class Replica<TState>
     /// </summary>
     private void TakeBackWrongStamps()
     {
-        if (Conditions.OfServer?.TimeLimit is not { } limit || Order is null || !Table.OrdersByClock || _own.LastTime <= limit) return;
+        if (Conditions.TimeLimit is not { } limit || Order is null || !Table.OrdersByClock || _own.LastTime <= limit) return;
         var now = _own.TimeAt(ReadWallClock());
         var latest = Math.Max(limit, _feeds.LatestAcceptedTime);
         if (now > limit || _own.LastTime <= latest) return;

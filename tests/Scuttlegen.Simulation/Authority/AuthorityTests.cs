@@ -28,6 +28,7 @@ public class AuthorityTests
     [InlineData(3004214)]
     [InlineData(3004335)]
     [InlineData(3005586)]
+    [InlineData(5004213)]
     [InlineData(5520173)]
     [InlineData(194060397)]
     [InlineData(194060493)]

@@ -2,9 +2,22 @@ using Scuttlegen.Tests;
 
 namespace Scuttlegen.Authority.Tests.Accidents;
 
-public sealed class ClockCutTests
+public sealed class AuthorityClockTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_server_that_may_not_confirm_takes_back_the_stamps_of_its_wrong_clock()
+    {
+        var (room, clock) = (new Room(), new RunningClock { DaysAhead = 365 });
+        await using var server = await DriveStore.OpenAsync(room.Join(Room.Server), Cancel);
+        await using var standby = await DriveStore.OpenAsync(
+            options => room.Join(2)(options) with { IsAuthority = true, TimeProvider = clock }, Cancel);
+        await standby.DispatchAsync(new Moved("x", "y"), Cancel);
+
+        clock.DaysAhead = 0;
+        await Eventually.Holds(() => server.ConfirmedState.Last == "y/x");
+    }
 
     [Theory]
     [InlineData(0, -2)]
