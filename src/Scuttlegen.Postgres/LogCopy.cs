@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Scuttlegen.Sqlite;
+using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -57,11 +58,8 @@ internal static class LogCopy
 
     private static async Task CopyValuesAsync(DbConnection connection, long id, SqliteFeedStorage log, CancellationToken cancellationToken)
     {
-        foreach (var key in await log.ListKeysAsync("", cancellationToken).ConfigureAwait(false))
-        {
-            var value = await log.ReadValueAsync(key, cancellationToken).ConfigureAwait(false);
-            await connection.ExecuteAsync("INSERT INTO local_value VALUES (@0, @1, @2)", id, key, value!).ConfigureAwait(false);
-        }
+        await foreach (var (key, value) in ListedValues.ReadAsync(log, "", cancellationToken).ConfigureAwait(false))
+            await connection.ExecuteAsync("INSERT INTO local_value VALUES (@0, @1, @2)", id, key, value).ConfigureAwait(false);
 
         if (await log.ReadStateAsync(cancellationToken).ConfigureAwait(false) is { IsEmpty: false } state)
             await connection.ExecuteAsync("INSERT INTO saved_state VALUES (@0, @1)", id, state.ToArray()).ConfigureAwait(false);

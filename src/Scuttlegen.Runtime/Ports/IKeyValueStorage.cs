@@ -67,7 +67,7 @@ public interface IKeyValueStorage
     /// <summary>Lists the keys that have a value and begin with a prefix.</summary>
     /// <param name="prefix">A valid key, or the empty string for all keys.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <returns>The keys in ordinal order. Later calls do not change the list.</returns>
+    /// <returns>The keys in ordinal order. Later calls do not change the list, so a key may have no value when it is read.</returns>
     /// <exception cref="ArgumentException"><paramref name="prefix"/> is neither empty nor a valid key.</exception>
     /// <exception cref="IOException">The keys cannot be read.</exception>
     ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default);

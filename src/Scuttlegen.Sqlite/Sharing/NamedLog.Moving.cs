@@ -1,3 +1,5 @@
+using Scuttlegen.Storage;
+
 namespace Scuttlegen.Sqlite;
 
 /// <content>
@@ -32,11 +34,8 @@ internal sealed partial class NamedLog
 
     private async Task CopyAsync(SqliteFeedStorage old, CancellationToken cancellationToken)
     {
-        foreach (var key in await old.ListKeysAsync("", cancellationToken).ConfigureAwait(false))
-        {
-            var value = await old.ReadValueAsync(key, cancellationToken).ConfigureAwait(false);
+        await foreach (var (key, value) in ListedValues.ReadAsync(old, "", cancellationToken).ConfigureAwait(false))
             await WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
-        }
 
         await foreach (var batches in old.ReadAsync(cancellationToken).Chunk(BatchesPerRecord).ConfigureAwait(false))
             await AppendAsync(batches, cancellationToken).ConfigureAwait(false);

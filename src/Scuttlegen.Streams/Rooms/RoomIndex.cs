@@ -127,14 +127,9 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
 
     public ValueTask DisposeAsync() => ((IFeedStorage)values).DisposeAsync();
 
-    private async Task<IReadOnlyDictionary<string, byte[]>> ReadAllAsync(string prefix)
-    {
-        if (values is ISharedStorage shared) return await shared.ReadValuesAsync(prefix).ConfigureAwait(false);
-        var all = new Dictionary<string, byte[]>();
-        foreach (var key in await values.ListKeysAsync(prefix).ConfigureAwait(false))
-            all.Add(key, await values.ReadValueAsync(key).ConfigureAwait(false) ?? []);
-        return all;
-    }
+    private async Task<IReadOnlyDictionary<string, byte[]>> ReadAllAsync(string prefix) => values is ISharedStorage shared
+        ? await shared.ReadValuesAsync(prefix).ConfigureAwait(false)
+        : await ListedValues.ReadAsync(values, prefix).ToDictionaryAsync().ConfigureAwait(false);
 
     private static string RoomOf(string key) => key[(key.LastIndexOf('/') + 1)..];
 

@@ -23,6 +23,9 @@ internal sealed class SideStorage(PeerId? peer = null) : IFeedStorage, ICutStora
     /// <summary>Called before a value is written.</summary>
     public Func<Task>? Writing { get; set; }
 
+    /// <summary>Called after keys were listed, before the caller gets them.</summary>
+    public Func<ValueTask>? Listed { get; set; }
+
     public async ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)
     {
         if (Writing is { } writing) await writing();
@@ -35,8 +38,12 @@ internal sealed class SideStorage(PeerId? peer = null) : IFeedStorage, ICutStora
     public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default) =>
         _inner.ReadValueAsync(key, cancellationToken);
 
-    public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default) =>
-        _inner.ListKeysAsync(prefix, cancellationToken);
+    public async ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default)
+    {
+        var keys = await _inner.ListKeysAsync(prefix, cancellationToken);
+        if (Listed is { } listed) await listed();
+        return keys;
+    }
 
     public async ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default)
     {
