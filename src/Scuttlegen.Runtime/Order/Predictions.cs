@@ -17,6 +17,8 @@ internal sealed class Predictions(FeedSet feeds, IConfirmingFeed own)
     /// <summary>Says whether to skip the updates of other keys now.</summary>
     public Func<bool> SkipsOthers { get; set; } = static () => false;
 
+    public static bool IsSkipped(LogEntry entry) => ReferenceEquals(entry.Action, Skipped);
+
     /// <summary>Returns the entries for the history. The first call belongs to the opening.</summary>
     public List<LogEntry> Filter(List<LogEntry> pending)
     {

@@ -51,6 +51,12 @@ internal sealed class Contact<TState> : Module
     /// <summary>Whether the state includes all updates that this peer has received.</summary>
     public bool IsApplied => !_replica.Parts.Timeline.HasUnmerged && _replica.Rewriting is null;
 
+    /// <summary>
+    /// Whether this peer catches up only after another peer has answered its pull in full, or with an archive. A heartbeat is then not
+    /// enough: it may have been written before this peer was opened, when its sender held less.
+    /// </summary>
+    public bool NeedsAnswer { get; set; }
+
     /// <inheritdoc cref="SyncStatus.LastContact"/>
     public DateTimeOffset? LastContact { get; set; }
 
@@ -98,6 +104,12 @@ internal sealed class Contact<TState> : Module
         return true;
     }
 
+    /// <summary>Plans a pull if only an answer is missing. Gossip plans none while heartbeats show nothing new.</summary>
+    public void AskIfNeeded()
+    {
+        if (NeedsAnswer && _hasCompared && !_gossip.IsPulling) TryPlanPull();
+    }
+
     /// <summary>Brings <see cref="IsReached"/> and <see cref="IsCatchingUp"/> up to date.</summary>
     /// <returns>Whether the state includes all that the other side reported, even if the connection has ended since.</returns>
     public bool Update()
@@ -114,7 +126,7 @@ internal sealed class Contact<TState> : Module
         _replay = _replica.Rewriting is null ? null : _replay?.Changes == changes ? _replay : (changes, now);
         var isFetching = _gossip.Missing > 0 || _gossip.ReadsElsewhere || _replica.Snapshots.IsConverging || _replica.Cuts.IsConverging;
         if (isFetching) _hasCompared = false;
-        var hasCaughtUp = !isFetching && (_hasCompared || _isArchiveRead) && _news is null && IsApplied;
+        var hasCaughtUp = !isFetching && ((_hasCompared && !NeedsAnswer) || _isArchiveRead) && _news is null && IsApplied;
         var isLate = now - _news?.Since > _context.Options.Gossip.PeerTimeout || now - _replay?.Since > LongReplay;
         IsCatchingUp = !IsReached || isFetching || isLate || (IsCatchingUp && !hasCaughtUp);
         if (!IsReached && IsApplied) _hasCompared = false;
@@ -124,7 +136,7 @@ internal sealed class Contact<TState> : Module
     private void NoteCaughtUp(Source peer)
     {
         if (!Counts(peer)) return;
-        (_lastPull, _plannedAt) = (_gossip.PullsStarted, null);
+        (_lastPull, _plannedAt, NeedsAnswer) = (_gossip.PullsStarted, null, false);
         NoteCompared(peer);
     }
 

@@ -39,6 +39,7 @@ public abstract class StoreSync
     /// <remarks>
     /// One peer is asked, not all. If only an archive answers, the store has what the archive held when the store last looked at it.
     /// The authority asks no peer. It reads its archive, if it has one, and decides all updates that it can.
+    /// After a crash of the authority, devices do not predict the updates of others. The call then waits until these are decided.
     /// With a host for attachments, the call also waits for pending files, unless the host refuses one.
     /// </remarks>
     /// <param name="cancellationToken">Ends the wait, which otherwise lasts for as long as the store is in another phase.</param>

@@ -93,7 +93,15 @@ internal sealed class StoreSync<TState> : StoreSync
         if (_tracker.IsAuthority && _hasArchive)
             await WaitUntilAsync(() => _tracker.Contact.IsArchiveRead, cancellationToken).ConfigureAwait(false);
 
-        await WaitUntilAsync(() => IsDone(ReadStatus()), cancellationToken).ConfigureAwait(false);
+        HashSet<(int Source, ulong Sequence)>? unpredicted = null;
+        await WaitUntilAsync(() => IsDone(ReadStatus()) && AreUnpredictedApplied(), cancellationToken).ConfigureAwait(false);
+
+        // Wait only for the updates that are left out at first. In a busy room, later ones could prolong the wait for ever.
+        bool AreUnpredictedApplied()
+        {
+            var now = _tracker.ListUnpredicted();
+            return !(unpredicted ??= now).Overlaps(now);
+        }
 
         bool IsDone(SyncStatus status) => status is { Phase: SyncPhase.UpToDate, PendingCount: 0 } && _tracker.IsApplied
             && (status is { PendingFiles: 0 } or { FileRefusal: not null } || _driver.Options.AttachmentServer is null);

@@ -47,6 +47,7 @@ internal sealed class SyncTracker<TState> : Module
             _pending = Verdicts;
             modules.AddRange([Verdicts, Verdicts.Reasons]);
             if (replica.Authority is { } authority) ServeReasons(authority.Confirmer, Verdicts.Reasons);
+            else Contact.NeedsAnswer = true;
         }
         else
         {
@@ -143,6 +144,15 @@ internal sealed class SyncTracker<TState> : Module
         }
     }
 
+    /// <summary>Lists the pending updates that the state leaves out until they are decided (<see cref="Predictions"/>).</summary>
+    public HashSet<(int Source, ulong Sequence)> ListUnpredicted()
+    {
+        if (_replica.Parts.Timeline.PendingCount == 0) return [];
+        var history = _replica.GetHistory();
+        var pending = Enumerable.Range(history.ConfirmedCount, history.Count - history.ConfirmedCount).Select(i => history.EntryAt(i));
+        return [.. pending.Where(Predictions.IsSkipped).Select(static entry => (entry.Source, entry.Sequence))];
+    }
+
     /// <summary>Notes that the application uses the status.</summary>
     public void Activate()
     {
@@ -175,6 +185,7 @@ internal sealed class SyncTracker<TState> : Module
     public override void TurnStored(TimeSpan now)
     {
         Update();
+        Contact.AskIfNeeded();
         if (now < Deadline) return;
         var former = _written.Source;
         (_written, _writtenAt) = (Unwritten, now);
@@ -230,6 +241,8 @@ internal sealed class SyncTracker<TState> : Module
 
     private void Update()
     {
+        // Only the first sync has to rest on an answer.
+        Contact.NeedsAnswer &= !_hasSynced;
         var hasCaughtUp = Contact.Update();
         Verdicts?.Update(Contact.IsReached || IsAuthority);
         if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))

@@ -5,6 +5,9 @@ internal sealed class MutedTransport(ITransport inner) : ITransport
 {
     private volatile bool _isMuted = true;
 
+    /// <summary>Called before each broadcast. All later frames of the peer wait for it, too.</summary>
+    public Func<CancellationToken, Task>? Broadcasting { get; init; }
+
     public void Unmute() => _isMuted = false;
 
     public async ValueTask<ITransportLink> JoinAsync(
@@ -19,8 +22,11 @@ internal sealed class MutedTransport(ITransport inner) : ITransport
 
         public bool ReachesEveryPeer => inner.ReachesEveryPeer;
 
-        public ValueTask BroadcastAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken = default) =>
-            inner.BroadcastAsync(frame, cancellationToken);
+        public async ValueTask BroadcastAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken = default)
+        {
+            if (transport.Broadcasting is { } broadcasting) await broadcasting(cancellationToken);
+            await inner.BroadcastAsync(frame, cancellationToken);
+        }
 
         public ValueTask SendAsync(Source peer, ReadOnlyMemory<byte> frame, CancellationToken cancellationToken = default) =>
             transport._isMuted ? default : inner.SendAsync(peer, frame, cancellationToken);
