@@ -50,7 +50,8 @@ internal static class ArchiveErrors
 
     /// <summary>Whether a message was refused because the stream, the account or the server has no room for it.</summary>
     public static bool IsFull(ApiError error) =>
-        error.ErrCode is MaximumBytes or StorageExceeded or MemoryExceeded or AccountResourcesExceeded or InsufficientResources;
+        error.ErrCode is MaximumBytes or StorageExceeded or MemoryExceeded or AccountResourcesExceeded or InsufficientResources
+        && !IsFileMissing(error.Description);
 
     /// <summary>Converts an exception of the client to one that says what to do.</summary>
     /// <param name="exception">The exception.</param>
@@ -92,6 +93,10 @@ internal static class ArchiveErrors
         return new ArchiveException(problem, $"This peer could not {what} {place}: {cause.Trim().TrimEnd('.')}. {advice}.", exception);
     }
 
+    /// <summary>The server uses the code <see cref="MaximumBytes"/> for every failure to store a message. Only the text differs.</summary>
+    private static bool IsFileMissing(string? description) =>
+        description?.Contains("no such file or directory", StringComparison.Ordinal) == true;
+
     private static (ArchiveProblem Problem, string Cause, string Advice) Explain(
         int code, string description, ArchiveSubjects subjects, NatsArchiveOptions options) => code switch
     {
@@ -112,6 +117,8 @@ internal static class ArchiveErrors
                 $"{nameof(NatsArchiveOptions)}.{nameof(NatsArchiveOptions.Replicas)} is {options.Replicas}, but the cluster has fewer servers")),
         SubjectOverlap => (
             ArchiveProblem.WrongSettings, description, $"Another stream takes the subjects {subjects.All}. Remove them there"),
+        MaximumBytes when IsFileMissing(description) => (
+            ArchiveProblem.Refused, description, $"The server has lost files. Delete the stream {subjects.Stream}. The peers write it again"),
         MaximumBytes => (
             ArchiveProblem.Full, description, $"Raise the stream's limit: nats stream edit {subjects.Stream} --max-bytes=…, or cut the log"),
         StorageExceeded or MemoryExceeded or AccountResourcesExceeded or InsufficientResources or MaximumStreams => (

@@ -17,6 +17,10 @@ internal sealed partial class NatsArchive : IArchive
     // The room for the headers of a message.
     private const int HeaderBytes = 512;
 
+    // A server reports a stream as missing before it has finished deleting it, and gives no sign when it has. If the stream is created
+    // again meanwhile, version 2.9 deletes the files or the subscriptions of the new one. That stream then never works.
+    private static readonly TimeSpan DeletionTime = TimeSpan.FromSeconds(1);
+
     private readonly NatsTransport _transport;
     private readonly NatsArchiveOptions _options;
     private readonly ArchiveSubjects _subjects;
@@ -210,6 +214,7 @@ internal sealed partial class NatsArchive : IArchive
         }
         catch (NatsJSApiException missing) when (missing.Error.ErrCode == ArchiveErrors.StreamNotFound)
         {
+            if (_lastLook is not null) await Task.Delay(DeletionTime, cancellationToken).ConfigureAwait(false);
         }
 
         try

@@ -27,6 +27,41 @@ public sealed class ArchiveDamageTests
     }
 
     [Fact]
+    public async Task A_peer_gives_the_server_time_to_finish_deleting_the_stream()
+    {
+        await using var server = await Archives.StartAsync();
+        await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
+        await using var client = await Archives.Client.ConnectAsync(server);
+        var jetStream = new NatsJSContext(connection);
+        await jetStream.DeleteStreamAsync(Archives.Stream, Cancel);
+
+        var missedAt = DateTimeOffset.UtcNow;
+        await client.Archive.LookAsync(0, Cancel);
+
+        var stream = await jetStream.GetStreamAsync(Archives.Stream, cancellationToken: Cancel);
+        Assert.InRange(stream.Info.Created - missedAt, TimeSpan.FromSeconds(0.9), TimeSpan.MaxValue);
+    }
+
+    [Fact]
+    public async Task A_stream_without_its_files_is_not_reported_as_full()
+    {
+        await using var server = await Archives.StartAsync();
+        await (await Archives.Client.ConnectAsync(server)).DisposeAsync();
+
+        // The server keeps the file of a new stream open. After a restart, it opens the file for the first message.
+        await server.StopAsync();
+        await server.ComeUpAsync();
+        Directory.Delete(Directory.GetDirectories(server.Folder, Archives.Stream, SearchOption.AllDirectories).Single(), recursive: true);
+        await using var author = await Archives.OpenAsync(server.Url);
+
+        author.Dispatch(new Noted("lost"));
+
+        var failure = await Archives.FailAsync(author);
+        Assert.Equal(ArchiveProblem.Refused, failure.Problem);
+        Assert.Contains($"Delete the stream {Archives.Stream}", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_deleted_snapshot_is_written_again()
     {
         await using var server = await Archives.StartAsync();
