@@ -127,12 +127,21 @@ public class TopologyTests
     {
         await using var a = await Node.OpenAsync(new StreamTransportOptions { SendQueueBytes = 4096 });
         await using var b = await Node.OpenAsync();
-        var (connection, _) = Peer.Connect(a.Transport, b.Transport);
+        var (ofA, ofB) = MemoryDuplex.CreatePair();
+        var connection = a.Transport.AddConnection(ofA);
+        b.Transport.AddConnection(ofB);
         await a.HasPeersAsync(1);
+
+        // A queue drops frames only if its reader is behind. So B does not read until 50 frames were sent, far more than fit.
+        var reading = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        ofB.Pause = reading.Task;
         var note = new string('x', 1000);
-        for (var i = 0; i < 2000; i++) a.Store.Dispatch(new Noted(note));
+        for (var i = 0; i < 50; i++) await a.Store.DispatchAsync([new Noted(note)], TestContext.Current.CancellationToken);
+        await Eventually.Holds(() => connection.GetStatistics().FramesDropped > 0);
+        reading.SetResult();
+
+        for (var i = 50; i < 2000; i++) a.Store.Dispatch(new Noted(note));
         await Node.AgreeAsync([a, b], 2000);
-        Assert.True(connection.GetStatistics().FramesDropped > 0);
     }
 
     private static async Task EverybodyWritesAndAgreesAsync(Node[] nodes)
