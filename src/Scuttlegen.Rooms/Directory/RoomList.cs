@@ -84,6 +84,11 @@ internal sealed class RoomList(Database database, string build)
         "SELECT genesis FROM room WHERE name = @0", static row => Genesis.FromBytes((byte[])row[0]), name).ConfigureAwait(false))
         .SingleOrDefault();
 
+    /// <summary>Reads the genesis of the first room. It uses one statement, because another instance may delete that room.</summary>
+    public async Task<Genesis?> FindFirstGenesisAsync() => (await database.QueryAsync(
+        "SELECT genesis FROM room ORDER BY name LIMIT 1", static row => Genesis.FromBytes((byte[])row[0])).ConfigureAwait(false))
+        .SingleOrDefault();
+
     /// <summary>Marks a room as due, and gives it a version that nobody has heard. Both stay if the process is killed.</summary>
     public async Task<ListedRoom> BeginOpeningAsync(string name)
     {

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Microsoft.Win32.SafeHandles;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
@@ -12,7 +13,7 @@ internal sealed class FolderStorage : IKeyValueStorage
 {
     private readonly string _root, _unfinished;
 
-    // A folder is not removed while a piece is moved into it.
+    // A folder is not removed while a piece is moved into it, or while it is listed and opened.
     private readonly Lock _folders = new();
 
     /// <exception cref="IOException">The folder cannot be created.</exception>
@@ -56,21 +57,34 @@ internal sealed class FolderStorage : IKeyValueStorage
     {
         var folder = Path.Combine(_root, prefix);
         string[] files;
-        lock (_folders) files = Directory.Exists(folder) ? Directory.GetFiles(folder) : [];
+        SafeFileHandle? opened;
+        lock (_folders)
+        {
+            files = Directory.Exists(folder) ? Directory.GetFiles(folder) : [];
+            opened = files.Length > 0 ? OpenFolder(folder) : null;
+        }
 
         // A piece that was just moved here may not be durable yet.
-        if (files.Length > 0) Flush(folder);
+        FlushAndClose(opened);
         return new([.. files.Select(file => prefix + Path.GetFileName(file)).Order(StringComparer.Ordinal)]);
     }
 
     /// <summary>Makes the names in a folder durable. .NET has no call for that. On Windows, the file system's journal has to do.</summary>
-    private static void Flush(string folder)
+    private static void Flush(string folder) => FlushAndClose(OpenFolder(folder));
+
+    private static void FlushAndClose(SafeFileHandle? folder)
     {
-        if (OperatingSystem.IsWindows()) return;
+        if (folder is null) return;
+        using (folder) RandomAccess.FlushToDisk(folder);
+    }
+
+    /// <summary>Opens a folder to flush it; <see langword="null"/> on Windows. The handle stays valid if the folder is removed.</summary>
+    private static SafeFileHandle? OpenFolder(string folder)
+    {
+        if (OperatingSystem.IsWindows()) return null;
         var descriptor = Open(Encoding.UTF8.GetBytes(folder + '\0'), flags: 0);
         if (descriptor < 0) throw new IOException($"The folder '{folder}' cannot be opened: {Marshal.GetLastPInvokeErrorMessage()}");
-        using var handle = new Microsoft.Win32.SafeHandles.SafeFileHandle(descriptor, ownsHandle: true);
-        RandomAccess.FlushToDisk(handle);
+        return new SafeFileHandle(descriptor, ownsHandle: true);
     }
 
 #pragma warning disable SYSLIB1054 // The generated call would need unsafe code.
@@ -90,13 +104,15 @@ internal sealed class FolderStorage : IKeyValueStorage
                 RandomAccess.FlushToDisk(file);
             }
 
+            SafeFileHandle? opened;
             lock (_folders)
             {
                 if (!Directory.Exists(folder)) CreateFolder(folder);
                 File.Move(unfinished, path, overwrite: true);
+                opened = OpenFolder(folder);
             }
 
-            Flush(folder);
+            FlushAndClose(opened);
         }
         finally
         {

@@ -157,8 +157,8 @@ internal sealed class HostParts<TState> : IDisposable
     /// <summary>A missing key file is created. An instance with such a key would make rooms that no other one can open.</summary>
     private async Task CheckKeyAsync()
     {
-        if (!Settings.HasOwner || await Rooms.FindNamesAsync("", 1).ConfigureAwait(false) is not [var first]) return;
-        if ((await Rooms.FindGenesisAsync(first).ConfigureAwait(false))!.Owner is var owner && owner != Key)
+        if (!Settings.HasOwner || await Rooms.FindFirstGenesisAsync().ConfigureAwait(false) is not { Owner: var owner }) return;
+        if (owner != Key)
             throw new InvalidOperationException($"The rooms belong to the key {owner}, but the host has {Key}. Give it their key.");
     }
 }
