@@ -55,7 +55,7 @@ count() { sed -n "s/^  $1: \([0-9]*\).*/\1/p" "$log" | tail -n 1; }
 runs=0 passed=0 failed=0 skipped=0
 
 run() {
-  local name="${1%%:*}" filter=() status=0 p f s
+  local name="${1%%:*}" filter=() status=0 started=$SECONDS p f s
   if [ "$name" != "$1" ]; then filter=(--filter-method "*.${1#*:}*"); fi
   runs=$((runs + 1))
   log="$results/$runs-$name.log"
@@ -68,11 +68,12 @@ run() {
 
   p="$(count succeeded)" f="$(count failed)" s="$(count skipped)"
   passed=$((passed + ${p:-0})) skipped=$((skipped + ${s:-0}))
+  echo "Run $runs, $1: ${p:-0} passed in $((SECONDS - started)) s"
   if [ "$status" -eq 0 ]; then rm "$log"; return; fi
 
   # A crash counts as one failure, and so does a filter that matches no test.
   failed=$((failed + (${f:-0} > 0 ? f : 1)))
-  echo "== Run $runs of $1 ended with code $status: $log"
+  echo "== It failed with code $status: $log"
   grep -A 4 '^failed ' "$log" || tail -n 20 "$log"
 }
 
