@@ -118,7 +118,9 @@ internal static class ArchiveErrors
         SubjectOverlap => (
             ArchiveProblem.WrongSettings, description, $"Another stream takes the subjects {subjects.All}. Remove them there"),
         MaximumBytes when IsFileMissing(description) => (
-            ArchiveProblem.Refused, description, $"The server has lost files. Delete the stream {subjects.Stream}. The peers write it again"),
+            ArchiveProblem.Refused,
+            description,
+            $"The server has lost files. Delete the stream {subjects.Stream}. The peers write it again"),
         MaximumBytes => (
             ArchiveProblem.Full, description, $"Raise the stream's limit: nats stream edit {subjects.Stream} --max-bytes=…, or cut the log"),
         StorageExceeded or MemoryExceeded or AccountResourcesExceeded or InsufficientResources or MaximumStreams => (

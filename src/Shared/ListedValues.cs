@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Storage;
 
-/// <summary>Reads many local values. Use this instead of reading the keys of <see cref="IKeyValueStorage.ListKeysAsync"/> by hand.</summary>
+/// <summary>Reads many local values. Use this instead of a loop over <see cref="IKeyValueStorage.ListKeysAsync"/>.</summary>
 internal static class ListedValues
 {
     /// <summary>
