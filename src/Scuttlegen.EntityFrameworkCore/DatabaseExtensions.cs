@@ -39,10 +39,14 @@ public static class DatabaseExtensions
         ArgumentNullException.ThrowIfNull(rooms);
         ArgumentNullException.ThrowIfNull(decide);
         var duties = rooms.Settings.Duties;
-        var database = new DecisionDatabase(typeof(TContext), isolation);
+        var database = new DecisionDatabase(typeof(TState), typeof(TContext), isolation);
         if (!database.Equals(duties.DecisionDatabase ??= database))
             throw new ArgumentException("A group has one transaction, so all decisions of a host need the same context and isolation.");
-        rooms.Services.TryAddKeyedSingleton<IDecisionTables>(database, (services, _) => new DecisionTables(database, services));
+        rooms.Services.TryAddSingleton<DecisionTurns>();
+        rooms.Services.TryAddKeyedSingleton<IDecisionTables>(database, (services, _) => new DecisionTables(
+            database,
+            new RoomContexts(typeof(TContext), new RoomScopes(services, rooms.Settings.PrepareScope), services),
+            services.GetRequiredService<DecisionTurns>()));
         if (duties.Decisions is []) rooms.Services.ConfigureDbContext<TContext>(static o => o.AddInterceptors(TransactionGuard.Instance));
         duties.Decisions.Add((typeof(TAction), HandleAsync));
         return rooms;

@@ -61,25 +61,25 @@ internal static class RoomTables
         await db.Database.ExecuteSqlRawAsync(sql, values.ToList(), cancellationToken).ConfigureAwait(false);
     }
 
-    /// <returns>The name of the context's provider.</returns>
+    /// <summary>Checks the context at the start, unless it can be created only for a room.</summary>
     /// <exception cref="InvalidOperationException">The context is not registered, or its model lacks the tables.</exception>
-    public static string Check(Type context, IServiceProvider services) => UseAsync(context, services, (db, scope) =>
+    public static void CheckAtStart(Type context, RoomContexts contexts)
+    {
+        if (!contexts.DifferByRoom)
+            contexts.UseNestedAsync("", userId: null, (db, scope) => Task.FromResult(Check(context, db, scope))).GetAwaiter().GetResult();
+    }
+
+    /// <returns>The context.</returns>
+    /// <exception cref="InvalidOperationException">Its model lacks the tables, or it is no scoped service.</exception>
+    public static DbContext Check(Type context, DbContext db, IServiceProvider scope)
     {
         if (db.Model.FindEntityType(typeof(RoomClaim)) is null)
             throw new InvalidOperationException($"Call model.AddRoomTables() in OnModelCreating of '{context.Name}', and add a migration.");
 
         // Otherwise a handler would write outside of its transaction.
         return ReferenceEquals(db, scope.GetRequiredService(context))
-            ? Task.FromResult(db.Database.ProviderName ?? "")
+            ? db
             : throw new InvalidOperationException($"'{context.Name}' must be a scoped service, as AddDbContext makes it by default.");
-    }).GetAwaiter().GetResult();
-
-    /// <summary>Lends a new context, with its scope.</summary>
-    public static async Task<T> UseAsync<T>(Type context, IServiceProvider services, Func<DbContext, IServiceProvider, Task<T>> work)
-    {
-        var scope = services.CreateAsyncScope();
-        await using var closing = scope.ConfigureAwait(false);
-        return await work((DbContext)scope.ServiceProvider.GetRequiredService(context), scope.ServiceProvider).ConfigureAwait(false);
     }
 }
 

@@ -94,6 +94,23 @@ public sealed class RoomsBuilder<TState>
     }
 
     /// <summary>
+    /// Prepares the scope of all work for a room: <c>Authorize</c>, decisions, effects, mirrors, projections, and the host's own queries in
+    /// their database. That work runs outside of any request, so set the tenant and the user here. Choose the database by the room alone.
+    /// </summary>
+    /// <param name="prepare">
+    /// Runs around the work like a middleware, and calls its second argument once. Services and ambient values that it has set by then hold
+    /// for the work. If it throws, the work fails.
+    /// </param>
+    /// <exception cref="InvalidOperationException">The host has such a hook already.</exception>
+    public RoomsBuilder<TState> PrepareScope(Func<RoomScope, Func<Task>, Task> prepare)
+    {
+        ArgumentNullException.ThrowIfNull(prepare);
+        if (Settings.PrepareScope is not null) throw new InvalidOperationException("PrepareScope was called already. Join the two hooks.");
+        Settings.PrepareScope = prepare;
+        return this;
+    }
+
+    /// <summary>
     /// Adds a side effect. It runs for each accepted action of a type: in order, one at a time in each room, at least once, and never in a
     /// replay. If it throws, it is tried again for ever, with growing pauses. The store needs an authority.
     /// </summary>

@@ -4,7 +4,7 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>Watches the tables of a host. Each instance checks its open rooms, and one checks the closed rooms by their receipts.</summary>
 internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, RoomHost<TState> host, int number, IServiceProvider services)
-    : TableWatcher<TState>(tables, services), IHostedLifecycleService
+    : TableWatcher<TState>(tables, host.Parts.Scopes, services), IHostedLifecycleService
 {
     private const int RoomsPerQuery = 500;
 

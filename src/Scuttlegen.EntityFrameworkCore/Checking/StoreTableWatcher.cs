@@ -5,7 +5,7 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>Watches the tables of one store. It is the health check of each of them.</summary>
 internal sealed class StoreTableWatcher<TState>(ProjectedTables<TState> tables, IServiceProvider services)
-    : TableWatcher<TState>(tables, services), IHealthCheck
+    : TableWatcher<TState>(tables, new RoomScopes(services, prepare: null), services), IHealthCheck
 {
     private readonly ProjectedStore<TState> _store = services.GetRequiredService<ProjectedStore<TState>>();
     private readonly ProjectionService<TState> _writer = services.GetRequiredKeyedService<ProjectionService<TState>>(tables);

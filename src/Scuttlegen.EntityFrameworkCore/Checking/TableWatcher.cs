@@ -6,14 +6,15 @@ using Microsoft.Extensions.Logging;
 namespace Scuttlegen.Rooms;
 
 /// <summary>Names faults of the model at the start, and then notices if the tables' database is restored or loses rows.</summary>
-internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, IServiceProvider services) : BackgroundService
+internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, RoomScopes scopes, IServiceProvider services) : BackgroundService
 {
     // Checks take about a fiftieth of the time of one connection.
     private const int RestPerCheck = 50;
     private static readonly TimeSpan ShortestRest = TimeSpan.FromSeconds(5), LongestRest = TimeSpan.FromMinutes(10);
 
     private readonly ILogger _logger = services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms");
-    private bool _isFailing;
+    private readonly RoomContexts _contexts = new(tables.Context, scopes, services);
+    private readonly HashSet<DatabaseId> _failing = [];
 
     protected ProjectedTables<TState> Tables => tables;
 
@@ -21,7 +22,7 @@ internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, ISe
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        await TryAsync(InspectAsync, cancellationToken).ConfigureAwait(false);
+        if (!_contexts.DifferByRoom) await TryAsync(InspectAsync, cancellationToken).ConfigureAwait(false);
         await base.StartAsync(cancellationToken).ConfigureAwait(false);
     }
 
@@ -70,30 +71,27 @@ internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, ISe
     /// <summary>Finds the rooms with other marks or fewer rows than their receipts say. A soft delete may leave more rows.</summary>
     protected async Task<HashSet<string>> FindChangedAsync(Dictionary<string, Receipt?> receipts, CancellationToken stop)
     {
-        var rooms = receipts.Keys.Where(room => receipts[room] is not null).ToList();
-        if (rooms.Count == 0) return [];
-        var scope = services.CreateAsyncScope();
-        await using var closing = scope.ConfigureAwait(false);
-        try
+        var changed = new HashSet<string>();
+        var failed = await _contexts.ForEachDatabaseAsync(receipts.Keys.Where(room => receipts[room] is not null), CompareAsync, stop)
+            .ConfigureAwait(false);
+
+        // One room tries to write. If that fails too, the health check says so until the database is back.
+        changed.UnionWith(failed.Where(rooms => _failing.Add(rooms.Key)).Select(static rooms => rooms.First()));
+        return changed;
+
+        async Task CompareAsync(DbContext _, IServiceProvider scope, IGrouping<DatabaseId, string> group)
         {
-            var database = tables.Open(scope.ServiceProvider);
+            var (database, rooms) = (tables.Open(scope), group.ToList());
             var layout = tables.LayoutOf(database);
-            if (layout.Tables.Count == 0) return [];
+            if (layout.Tables.Count == 0) return;
             var query = ProjectionMark.In(database, layout.Marks).Where(mark => rooms.Contains(mark.Room));
             var marks = (await query.ToListAsync(stop).ConfigureAwait(false)).ToLookup(static mark => mark.Room);
             var counts = new List<KeyValuePair<string, long>>();
             foreach (var set in layout.Tables.Keys.SelectMany(static table => table.Sets))
                 counts.AddRange(await EntityQuery.Of(set).CountAsync(database, rooms, stop).ConfigureAwait(false));
             var rows = counts.ToLookup(static count => count.Key, static count => count.Value);
-            _isFailing = false;
-            return [.. rooms.Where(room => Differs(receipts[room]!, ProjectionMark.Checksum(marks[room]), rows[room].Sum()))];
-        }
-        catch (Exception failure) when (!_isFailing && !stop.IsCancellationRequested)
-        {
-            // One room tries to write. If that fails too, the health check says so until the database is back.
-            _logger.TablesNotChecked(failure, tables.Context.Name);
-            _isFailing = true;
-            return [rooms[0]];
+            _failing.Remove(group.Key);
+            changed.UnionWith(rooms.Where(room => Differs(receipts[room]!, ProjectionMark.Checksum(marks[room]), rows[room].Sum())));
         }
 
         static bool Differs(Receipt receipt, long checksum, long rows) => checksum != receipt.Checksum || rows < receipt.Rows;
@@ -113,6 +111,9 @@ internal static partial class TablesLog
 {
     [LoggerMessage(4152, LogLevel.Warning, "The projected tables of '{Context}' were not checked.")]
     public static partial void TablesNotChecked(this ILogger logger, Exception exception, string context);
+
+    [LoggerMessage(4181, LogLevel.Warning, "The database of '{Context}' with the room '{Room}' was not checked.")]
+    public static partial void DatabaseNotChecked(this ILogger logger, Exception exception, string context, string room);
 
     [LoggerMessage(4171, LogLevel.Warning, "The changes in '{Context}' were not passed on to the mirrors. That is tried again.")]
     public static partial void NotesNotRead(this ILogger logger, Exception exception, string context);

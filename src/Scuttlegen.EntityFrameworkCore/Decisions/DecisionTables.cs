@@ -6,35 +6,27 @@ using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>A context, and the isolation of its decisions.</summary>
-internal sealed record DecisionDatabase(Type Context, IsolationLevel Isolation);
+/// <summary>The context of a host's decisions, and their isolation.</summary>
+internal sealed record DecisionDatabase(Type State, Type Context, IsolationLevel Isolation);
 
 /// <summary>Keeps decisions in the tables <c>RoomClaim</c> and <c>RoomDecision</c>. Each attempt has a new context.</summary>
-#pragma warning disable CA1001 // The semaphore never creates a wait handle.
 internal sealed class DecisionTables : IDecisionTables
-#pragma warning restore CA1001
 {
     private const string Savepoint = "decision";
-    private const int MostAttempts = 8, MostAtOnce = 16;
+    private const int MostAttempts = 8;
 
     // A frozen instance must not keep its locks for ever. The room has stopped waiting by then.
     private const string EndIfIdle = "SET LOCAL idle_in_transaction_session_timeout = '30s'";
 
     private readonly DecisionDatabase _database;
-    private readonly IServiceProvider _services;
-    private readonly SemaphoreSlim _turns;
-    private readonly bool _isPostgres;
+    private readonly RoomContexts _contexts;
+    private readonly DecisionTurns _turns;
 
     /// <exception cref="InvalidOperationException">The model lacks the tables.</exception>
-    public DecisionTables(DecisionDatabase database, IServiceProvider services)
+    public DecisionTables(DecisionDatabase database, RoomContexts contexts, DecisionTurns turns)
     {
-        _database = database;
-        _services = services;
-        var provider = RoomTables.Check(database.Context, services);
-        _isPostgres = provider.StartsWith("Npgsql", StringComparison.Ordinal);
-
-        // SQLite has one writer, and lets the others poll on their threads. Elsewhere, decisions must not take the whole pool.
-        _turns = new SemaphoreSlim(provider.EndsWith("Sqlite", StringComparison.Ordinal) ? 1 : MostAtOnce);
+        (_database, _contexts, _turns) = (database, contexts, turns);
+        RoomTables.CheckAtStart(database.Context, contexts);
     }
 
     public async Task<RoomClaim> ClaimAsync(
@@ -43,7 +35,7 @@ internal sealed class DecisionTables : IDecisionTables
         var claim = new RoomClaim(room, Guid.NewGuid(), End: 0);
 
         // The reads must see what was committed while this transaction waited for the row.
-        await TransactAsync(IsolationLevel.ReadCommitted, ClaimAsync, cancellationToken).ConfigureAwait(false);
+        await TransactAsync(room, userId: null, IsolationLevel.ReadCommitted, ClaimAsync, cancellationToken).ConfigureAwait(false);
         return claim;
 
         async Task ClaimAsync(DbContext db, IDbContextTransaction transaction, IServiceProvider services)
@@ -71,7 +63,7 @@ internal sealed class DecisionTables : IDecisionTables
     {
         var (room, token, before) = claim;
         var (key, end) = (attempt.Key, attempt.End);
-        return TransactAsync(_database.Isolation, DecideAsync, cancellationToken);
+        return TransactAsync(room, attempt.UserId, _database.Isolation, DecideAsync, cancellationToken);
 
         async Task DecideAsync(DbContext db, IDbContextTransaction transaction, IServiceProvider services)
         {
@@ -94,18 +86,30 @@ internal sealed class DecisionTables : IDecisionTables
         }
     }
 
-    public Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken) => UseAsync((db, _) =>
-        Claims(db).Where(row => rooms.Contains(row.Room)).ToDictionaryAsync(row => row.Room, row => row.End, cancellationToken));
+    public async Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken)
+    {
+        var (ids, ends) = (rooms.ToDictionary(DutyList.NameIn), new Dictionary<string, long>());
+        await _contexts.ForEachDatabaseAsync(ids.Keys, ReadAsync, cancellationToken).ConfigureAwait(false);
+        return ends;
 
-    public Task DismissAsync(string room, string key, CancellationToken cancellationToken) => UseAsync((db, _) => Decisions(db, room)
+        async Task ReadAsync(DbContext db, IServiceProvider _, IEnumerable<string> names)
+        {
+            var some = names.Select(name => ids[name]).ToList();
+            var found = await Claims(db).Where(row => some.Contains(row.Room))
+                .ToDictionaryAsync(row => row.Room, row => row.End, cancellationToken).ConfigureAwait(false);
+            foreach (var id in some) ends[id] = found.GetValueOrDefault(id);
+        }
+    }
+
+    public Task DismissAsync(string room, string key, CancellationToken cancellationToken) => UseAsync(room, db => Decisions(db, room)
         .Where(row => row.Key == key).ExecuteUpdateAsync(set => set.SetProperty(row => row.Mismatch, (string?)null), cancellationToken));
 
-    public Task EraseAsync(string room, long before, CancellationToken cancellationToken) => UseAsync((db, _) => Decisions(db, room)
+    public Task EraseAsync(string room, long before, CancellationToken cancellationToken) => UseAsync(room, db => Decisions(db, room)
         .Where(row => row.Content != null && (row.Position == null || row.Position < before))
         .ExecuteUpdateAsync(set => set.SetProperty(row => row.Content, (byte[]?)null), cancellationToken));
 
     // Without the room's row, no decision can commit any more.
-    public Task DeleteAsync(string room, CancellationToken cancellationToken) => UseAsync(async (db, _) =>
+    public Task DeleteAsync(string room, CancellationToken cancellationToken) => UseAsync(room, async db =>
         await Claims(db).Where(row => row.Room == room).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false)
         + await Decisions(db, room).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false));
 
@@ -129,19 +133,27 @@ internal sealed class DecisionTables : IDecisionTables
         && (failure is DbUpdateConcurrencyException or DbException { SqlState: ['4', '0', ..] } || IsConflict(failure.InnerException));
 
     private async Task TransactAsync(
-        IsolationLevel isolation, Func<DbContext, IDbContextTransaction, IServiceProvider, Task> work, CancellationToken cancellationToken)
+        string room,
+        string? userId,
+        IsolationLevel isolation,
+        Func<DbContext, IDbContextTransaction, IServiceProvider, Task> work,
+        CancellationToken cancellationToken)
     {
-        await _turns.WaitAsync(cancellationToken).ConfigureAwait(false);
-        try
+        // A handler that ignores the cancellation must not keep its turn.
+        await UseAsync(room, async outer =>
         {
-            // A handler that ignores the cancellation must not keep its turn.
-            await UseAsync((outer, _) => outer.Database.CreateExecutionStrategy().ExecuteAsync(RetryAsync, cancellationToken))
-                .WaitAsync(cancellationToken).ConfigureAwait(false);
-        }
-        finally
-        {
-            _turns.Release();
-        }
+            var turns = _turns.Of(outer);
+            await turns.WaitAsync(cancellationToken).ConfigureAwait(false);
+            try
+            {
+                return await outer.Database.CreateExecutionStrategy().ExecuteAsync(RetryAsync, cancellationToken)
+                    .WaitAsync(cancellationToken).ConfigureAwait(false);
+            }
+            finally
+            {
+                turns.Release();
+            }
+        }).ConfigureAwait(false);
 
         // Conflicts are normal at this isolation, and the default strategy does not retry.
         async Task<bool> RetryAsync(CancellationToken token)
@@ -150,7 +162,7 @@ internal sealed class DecisionTables : IDecisionTables
             {
                 try
                 {
-                    return await UseAsync(RunAsync).ConfigureAwait(false);
+                    return await _contexts.UseNestedAsync(DutyList.NameIn(room), userId, RunAsync).ConfigureAwait(false);
                 }
                 catch (Exception failure) when (attempt < MostAttempts && IsConflict(failure))
                 {
@@ -165,12 +177,14 @@ internal sealed class DecisionTables : IDecisionTables
         {
             var transaction = await db.Database.BeginTransactionAsync(isolation, cancellationToken).ConfigureAwait(false);
             await using var ending = transaction.ConfigureAwait(false);
-            if (_isPostgres) await db.Database.ExecuteSqlRawAsync(EndIfIdle, cancellationToken).ConfigureAwait(false);
+            if (db.Database.ProviderName?.StartsWith("Npgsql", StringComparison.Ordinal) == true)
+                await db.Database.ExecuteSqlRawAsync(EndIfIdle, cancellationToken).ConfigureAwait(false);
             await work(db, transaction, services).ConfigureAwait(false);
             await transaction.CommitAsync(cancellationToken).ConfigureAwait(false);
             return true;
         }
     }
 
-    private Task<T> UseAsync<T>(Func<DbContext, IServiceProvider, Task<T>> work) => RoomTables.UseAsync(_database.Context, _services, work);
+    private Task<T> UseAsync<T>(string room, Func<DbContext, Task<T>> work) =>
+        _contexts.UseAsync(DutyList.NameIn(room), (db, scope) => work(RoomTables.Check(_database.Context, db, scope)));
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
@@ -23,6 +24,7 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
     private readonly ConditionalWeakTable<DbContext, Changes> _uncommitted = [];
     private readonly Channel<bool> _committed =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private ImmutableHashSet<DatabaseId>? _databases;
     private bool _hasStatements;
 
     public Type Context => context;
@@ -36,7 +38,15 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
     /// <summary>Completes after a change was committed, or after <see cref="Signal"/>.</summary>
     public async Task WaitAsync(CancellationToken stop) => await _committed.Reader.ReadAsync(stop).ConfigureAwait(false);
 
-    public void Signal() => _committed.Writer.TryWrite(true);
+    /// <summary>Says that any database may have notes.</summary>
+    public void Signal()
+    {
+        Volatile.Write(ref _databases, null);
+        _committed.Writer.TryWrite(true);
+    }
+
+    /// <summary>The databases with commits since the last call; <see langword="null"/> if any may have notes.</summary>
+    public IReadOnlySet<DatabaseId>? TakeDatabases() => Interlocked.Exchange(ref _databases, []);
 
     /// <summary>Whether statements were committed since the last call.</summary>
     public bool TakeStatements() => Interlocked.Exchange(ref _hasStatements, false);
@@ -148,7 +158,8 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
         if (db is null || !_uncommitted.TryGetValue(db, out var changes)) return;
         if (changes.Notes is []) _uncommitted.Remove(db);
         if (changes.HasStatements) Volatile.Write(ref _hasStatements, true);
-        Signal();
+        ImmutableInterlocked.Update(ref _databases, static (all, database) => all?.Add(database), DatabaseId.Of(db));
+        _committed.Writer.TryWrite(true);
     }
 
     private sealed class Changes

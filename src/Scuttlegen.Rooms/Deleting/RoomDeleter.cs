@@ -47,7 +47,7 @@ internal sealed class RoomDeleter<TState>(HostParts<TState> host, IRoomRouter<TS
             if (await host.Deletions.PurgeAsync(deletion).ConfigureAwait(false))
             {
                 var projections = host.Settings.Projections.Select(projection =>
-                    Task.Run(() => host.InScopeAsync(services => projection.Create(room).DeleteAsync(services, token)), token));
+                    host.Scopes.RunAsync(room, userId: null, services => projection.Create(room).DeleteAsync(services, token)));
                 await Task.WhenAll(projections).WaitAsync(token).ConfigureAwait(false);
                 if (host.Duties?.Tables is { } decisions)
                     await decisions.DeleteAsync(DutyList.IdOf(room, deletion.Nonce), token).ConfigureAwait(false);

@@ -74,22 +74,22 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     /// <param name="stream">The WebSocket.</param>
     /// <param name="hostName">The name under which the device has reached this host.</param>
     /// <param name="ended">Cancelled when the connection has to end.</param>
-    public async Task RunAsync(Stream stream, string hostName, CancellationToken ended)
+    public Task RunAsync(Stream stream, string hostName, CancellationToken ended) => CleanContext.RunAsync(async () =>
     {
         _link = await _transport.JoinAsync(RoomMessage.Store, Source.NewIncarnation(_host.Key), this, CancellationToken.None)
             .ConfigureAwait(false);
         await RunUntilAsync(_transport.AddConnection(stream, remote: _remote).Closed, hostName, ended).ConfigureAwait(false);
-    }
+    });
 
     /// <summary>Serves a further kind of rooms on a shared connection, from when the device first uses it.</summary>
     /// <returns>Whether the session was ended, and has neither failed nor refused the device.</returns>
-    public async Task<bool> RunAsKindAsync(string kind, string hostName, CancellationToken ended)
+    public Task<bool> RunAsKindAsync(string kind, string hostName, CancellationToken ended) => CleanContext.RunAsync(async () =>
     {
         _link = await _transport.JoinAsync(RoomMessage.StoreOf(kind), Source.NewIncarnation(_host.Key), this, CancellationToken.None)
             .ConfigureAwait(false);
         await using var leaving = _link.ConfigureAwait(false);
         return await RunUntilAsync(_ended.Task, hostName, ended).ConfigureAwait(false);
-    }
+    });
 
     private async Task<bool> RunUntilAsync(Task closed, string hostName, CancellationToken ended)
     {

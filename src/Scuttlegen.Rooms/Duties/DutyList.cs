@@ -14,6 +14,8 @@ internal sealed class DutyList(Database database)
 
     public static string IdOf(string room, ReadOnlySpan<byte> nonce) => $"{room}/{Convert.ToHexStringLower(nonce[..8])}";
 
+    public static string NameIn(string id) => id[..id.IndexOf('/', StringComparison.Ordinal)];
+
     public async Task<WatchedRoom?> FindAsync(string room) => (await QueryAsync("name = @0", room).ConfigureAwait(false)).SingleOrDefault();
 
     public Task<List<WatchedRoom>> FindAfterAsync(string after, int count) => QueryAsync("name > @0 ORDER BY name LIMIT @1", after, count);

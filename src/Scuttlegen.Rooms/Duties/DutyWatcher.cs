@@ -31,7 +31,7 @@ internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TSt
         {
             if (rooms.FindAll(static room => room.DecidedEnd > 0) is not [_, ..] deciding) continue;
             var ends = await tables.FindEndsAsync(deciding.ConvertAll(static room => room.Id), stop).ConfigureAwait(false);
-            foreach (var room in deciding.Where(room => ends.GetValueOrDefault(room.Id) < room.DecidedEnd))
+            foreach (var room in deciding.Where(room => ends.TryGetValue(room.Id, out var end) && end < room.DecidedEnd))
                 await TryAsync(room.Name, token => router.RetryAsync(room.Name, token), stop).ConfigureAwait(false);
         }
     }

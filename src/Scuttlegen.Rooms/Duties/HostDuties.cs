@@ -12,14 +12,14 @@ internal sealed class HostDuties<TState>
     // A room's decisions wait while one of its mirrors reads.
     private static readonly TimeSpan LongestQuery = TimeSpan.FromMinutes(2);
 
-    private readonly IServiceProvider _services;
+    private readonly RoomScopes _scopes;
     private readonly TimeProvider _time;
     private readonly SemaphoreSlim _queries;
 
     /// <exception cref="InvalidOperationException">The store lacks something that a duty needs.</exception>
-    public HostDuties(RoomSettings<TState> settings, IServiceProvider services, TimeProvider time)
+    public HostDuties(RoomSettings<TState> settings, IServiceProvider services, RoomScopes scopes, TimeProvider time)
     {
-        _services = services;
+        _scopes = scopes;
         _time = time;
         _queries = new SemaphoreSlim(settings.Options.MaxProjectionWrites);
         Settings = settings.Duties;
@@ -52,18 +52,12 @@ internal sealed class HostDuties<TState>
         try
         {
             // The query may block its thread, or ignore the cancellation.
-            return await Task.Run(QueryAsync, stop).WaitAsync(LongestQuery, _time, stop).ConfigureAwait(false);
+            return await _scopes.RunAsync(room, userId: null, services => mirror.ReadAsync(room, services, stop))
+                .WaitAsync(LongestQuery, _time, stop).ConfigureAwait(false);
         }
         finally
         {
             _queries.Release();
-        }
-
-        async Task<object> QueryAsync()
-        {
-            var scope = _services.CreateAsyncScope();
-            await using (scope.ConfigureAwait(false))
-                return await mirror.ReadAsync(room, scope.ServiceProvider, stop).ConfigureAwait(false);
         }
     }
 }

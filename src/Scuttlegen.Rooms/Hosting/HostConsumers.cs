@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Hosting;
 
@@ -11,17 +10,19 @@ internal sealed class HostConsumers<TState>
     private static readonly TimeSpan LongestProjectionPause = TimeSpan.FromMinutes(1);
 
     private readonly RoomSettings<TState> _settings;
-    private readonly IServiceProvider _services;
+    private readonly RoomScopes _scopes;
+    private readonly Func<PeerId, Task<string?>> _findUser;
     private readonly ILogger _logger;
     private readonly ImmutableArray<EffectRoute> _routes;
 
     // One for each projection, so that a database that hangs holds up no other.
     private readonly List<SemaphoreSlim> _turns;
 
-    public HostConsumers(RoomSettings<TState> settings, IServiceProvider services, ILogger logger)
+    public HostConsumers(RoomSettings<TState> settings, RoomScopes scopes, Func<PeerId, Task<string?>> findUser, ILogger logger)
     {
         _settings = settings;
-        _services = services;
+        _scopes = scopes;
+        _findUser = findUser;
         _logger = logger;
         _turns = settings.Projections.ConvertAll(_ => new SemaphoreSlim(settings.Options.MaxProjectionWrites));
         var table = settings.CreateTable();
@@ -49,14 +50,14 @@ internal sealed class HostConsumers<TState>
     public IEnumerable<Consumer> CreateEffects(string room, FinalLog<TState> log) =>
         _routes.Zip(_settings.Effects, (route, effect) => new EffectConsumer<TState>(log, route, async call =>
         {
-            var scope = _services.CreateAsyncScope();
-            await using (scope.ConfigureAwait(false)) await effect.Handle(room, call, scope.ServiceProvider).ConfigureAwait(false);
+            var author = _scopes.ArePrepared ? await _findUser(call.Author).ConfigureAwait(false) : null;
+            await _scopes.RunAsync(room, author, services => effect.Handle(room, call, services)).ConfigureAwait(false);
         }));
 
     public List<ProjectionConsumer<TState>> CreateProjections(string room, FinalLog<TState> log) =>
     [
         .. _settings.Projections.Select((projection, number) =>
-            new ProjectionConsumer<TState>(log, number, () => projection.Create(room), _services, LongestProjectionPause)
+            new ProjectionConsumer<TState>(log, number, () => projection.Create(room), _scopes, room, LongestProjectionPause)
             {
                 LogFailure = failure => _logger.ProjectionFailed(failure, room),
                 Turns = _turns[number],

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Hosting;
@@ -31,8 +32,10 @@ internal sealed class HostParts<TState> : IDisposable
         Logger = Loggers.CreateLogger("Scuttlegen.Rooms");
         Rates = new WriteRates(Options.BytesPerSecondPerPerson, Options.ReserveBytesPerDay, Time);
         Sending = new SendBudget(Options.MaxUnsentBytes);
-        Consumers = new HostConsumers<TState>(settings, services, Logger);
-        Duties = settings.Duties.IsEmpty ? null : new HostDuties<TState>(settings, services, Time);
+        Scopes = new RoomScopes(services, settings.PrepareScope);
+        if (!Scopes.ArePrepared && services.GetService<IHttpContextAccessor>() is not null) Logger.ScopesNotPrepared();
+        Consumers = new HostConsumers<TState>(settings, Scopes, author => Users!.FindOwnerAsync(author), Logger);
+        Duties = settings.Duties.IsEmpty ? null : new HostDuties<TState>(settings, services, Scopes, Time);
         var options = Configure(new StoreOptions());
         _signer = options.SignerFactory?.Invoke(options)
             ?? throw new InvalidOperationException("The host needs a key: pass o => o.UseEd25519(\"server.key\") to AddRooms.");
@@ -70,6 +73,8 @@ internal sealed class HostParts<TState> : IDisposable
     public RoomSettings<TState> Settings { get; }
 
     public RoomHostOptions Options => Settings.Options;
+
+    public RoomScopes Scopes { get; }
 
     public HostConsumers<TState> Consumers { get; }
 
@@ -136,12 +141,12 @@ internal sealed class HostParts<TState> : IDisposable
     public async Task<Decision> AuthorizeAsync(SignedInUser user, string room, CancellationToken cancellationToken)
     {
         var rechecks = Rechecks;
-        RoomAccess? access = null;
-        await InScopeAsync(async services => access = await Settings.Authorize!(user.Claims, room, services).ConfigureAwait(false))
+        var access = await Scopes.RunAsync(room, userId: null, services => Settings.Authorize!(user.Claims, room, services))
             .WaitAsync(cancellationToken).ConfigureAwait(false);
         return new Decision(user, access, rechecks);
     }
 
+    /// <summary>Runs work for a user, which concerns no single room.</summary>
     public async Task InScopeAsync(Func<IServiceProvider, Task> work)
     {
         var scope = _services.CreateAsyncScope();

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using Scuttlegen.Attachments;
 using Scuttlegen.Hosting;
 using Scuttlegen.Sync;
@@ -84,9 +85,10 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <param name="host">The host.</param>
     /// <param name="name">A room that exists.</param>
     /// <param name="changed">Gets the name after each write.</param>
+    /// <param name="cause">The trace of the caller that needs the room, if any.</param>
     /// <param name="stop">Gives up reading and folding the log.</param>
     public static async Task<HostedRoom<TState>> OpenAsync(
-        HostParts<TState> host, string name, Action<string> changed, CancellationToken stop)
+        HostParts<TState> host, string name, Action<string> changed, ActivityContext? cause, CancellationToken stop)
     {
         var listed = await host.Rooms.BeginOpeningAsync(name).ConfigureAwait(false);
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
@@ -131,6 +133,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             Hosting = new StoreHosting<TState>(Attach)
             {
                 Limits = limits,
+                OpenedFor = cause,
                 FindCause = () => duties?.Decider?.IsStalled == true ? SyncCause.ServerFailure : limits.FindCause(),
                 MayConfirm = members.MayConfirm,
                 Checkpoints = host.Settings.Checkpoints,

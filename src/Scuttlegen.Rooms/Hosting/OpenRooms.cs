@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 
 namespace Scuttlegen.Rooms;
@@ -228,7 +229,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
                     throw new IOException($"The room '{name}' has failed a moment ago: {failure.Cause.Message}", failure.Cause);
                 if (_slots.Count >= host.Options.MaxOpenRooms) return (null, MakeRoom());
                 _slots.Add(name, slot = new Slot(name));
-                slot.Opening = Task.Run(() => OpenAsync(slot));
+                var cause = Activity.Current?.Context;
+                slot.Opening = CleanContext.RunAsync(() => OpenAsync(slot, cause));
             }
 
             if (slot.Closing is not null) return (null, slot.Closing);
@@ -249,11 +251,11 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         lock (_gate) (slot.Users, slot.UsedAt) = (slot.Users - 1, host.Time.GetTimestamp());
     }
 
-    private async Task<HostedRoom<TState>> OpenAsync(Slot slot)
+    private async Task<HostedRoom<TState>> OpenAsync(Slot slot, ActivityContext? cause)
     {
         try
         {
-            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged, _stop.Token).ConfigureAwait(false);
+            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged, cause, _stop.Token).ConfigureAwait(false);
             lock (_gate) (slot.Room, slot.UsedAt) = (room, host.Time.GetTimestamp());
             _ = CloseAfterFailureAsync(slot, room);
             return room;
@@ -295,7 +297,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     }
 
     /// <summary>Needs the lock. The result never fails.</summary>
-    private Task Close(Slot slot) => slot.Closing ??= Task.Run(async () =>
+    private Task Close(Slot slot) => slot.Closing ??= CleanContext.RunAsync(async () =>
     {
         await ((Task)slot.Opening).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         try

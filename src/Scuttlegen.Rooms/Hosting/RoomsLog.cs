@@ -125,4 +125,11 @@ internal static partial class RoomsLog
 
     [LoggerMessage(4170, LogLevel.Warning, "The mirrors, schedules or decisions of the room '{Room}' were not checked.")]
     public static partial void DutyNotChecked(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(
+        4180,
+        LogLevel.Warning,
+        "IHttpContextAccessor is registered, but Authorize and the work of rooms run outside of any request. "
+            + "If your services take a tenant or a user from it, set these with PrepareScope. Any such hook ends this warning.")]
+    public static partial void ScopesNotPrepared(this ILogger logger);
 }

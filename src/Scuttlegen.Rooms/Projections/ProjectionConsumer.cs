@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -7,10 +6,12 @@ namespace Scuttlegen.Rooms;
 /// <param name="log">The store.</param>
 /// <param name="number">The projection's place among those of the store.</param>
 /// <param name="create">Creates the projection.</param>
-/// <param name="services">The application's services.</param>
+/// <param name="scopes">Give each write its services.</param>
+/// <param name="room">The room's name; empty for a store without a host.</param>
 /// <param name="longestPause">How long the pause after failures may grow.</param>
 internal sealed class ProjectionConsumer<TState>(
-    FinalLog<TState> log, int number, Func<IRoomProjection<TState>> create, IServiceProvider services, TimeSpan longestPause) : Consumer
+    FinalLog<TState> log, int number, Func<IRoomProjection<TState>> create, RoomScopes scopes, string room, TimeSpan longestPause)
+    : Consumer
 {
     private readonly Lock _gate = new();
     private IRoomProjection<TState>? _projection;
@@ -102,8 +103,10 @@ internal sealed class ProjectionConsumer<TState>(
             // The projection may block its thread, or ignore the cancellation.
             var projection = _projection ??= create();
             var isResumed = resumes > _resumesUsed;
-            await Task.Run(() => WriteAsync(projection, next, isResumed, cancellationToken), cancellationToken)
-                .WaitAsync(cancellationToken).ConfigureAwait(false);
+            await scopes.RunAsync(room, userId: null, WriteAsync).WaitAsync(cancellationToken).ConfigureAwait(false);
+
+            Task WriteAsync(IServiceProvider services) =>
+                projection.WriteAsync(next.State, next.Position.Updates, isResumed, services, cancellationToken);
         }
         catch (IncompleteProjectionException)
         {
@@ -125,13 +128,6 @@ internal sealed class ProjectionConsumer<TState>(
             _written = _tried;
             _behindSince = null;
         }
-    }
-
-    private async Task WriteAsync(IRoomProjection<TState> projection, FinalState<TState> next, bool isResumed, CancellationToken stop)
-    {
-        var scope = services.CreateAsyncScope();
-        await using (scope.ConfigureAwait(false))
-            await projection.WriteAsync(next.State, next.Position.Updates, isResumed, scope.ServiceProvider, stop).ConfigureAwait(false);
     }
 
     /// <summary>A write is due when the store has another position, or when somebody has asked for one more.</summary>

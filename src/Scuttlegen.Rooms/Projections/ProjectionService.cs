@@ -32,7 +32,8 @@ internal sealed class ProjectionService<TState>(string name, IRoomProjection<TSt
             try
             {
                 var log = await _store.WhenOpenedAsync(after: _opening?.Log, stoppingToken).ConfigureAwait(false);
-                var consumer = new ProjectionConsumer<TState>(log, number: 0, () => projection, services, LongestPause)
+                var scopes = new RoomScopes(services, prepare: null);
+                var consumer = new ProjectionConsumer<TState>(log, number: 0, () => projection, scopes, room: "", LongestPause)
                 {
                     LogFailure = failure => _logger.TableNotWritten(failure, name),
                 };

@@ -15,6 +15,9 @@ internal record StoreHosting
     /// <summary>Says why the devices of an open room are stalled. It is called under the store's lock, in each turn.</summary>
     public Func<SyncCause> FindCause { get; init; } = static () => SyncCause.None;
 
+    /// <summary>The trace of the caller that needs the room. The trace of the opening links to it.</summary>
+    public System.Diagnostics.ActivityContext? OpenedFor { get; init; }
+
     /// <summary>Whether the store was not closed last time; <see langword="null"/> if it has to keep a mark of its own for that.</summary>
     public bool? WasInterrupted { get; init; }
 

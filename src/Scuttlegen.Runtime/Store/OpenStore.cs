@@ -48,6 +48,7 @@ public sealed class OpenStore<TState>
         {
             var store = await OpenUntracedAsync(table, configure, cancellationToken).ConfigureAwait(false);
             activity?.SetTag("scuttlegen.update.count", store.Driver.GetStatistics().Updates);
+            if (store.Driver.Options.Hosting?.OpenedFor is { } cause) activity?.AddLink(new ActivityLink(cause));
             return store;
         });
     }

@@ -21,7 +21,7 @@ internal interface IDecisionTables
     /// <exception cref="IOException">The room's row no longer equals the claim.</exception>
     Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken);
 
-    /// <summary>The <see cref="RoomClaim.End"/> of those rooms that have a row.</summary>
+    /// <summary>The <see cref="RoomClaim.End"/> of each room whose database answers; 0 if it has no row.</summary>
     Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken);
 
     /// <summary>Ends the report of a <see cref="StoredDecision.Mismatch"/>.</summary>
@@ -41,6 +41,9 @@ internal interface IDecisionAttempt
 
     /// <summary>The room's <see cref="RoomClaim.End"/> after this decision.</summary>
     long End { get; }
+
+    /// <summary>The application's id of the update's author, if it has one.</summary>
+    string? UserId { get; }
 
     /// <summary>Whether to look for an earlier row with this key. If there is one all the same, the insert fails.</summary>
     bool MayBeStored { get; }

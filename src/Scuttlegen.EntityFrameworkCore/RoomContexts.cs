@@ -1,0 +1,97 @@
+using System.Collections.Concurrent;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Lends the application's context in the scope of a room, and knows which rooms share a database.</summary>
+internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProvider services)
+{
+    // A name may be deleted, and given to a room of another tenant.
+    private static readonly TimeSpan Memory = TimeSpan.FromMinutes(5);
+
+    private readonly TimeProvider _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+    private readonly ILogger _logger = services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms");
+    private readonly ConcurrentDictionary<string, DatabaseId> _databases = [];
+    private long _forgottenAt;
+
+    /// <summary>Whether rooms may have different databases. Then no context is created outside of a room.</summary>
+    public bool DifferByRoom => scopes.ArePrepared;
+
+    /// <param name="room">The room's name. Any will do, unless the contexts <see cref="DifferByRoom"/>.</param>
+    /// <param name="work">Gets the context and its scope.</param>
+    public Task<T> UseAsync<T>(string room, Func<DbContext, IServiceProvider, Task<T>> work) =>
+        scopes.RunAsync(room, userId: null, scope => work(Resolve(scope), scope));
+
+    /// <inheritdoc cref="RoomScopes.RunNestedAsync"/>
+    public Task<T> UseNestedAsync<T>(string room, string? userId, Func<DbContext, IServiceProvider, Task<T>> work) =>
+        scopes.RunNestedAsync(room, userId, scope => work(Resolve(scope), scope));
+
+    /// <summary>
+    /// Calls a function for each database with the rooms that it has, so that one query serves them all. A failure is logged, and does not
+    /// keep the other databases from their turn.
+    /// </summary>
+    /// <returns>The databases that have failed, with their rooms.</returns>
+    public async Task<List<IGrouping<DatabaseId, string>>> ForEachDatabaseAsync(
+        IEnumerable<string> rooms, Func<DbContext, IServiceProvider, IGrouping<DatabaseId, string>, Task> work, CancellationToken stop)
+    {
+        var failed = new List<IGrouping<DatabaseId, string>>();
+        foreach (var group in await GroupAsync(rooms, stop).ConfigureAwait(false))
+        {
+            try
+            {
+                await scopes.RunAsync(group.First(), userId: null, scope => work(Resolve(scope), scope, group)).ConfigureAwait(false);
+            }
+            catch (Exception failure) when (!stop.IsCancellationRequested)
+            {
+                _logger.DatabaseNotChecked(failure, context.Name, group.First());
+                failed.Add(group);
+            }
+        }
+
+        return failed;
+    }
+
+    /// <summary>Groups rooms by their databases. A room whose context cannot be created is logged, and left out.</summary>
+    public async Task<ILookup<DatabaseId, string>> GroupAsync(IEnumerable<string> rooms, CancellationToken stop)
+    {
+        if (!DifferByRoom) return rooms.ToLookup(static _ => default(DatabaseId));
+        if (_time.GetElapsedTime(_forgottenAt) > Memory)
+        {
+            _databases.Clear();
+            _forgottenAt = _time.GetTimestamp();
+        }
+
+        var found = new List<(DatabaseId Database, string Room)>();
+        foreach (var room in rooms)
+        {
+            try
+            {
+                if (!_databases.TryGetValue(room, out var database))
+                {
+                    _databases[room] = database =
+                        await UseAsync(room, static (db, _) => Task.FromResult(DatabaseId.Of(db))).WaitAsync(stop).ConfigureAwait(false);
+                }
+
+                found.Add((database, room));
+            }
+            catch (Exception failure) when (!stop.IsCancellationRequested)
+            {
+                // The hook is the application's code, and may throw anything. The room's own work reports that too.
+                _logger.DatabaseNotChecked(failure, context.Name, room);
+            }
+        }
+
+        return found.ToLookup(static each => each.Database, static each => each.Room);
+    }
+
+    private DbContext Resolve(IServiceProvider scope) => (DbContext)scope.GetRequiredService(context);
+}
+
+/// <summary>Tells the databases of tenants apart. A schema for each tenant needs a model for each.</summary>
+internal readonly record struct DatabaseId(string? ConnectionString, IModel? Model)
+{
+    public static DatabaseId Of(DbContext db) => new(db.Database.GetConnectionString(), db.Model);
+}

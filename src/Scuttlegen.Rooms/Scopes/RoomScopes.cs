@@ -1,0 +1,51 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Runs the application's code for a room: each piece in a new scope, which the application's hook has prepared.</summary>
+/// <param name="services">The application's services.</param>
+/// <param name="prepare">The hook, if there is one.</param>
+internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func<Task>, Task>? prepare)
+{
+    /// <summary>Whether services may differ from room to room, and may not work outside of one.</summary>
+    public bool ArePrepared => prepare is not null;
+
+    /// <summary>Runs work on the thread pool, in a <see cref="CleanContext"/>.</summary>
+    public Task<T> RunAsync<T>(string room, string? userId, Func<IServiceProvider, Task<T>> work) =>
+        CleanContext.RunAsync(() => RunNestedAsync(room, userId, work));
+
+    /// <inheritdoc cref="RunAsync{T}"/>
+    public Task RunAsync(string room, string? userId, Func<IServiceProvider, Task> work) => RunAsync(room, userId, async scope =>
+    {
+        await work(scope).ConfigureAwait(false);
+        return true;
+    });
+
+    /// <summary>Runs a part of other work of the same room, with the ambient values of that work.</summary>
+    public async Task<T> RunNestedAsync<T>(string room, string? userId, Func<IServiceProvider, Task<T>> work)
+    {
+        var scope = services.CreateAsyncScope();
+        await using var closing = scope.ConfigureAwait(false);
+        if (prepare is null) return await work(scope.ServiceProvider).ConfigureAwait(false);
+
+        // The result is that of the work, even if the hook catches its exception or does not wait for it.
+        Task<T>? running = null;
+        try
+        {
+            await prepare(new RoomScope(room, userId, scope.ServiceProvider), Next).ConfigureAwait(false);
+        }
+        finally
+        {
+            await (running ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        return await (running ?? throw Misused("has not called next")).ConfigureAwait(false);
+
+        Task Next() => running is null ? running = StartAsync() : throw Misused("has called next twice");
+
+        async Task<T> StartAsync() => await work(scope.ServiceProvider).ConfigureAwait(false);
+
+        InvalidOperationException Misused(string how) =>
+            new($"The hook of PrepareScope {how} for the room '{room}'. Call it once, or throw to keep the work from running.");
+    }
+}
