@@ -43,11 +43,17 @@ internal sealed class Leases
             {
                 if (await storage.ReadValueAsync(KeyOf(CursorPrefix, lease), stop).ConfigureAwait(false) is { } cursor)
                     lease.Stored = lease.Cursor = EffectCursor.Read(cursor);
-                if (notes.Contains(KeyOf(GapPrefix, lease)))
-                    lease.Gap = EffectGap.Read(await storage.ReadValueAsync(KeyOf(GapPrefix, lease), stop).ConfigureAwait(false));
+
+                // The room's previous instance may still delete a listed note.
+                var gapKey = KeyOf(GapPrefix, lease);
+                if (notes.Contains(gapKey) && await storage.ReadValueAsync(gapKey, stop).ConfigureAwait(false) is { } gap)
+                    lease.Gap = EffectGap.Read(gap);
                 var prefix = KeyOfDoubt(lease, call: "");
                 foreach (var key in notes.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)))
-                    lease.SetDoubt(key[prefix.Length..], EffectDoubt.Read(await storage.ReadValueAsync(key, stop).ConfigureAwait(false)));
+                {
+                    if (await storage.ReadValueAsync(key, stop).ConfigureAwait(false) is { } doubt)
+                        lease.SetDoubt(key[prefix.Length..], EffectDoubt.Read(doubt));
+                }
             }
             catch (WireFormatException damaged)
             {
