@@ -33,7 +33,7 @@ internal sealed class HostParts<TState> : IDisposable
         Rates = new WriteRates(Options.BytesPerSecondPerPerson, Options.ReserveBytesPerDay, Time);
         Sending = new SendBudget(Options.MaxUnsentBytes);
         Scopes = new RoomScopes(services, settings.PrepareScope);
-        if (!Scopes.ArePrepared && services.GetService<IHttpContextAccessor>() is not null) Logger.ScopesNotPrepared();
+        if (!Scopes.ArePrepared && services.GetService<IHttpContextAccessor>() is not null) Logger.ScopesNotPrepared(typeof(TState).Name);
         Consumers = new HostConsumers<TState>(settings, Scopes, author => Users!.FindOwnerAsync(author), Logger);
         Duties = settings.Duties.IsEmpty ? null : new HostDuties<TState>(settings, services, Scopes, Time);
         var options = Configure(new StoreOptions());

@@ -129,7 +129,7 @@ internal static partial class RoomsLog
     [LoggerMessage(
         4180,
         LogLevel.Warning,
-        "IHttpContextAccessor is registered, but Authorize and the work of rooms run outside of any request. "
+        "IHttpContextAccessor is registered, but Authorize and the rooms of '{State}' run outside of any request. "
             + "If your services take a tenant or a user from it, set these with PrepareScope. Any such hook ends this warning.")]
-    public static partial void ScopesNotPrepared(this ILogger logger);
+    public static partial void ScopesNotPrepared(this ILogger logger, string state);
 }

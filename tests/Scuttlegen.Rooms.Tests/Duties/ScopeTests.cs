@@ -13,7 +13,7 @@ namespace Scuttlegen.Rooms.Tests.Duties;
 /// <summary>The work of a room runs as nobody, in scopes that the application prepares.</summary>
 public sealed class ScopeTests : AccountRig
 {
-    private const string Warning = "IHttpContextAccessor is registered";
+    private const string Warning = "the rooms of 'Account' run outside of any request";
 
     private static readonly AsyncLocal<string?> Ambient = new();
 
