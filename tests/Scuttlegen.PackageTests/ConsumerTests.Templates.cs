@@ -9,7 +9,6 @@ public sealed partial class ConsumerTests
     [MemberData(nameof(Kinds))]
     public async Task A_new_application_builds_without_warnings_and_passes_its_tests(string kind)
     {
-        if (kind == "offline") QuickRun.LeaveOut("need npm");
         var (application, tests) = ($"my-{kind}/my-{kind}", $"my-{kind}/my-{kind}.Tests");
         Assert.Empty(new[] { application, $"{application}.Shared", $"{application}.Client", tests }.SelectMany(consumers.Diagnostics));
         Assert.True(consumers.IsBuilt(tests), consumers.Output);

@@ -11,6 +11,9 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     /// <summary>The kinds of applications that the templates create.</summary>
     public static readonly string[] Kinds = ["console", "blazor", "server", "offline"];
 
+    // A quick run builds only these: with the runtime, with a finding, with the analyzers alone, and from a template.
+    private static readonly string[] Quick = ["Converging", "Impure", "OwnFolds", "my-console"];
+
     /// <summary>What building all of them printed.</summary>
     public string Output { get; private set; } = "";
 
@@ -27,7 +30,8 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
               </packageSources>
             </configuration>
             """);
-        var projects = _folder.EnumerateFiles("*.csproj", SearchOption.AllDirectories).Select(project => Path.GetRelativePath(_folder.FullName, project.FullName)).Order(StringComparer.Ordinal);
+        var projects = _folder.EnumerateFiles("*.csproj", SearchOption.AllDirectories).Select(project => Path.GetRelativePath(_folder.FullName, project.FullName)).Order(StringComparer.Ordinal)
+            .Where(IsWanted);
         await File.WriteAllTextAsync(
             Path.Combine(_folder.FullName, "Consumers.slnx"),
             $"<Solution>\n{string.Concat(projects.Select(project => $"  <Project Path=\"{project}\" />\n"))}</Solution>\n");
@@ -54,7 +58,7 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     /// <summary>The warnings and errors of a consumer, each once.</summary>
     public IReadOnlyList<string> Diagnostics(string consumer)
     {
-        var project = $"[{Path.Combine(_folder.FullName, consumer, Path.GetFileName(consumer))}.csproj]";
+        var project = $"[{Path.Combine(FolderOf(consumer), Path.GetFileName(consumer))}.csproj]";
         return [.. _lines
             .Where(line => line.EndsWith(project, StringComparison.Ordinal))
             .Where(line => line.Contains(": warning ", StringComparison.Ordinal) || line.Contains(": error ", StringComparison.Ordinal))
@@ -65,22 +69,30 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     public Task<CommandResult> RunAsync(string consumer) => Dotnet.RunAsync(_folder.FullName, Variables(), Program(consumer));
 
     /// <summary>Starts a web application with <c>dotnet run</c>, on a free port of this machine.</summary>
-    public Task<RunningSite> StartAsync(string consumer) => RunningSite.StartAsync(Path.Combine(_folder.FullName, consumer), Variables());
+    public Task<RunningSite> StartAsync(string consumer) => RunningSite.StartAsync(FolderOf(consumer), Variables());
 
     /// <summary>Builds a consumer once more, in its own way.</summary>
     public Task<CommandResult> BuildAsync(string consumer, params string[] arguments) =>
-        Dotnet.RunAsync(Path.Combine(_folder.FullName, consumer), Variables(), ["build", "--nologo", "--no-restore", "--tl:off", .. arguments]);
+        Dotnet.RunAsync(FolderOf(consumer), Variables(), ["build", "--nologo", "--no-restore", "--tl:off", .. arguments]);
 
     /// <summary>Runs a command of the SDK in a consumer's folder.</summary>
-    public Task<CommandResult> DotnetAsync(string consumer, params string[] arguments) => Dotnet.RunAsync(Path.Combine(_folder.FullName, consumer), Variables(), arguments);
+    public Task<CommandResult> DotnetAsync(string consumer, params string[] arguments) => Dotnet.RunAsync(FolderOf(consumer), Variables(), arguments);
 
     /// <summary>A file of a consumer as it is now.</summary>
-    public Task<string> ReadAsync(string consumer, string file) => File.ReadAllTextAsync(Path.Combine(_folder.FullName, consumer, file));
+    public Task<string> ReadAsync(string consumer, string file) => File.ReadAllTextAsync(Path.Combine(FolderOf(consumer), file));
 
     /// <summary>Changes a file of a consumer.</summary>
-    public Task WriteAsync(string consumer, string file, string text) => File.WriteAllTextAsync(Path.Combine(_folder.FullName, consumer, file), text);
+    public Task WriteAsync(string consumer, string file, string text) => File.WriteAllTextAsync(Path.Combine(FolderOf(consumer), file), text);
 
-    private string Program(string consumer) => Path.Combine(_folder.FullName, consumer, "bin", "Release", "net10.0", Path.GetFileName(consumer) + ".dll");
+    private static bool IsWanted(string path) => !QuickRun.IsOn || Quick.Contains(path.Split('/', '\\')[0]);
+
+    private string FolderOf(string consumer)
+    {
+        if (!IsWanted(consumer)) QuickRun.LeaveOut("build further projects from the packages");
+        return Path.Combine(_folder.FullName, consumer);
+    }
+
+    private string Program(string consumer) => Path.Combine(FolderOf(consumer), "bin", "Release", "net10.0", Path.GetFileName(consumer) + ".dll");
 
     /// <summary>Creates an application of each kind from the packed templates. The name is no identifier, as those of people often are.</summary>
     private async Task CreateApplicationsAsync()
@@ -88,7 +100,7 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
         // Templates are installed for a user, so these get a home of their own.
         var home = new Dictionary<string, string> { ["DOTNET_CLI_HOME"] = Path.Combine(_folder.FullName, "home") };
         await NewAsync("install", Path.Combine(_feed, $"Scuttlegen.Templates.{_version}.nupkg"));
-        foreach (var kind in Kinds.Where(static kind => !QuickRun.IsOn || kind != "offline"))
+        foreach (var kind in Kinds.Where(static kind => IsWanted($"my-{kind}")))
             await NewAsync("scuttlegen", "--kind", kind, "--output", $"my-{kind}");
 
         async Task NewAsync(params string[] arguments)

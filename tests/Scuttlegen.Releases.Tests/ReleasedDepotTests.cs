@@ -21,7 +21,7 @@ public sealed class ReleasedDepotTests(PostgreSqlServer server)
         CheckBackupAsync(new Release(version).PathOf(backup));
 
     /// <summary>The next release must be able to write its backup, with a program that was written for an earlier one.</summary>
-    [Fact]
+    [Fact, Slow]
     public async Task A_backup_of_this_version_opens_too()
     {
         await using var scratch = new DepotPeers(database: null);

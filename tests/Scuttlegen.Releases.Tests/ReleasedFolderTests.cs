@@ -6,7 +6,7 @@ namespace Scuttlegen.Releases.Tests;
 public sealed class ReleasedFolderTests() : ReleasedHostTests(SiteBackup.OfFolder)
 {
     /// <summary>The next release must be able to write its backup, with a program that was written for an earlier one.</summary>
-    [Fact]
+    [Fact, Slow]
     public async Task A_backup_of_this_version_opens_too()
     {
         await using var scratch = new SitePeers(database: null);

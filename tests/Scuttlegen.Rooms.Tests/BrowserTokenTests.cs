@@ -23,7 +23,7 @@ public sealed class BrowserTokenTests : IAsyncDisposable
         await Assert.ThrowsAsync<UnauthorizedAccessException>(() => page.OpenAsync("harbour", Soon));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_page_is_signed_out_when_its_token_expires_and_sends_its_work_with_the_next_one()
     {
         await StartReadingTheQueryAsync();

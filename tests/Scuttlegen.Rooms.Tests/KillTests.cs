@@ -7,7 +7,7 @@ namespace Scuttlegen.Rooms.Tests;
 
 public sealed class KillTests
 {
-    [Fact]
+    [Fact, Slow]
     public Task A_host_that_is_killed_loses_nothing() => KillAsync(devices: 4, rooms: 6, writes: 12, kills: 3);
 
     [Fact]

@@ -9,7 +9,7 @@ public sealed class ReturnTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _company.DisposeAsync();
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(AccessRole.Writer, false)]
     [InlineData(AccessRole.Reader, false)]
     [InlineData(AccessRole.Reader, true)]

@@ -104,7 +104,7 @@ public class RoomTests(ITestOutputHelper output)
     }
 
     /// <summary>Every quarter of a second, one of 200 peers stops without a leave message, and starts again two seconds later.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Two_hundred_peers_agree_although_frames_are_lost_and_peers_come_and_go()
     {
         var (room, random) = (new Room(1, 200) { Loss = 0.05, MoreDelay = 200 }, new Random(1));

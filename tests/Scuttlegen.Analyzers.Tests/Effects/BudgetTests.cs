@@ -50,7 +50,7 @@ public sealed class BudgetTests
         Assert.Equal(["Both"], exceeding);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Only_the_nearest_members_of_a_huge_engine_are_read()
     {
         const int parts = Horizon.MaxMembers + 500;

@@ -108,7 +108,7 @@ public sealed class FolderTests
 
     private static readonly Lazy<List<Use>> Uses = new(static () => [.. Find()]);
 
-    [Fact]
+    [Fact, Slow]
     public void A_folder_knows_only_those_it_may_know()
     {
         Assert.Equal(Known.Keys.Order(StringComparer.Ordinal), Folders().Select(Path.GetFileName).Order(StringComparer.Ordinal));
@@ -119,18 +119,18 @@ public sealed class FolderTests
         Assert.True(faults.Length == 0, string.Join('\n', faults));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_core_has_no_clock_no_thread_and_no_files() =>
         Assert.Empty(Uses.Value.Where(static use => Core.Contains(use.From) && Forbidden.Any(name => use.Type == name || use.Type.StartsWith(name + ".", StringComparison.Ordinal))).Select(static use => use.ToString()).Distinct());
 
-    [Fact]
+    [Fact, Slow]
     public void The_driver_uses_few_members_of_the_replica()
     {
         var members = Uses.Value.Where(static use => use.From == "Driver").Select(static use => use.ReplicaMember).OfType<string>();
         Assert.InRange(members.Distinct().Count(), 10, 25);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Only_the_sequence_of_a_turn_calls_its_steps()
     {
         string[] steps = ["ReceiveInSteps", "Tick", "EndTurn", "TakeOutput", "Stored", "StoringFailed", "Leave", "KeysAdded"];

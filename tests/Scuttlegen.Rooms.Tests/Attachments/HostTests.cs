@@ -348,7 +348,7 @@ public sealed class HostTests : IAsyncDisposable
         await Waiting.UntilAsync(() => CountFiles() == 4);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Uploads_and_undo_that_race_with_deletion_lose_no_named_file()
     {
         _configure = static host => host.LimitAttachments(keepRemovedFiles: TimeSpan.Zero);

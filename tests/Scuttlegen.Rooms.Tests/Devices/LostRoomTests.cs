@@ -9,7 +9,7 @@ public sealed class LostRoomTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _company.DisposeAsync();
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Unsent_work_in_refused_rooms_does_not_hold_up_other_rooms(bool authorizeThrows)

@@ -7,7 +7,7 @@ namespace Scuttlegen.Rooms.Tests.Limits;
 
 public sealed class MemoryTests(PostgreSqlServer server)
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Old_updates_leave_the_memory_and_still_reach_effects_and_new_devices(bool usesPostgres)

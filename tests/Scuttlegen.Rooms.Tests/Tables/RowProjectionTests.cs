@@ -13,7 +13,7 @@ public sealed class RowProjectionTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [Fact]
+    [Fact, Slow]
     public async Task Only_changed_rows_are_mapped()
     {
         var mapped = 0;

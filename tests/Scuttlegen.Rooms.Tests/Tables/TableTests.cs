@@ -42,7 +42,7 @@ public abstract class TableTests : IAsyncLifetime
         _shop.KnowsChanges = knowsChanges;
         ShopStates.ProjectAll(_shop);
         _shop.Execute("""INSERT INTO "Shelf" ("Room", "Id", "Place") VALUES ('quay', 1, 0)""");
-        for (var seed = 0; seed < Seeds; seed++)
+        for (var seed = 0; seed < QuickRun.Shorten(Seeds); seed++)
         {
             var random = new Random(seed);
             var groups = new ShopStates(random).Groups;

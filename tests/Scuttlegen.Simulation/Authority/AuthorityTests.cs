@@ -5,7 +5,7 @@ public class AuthorityTests
     private static readonly Lazy<(IReadOnlyCollection<string> Failures, HashSet<string> Seen)> Outcome = new(static () =>
     {
         var seen = new HashSet<string>();
-        return (Runs.RunAll(0, 60, Extras.Authority, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)), seen);
+        return (Runs.RunAll(0, QuickRun.Shorten(60), Extras.Authority, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)), seen);
     });
 
     [Fact]
@@ -35,7 +35,7 @@ public class AuthorityTests
     public void A_seed_that_once_failed_passes(int seed) => Assert.Null(Runs.Run(seed, Extras.Authority, trace: null, out _));
 
     /// <summary>A fault that never happens would not be tested.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Every_fault_happens()
     {
         string[] expected =

@@ -5,6 +5,13 @@ namespace Scuttlegen.Simulation.Host;
 public sealed class HostSimulationTests
 {
     [Fact]
+    public async Task One_seed_of_each_scenario_passes()
+    {
+        var report = await RunAsync("--decisions", "--search", "0", "--first", "0");
+        Assert.Equal(2, report.Split('\n').Count(static line => line.Contains(" 0 of 1 failed", StringComparison.Ordinal)));
+    }
+
+    [Fact, Slow]
     public async Task Effects_tables_and_health_are_right_under_random_faults()
     {
         var report = await RunAsync("--seeds", "20");
@@ -17,7 +24,7 @@ public sealed class HostSimulationTests
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Each_accepted_order_is_booked_once_under_random_faults()
     {
         var report = await RunAsync("--decisions", "--seeds", "10");
@@ -25,7 +32,7 @@ public sealed class HostSimulationTests
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("--host", 5520032)] // A backlog on probation.
     [InlineData("--host", 5520096)] // A checkpoint is due, but covers nothing.
     [InlineData("--decisions", 147210166)] // A first opening meets a room that has just failed.
