@@ -17,6 +17,22 @@ namespace Scuttlegen;
 internal sealed partial class FeedSet
 {
     /// <summary>
+    /// Whether a run is the next one of its feed, and has a re-issue that claims a place which no fork proof has freed here yet. Until the
+    /// proof arrives, the history would show that update under another id, and edits that name this id would be lost.
+    /// </summary>
+    public bool LacksProofFor(Source source, ReadOnlySpan<Batch> run)
+    {
+        foreach (var batch in run)
+        {
+            if (batch.Header.Place is not { } place) continue;
+            if (TryGet(place.Source, out var forked) && place.Sequence > forked.FrozenAt) continue;
+            return run[0].Header.FirstSequence == (TryGet(source, out var feed) ? feed.LastSequence : 0) + 1;
+        }
+
+        return false;
+    }
+
+    /// <summary>
     /// How many of a feed's batches are provable. The batches up to the feed's last signature always are. The later ones are provable if a
     /// signed fork proof covers them, or if a signed batch in the evidence continues the feed.
     /// </summary>

@@ -48,7 +48,7 @@ internal sealed partial class GossipProtocol
 
     /// <summary>
     /// Offers the batches of a section to the intake, up to the first one that cannot enter. Batches that one signature covers (a run) are
-    /// judged together. If <paramref name="waitsForProofs"/> is set, stops at a run that <see cref="LacksProofFor"/>, and plans a pull.
+    /// judged together. If <paramref name="waitsForProofs"/> is set, stops at a run that lacks a fork proof, and plans a pull.
     /// </summary>
     /// <returns>
     /// After each step of the work, how many batches of that step count as progress of the pull. A batch counts if a feed holds it now,
@@ -68,7 +68,7 @@ internal sealed partial class GossipProtocol
             var run = section.RunAt(first, _feeds.Signatures.AreRequired);
             var judgedRun = _intake.Judge(section.Source, chain, run, now);
             length = run.Length;
-            if (waitsForProofs && judgedRun.Verdict.Outcome == BatchOutcome.Accepted && LacksProofFor(section.Source, run))
+            if (waitsForProofs && judgedRun.Verdict.Outcome == BatchOutcome.Accepted && _feeds.LacksProofFor(section.Source, run))
             {
                 PlanPull(arrival.Sender, now);
                 break;
@@ -96,22 +96,6 @@ internal sealed partial class GossipProtocol
         }
 
         yield return progress;
-    }
-
-    /// <summary>
-    /// Whether a run is the next one of its feed, and has a re-issue that claims a place which no fork proof has freed here yet. Until the
-    /// proof arrives, the history would show that update under another id, and edits that name this id would be lost.
-    /// </summary>
-    private bool LacksProofFor(Source source, ReadOnlySpan<Batch> run)
-    {
-        foreach (var batch in run)
-        {
-            if (batch.Header.Place is not { } place) continue;
-            if (_feeds.TryGet(place.Source, out var forked) && place.Sequence > forked.FrozenAt) continue;
-            return run[0].Header.FirstSequence == (_feeds.TryGet(source, out var feed) ? feed.LastSequence : 0) + 1;
-        }
-
-        return false;
     }
 
     /// <summary>
