@@ -132,6 +132,7 @@ internal sealed partial class SimulatedPeer
     {
         var replica = Replica;
         _isStoring = false;
+        _unstoredReissues.Clear();
         Disk.Cut = output.Cut ?? Disk.Cut;
         _world.See("a covered batch forgotten", Disk.Forget(output.Forgotten));
         Disk.Append(output.Batches);
@@ -162,6 +163,7 @@ internal sealed partial class SimulatedPeer
             _world.Trace($"{this} says: {happened}");
         foreach (var left in events.OfType<UpdatesLeftBehind>()) _dispatches.LeftBehind(left);
         Events.AddRange(events);
+        _unstoredReissues.AddRange(events.OfType<UpdatesReissued>());
     }
 
     private void Acknowledge(ulong durable, IReadOnlyList<StoredBatch> stored)

@@ -16,6 +16,7 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     private readonly FaultyNetwork _network;
     private readonly Dispatches _dispatches;
     private readonly List<Dispatched> _unacknowledged = [];
+    private readonly List<UpdatesReissued> _unstoredReissues = [];
     private readonly List<JobResult> _results = [];
     private readonly List<(CutAttempt Attempt, Action<CutChain> Made)> _cuts = [];
     private Replica<Board>? _replica;
@@ -348,6 +349,10 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         _results.Clear();
         _cuts.Clear();
         if (_replica is not null) Events.AddRange(_replica.Output.Events);
+
+        // No other peer has seen re-issues that were not stored. A clone may write these updates first, so their places are no promise.
+        Events.RemoveAll(happened => _unstoredReissues.Exists(unstored => ReferenceEquals(unstored, happened)));
+        _unstoredReissues.Clear();
         _replica = null;
         _inbox = new Inbox(Options.MaxInboxBytes);
         (_isStoring, _isReplaying, _hasInput, _runningJobs) = (false, false, false, 0);
