@@ -152,7 +152,7 @@ public sealed record StoreOptions
     /// <summary>
     /// How many bytes of received frames may wait to be processed. Beyond that, frames are dropped and counted, and the store asks other
     /// peers for the updates in them. Default 32 MiB; at least 1 MiB. It must be at least 64 KiB more than
-    /// <see cref="GossipOptions.MaxReplyBytes"/>: if an answer did not fit, the store would ask for it again and again.
+    /// <see cref="GossipOptions.MaxReplyBytes"/>. The frame that fills the inbox is kept, whatever its size.
     /// </summary>
     public int MaxInboxBytes { get; init; } = 32 * 1024 * 1024;
 
