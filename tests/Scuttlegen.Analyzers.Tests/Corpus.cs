@@ -44,7 +44,7 @@ public sealed class Corpus(ITestOutputHelper output)
     ];
 
     /// <summary>After the last semicolon, a message says what to do.</summary>
-    [Fact]
+    [Fact, Slow]
     public async Task Every_message_ends_with_a_way_out()
     {
         var mute = new SortedSet<string>(StringComparer.Ordinal);
@@ -63,7 +63,7 @@ public sealed class Corpus(ITestOutputHelper output)
     }
 
     /// <summary>Without a preset, what is only not proven to be harmless alarms nobody.</summary>
-    [Fact]
+    [Fact, Slow]
     public async Task Programs_of_the_strict_preset_give_suggestions_without_it()
     {
         var files = Impure.Select(row => row.Data).Where(file => IsStrict(Read(file))).ToList();

@@ -82,7 +82,7 @@ public sealed class BudgetTests
         Assert.InRange(engine.MembersRead, Horizon.MaxMembers, Horizon.MaxMembers + 20);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(ProjectSearch.MaxPlaces, "")]
     [InlineData(ProjectSearch.MaxPlaces + 1, "SCUT2004")]
     public async Task A_search_with_too_many_places_assumes_the_worst(int places, string id)

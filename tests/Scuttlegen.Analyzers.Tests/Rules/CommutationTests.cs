@@ -350,7 +350,7 @@ public sealed class CommutationTests
         Assert.NotEmpty(await ReasonsAsync(Flagged(
             body, "static readonly object Gate = new(); static Board Probe(Board b) => b.Max > 3 ? b : b with { Sum = b.Sum + 1 }; static void Deconstruct2(this Board b, out int sum) => sum = b.Max;")));
 
-    [Fact]
+    [Fact, Slow]
     public async Task Broken_programs_break_nothing()
     {
         var source = Flagged(

@@ -35,6 +35,18 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         Assert.Equal(["OutOfStock", "too-few", "OutOfStock"], history.OfType<string>());
     }
 
+    [Fact]
+    public async Task A_room_that_another_instance_has_opened_meanwhile_is_opened_again_and_decides()
+    {
+        await DeployAsync(Decide);
+        var ann = await OpenAsync("ann");
+        await Host.Parts.Database.ExecuteAsync("UPDATE room SET epoch = epoch + 1");
+
+        Assert.Null(await DecideAsync(ann, new Placed("a")));
+
+        Assert.Equal(["a"], await SalesAsync());
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
