@@ -58,6 +58,9 @@ internal sealed record RoomSettings<TState>(
         .. Projections.Take(1).Select(static _ => $"{typeof(TState).Module.ModuleVersionId}"),
         .. Projections.Select(static projection => projection.Build),
         .. Effects.Select(static effect => Uri.EscapeDataString(effect.Name)).Order(StringComparer.Ordinal),
+
+        // A host of 0.4.0 lists no doubts. After a rollback, each room has to be opened to list them again.
+        .. Effects.Take(1).Select(static _ => "+doubts"),
         .. Duties.Build,
     ]);
 
