@@ -12,9 +12,12 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
     // A name may be deleted, and given to a room of another tenant.
     private static readonly TimeSpan Memory = TimeSpan.FromMinutes(5);
 
+    // A hook that hangs for one tenant must not keep the others from being checked.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
     private readonly TimeProvider _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
     private readonly ILogger _logger = services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms");
-    private readonly ConcurrentDictionary<string, DatabaseId> _databases = [];
+    private readonly ConcurrentDictionary<string, Lookup> _lookups = [];
     private long _forgottenAt;
 
     /// <summary>Whether rooms may have different databases. Then no context is created outside of a room.</summary>
@@ -42,7 +45,8 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
         {
             try
             {
-                await scopes.RunAsync(group.First(), userId: null, scope => work(Resolve(scope), scope, group)).ConfigureAwait(false);
+                await scopes.RunAsync(group.First(), userId: null, scope => work(Resolve(scope), scope, group))
+                    .WaitAsync(stop).ConfigureAwait(false);
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {
@@ -60,26 +64,23 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
         if (!DifferByRoom) return rooms.ToLookup(static _ => default(DatabaseId));
         if (_time.GetElapsedTime(_forgottenAt) > Memory)
         {
-            _databases.Clear();
+            foreach (var ended in _lookups.Where(static lookup => lookup.Value.Result.IsCompleted)) _lookups.TryRemove(ended);
             _forgottenAt = _time.GetTimestamp();
         }
 
         var found = new List<(DatabaseId Database, string Room)>();
         foreach (var room in rooms)
         {
+            var lookup = _lookups.GetOrAdd(room, BeginLookup);
             try
             {
-                if (!_databases.TryGetValue(room, out var database))
-                {
-                    _databases[room] = database =
-                        await UseAsync(room, static (db, _) => Task.FromResult(DatabaseId.Of(db))).WaitAsync(stop).ConfigureAwait(false);
-                }
-
-                found.Add((database, room));
+                var database = lookup.Result.IsCompleted ? lookup.Result : lookup.InTime;
+                found.Add((await database.WaitAsync(stop).ConfigureAwait(false), room));
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {
                 // The hook is the application's code, and may throw anything. The room's own work reports that too.
+                if (lookup.Result.IsCompleted) _lookups.TryRemove(room, out _);
                 _logger.DatabaseNotChecked(failure, context.Name, room);
             }
         }
@@ -87,7 +88,16 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
         return found.ToLookup(static each => each.Database, static each => each.Room);
     }
 
+    private Lookup BeginLookup(string room)
+    {
+        var result = UseAsync(room, static (db, _) => Task.FromResult(DatabaseId.Of(db)));
+        return new Lookup(result, result.WaitAsync(Patience, _time));
+    }
+
     private DbContext Resolve(IServiceProvider scope) => (DbContext)scope.GetRequiredService(context);
+
+    /// <summary>The search for a room's database. <paramref name="InTime"/> fails if that takes too long.</summary>
+    private sealed record Lookup(Task<DatabaseId> Result, Task<DatabaseId> InTime);
 }
 
 /// <summary>Tells the databases of tenants apart. A schema for each tenant needs a model for each.</summary>

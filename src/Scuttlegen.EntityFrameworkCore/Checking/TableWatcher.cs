@@ -6,7 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace Scuttlegen.Rooms;
 
 /// <summary>Names faults of the model at the start, and then notices if the tables' database is restored or loses rows.</summary>
-internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, RoomScopes scopes, IServiceProvider services) : BackgroundService
+internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, RoomScopes scopes, IServiceProvider services)
+    : BackgroundService
 {
     // Checks take about a fiftieth of the time of one connection.
     private const int RestPerCheck = 50;

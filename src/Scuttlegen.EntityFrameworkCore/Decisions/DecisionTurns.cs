@@ -10,7 +10,7 @@ internal sealed class DecisionTurns
 
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _turns = [];
 
-    /// <summary>SQLite has one writer, and lets the others poll on their threads. Elsewhere, decisions must not take the whole pool.</summary>
+    // SQLite has one writer, and lets the others poll on their threads. Elsewhere, decisions must not take the whole pool.
     public SemaphoreSlim Of(DbContext db) => _turns.GetOrAdd(
         db.Database.GetConnectionString() ?? "",
         _ => new SemaphoreSlim(db.Database.ProviderName?.EndsWith("Sqlite", StringComparison.Ordinal) == true ? 1 : MostAtOnce));

@@ -24,8 +24,7 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
     private readonly ConditionalWeakTable<DbContext, Changes> _uncommitted = [];
     private readonly Channel<bool> _committed =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-    private ImmutableHashSet<DatabaseId>? _databases;
-    private bool _hasStatements;
+    private ImmutableDictionary<DatabaseId, bool> _commits = [];
 
     public Type Context => context;
 
@@ -35,21 +34,11 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
 
     public List<MirrorSource> Sources { get; } = [];
 
-    /// <summary>Completes after a change was committed, or after <see cref="Signal"/>.</summary>
+    /// <summary>Completes after a change was committed.</summary>
     public async Task WaitAsync(CancellationToken stop) => await _committed.Reader.ReadAsync(stop).ConfigureAwait(false);
 
-    /// <summary>Says that any database may have notes.</summary>
-    public void Signal()
-    {
-        Volatile.Write(ref _databases, null);
-        _committed.Writer.TryWrite(true);
-    }
-
-    /// <summary>The databases with commits since the last call; <see langword="null"/> if any may have notes.</summary>
-    public IReadOnlySet<DatabaseId>? TakeDatabases() => Interlocked.Exchange(ref _databases, []);
-
-    /// <summary>Whether statements were committed since the last call.</summary>
-    public bool TakeStatements() => Interlocked.Exchange(ref _hasStatements, false);
+    /// <summary>The databases with commits since the last call, each with whether statements were among these.</summary>
+    public IReadOnlyDictionary<DatabaseId, bool> TakeCommits() => Interlocked.Exchange(ref _commits, []);
 
     public override InterceptionResult<int> SavingChanges(DbContextEventData eventData, InterceptionResult<int> result) =>
         AddNotesAsync(eventData.Context!, result, static entry => Task.FromResult(entry.GetDatabaseValues())).GetAwaiter().GetResult();
@@ -157,8 +146,7 @@ internal sealed partial class ChangeInterceptor(Type context, Type state, string
     {
         if (db is null || !_uncommitted.TryGetValue(db, out var changes)) return;
         if (changes.Notes is []) _uncommitted.Remove(db);
-        if (changes.HasStatements) Volatile.Write(ref _hasStatements, true);
-        ImmutableInterlocked.Update(ref _databases, static (all, database) => all?.Add(database), DatabaseId.Of(db));
+        ImmutableInterlocked.AddOrUpdate(ref _commits, DatabaseId.Of(db), changes.HasStatements, (_, had) => had || changes.HasStatements);
         _committed.Writer.TryWrite(true);
     }
 

@@ -41,22 +41,21 @@ internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TSt
     {
         if (!router.CollectsFiles) return;
         var began = host.Time.GetTimestamp();
-        await NoteChangedAsync(room: null, stop).ConfigureAwait(false);
+        await NoteChangedAsync(static _ => true, stop).ConfigureAwait(false);
         await Task.Delay(RestPerCheck * host.Time.GetElapsedTime(began), host.Time, stop).ConfigureAwait(false);
     }
 
-    /// <summary>Makes sure that one room, or all, will refresh their mirrors. A room reports its own failures.</summary>
-    public async Task NoteChangedAsync(string? room, CancellationToken stop)
-    {
-        await foreach (var changed in FindChangedAsync(room, stop).ConfigureAwait(false))
-            await TryAsync(changed, token => router.RefreshAsync(changed, token), stop).ConfigureAwait(false);
-    }
+    /// <summary>Makes sure that a room will refresh its mirrors. It reports its own failures.</summary>
+    public Task NoteChangedAsync(string room, CancellationToken stop) => NoteChangedAsync(room, static _ => true, stop);
+
+    /// <summary>Does the same for all rooms that are concerned.</summary>
+    public Task NoteChangedAsync(Predicate<string> isConcerned, CancellationToken stop) => NoteChangedAsync(room: null, isConcerned, stop);
 
     /// <summary>Refreshes the mirrors of one room or of all. Throws the first failure after the last room.</summary>
     public async Task RefreshAsync(string? room, CancellationToken cancellationToken)
     {
         IOException? first = null;
-        await foreach (var changed in FindChangedAsync(room, cancellationToken).ConfigureAwait(false))
+        await foreach (var changed in FindChangedAsync(room, static _ => true, cancellationToken).ConfigureAwait(false))
         {
             try
             {
@@ -73,6 +72,12 @@ internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TSt
         }
 
         if (first is not null) throw first;
+    }
+
+    private async Task NoteChangedAsync(string? room, Predicate<string> isConcerned, CancellationToken stop)
+    {
+        await foreach (var changed in FindChangedAsync(room, isConcerned, stop).ConfigureAwait(false))
+            await TryAsync(changed, token => router.RefreshAsync(changed, token), stop).ConfigureAwait(false);
     }
 
     private async IAsyncEnumerable<List<WatchedRoom>> ListAsync(string? room, [EnumeratorCancellation] CancellationToken stop)
@@ -92,11 +97,12 @@ internal sealed class DutyWatcher<TState>(HostParts<TState> host, HostDuties<TSt
     }
 
     /// <summary>The open rooms, and then the closed ones whose rows differ. Somebody may be looking at an open one.</summary>
-    private async IAsyncEnumerable<string> FindChangedAsync(string? name, [EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<string> FindChangedAsync(
+        string? name, Predicate<string> isConcerned, [EnumeratorCancellation] CancellationToken stop)
     {
         if (duties.Settings.Mirrors.Count == 0) yield break;
         var rooms = await ListAsync(name, stop).SelectMany(static some => some).ToListAsync(stop).ConfigureAwait(false);
-        foreach (var room in rooms.OrderBy(static room => room.Checksum is not null))
+        foreach (var room in rooms.Where(room => isConcerned(room.Name)).OrderBy(static room => room.Checksum is not null))
         {
             if (room.Checksum is null || room.Checksum != await TryReadChecksumAsync(room.Name, stop).ConfigureAwait(false))
                 yield return room.Name;

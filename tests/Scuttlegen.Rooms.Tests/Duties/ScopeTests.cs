@@ -75,14 +75,6 @@ public sealed class ScopeTests : AccountRig
     [Fact]
     public async Task Each_room_reaches_the_database_of_its_tenant_and_no_other()
     {
-        foreach (var room in (string[])[Room, Other])
-        {
-            await using var db = OpenTenant(room);
-            await db.Database.EnsureCreatedAsync(Soon);
-            db.Add(new StockItem { Name = room, Stock = 10 });
-            await db.SaveChangesAsync(Soon);
-        }
-
         var clock = new RunningClock();
         await DeployTenantsAsync(clock);
         var (mill, yard) = (await OpenAsync("ann"), await OpenAsync("ann", Other));
@@ -107,6 +99,25 @@ public sealed class ScopeTests : AccountRig
         Assert.Equal((1, 1), (await CountAsync(Room, "Sales"), await CountAsync(Room, "RoomDecision")));
         await Host.DeleteAsync(Room, Soon);
         Assert.Equal((0, 1), (await CountAsync(Room, "RoomDecision"), await CountAsync(Other, "Sales")));
+    }
+
+    [Fact]
+    public async Task A_tenant_that_hangs_does_not_hold_up_the_mirrors_of_another()
+    {
+        var (clock, mended, hangs) = (new RunningClock(), new TaskCompletionSource(), false);
+        await DeployTenantsAsync(clock, room => room == Room && Volatile.Read(ref hangs) ? mended.Task : Task.CompletedTask);
+        var yard = await OpenAsync("ann", Other);
+        await Host.RefreshAsync(cancellationToken: Soon);
+        Volatile.Write(ref hangs, true);
+
+        foreach (var left in (int[])[9, 8, 7])
+        {
+            clock.Jump(TimeSpan.FromSeconds(10));
+            Assert.Null(await DecideAsync(yard, new Placed($"leaves {left}")));
+            await Waiting.UntilAsync(() => yard.State.Articles.Single().Stock == left);
+        }
+
+        mended.SetResult();
     }
 
     [Theory]
@@ -175,8 +186,16 @@ public sealed class ScopeTests : AccountRig
     }
 
     /// <summary>The context cannot be created without a tenant.</summary>
-    private async Task DeployTenantsAsync(TimeProvider time)
+    private async Task DeployTenantsAsync(TimeProvider time, Func<string, Task>? prepare = null)
     {
+        foreach (var room in (string[])[Room, Other])
+        {
+            await using var db = OpenTenant(room);
+            await db.Database.EnsureCreatedAsync(Soon);
+            db.Add(new StockItem { Name = room, Stock = 10 });
+            await db.SaveChangesAsync(Soon);
+        }
+
         Company.Configure = (sites, _) => sites.UseSqliteFolder(PathOf("unused")).Services
             .AddSingleton(time)
             .AddScoped<Tenant>()
@@ -185,10 +204,11 @@ public sealed class ScopeTests : AccountRig
             .AddRooms<AccountStore, Account>(AccountStore.OpenAsync, o => o.UseEd25519(PathOf("server.key")))
             .UseSqliteFolder(PathOf("accounts"))
             .Authorize(static (_, _, _) => Task.FromResult<RoomAccess?>(new RoomAccess(AccessRole.Writer, "A rep")))
-            .PrepareScope(static (scope, next) =>
+            .PrepareScope(async (scope, next) =>
             {
+                await (prepare?.Invoke(scope.Room) ?? Task.CompletedTask);
                 scope.Services.GetRequiredService<Tenant>().Name = scope.Room;
-                return next();
+                await next();
             })
             .Decide<Account, Placed, Warehouse>(Warehouse.DecideAsync)
             .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, Warehouse.Articles);

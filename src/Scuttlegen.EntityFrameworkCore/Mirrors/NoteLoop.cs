@@ -1,0 +1,116 @@
+using Microsoft.EntityFrameworkCore;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Passes each <see cref="MirrorNote"/> of one database on to its room, and then deletes it. Notes for all rooms take long, so they run
+/// beside the others. Each database has its own loop, so a tenant whose database hangs holds up no other.
+/// </summary>
+internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId database, string room)
+{
+    private const int NotesPerQuery = 2000;
+
+    // A rest lets many changes share one refresh.
+    private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(100), LongestRest = TimeSpan.FromSeconds(5);
+
+    private readonly Lock _gate = new();
+    private readonly RoomHost<TState> _host = reader.Host;
+    private readonly ChangeInterceptor _changes = reader.Changes;
+    private Task _reading = Task.CompletedTask, _all = Task.CompletedTask;
+    private bool _isWoken, _isReading, _hasStatements;
+
+    /// <summary>Any room of the database. A context needs the scope of one.</summary>
+    public string Room { get; set; } = room;
+
+    /// <summary>Completes when the present work has ended. It never fails.</summary>
+    public Task Running => Task.WhenAll(_reading, _all);
+
+    /// <param name="hasStatements">Whether a statement has changed rows without leaving a note.</param>
+    /// <param name="stop">Ends the work.</param>
+    public void Wake(bool hasStatements, CancellationToken stop)
+    {
+        lock (_gate)
+        {
+            (_isWoken, _hasStatements) = (true, _hasStatements || hasStatements);
+            if (!_isReading) (_isReading, _reading) = (true, Task.Run(() => RunAsync(stop), CancellationToken.None));
+        }
+    }
+
+    private async Task RunAsync(CancellationToken stop)
+    {
+        while (TakeWakening()) await RunAndRestAsync(ReadAsync, stop).ConfigureAwait(false);
+
+        bool TakeWakening()
+        {
+            lock (_gate)
+            {
+                (_isReading, _isWoken) = (_isWoken && !stop.IsCancellationRequested, false);
+                return _isReading;
+            }
+        }
+    }
+
+    private bool TakeStatements()
+    {
+        lock (_gate) return Interlocked.Exchange(ref _hasStatements, false);
+    }
+
+    private async Task ReadAsync(CancellationToken stop)
+    {
+        var takesAll = _all.IsCompleted;
+        var notes = await reader.UseAsync(Room, db => RoomTables.Query<MirrorNote>(db)
+            .Where(note => note.Host == _changes.Host && (takesAll || note.Room != null))
+            .OrderBy(static note => note.Id).Take(NotesPerQuery).ToListAsync(stop)).WaitAsync(stop).ConfigureAwait(false);
+        var forAll = notes.FindAll(static note => note.Room is null);
+        if (takesAll && (TakeStatements() || forAll.Count > 0))
+        {
+            _all = Task.Run(() => RunAndRestAsync(token => PassOnToAllAsync(forAll, token), stop), CancellationToken.None);
+            _ = _all.ContinueWith(_ => Wake(hasStatements: false, stop), TaskScheduler.Default);
+        }
+
+        var others = notes.FindAll(static note => note.Room is not null);
+        foreach (var changed in others.Select(static note => note.Room!).Distinct())
+            await _host.Duties!.NoteChangedAsync(changed, stop).ConfigureAwait(false);
+        await DeleteAsync(others, stop).ConfigureAwait(false);
+        if (notes.Count == NotesPerQuery) Wake(hasStatements: false, stop);
+
+        // An instance that has no room open would never learn which entities matter.
+        if (_changes.Sources.TrueForAll(static source => source.IsKnown)) return;
+        foreach (var any in Room is "" ? await _host.Parts.Rooms.FindNamesAsync("", 1).ConfigureAwait(false) : [Room])
+        {
+            await reader.UseAsync(any, db => Task.FromResult(_changes.Sources.ConvertAll(source => source.Build(db, any))))
+                .WaitAsync(stop).ConfigureAwait(false);
+        }
+    }
+
+    private async Task PassOnToAllAsync(List<MirrorNote> notes, CancellationToken stop)
+    {
+        var isConcerned = await reader.FindRoomsOfAsync(database, stop).ConfigureAwait(false);
+        await _host.Duties!.NoteChangedAsync(isConcerned, stop).ConfigureAwait(false);
+        await DeleteAsync(notes, stop).ConfigureAwait(false);
+    }
+
+    private Task DeleteAsync(List<MirrorNote> notes, CancellationToken stop) => notes.ConvertAll(static note => note.Id) is [_, ..] ids
+        ? reader.UseAsync(Room, db => RoomTables.Query<MirrorNote>(db).Where(note => ids.Contains(note.Id)).ExecuteDeleteAsync(stop))
+            .WaitAsync(stop)
+        : Task.CompletedTask;
+
+    private async Task RunAndRestAsync(Func<CancellationToken, Task> work, CancellationToken stop)
+    {
+        var time = _host.Parts.Time;
+        var began = time.GetTimestamp();
+        var rest = LongestRest;
+        try
+        {
+            await work(stop).ConfigureAwait(false);
+            rest = new TimeSpan(Math.Clamp(time.GetElapsedTime(began).Ticks, ShortestRest.Ticks, LongestRest.Ticks));
+        }
+        catch (Exception failure)
+        {
+            if (!stop.IsCancellationRequested) _host.Parts.Logger.NotesNotRead(failure, _changes.Context.Name);
+        }
+
+        // The rest only spares the database. It must also end while an application's test keeps its clock still.
+        await Task.Delay(rest, TimeProvider.System, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+}
