@@ -23,12 +23,12 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
     public async Task<List<RoomBacklog>> FindAsync(CancellationToken cancellationToken)
     {
         // A room that closes stores its work before it leaves this list. So read the list first.
-        var open = rooms.List(includesClosing: true);
-        return Merge(open, await ReadStoredAsync(cancellationToken).ConfigureAwait(false));
+        var here = rooms.TakeSnapshot();
+        return Merge(here, await ReadStoredAsync(cancellationToken).ConfigureAwait(false));
     }
 
     /// <summary>Does the same without waiting, with what was last read of the other rooms.</summary>
-    public List<RoomBacklog> FindKnown() => Merge(rooms.List(includesClosing: true), _stored);
+    public List<RoomBacklog> FindKnown() => Merge(rooms.TakeSnapshot(), _stored);
 
     /// <exception cref="IOException">The database fails, or does not answer in time.</exception>
     public async Task<List<RoomBacklog>> ReadStoredAsync(CancellationToken cancellationToken)
@@ -66,14 +66,15 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
             Cause = backlog.Cause,
         };
 
-    private List<RoomBacklog> Merge(List<HostedRoom<TState>> open, List<RoomBacklog> stored)
+    private List<RoomBacklog> Merge(OpenRooms<TState>.Snapshot here, List<RoomBacklog> stored)
     {
+        var open = here.Open;
         var names = open.Select(static room => room.Name).ToHashSet();
         var all = open.SelectMany(static room => room.Progress.Find().Select(backlog => new RoomBacklog(room.Name, backlog)))
             .Concat(stored.Where(work => !names.Contains(work.Room)))
             .Concat(_deletions)
             .ToList();
-        foreach (var (room, cause, since) in rooms.ListFailures())
+        foreach (var (room, cause, since) in here.Failures)
             Add(room, since, $"It cannot be opened: {cause.Message}", hasFailed: true);
         if (sweeper.Waiting is { } waiting)
             Add(waiting.Room, waiting.Since, "It is the next of the rooms that wait to be opened for their work.", hasFailed: false);

@@ -60,13 +60,13 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         }
     }
 
-    /// <summary>The rooms that have failed and are not open.</summary>
-    public List<(string Room, Exception Cause, DateTimeOffset Since)> ListFailures()
+    /// <summary>The open rooms and the failures of one moment. With two calls, a room that opens in between would be in neither.</summary>
+    public Snapshot TakeSnapshot()
     {
         lock (_gate)
         {
             var closed = _failures.Where(failure => _slots.GetValueOrDefault(failure.Key) is not { Room: not null, HasFailed: false });
-            return [.. closed.Select(static failure => (failure.Key, failure.Value.Cause, failure.Value.Since))];
+            return new(List(includesClosing: true), [.. closed.Select(static each => (each.Key, each.Value.Cause, each.Value.Since))]);
         }
     }
 
@@ -315,6 +315,9 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             if (!slot.HasFailed) _failures.Remove(slot.Name);
         }
     });
+
+    /// <summary>The rooms that are open or closing, and those that have failed and are not open.</summary>
+    internal sealed record Snapshot(List<HostedRoom<TState>> Open, List<(string Room, Exception Cause, DateTimeOffset Since)> Failures);
 
     /// <summary>Keeps a room open.</summary>
     internal sealed class Use(HostedRoom<TState> room, Action release) : IDisposable
