@@ -157,7 +157,7 @@ internal sealed class PendingUpdates<TState>(
     private bool MustWait(Feed feed, Cursor cursor, PendingUpdate update, bool isOwn)
     {
         var sequence = update.Entry.Sequence;
-        if (IsUnreadable(update) && WaitsForUpgrade(feed, sequence, isOwn)) return true;
+        if (IsUnreadable(update) && WaitsForUpgrade(feed, update, isOwn)) return true;
         if (isOwn) return false;
 
         // This peer took the update while its clock was wrong. Its author has to stamp it again.
@@ -171,10 +171,11 @@ internal sealed class PendingUpdates<TState>(
     /// <summary>
     /// A device waits too. If it built on the rest of that feed, an authority of its own version would hold back the device's updates. The
     /// authority's own feed can hold what a newer copy of it has written, so that waits as well, unless it is from before the authority.
+    /// A re-issue may come from such a copy at any time.
     /// </summary>
-    private bool WaitsForUpgrade(Feed feed, ulong sequence, bool isOwn) => waits is null
+    private bool WaitsForUpgrade(Feed feed, PendingUpdate update, bool isOwn) => waits is null
         ? !isOwn && HasBegun()
-        : (!isOwn || HasBegun()) && !waits.HasEnded(feed, sequence, Waits.ForUpgrade);
+        : (!isOwn || HasBegun() || update.Header.Origin is not null) && !waits.HasEnded(feed, update.Entry.Sequence, Waits.ForUpgrade);
 
     private bool IsUnreadable(PendingUpdate update) => update.IsUnreadable(decoder.LatestVersion);
 

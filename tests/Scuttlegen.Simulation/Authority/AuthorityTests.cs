@@ -32,6 +32,8 @@ public class AuthorityTests
     [InlineData(5520173)]
     [InlineData(194060397)]
     [InlineData(194060493)]
+    [InlineData(930000851)]
+    [InlineData(930002590)]
     public void A_seed_that_once_failed_passes(int seed) => Assert.Null(Runs.Run(seed, Extras.Authority, trace: null, out _));
 
     /// <summary>A fault that never happens would not be tested.</summary>
