@@ -3,7 +3,7 @@ using Scuttlegen.Tests;
 namespace Scuttlegen.Authority.Tests.Accidents;
 
 /// <summary>An authority finds a backlog after an unclean exit. A process dies here when its storage stops taking writes.</summary>
-public sealed class ProbationTests
+public sealed class ProbationTests : IAsyncDisposable
 {
     private const int Backlog = 640;
 
@@ -11,6 +11,8 @@ public sealed class ProbationTests
     private readonly SideStorage _storage = new(Room.Peer(Room.Server));
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _storage.DisposeAsync();
 
     [Fact]
     public async Task A_backlog_takes_far_fewer_writes_than_it_has_updates()
