@@ -70,6 +70,7 @@ internal sealed partial class GossipProtocol
             length = run.Length;
             if (waitsForProofs && judgedRun.Verdict.Outcome == BatchOutcome.Accepted && _feeds.LacksProofFor(section.Source, run))
             {
+                _reissues.Add(section, arrival.Sender);
                 PlanPull(arrival.Sender, now);
                 break;
             }

@@ -59,6 +59,9 @@ internal sealed partial class GossipProtocol
 
     private int MaxProofBytes => MaxProofFrameBytes - FrameOverhead;
 
+    private IEnumerable<WorkStep> ReceiveLiveProofs(byte[][] proofs, Arrival arrival) =>
+        ReceiveProofs(proofs, arrival) > 0 ? _reissues.Retry(ReceiveLive, arrival.Now) : [];
+
     /// <returns>How many of the proofs were new.</returns>
     private int ReceiveProofs(byte[][] proofs, Arrival arrival)
     {

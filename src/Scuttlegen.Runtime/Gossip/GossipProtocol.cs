@@ -22,6 +22,7 @@ internal sealed partial class GossipProtocol : Module
     private readonly Refusals _refusals;
     private readonly Requests _requests;
     private readonly Addresses _addresses;
+    private readonly WaitingReissues _reissues = new();
     private ReadOnlyMemory<byte> _sessionSignature;
 
     // When the present heartbeat interval ends.
@@ -50,7 +51,7 @@ internal sealed partial class GossipProtocol : Module
         var messages = context.Messages;
         messages.Add(MessageType.Heartbeat, HeartbeatMessage.Read, ReceiveHeartbeat, alsoFromSelf: true);
         messages.AddInSteps(MessageType.Live, LiveMessage.Read, ReceiveLive, alsoFromSelf: true);
-        messages.Add(MessageType.Proof, ProofMessage.Read, (proofs, arrival) => ReceiveProofs(proofs, arrival), alsoFromSelf: true);
+        messages.AddInSteps(MessageType.Proof, ProofMessage.Read, ReceiveLiveProofs, alsoFromSelf: true);
         messages.Add(MessageType.Leave, ReadLeave, ReceiveLeave);
         messages.Add(MessageType.Greeting, GreetingMessage.Read, ReceiveGreeting);
         messages.Add(MessageType.Pull, PullMessage.Read, ReceivePull);

@@ -196,7 +196,6 @@ public class FormerPlaceTests
 
         replica.Parts.Gossip.ReadsElsewhere = false;
         replica.Receive(ProofMessage.ToFrame(Lab.Store, sender, ProofOf(source)), TimeSpan.Zero);
-        replica.Receive(frame, TimeSpan.Zero);
         replica.EndTurn(TimeSpan.FromHours(1));
         Assert.Equal($"5-{source} 1 {new Added(42)}", Lab.Describe(Assert.Single(replica.GetHistory())));
 
