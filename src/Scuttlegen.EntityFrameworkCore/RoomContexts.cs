@@ -103,5 +103,6 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
 /// <summary>Tells the databases of tenants apart. A schema for each tenant needs a model for each.</summary>
 internal readonly record struct DatabaseId(string? ConnectionString, IModel? Model)
 {
-    public static DatabaseId Of(DbContext db) => new(db.Database.GetConnectionString(), db.Model);
+    // An application's tests may save to a provider in memory.
+    public static DatabaseId Of(DbContext db) => new(db.Database.IsRelational() ? db.Database.GetConnectionString() : null, db.Model);
 }
