@@ -53,6 +53,8 @@ internal static class PackageSource
         if (member is IFieldSymbol { HasConstantValue: true } constant) return constant.ConstantValue!;
         ExpressionSyntax? value = member.DeclaringSyntaxReferences[0].GetSyntax() switch
         {
+            PropertyDeclarationSyntax { AccessorList.Accessors: [{ ExpressionBody.Expression: BinaryExpressionSyntax getter }, ..] }
+                when getter.OperatorToken.Text == "??" => getter.Right,
             PropertyDeclarationSyntax property => property.Initializer?.Value,
             VariableDeclaratorSyntax field => field.Initializer?.Value,
             _ => null,
