@@ -42,7 +42,8 @@ public sealed class FrameTests
     {
         var conversation = ReleaseFiles.Conversations.Single(conversation => conversation.Name == name);
         var types = Conversation.FramesOf(new Release(version).Read(conversation.FileName)).Select(CheckFrame).Distinct().Order();
-        Assert.Equal<uint>([1, 2, 3, 5, 7, 8, 9, 10], types);
+        uint[] farewell = Release.Before("0.4.0").Contains(version) ? [] : [MessageType.Farewell];
+        Assert.Equal<uint>([1, 2, 3, 5, 7, 8, 9, 10, .. farewell], types);
     }
 
     /// <summary>Checks that this version reads all frames of a conversation with a cut, and follows it.</summary>

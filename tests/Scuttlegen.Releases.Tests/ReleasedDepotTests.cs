@@ -6,6 +6,7 @@ using ServerPeer.Tests;
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>This version uses what a released host has stored beside a database, and takes turns with that host.</summary>
+[FewCases]
 public sealed class ReleasedDepotTests(PostgreSqlServer server)
 {
     public static TheoryData<string, string> Backups =>

@@ -3,6 +3,7 @@ using ReleaseProgram;
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>A host and its devices run different releases, over sockets.</summary>
+[FewCases]
 public sealed class ReleasedDeviceTests
 {
     /// <summary>The versions of the host and of the device. <see langword="null"/> is this version.</summary>

@@ -7,6 +7,7 @@ namespace Scuttlegen.Releases.Tests;
 
 /// <summary>This version uses what a released host has stored. A subclass chooses where the rooms are kept.</summary>
 /// <param name="backup">The name of the backup in the folder of a release.</param>
+[FewCases]
 public abstract class ReleasedHostTests(string backup)
 {
     private const string Room = Site.PlainRoom;

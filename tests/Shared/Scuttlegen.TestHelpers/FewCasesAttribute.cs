@@ -4,8 +4,8 @@ using Xunit.v3;
 
 namespace Scuttlegen.Tests;
 
-/// <summary>Lets a <see cref="QuickRun"/> take only two cases of each theory. It is for projects in which each case is costly.</summary>
-[AttributeUsage(AttributeTargets.Assembly)]
+/// <summary>Lets a <see cref="QuickRun"/> take only two cases of each theory. It is for tests whose cases are costly.</summary>
+[AttributeUsage(AttributeTargets.Assembly | AttributeTargets.Class)]
 internal sealed class FewCasesAttribute : BeforeAfterTestAttribute
 {
     private const int MostCases = 2;
