@@ -2,7 +2,7 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>Limits how fast each person writes, with the generic cell rate algorithm. Any thread may call its members.</summary>
 /// <param name="bytesPerSecond">The rate of each person.</param>
-/// <param name="reserveBytesPerDay">What all persons together may write beyond their rates, each only while nobody else writes.</param>
+/// <param name="reserveBytesPerDay">Extra bytes that all persons share. A person may use them only while nobody else writes.</param>
 /// <param name="time">The clock.</param>
 internal sealed class WriteRates(long bytesPerSecond, long reserveBytesPerDay, TimeProvider time)
 {
@@ -17,7 +17,7 @@ internal sealed class WriteRates(long bytesPerSecond, long reserveBytesPerDay, T
     private readonly Dictionary<PeerId, TimeSpan> _paidAt = [];
     private TimeSpan _reservePaidAt, _nextPruning;
 
-    // Who has written last, and when the quiet time ends after that write and after the last write of anybody else.
+    // The last writer. QuietAt ends the quiet time after that write; OthersQuietAt ends it after the last write of another person.
     private (PeerId Person, TimeSpan QuietAt, TimeSpan OthersQuietAt) _last;
 
     private TimeSpan Now => time.GetElapsedTime(_startedAt);

@@ -34,7 +34,7 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
 
     private IEnumerable<EffectConsumer<TState>> Effects => _loops.Select(static loop => loop.Consumer).OfType<EffectConsumer<TState>>();
 
-    /// <summary>What the consumers have not done yet, and what effects have missed or left out.</summary>
+    /// <summary>Lists each consumer's pending work, and each effect's missed updates and left-out answers.</summary>
     public IEnumerable<Backlog> FindBacklogs() => _loops.Select(static loop => loop.FindBacklog())
         .Concat(Effects.SelectMany(static effect => new[] { effect.FindGap(), effect.FindDoubt() })).OfType<Backlog>();
 

@@ -169,8 +169,8 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
 
         public bool IsReplaced { get; set; }
 
-        /// <summary>Takes the first equal one of the earlier answers that this attempt has not repeated yet.</summary>
-        /// <returns>Its number, counted from 1; <see langword="null"/> if there is none.</returns>
+        /// <summary>Finds the first earlier answer with this hash that is not repeated yet, and marks it as repeated.</summary>
+        /// <returns>The number of that answer, counted from 1; <see langword="null"/> if no answer matches.</returns>
         public int? TryRepeat(string hash)
         {
             var index = Earlier!.IndexOf(hash);

@@ -106,7 +106,7 @@ public sealed class LimitTests : IAsyncDisposable
         rates.Take(ann, 900);
         Assert.Equal(TimeSpan.Zero, rates.FindWait(ann));
 
-        // What came from the reserve does not lengthen the wait.
+        // Bytes from the reserve do not lengthen the wait.
         rates.Take(bob, 1);
         Assert.Equal(TimeSpan.FromSeconds(80), rates.FindWait(ann));
         time.Advance(TimeSpan.FromSeconds(5));
