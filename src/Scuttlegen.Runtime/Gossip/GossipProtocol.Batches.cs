@@ -61,7 +61,7 @@ internal sealed partial class GossipProtocol
 
         // Note the digest's hash before this section changes it, so that the section is remembered as a separate change. This peer can then
         // tell from another peer's hash that the other peer lacks only these batches, and does not pull from it.
-        _digestChanges.Note(_feeds.DigestHash, now);
+        _planner.NoteDigest(now);
         var (progress, judged, chain) = (0, 0, section.ChainBefore);
         for (int first = 0, length; first < section.Batches.Length; first += length)
         {

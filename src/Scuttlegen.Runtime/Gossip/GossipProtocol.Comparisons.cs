@@ -50,7 +50,7 @@ internal sealed partial class GossipProtocol
     {
         var (from, now) = arrival;
         if (_pull is not { FirstComparedGroup: { } firstGroup } pull || pull.Request != answer.Request || pull.From != from) return;
-        NoteRoundTrip(pull, now);
+        _planner.NoteRoundTrip(pull, now);
 
         // Pull even if no part differs: the answer also brings cuts and evidence, which are not part of the comparison. Go on comparing
         // only if the answer names a later group than this comparison began with. Otherwise the comparisons might never end.

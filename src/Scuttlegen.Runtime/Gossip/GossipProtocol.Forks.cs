@@ -29,7 +29,7 @@ internal sealed partial class GossipProtocol
 
         // Stop waiting for the answer to a pull, because it is addressed to the old source. Pull again at once. That also brings any
         // batches of the last frame that could not enter the feeds before the source changed.
-        Plan(new PlannedPull(null, TimeSpan.Zero));
+        _planner.Plan(new PlannedPull(null, TimeSpan.Zero));
         (_pull, Missing) = (null, 0);
     }
 

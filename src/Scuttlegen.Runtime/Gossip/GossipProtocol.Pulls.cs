@@ -12,12 +12,8 @@ internal sealed partial class GossipProtocol
     private readonly HashSet<Source> _excluded = [];
     private readonly EvidenceHints _evidenceHints = new();
     private readonly AnswerWindow _window;
+    private readonly PullPlanner _planner;
 
-    // The neighbours to pull from after the planned pull, one after the other; at most MaxPeers. Only used if this peer reaches only
-    // neighbours, because each of them may then hold different updates.
-    private readonly HashSet<Source> _askNext = [];
-
-    private PlannedPull? _planned;
     private PullUnderWay? _pull;
 
     // How many request ids were created for pulls and comparisons.
@@ -101,7 +97,7 @@ internal sealed partial class GossipProtocol
 
         // Pull from the asker. If its pull was about all sources, 'theirs' is the hash of its whole digest. Then plan with that hash, so
         // that the planned pull is dropped if this peer catches up before it is due. A hash of only some sources is of no use for that.
-        if (pull is { First: null, End: null, Parts: null }) PlanPull(from, theirs, _options.PullJitter, now);
+        if (pull is { First: null, End: null, Parts: null }) _planner.PlanPull(from, theirs, session: null, _options.PullJitter, now);
         else PlanPull(from, now);
     }
 
@@ -163,7 +159,7 @@ internal sealed partial class GossipProtocol
         if (IntervalsPerHeartbeat > 1 && _feeds.TryGet(from, out feed)) BroadcastBatches(feed, firstNew);
 
         _pull = null;
-        NoteRoundTrip(pull, now);
+        _planner.NoteRoundTrip(pull, now);
         if (reply.More) _window.NoteFull(now - pull.SentAt);
         else _window.Reset();
         var scope = pull.Scope;
@@ -216,8 +212,6 @@ internal sealed partial class GossipProtocol
     /// </summary>
     private void StartPlanned(PlannedPull planned, TimeSpan now)
     {
-        _planned = null;
-        PlanNextNeighbour(now);
         _excluded.Clear();
         foreach (var source in _intake.SourcesToSkip(now)) Exclude(source);
         _evidenceHints.Clear();
@@ -277,60 +271,12 @@ internal sealed partial class GossipProtocol
         Send(from, message.ToFrame(_store, Self));
     }
 
-    /// <summary>
-    /// Plans a pull after a random delay, from the given peer or, if it is <see langword="null"/>, from a random one. If a pull is planned
-    /// already, <see cref="Plan"/> chooses between the two.
-    /// </summary>
-    public void PlanPull(Source? from, TimeSpan now) => Plan(new PlannedPull(from, now + Jitter(_options.PullJitter)));
+    /// <inheritdoc cref="PullPlanner.PlanPull(Source?, TimeSpan)"/>
+    public void PlanPull(Source? from, TimeSpan now) => _planner.PlanPull(from, now);
+
+    /// <inheritdoc cref="PullPlanner.HasNews"/>
+    public bool HasNews(ulong digest, TimeSpan now) => _planner.HasNews(digest, now);
 
     /// <summary>Pulls from a peer at once. No other pull may be under way.</summary>
     public void PullNow(Source from, TimeSpan now) => StartPull(from, PullScope.Everything, now);
-
-    /// <summary>
-    /// Plans a pull. Only one is planned at a time: the one that is more certain to be needed. If both were planned because of a digest,
-    /// the one that is due first is kept. If this peer reaches only neighbours, it asks the peer of the dropped pull afterwards.
-    /// </summary>
-    private void Plan(PlannedPull pull)
-    {
-        if (_planned is not { } planned)
-        {
-            _planned = pull;
-            return;
-        }
-
-        var other = pull.From;
-        if (planned.Certainty < pull.Certainty || (planned.Digest is not null && pull.Digest is not null && pull.Due < planned.Due))
-        {
-            // The new pull takes the earlier of the two times, unless it is planned because of a digest. Such a pull keeps its own time,
-            // because the missing updates may arrive by then without it.
-            _planned = pull.Digest is null && planned.Due < pull.Due ? pull with { Due = planned.Due } : pull;
-            other = planned.From;
-        }
-
-        if (!ReachesEveryPeer && other is { } peer && peer != _planned.Value.From && _askNext.Count < _options.MaxPeers) _askNext.Add(peer);
-    }
-
-    /// <summary>
-    /// Drops the planned pull if its only reason is another peer's digest, and the updates in that digest have arrived by now. Call this at
-    /// each tick, not only when the pull is due: <see cref="HasNews"/> remembers only this peer's latest changes, so after many further
-    /// updates it no longer recognizes that digest.
-    /// </summary>
-    private void DropPlannedIfCaughtUp(TimeSpan now)
-    {
-        if (_planned is not { Digest: { } digest } planned || planned.ComparedWith == _feeds.DigestHash) return;
-        _planned = HasNews(digest, now) ? planned with { ComparedWith = _feeds.DigestHash } : null;
-        if (_planned is null) PlanNextNeighbour(now);
-    }
-
-    /// <summary>Plans a pull from one of the neighbours in <see cref="_askNext"/>, if there are any.</summary>
-    private void PlanNextNeighbour(TimeSpan now)
-    {
-        // Skip neighbours that hold the same as this peer by now. Skip those that have left too, because they would not answer. If they
-        // return, they send a heartbeat.
-        _askNext.RemoveWhere(peer => !Members.TryGet(peer, out var member) || (member!.DigestHash is { } theirs && !HasNews(theirs, now)));
-        if (_askNext.Count == 0) return;
-        var next = _askNext.First();
-        _askNext.Remove(next);
-        PlanPull(next, now);
-    }
 }

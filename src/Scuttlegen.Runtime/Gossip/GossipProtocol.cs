@@ -45,7 +45,7 @@ internal sealed partial class GossipProtocol : Module
         _sessionSignature = feeds.Signatures.SignSession(Self, _session);
         _window = new AnswerWindow(context);
         Greeted += _window.NoteGreeted;
-        _digestChanges = new DigestChanges(_options.PullTimeout);
+        _planner = new PullPlanner(context, feeds);
 
         // Heartbeats, live batches and proofs under this peer's own source can show that another process uses this source.
         var messages = context.Messages;
@@ -66,7 +66,7 @@ internal sealed partial class GossipProtocol : Module
         get
         {
             var due = _heartbeatDue < _reconcileDue ? _heartbeatDue : _reconcileDue;
-            var pullDue = _pull?.SentAt + _window.Timeout ?? (IsPulling ? null : _planned?.Due);
+            var pullDue = _pull?.SentAt + _window.Timeout ?? (IsPulling ? null : _planner.Due);
             return pullDue < due ? pullDue.Value : due;
         }
     }
@@ -92,13 +92,10 @@ internal sealed partial class GossipProtocol : Module
     public void Connected(TimeSpan now)
     {
         (_heartbeatDue, _isHeartbeatWanted) = (now, true);
-        _reconcileDue = now + Jitter(_options.PullJitter);
+        _reconcileDue = now + _context.Jitter(_options.PullJitter);
         (_pull, Missing) = (null, 0);
         _window.Reset();
-
-        // Updates may have been missed, so let a single heartbeat that shows missing updates cause an early pull. In a large room,
-        // CompareDigests needs such heartbeats from two different senders in a row. So count this peer as the first sender.
-        _lastSenderWithNews = Self;
+        _planner.Connected();
     }
 
     /// <summary>
@@ -108,7 +105,7 @@ internal sealed partial class GossipProtocol : Module
     public override void Tick(TimeSpan now)
     {
         _firstTick ??= now;
-        _digestChanges.Note(_feeds.DigestHash, now);
+        _planner.NoteDigest(now);
         _probes = 0;
         if (now >= _heartbeatDue) EndHeartbeatInterval(now);
         if (_pull is { } pull && now >= pull.SentAt + _window.Timeout)
@@ -122,15 +119,15 @@ internal sealed partial class GossipProtocol : Module
         if (now >= _reconcileDue)
         {
             // Plan the routine pull. The next one follows after a random time: ReconcileInterval on average, and longer in a large room.
-            Plan(new PlannedPull(null, now + Jitter(_options.PullJitter)) { IsRoutine = true });
+            _planner.Plan(new PlannedPull(null, now + _context.Jitter(_options.PullJitter)) { IsRoutine = true });
 
             // A device whose digest differs from its host's says so at once, so a host rarely finds anything in this way.
             var slowness = _context.Options.Hosting is null ? Slowness : Math.Max(Slowness, Members.IntervalsToAsk);
-            _reconcileDue = now + (slowness * ((_options.ReconcileInterval / 2) + Jitter(_options.ReconcileInterval)));
+            _reconcileDue = now + (slowness * ((_options.ReconcileInterval / 2) + _context.Jitter(_options.ReconcileInterval)));
         }
 
-        DropPlannedIfCaughtUp(now);
-        if (!IsPulling && _planned is { } planned && now >= planned.Due) StartPlanned(planned, now);
+        _planner.DropPlannedIfCaughtUp(now);
+        if (!IsPulling && _planner.TakeDue(now) is { } planned) StartPlanned(planned, now);
     }
 
     /// <summary>
@@ -225,7 +222,7 @@ internal sealed partial class GossipProtocol : Module
 
         foreach (var module in _context.Modules) module.HeartbeatReceived(member, heartbeat, now);
         if (_pull is { } pull && pull.From == from) _window.CheckForLoss(from, now - pull.SentAt);
-        CompareDigests(from, heartbeat.DigestHash, now);
+        _planner.CompareDigests(from, heartbeat, now);
         if (heartbeat.DigestHash != _feeds.DigestHash) return;
         _context.Output.ReconciledPeers.Add(from);
 
@@ -244,7 +241,7 @@ internal sealed partial class GossipProtocol : Module
     public override void PeerLeft(Member member, TimeSpan now)
     {
         // The member will not answer, so ask another peer.
-        if (_planned is { } planned && planned.From == member.Source) _planned = planned with { From = null };
+        _planner.PeerLeft(member.Source);
         if (_pull is not { } pull || pull.From != member.Source) return;
         (_pull, Missing) = (null, 0);
         PlanPull(null, now);
@@ -254,7 +251,7 @@ internal sealed partial class GossipProtocol : Module
     public void SendHeartbeatSoon(TimeSpan now)
     {
         _isHeartbeatWanted = true;
-        var soon = now + Jitter(_options.PullJitter);
+        var soon = now + _context.Jitter(_options.PullJitter);
         if (soon < _heartbeatDue) _heartbeatDue = soon;
     }
 
@@ -262,6 +259,4 @@ internal sealed partial class GossipProtocol : Module
     private void Send(Source? peer, byte[] frame) => _context.Send(peer, frame);
 
     private bool MaySend(Source feed, Source to) => feed.Peer == to.Peer || Filter?.IsPrivate(feed) != true;
-
-    private TimeSpan Jitter(TimeSpan longest) => longest * _context.Random.NextDouble();
 }

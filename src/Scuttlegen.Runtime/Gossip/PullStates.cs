@@ -13,6 +13,9 @@ internal readonly record struct PlannedPull(Source? From, TimeSpan Due)
     /// </summary>
     public ulong? Digest { get; init; }
 
+    /// <summary>The session whose heartbeat has shown <see cref="Digest"/>, if it is known.</summary>
+    public ulong? Session { get; init; }
+
     /// <summary>The hash of this peer's own digest when it was last compared with <see cref="Digest"/>.</summary>
     public ulong? ComparedWith { get; init; }
 

@@ -56,6 +56,9 @@ internal sealed class ModuleContext
 
     public Random Random { get; }
 
+    /// <summary>A random delay of at most <paramref name="longest"/>.</summary>
+    public TimeSpan Jitter(TimeSpan longest) => longest * Random.NextDouble();
+
     public Refusals Refusals { get; }
 
     public Membership Members { get; }
