@@ -12,8 +12,16 @@ internal sealed class HostDisk : IDisposable
 
     private readonly SqliteConnection _tables = new("Data Source=:memory:");
     private readonly Dictionary<string, StrongBox<LogContent>> _logs = [];
+    private readonly StrongBox<int> _unfinishedNotes;
 
-    private HostDisk() => _tables.Open();
+    private HostDisk(StrongBox<int> unfinishedNotes)
+    {
+        _unfinishedNotes = unfinishedNotes;
+        _tables.Open();
+    }
+
+    /// <summary>How often a process has died while it wrote a note of its probation, to this disk or to a copy.</summary>
+    public int CrashesWhileJudging => _unfinishedNotes.Value;
 
     public bool IsFull { get; set; }
 
@@ -24,7 +32,7 @@ internal sealed class HostDisk : IDisposable
 
     public static async Task<HostDisk> CreateAsync(SimulatedProcess installer, IEnumerable<string> rooms)
     {
-        var disk = new HostDisk();
+        var disk = new HostDisk(new());
         await disk._tables.ExecuteAsync(SqliteFolder.Schema + Database.ReportTables());
         foreach (var room in rooms)
         {
@@ -42,7 +50,7 @@ internal sealed class HostDisk : IDisposable
     /// <summary>Takes a snapshot, and marks it as the guide on restoring says.</summary>
     public async Task<HostDisk> BackUpAsync()
     {
-        var copy = new HostDisk();
+        var copy = new HostDisk(_unfinishedNotes);
         _tables.BackupDatabase(copy._tables);
         await RestoreList.NoteRestoredAsync(copy._tables, hasReportTables: true);
         foreach (var room in _logs.Keys) copy._logs[room] = new(LogOf(room) with { IsCopy = true });
@@ -61,7 +69,8 @@ internal sealed class HostDisk : IDisposable
 
         public override IFeedStorage CreateLog(ListedRoom room, Action<Exception> lost) => new LogFile(
             disk._logs[room.Name],
-            () => disk.IsFull ? throw new IOException("The disk is full.") : disk.IsShared ? WorkIfLastAsync(room) : process.WorkAsync());
+            () => disk.IsFull ? throw new IOException("The disk is full.") : disk.IsShared ? WorkIfLastAsync(room) : process.WorkAsync(),
+            disk._unfinishedNotes);
 
         public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>
             throw new NotSupportedException();

@@ -88,11 +88,16 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
 
     public List<int> FindUnaccepted() => [.. Placed.Keys.Where(order => !StateOf(Placed[order]).Orders.Contains(order))];
 
-    /// <summary>Only a full room rejects a valid order, and its device then lists it.</summary>
-    public void CheckHandedBack(List<int> unaccepted)
+    /// <summary>
+    /// A valid order is only rejected in a full room, or after two crashes while it was judged. Its device then lists it. The host cannot
+    /// tell a crash between its two notes about an update from a crash that the update has caused.
+    /// </summary>
+    public void CheckHandedBack(List<int> unaccepted, int crashesWhileJudging)
     {
-        var listed = devices.SelectMany(static device => device.OpenRooms).SelectMany(static open => open.Store.Sync.Status.Rejected)
-            .Where(static rejected => rejected.Cause.Message.Contains("the room is full", StringComparison.Ordinal))
+        var all = devices.SelectMany(static device => device.OpenRooms).SelectMany(static open => open.Store.Sync.Status.Rejected).ToList();
+        var listed = all.Where(static rejected => rejected.Cause.Message.Contains("the room is full", StringComparison.Ordinal))
+            .Concat(all.Where(static rejected => rejected.Cause.Message.Contains("died twice", StringComparison.Ordinal))
+                .Take(crashesWhileJudging / 2))
             .SelectMany(static rejected => rejected.Update.GetParts())
             .Select(static part => (part.Action as Noted)?.Order ?? (part.Action as Ordered)?.Order ?? 0);
         RequireNone(unaccepted.Except(listed), "Never accepted");

@@ -101,7 +101,7 @@ internal sealed class HostScenario : IDisposable
         await _invariants.CheckEndAsync(_host!);
         var unaccepted = _invariants.FindUnaccepted();
         await OpenEverythingAsync();
-        _invariants.CheckHandedBack(unaccepted);
+        _invariants.CheckHandedBack(unaccepted, _disk.CrashesWhileJudging);
         foreach (var (room, store) in _devices.SelectMany(static device => device.OpenRooms))
         {
             Assert.Equal(SyncPhase.UpToDate, store.Sync.Status.Phase);

@@ -36,6 +36,7 @@ public sealed class HostSimulationTests
     [InlineData("--host", 5520032)] // A backlog on probation.
     [InlineData("--host", 5520096)] // A checkpoint is due, but covers nothing.
     [InlineData("--host", 910000022)] // A failed room opens during a health check.
+    [InlineData("--host", 911000428)] // Two crashes while one order is judged.
     [InlineData("--decisions", 147210166)] // A first opening meets a room that has just failed.
     [InlineData("--decisions", 147210000)] // A frozen instance opens a room after its successor has.
     public async Task A_seed_that_has_failed_passes(string mode, int seed) =>
