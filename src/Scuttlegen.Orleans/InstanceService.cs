@@ -141,7 +141,7 @@ internal sealed class InstanceService<TState>(
                 ArgumentException => new ArgumentException(failure.Message),
                 InvalidOperationException and not (ObjectDisposedException or StoreFaultedException) =>
                     new InvalidOperationException(failure.Message),
-                _ => new IOException($"{failure.GetType().Name} on the room's instance: {failure.Message}"),
+                _ => new IOException($"{failure.GetType().Name} on the room's instance: {failure.Message}", failure.HResult),
             };
         }
     }

@@ -22,7 +22,7 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         host.Rooms.Instance = cluster.Self.ToParsableString();
     }
 
-    public bool CollectsFiles => _cluster.Self.Equals(_cluster.Members.Min());
+    public bool IsLeader => _cluster.Self.Equals(_cluster.Members.Min());
 
     public Task RunAsync(CancellationToken stop) => _cluster.RunAsync(_relay.DropGone, stop);
 

@@ -10,27 +10,6 @@ namespace Scuttlegen.Rooms;
 /// <param name="cancellationToken">Cancels the move. Nothing has changed then.</param>
 internal sealed class FolderMove(string folder, Func<string, StoreId> findStore, Action<double> report, CancellationToken cancellationToken)
 {
-    // SQLite keeps Booleans as numbers.
-    private static readonly (string Table, string Columns, string? Flag)[] Tables =
-    [
-        ("room", "name, genesis, version, due, updates, resumes, epoch", "resumes"),
-        ("deleted_room", "name, nonce, state, since, epoch", null),
-        ("erasure", "room, mark", null),
-        ("person", "id, claims, removed_at", null),
-        ("device", "key, person, connected_at, is_removed", "is_removed"),
-        ("member", "person, room", null),
-        ("file", "room, reference, person, bytes, state, unnamed_since", null),
-        ("file_scan", "room, version, next_at", null),
-        ("file_refusal", "room, reference, reason, refused_at", null),
-        ("backlog", "room, consumer, since, problem, has_failed, key, cause", null),
-        ("receipt", "room, projection, epoch, checksum, row_count", null),
-        ("duty", "room, epoch, alarm, checksum, decided_end", null),
-        ("account", "person, id_hash, id_source", null),
-        ("sign_in", "key, claims, fingerprint, issued_at, connected_at", null),
-        ("user_alias", "alias, id_hash, id", null),
-        ("replaced_claims", "person, claims, replaced_at, outdated", null),
-    ];
-
     /// <exception cref="IOException">A host uses the folder, a log is damaged, the schema has rooms, or the server fails.</exception>
     public async Task<(int Rooms, long Batches)> RunAsync(PostgresSettings settings)
     {
@@ -57,17 +36,19 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
 
     private async Task<int> CopyTablesAsync(DbConnection from, DbConnection to)
     {
-        foreach (var (table, columns, flag) in Tables)
+        foreach (var table in HostTables.All)
         {
-            var names = columns.Split(", ");
-            var insert = $"INSERT INTO {table} ({columns}) VALUES ({string.Join(", ", names.Select(static (_, index) => $"@{index}"))})";
-            foreach (var values in await from.QueryAsync($"SELECT {columns} FROM {table}", Read).ConfigureAwait(false))
+            var names = await from.QueryAsync("SELECT name FROM pragma_table_info(@0) ORDER BY cid", static row => row.GetString(0), table.Name)
+                .ConfigureAwait(false);
+            var columns = string.Join(", ", names);
+            var insert = $"INSERT INTO {table.Name} ({columns}) VALUES ({Statements.ListOf(names.Count)})";
+            foreach (var values in await from.QueryAsync($"SELECT {columns} FROM {table.Name}", Read).ConfigureAwait(false))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 await to.ExecuteAsync(insert, values).ConfigureAwait(false);
             }
 
-            object[] Read(DbDataReader row) => [.. names.Select((name, index) => name == flag ? row.GetBoolean(index) : row[index])];
+            object[] Read(DbDataReader row) => [.. names.Select((name, index) => name == table.Flag ? row.GetBoolean(index) : row[index])];
         }
 
         var builds = await from.QueryAsync("SELECT build FROM host", static row => row.GetString(0)).ConfigureAwait(false);

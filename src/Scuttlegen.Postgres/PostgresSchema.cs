@@ -160,20 +160,20 @@ internal static class PostgresSchema
         }
     }
 
-    /// <summary>Adds <see cref="Database.ReportTables"/> if they are missing. The role may have lost the right to create tables.</summary>
+    /// <summary>Adds some of <see cref="HostTables.Added"/> if they are missing. The role may have lost the right to do that.</summary>
     /// <returns>Whether the role can use them.</returns>
-    public static async Task<bool> TryAddReportTablesAsync(DbConnection connection, string schema)
+    public static async Task<bool> TryAddTablesAsync(DbConnection connection, string schema, IEnumerable<HostTable> tables)
     {
         var found = await connection.QueryAsync(
             """
             SELECT bool_or(to_regclass(name) IS NULL) AND has_schema_privilege(@0, 'CREATE'),
               bool_and(has_table_privilege(to_regclass(name), 'INSERT') IS TRUE)
-            FROM unnest(ARRAY['deleted_room', 'erasure', 'backlog', 'file_refusal', 'receipt', 'last_restore', 'device_return',
-              'account', 'user_alias', 'sign_in', 'replaced_claims', 'duty']) AS name
+            FROM unnest(@1) AS name
             """,
             static row => (Adds: row.GetBoolean(0), Has: row.GetBoolean(1)),
-            schema).ConfigureAwait(false);
-        if (found[0].Adds) await connection.ExecuteAsync(Database.ReportTables(collation: "C")).ConfigureAwait(false);
+            schema,
+            tables.Select(static table => table.Name).ToArray()).ConfigureAwait(false);
+        if (found[0].Adds) await connection.ExecuteAsync(HostTables.Create(tables, collation: "C")).ConfigureAwait(false);
         return found[0].Adds || found[0].Has;
     }
 }

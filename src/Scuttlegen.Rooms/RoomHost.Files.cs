@@ -11,7 +11,8 @@ public sealed partial class RoomHost<TState>
     /// <summary>
     /// Opens an attachment as a seekable stream, for example for a mail. Each read is verified, and throws an
     /// <see cref="AttachmentUnavailableException"/> if its part of the file has not arrived yet. An effect that throws is tried again.
-    /// If a limit keeps the file out, the reason is <see cref="AttachmentUnavailableReason.Refused"/>, and waiting does not help.
+    /// If a limit keeps the file out, or <see cref="RoomHostOptions.MaxFileWait"/> is over, the reason is
+    /// <see cref="AttachmentUnavailableReason.Refused"/>: go on without the file.
     /// </summary>
     /// <param name="room">The room's name.</param>
     /// <param name="file">The file. An encrypted one needs the room key on the host.</param>

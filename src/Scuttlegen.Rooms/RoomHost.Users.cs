@@ -161,13 +161,13 @@ public sealed partial class RoomHost<TState>
         // With 0.3.0, a job had to make a principal from the id. That must not take the user's claims away.
         var hasClaims = user.Claims.Skip(1).Any()
             && user.Claims.Any(static claim => claim.Type is not ("sub" or ClaimTypes.NameIdentifier));
-        if (Parts.Database.HasReportTables && persons is [])
+        if (Parts.Database.Has(HostTables.Account) && persons is [])
         {
             // Asking again does no harm to a namesake.
             persons = await Parts.Users.FindAsync(id).ConfigureAwait(false);
             if (hasClaims && persons is not []) Parts.Logger.ClaimsNotReplaced(SignedInUser.FindId(user)?.Issuer ?? "");
         }
-        else if (Parts.Database.HasReportTables && hasClaims)
+        else if (Parts.Database.Has(HostTables.Account) && hasClaims)
         {
             foreach (var person in persons)
             {

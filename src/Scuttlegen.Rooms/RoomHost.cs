@@ -37,6 +37,9 @@ public sealed partial class RoomHost<TState>
 
     internal RoomDeleter<TState> Deleter { get; }
 
+    /// <summary><see langword="null"/> if the host has no decisions.</summary>
+    internal DecisionWatcher<TState>? Decisions => Parts.Decisions is { } decisions ? new(Parts, decisions.Tables, Router) : null;
+
     /// <summary>
     /// Whether a room can have this name: 1 to 64 of the characters <c>a</c> to <c>z</c>, <c>0</c> to <c>9</c>, <c>-</c> and <c>_</c>,
     /// beginning with a letter or a digit. If a name comes from a request, check it before <see cref="CreateAsync"/>.

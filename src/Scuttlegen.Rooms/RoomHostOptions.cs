@@ -83,6 +83,13 @@ public sealed record RoomHostOptions
     /// </summary>
     public TimeSpan KeepRemovedFiles { get; init; } = TimeSpan.FromDays(7);
 
+    /// <summary>
+    /// How long an effect waits for an attachment, from the moment in which its action was accepted. After that, a file that has not
+    /// arrived counts as <see cref="Attachments.AttachmentUnavailableReason.Refused"/> in that call, so that the handler can go on without
+    /// it. Its device may still upload it. Default <see langword="null"/> (for ever).
+    /// </summary>
+    public TimeSpan? MaxFileWait { get; init; }
+
     /// <summary>The public addresses, as a browser writes them into the header <c>Origin</c>.</summary>
     internal IEnumerable<string> ListOrigins() => PublicAddresses.Select(static address => new Uri(address))
         .Select(static address => new UriBuilder(address.Scheme, address.IdnHost, address.Port).Uri.GetLeftPart(UriPartial.Authority));
@@ -91,7 +98,7 @@ public sealed record RoomHostOptions
     internal RoomHostOptions With(IConfiguration section)
     {
         // .NET would read "60" as sixty days, and "05:00" as five hours.
-        foreach (var time in GetType().GetProperties().Where(static property => property.PropertyType == typeof(TimeSpan)))
+        foreach (var time in GetType().GetProperties().Where(static property => property.PropertyType.IsAssignableFrom(typeof(TimeSpan))))
         {
             if (section[time.Name] is { } text && !TimeSpan.TryParseExact(text, [@"h\:mm\:ss", @"d\.hh\:mm\:ss"], null, out _))
                 throw new ArgumentException($"{time.Name} is '{text}'. Write 00:05:00 for five minutes, or 7.00:00:00 for seven days.");
@@ -134,6 +141,7 @@ public sealed record RoomHostOptions
         AtLeast(0, MaxFileBytesPerPerson);
         AtLeast(0, MaxFileBytesPerRoom);
         AtLeast(TimeSpan.Zero, KeepRemovedFiles);
+        AtLeast(TimeSpan.Zero, MaxFileWait ?? TimeSpan.Zero, nameof(MaxFileWait));
 
         static void AtLeast<T>(T least, T value, [CallerArgumentExpression(nameof(value))] string name = "")
             where T : IComparable<T> => ArgumentOutOfRangeException.ThrowIfLessThan(value, least, name);

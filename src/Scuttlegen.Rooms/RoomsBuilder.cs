@@ -3,6 +3,7 @@ using System.Security.Claims;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Storage;
+using Scuttlegen.Tables;
 
 namespace Scuttlegen.Rooms;
 
@@ -118,8 +119,8 @@ public sealed class RoomsBuilder<TState>
     /// The action, or an interface of several. Old actions arrive through their upcasts, unless another effect names the old type.
     /// </typeparam>
     /// <param name="name">
-    /// Names the effect's cursor, with 1 to 64 characters. A new name begins at each room's present position, so renaming an effect drops
-    /// what it has not done yet. A name that comes back goes on where it was.
+    /// Names the effect's cursor, with 1 to 64 characters. A new name begins at each room's present position, so a renamed effect does not
+    /// finish the work of the old name. The host reports such work. A name that comes back goes on where it was.
     /// </param>
     /// <param name="handle">The handler.</param>
     /// <exception cref="ArgumentException">The name is invalid, or another effect has it.</exception>
@@ -142,7 +143,7 @@ public sealed class RoomsBuilder<TState>
     /// <param name="name">Names the schedule in logs and in the health check.</param>
     /// <param name="entries">
     /// A pure function that lists what is still to happen. Each action must change the state so that its entry is no longer listed.
-    /// Otherwise it is not dispatched, and the health check says so.
+    /// Otherwise it is not dispatched, and the health check says so. If the function throws, all entries wait.
     /// </param>
     /// <exception cref="ArgumentException">The name is empty, or another schedule has it.</exception>
     public RoomsBuilder<TState> Schedule<TAction>(string name, Func<TState, IEnumerable<(DateTimeOffset Time, TAction Action)>> entries)
@@ -150,11 +151,44 @@ public sealed class RoomsBuilder<TState>
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         ArgumentNullException.ThrowIfNull(entries);
-        if (!Settings.Duties.Schedules.TryAdd(name, state => entries(state).Select(static each => (each.Time, (IGossipAction)each.Action))))
-            throw new ArgumentException($"There is a schedule with the name '{name}' already.", nameof(name));
-        Settings.Duties.AddToBuild(name, entries);
-        return this;
+        return AddSchedule(name, entries, () => new FunctionReader<TState>(List));
+
+        IEnumerable<(DateTimeOffset, IGossipAction)> List(TState state) =>
+            entries(state).Select(static each => (each.Time, (IGossipAction)each.Action));
     }
+
+    /// <summary>
+    /// Dispatches an action for each row of a table at the time that the row names, once, also in closed rooms. The cost follows the rows
+    /// that change. If a function throws for a row, only that row is left out and reported. The store needs an authority.
+    /// </summary>
+    /// <param name="name">Names the schedule in logs and in the health check.</param>
+    /// <param name="table">Chooses the table.</param>
+    /// <param name="timeOf">A pure function that returns when a row is due, or <see langword="null"/> if it has nothing to do.</param>
+    /// <param name="actionOf">
+    /// A pure function that returns the action of a due row, with <c>[DispatchedBy(AccessRole.Owner)]</c>. The action must remove the row
+    /// or change its time. Otherwise it is not dispatched, and the health check says so.
+    /// </param>
+    /// <exception cref="ArgumentException">The name is empty, or another schedule has it.</exception>
+    public RoomsBuilder<TState> Schedule<TKey, TRow>(
+        string name, Func<TState, Table<TKey, TRow>> table, Func<TRow, DateTimeOffset?> timeOf, Func<TRow, IGossipAction> actionOf)
+        where TKey : notnull
+        where TRow : class, IRow<TRow>
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        ArgumentNullException.ThrowIfNull(table);
+        ArgumentNullException.ThrowIfNull(timeOf);
+        ArgumentNullException.ThrowIfNull(actionOf);
+        return AddSchedule(name, timeOf, () => new TableReader<TState, TKey, TRow>(table, timeOf, actionOf));
+    }
+
+    /// <summary>
+    /// Sets the options that release 0.5.0 recommends, and that cannot be defaults because earlier programs rely on other behaviour:
+    /// <see cref="RoomHostOptions.Checkpoints"/>, a <see cref="RoomHostOptions.MaxStateBytes"/> of 16 MiB, and a
+    /// <see cref="RoomHostOptions.MaxFileWait"/> of seven days. Later releases do not change them. Call <c>Configure</c> afterwards to
+    /// override one. The store needs an authority, access control and a <c>StateVersion</c>.
+    /// </summary>
+    public RoomsBuilder<TState> UsePreset05() =>
+        Configure(static o => o with { Checkpoints = true, MaxStateBytes = 16 << 20, MaxFileWait = TimeSpan.FromDays(7) });
 
     /// <summary>Changes the host's options, as in <c>o => o with { MaxOpenRooms = 5000 }</c>.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is not allowed. The message names the option.</exception>
@@ -238,5 +272,13 @@ public sealed class RoomsBuilder<TState>
             MaxFileBytesPerRoom = maxRoomBytes ?? o.MaxFileBytesPerRoom,
             KeepRemovedFiles = keepRemovedFiles ?? o.KeepRemovedFiles,
         });
+    }
+
+    private RoomsBuilder<TState> AddSchedule(string name, Delegate code, Func<ScheduleReader<TState>> createReader)
+    {
+        if (!Settings.Duties.Schedules.TryAdd(name, createReader))
+            throw new ArgumentException($"There is a schedule with the name '{name}' already.", nameof(name));
+        Settings.Duties.AddToBuild(name, code);
+        return this;
     }
 }

@@ -90,7 +90,7 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         await _company.HealthSaysAsync("needs an upgrade");
         Assert.True(_company.Host.Rooms.CannotServe("harbour"));
         await Waiting.UntilAsync(() => _company.Log.Count(LogLevel.Warning, "Room 'harbour': ") > 0);
-        await Waiting.UntilAsync(() => !use.Room.IsBusy);
+        await Waiting.UntilAsync(() => use.Room.State == WorkState.Idle);
         await ShowsAsync("harbour rust 7");
     }
 

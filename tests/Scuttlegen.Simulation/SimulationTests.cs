@@ -44,6 +44,7 @@ public class SimulationTests
     [InlineData(4003636, nameof(Extras.Copies))]
     [InlineData(8000741, nameof(Extras.Copies))]
     [InlineData(940008619, nameof(Extras.Copies))]
+    [InlineData(1210101204, nameof(Extras.Copies))]
     [InlineData(5520276, nameof(Extras.Cuts))]
     public void A_seed_that_once_failed_passes(int seed, string extras) =>
         Assert.Null(Runs.Run(seed, Enum.Parse<Extras>(extras), trace: null, out _));

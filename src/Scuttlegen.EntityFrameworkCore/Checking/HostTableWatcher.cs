@@ -11,7 +11,7 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
     private readonly ReceiptList _receipts = new(host.Parts.Database, number, host.Parts.Settings.ConsumerBuild);
     private HashSet<ClosedRoom> _withoutReceipt = [];
 
-    private bool HasReceipts => host.Parts.Database.HasReportTables;
+    private bool HasReceipts => host.Parts.Database.Has(HostTables.Receipt);
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
@@ -27,18 +27,19 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
 
     public Task StoppedAsync(CancellationToken cancellationToken) => TryAsync(StoreReceiptsAsync, cancellationToken);
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(FollowRoomsAsync(stoppingToken), base.ExecuteAsync(stoppingToken));
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => host.Parts.Supervisor.RunAsync(
+        [new("Storing the receipts of tables", TimeSpan.FromSeconds(1), StoreReceiptsAsync, LogFailure), CreateCheck()], stoppingToken);
 
     protected override async Task CheckAsync(CancellationToken stop)
     {
+        var retrying = new RoomJob(host.RetryAsync, (failure, _) => LogFailure(failure)) { Patience = TimeSpan.FromSeconds(5) };
         foreach (var open in Tables.Projections.Values.Chunk(RoomsPerQuery))
         {
-            foreach (var room in await CheckOpenAsync(open, stop).ConfigureAwait(false))
-                await TryAsync(token => host.RetryAsync(room, token), stop).ConfigureAwait(false);
+            var changed = await CheckOpenAsync(open, stop).ConfigureAwait(false);
+            await host.Parts.Supervisor.StartForEachAsync(changed, retrying, stop).ConfigureAwait(false);
         }
 
-        if (!HasReceipts || !host.Router.CollectsFiles) return;
+        if (!HasReceipts || !host.Router.IsLeader) return;
         var withoutReceipt = new HashSet<ClosedRoom>();
         var after = "";
         while (await _receipts.FindAsync(after, RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false) is [.., var last] rooms)
@@ -54,13 +55,6 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
         }
 
         _withoutReceipt = withoutReceipt;
-    }
-
-    private async Task FollowRoomsAsync(CancellationToken stop)
-    {
-        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), Time);
-        while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
-            await TryAsync(StoreReceiptsAsync, stop).ConfigureAwait(false);
     }
 
     private Task StoreReceiptsAsync(CancellationToken stop)

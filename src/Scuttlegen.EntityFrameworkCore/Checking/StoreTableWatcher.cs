@@ -15,6 +15,9 @@ internal sealed class StoreTableWatcher<TState>(ProjectedTables<TState> tables, 
             ? Task.FromResult(HealthCheckResult.Degraded(fault, new InvalidOperationException(fault)))
             : _writer.CheckHealthAsync(context, cancellationToken);
 
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        new Supervisor(Time, watchdog: TimeProvider.System).RunAsync([CreateCheck()], stoppingToken);
+
     protected override async Task CheckAsync(CancellationToken stop)
     {
         if (await CheckOpenAsync([.. Tables.Projections.Values], stop).ConfigureAwait(false) is not []) _store.Retry();

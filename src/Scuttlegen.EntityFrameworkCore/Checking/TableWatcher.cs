@@ -16,6 +16,7 @@ internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, Roo
     private readonly ILogger _logger = services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms");
     private readonly RoomContexts _contexts = new(tables.Context, scopes, services);
     private readonly HashSet<DatabaseId> _failing = [];
+    private TimeSpan _lastDuration;
 
     protected ProjectedTables<TState> Tables => tables;
 
@@ -27,36 +28,35 @@ internal abstract class TableWatcher<TState>(ProjectedTables<TState> tables, Roo
         await base.StartAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    /// <summary>The job that calls <see cref="CheckAsync"/>.</summary>
+    protected PeriodicJob CreateCheck() => new($"Checking the tables of '{tables.Context.Name}'", ShortestRest, CheckAsync, LogFailure)
     {
-        for (var previous = TimeSpan.Zero; !stoppingToken.IsCancellationRequested;)
+        StartsAtOnce = true,
+        Limit = null,
+        RestAfter = duration =>
         {
-            var began = Time.GetTimestamp();
-            await TryAsync(CheckAsync, stoppingToken).ConfigureAwait(false);
-            var duration = Time.GetElapsedTime(began);
-
             // A single slow check has compiled its queries, or has waited for a lock.
-            var rest = Math.Clamp(RestPerCheck * Math.Min(duration.Ticks, previous.Ticks), ShortestRest.Ticks, LongestRest.Ticks);
-            previous = duration;
-            await Task.Delay(new TimeSpan(rest), Time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+            var rest = Math.Clamp(RestPerCheck * Math.Min(duration.Ticks, _lastDuration.Ticks), ShortestRest.Ticks, LongestRest.Ticks);
+            _lastDuration = duration;
+            return new TimeSpan(rest);
+        },
+    };
+
+    protected void LogFailure(Exception failure) => _logger.TablesNotChecked(failure, tables.Context.Name);
 
     /// <summary>Checks all rooms once.</summary>
     protected abstract Task CheckAsync(CancellationToken stop);
 
-    /// <summary>Runs some work, and says whether it has succeeded. A failure is logged.</summary>
-    protected async Task<bool> TryAsync(Func<CancellationToken, Task> work, CancellationToken stop)
+    /// <summary>Runs some work at the start or at the end. A failure is logged.</summary>
+    protected async Task TryAsync(Func<CancellationToken, Task> work, CancellationToken stop)
     {
         try
         {
             await work(stop).ConfigureAwait(false);
-            return true;
         }
         catch (Exception failure)
         {
-            if (!stop.IsCancellationRequested) _logger.TablesNotChecked(failure, tables.Context.Name);
-            return false;
+            if (!stop.IsCancellationRequested) LogFailure(failure);
         }
     }
 

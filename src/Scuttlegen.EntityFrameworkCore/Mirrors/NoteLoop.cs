@@ -17,7 +17,10 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     private readonly RoomHost<TState> _host = reader.Host;
     private readonly ChangeInterceptor _changes = reader.Changes;
     private Task _reading = Task.CompletedTask, _all = Task.CompletedTask;
-    private bool _isWoken, _isReading, _hasStatements;
+    private bool _isWoken, _isReading;
+
+    // How often statements have changed rows without a note, and how many of these changes have reached the rooms.
+    private long _statements, _passedStatements;
 
     /// <summary>Any room of the database. A context needs the scope of one.</summary>
     public string Room { get; set; } = room;
@@ -31,7 +34,8 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     {
         lock (_gate)
         {
-            (_isWoken, _hasStatements) = (true, _hasStatements || hasStatements);
+            _isWoken = true;
+            if (hasStatements) Interlocked.Increment(ref _statements);
             if (!_isReading) (_isReading, _reading) = (true, Task.Run(() => RunAsync(stop), CancellationToken.None));
         }
     }
@@ -50,11 +54,6 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
         }
     }
 
-    private bool TakeStatements()
-    {
-        lock (_gate) return Interlocked.Exchange(ref _hasStatements, false);
-    }
-
     private async Task ReadAsync(CancellationToken stop)
     {
         var takesAll = _all.IsCompleted;
@@ -62,15 +61,15 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
             .Where(note => note.Host == _changes.Host && (takesAll || note.Room != null))
             .OrderBy(static note => note.Id).Take(NotesPerQuery).ToListAsync(stop)).WaitAsync(stop).ConfigureAwait(false);
         var forAll = notes.FindAll(static note => note.Room is null);
-        if (takesAll && (TakeStatements() || forAll.Count > 0))
+        var statements = Volatile.Read(ref _statements);
+        if (takesAll && (statements > Volatile.Read(ref _passedStatements) || forAll.Count > 0))
         {
-            _all = Task.Run(() => RunAndRestAsync(token => PassOnToAllAsync(forAll, token), stop), CancellationToken.None);
+            _all = Task.Run(() => RunAndRestAsync(token => PassOnToAllAsync(forAll, statements, token), stop), CancellationToken.None);
             _ = _all.ContinueWith(_ => Wake(hasStatements: false, stop), TaskScheduler.Default);
         }
 
         var others = notes.FindAll(static note => note.Room is not null);
-        foreach (var changed in others.Select(static note => note.Room!).Distinct())
-            await _host.Duties!.NoteChangedAsync(changed, stop).ConfigureAwait(false);
+        await _host.Mirrors!.NoteChangedAsync(others.Select(static note => note.Room!).Distinct(), stop).ConfigureAwait(false);
         await DeleteAsync(others, stop).ConfigureAwait(false);
         if (notes.Count == NotesPerQuery) Wake(hasStatements: false, stop);
 
@@ -83,10 +82,11 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
         }
     }
 
-    private async Task PassOnToAllAsync(List<MirrorNote> notes, CancellationToken stop)
+    private async Task PassOnToAllAsync(List<MirrorNote> notes, long statements, CancellationToken stop)
     {
         var isConcerned = await reader.FindRoomsOfAsync(database, stop).ConfigureAwait(false);
-        await _host.Duties!.NoteChangedAsync(isConcerned, stop).ConfigureAwait(false);
+        await _host.Mirrors!.NoteChangedAsync(isConcerned, stop).ConfigureAwait(false);
+        Volatile.Write(ref _passedStatements, statements);
         await DeleteAsync(notes, stop).ConfigureAwait(false);
     }
 

@@ -51,7 +51,11 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.WhenAll(FollowCommitsAsync(stoppingToken), PollAsync(stoppingToken)).ConfigureAwait(false);
+        // The loops outlive a run of the job, so they get the token of the whole service.
+        var title = $"Reading the notes of '{changes.Context.Name}'";
+        var polling = new PeriodicJob(title, PollInterval, _ => PollAsync(stoppingToken), LogFailure) { StartsAtOnce = true, Limit = null };
+        await Task.WhenAll(FollowCommitsAsync(stoppingToken), host.Parts.Supervisor.RunAsync([polling], stoppingToken))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await Task.WhenAll(_loops.Values.Select(static loop => loop.Running)).ConfigureAwait(false);
     }
 
@@ -61,7 +65,7 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
         {
             foreach (var (database, hasStatements) in changes.TakeCommits())
             {
-                if (!_loops.ContainsKey(database)) await FindDatabasesAsync(stop).ConfigureAwait(false);
+                if (!_loops.ContainsKey(database)) await WhenDatabasesFoundAsync(stop).ConfigureAwait(false);
 
                 // The application may spell a connection string in another way than the rooms' scopes do.
                 foreach (var loop in _loops.TryGetValue(database, out var own) ? [own] : _loops.Values) loop.Wake(hasStatements, stop);
@@ -74,15 +78,36 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
     /// <summary>Spreads the databases over the interval, because they may share a server.</summary>
     private async Task PollAsync(CancellationToken stop)
     {
-        while (!stop.IsCancellationRequested)
+        try
         {
             await FindDatabasesAsync(stop).ConfigureAwait(false);
+        }
+        finally
+        {
+            // The known databases do not depend on the host's own.
             var loops = _loops.Values;
-            foreach (var loop in loops.DefaultIfEmpty())
+            foreach (var (index, loop) in loops.Index())
             {
-                loop?.Wake(hasStatements: false, stop);
-                await Task.Delay(PollInterval / Math.Max(loops.Count, 1), host.Parts.Time, stop)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                if (index > 0) await Task.Delay(PollInterval / loops.Count, host.Parts.Time, stop).ConfigureAwait(false);
+                loop.Wake(hasStatements: false, stop);
+            }
+        }
+    }
+
+    /// <summary>A statement leaves no note, so its signal must not be passed to no loop at all.</summary>
+    private async Task WhenDatabasesFoundAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            try
+            {
+                await FindDatabasesAsync(stop).ConfigureAwait(false);
+                return;
+            }
+            catch (Exception failure) when (!stop.IsCancellationRequested)
+            {
+                LogFailure(failure);
+                await Task.Delay(PollInterval, host.Parts.Time, stop).ConfigureAwait(false);
             }
         }
     }
@@ -90,18 +115,13 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
     private async Task FindDatabasesAsync(CancellationToken stop)
     {
         if (!_contexts.DifferByRoom) return;
-        try
-        {
-            var groups = await GroupRoomsAsync(stop).ConfigureAwait(false);
-            foreach (var rooms in groups)
-                _loops.GetOrAdd(rooms.Key, database => new NoteLoop<TState>(this, database, rooms.First())).Room = rooms.First();
-            foreach (var gone in _loops.Where(loop => !groups.Contains(loop.Key) && loop.Value.Running.IsCompleted)) _loops.TryRemove(gone);
-        }
-        catch (Exception failure)
-        {
-            if (!stop.IsCancellationRequested) host.Parts.Logger.NotesNotRead(failure, changes.Context.Name);
-        }
+        var groups = await GroupRoomsAsync(stop).ConfigureAwait(false);
+        foreach (var rooms in groups)
+            _loops.GetOrAdd(rooms.Key, database => new NoteLoop<TState>(this, database, rooms.First())).Room = rooms.First();
+        foreach (var gone in _loops.Where(loop => !groups.Contains(loop.Key) && loop.Value.Running.IsCompleted)) _loops.TryRemove(gone);
     }
+
+    private void LogFailure(Exception failure) => host.Parts.Logger.NotesNotRead(failure, changes.Context.Name);
 
     private async Task<ILookup<DatabaseId, string>> GroupRoomsAsync(CancellationToken stop)
     {

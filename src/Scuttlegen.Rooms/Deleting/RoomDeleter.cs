@@ -22,18 +22,12 @@ internal sealed class RoomDeleter<TState>(HostParts<TState> host, IRoomRouter<TS
 
     public async Task FinishAllAsync(CancellationToken stop)
     {
-        if (!router.CollectsFiles) return;
-        foreach (var room in await host.Deletions.FindBegunAsync().WaitAsync(stop).ConfigureAwait(false))
+        var begun = await host.Deletions.FindBegunAsync().WaitAsync(stop).ConfigureAwait(false);
+        var job = new RoomJob((room, token) => FinishAsync(room).WaitAsync(token), host.Logger.RoomNotDeleted)
         {
-            try
-            {
-                await FinishAsync(room).WaitAsync(stop).ConfigureAwait(false);
-            }
-            catch (IOException failure)
-            {
-                host.Logger.RoomNotDeleted(failure, room);
-            }
-        }
+            Patience = TimeSpan.FromSeconds(10),
+        };
+        await host.Supervisor.RunForEachAsync(begun, job, stop).ConfigureAwait(false);
     }
 
     private async Task RunAsync(Deletion deletion)
@@ -49,7 +43,7 @@ internal sealed class RoomDeleter<TState>(HostParts<TState> host, IRoomRouter<TS
                 var projections = host.Settings.Projections.Select(projection =>
                     host.Scopes.RunAsync(room, userId: null, services => projection.Create(room).DeleteAsync(services, token)));
                 await Task.WhenAll(projections).WaitAsync(token).ConfigureAwait(false);
-                if (host.Duties?.Tables is { } decisions)
+                if (host.Decisions?.Tables is { } decisions)
                     await decisions.DeleteAsync(DutyList.IdOf(room, deletion.Nonce), token).ConfigureAwait(false);
             }
 

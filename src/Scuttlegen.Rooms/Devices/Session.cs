@@ -111,8 +111,9 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         return serving.IsCanceled;
     }
 
-    public void Send(RoomMessageType type, string room, ReadOnlyMemory<byte> content) =>
-        new RoomMessage(type, room, content).SendOver(_link);
+    public void Send(RoomMessageType type, string room, ReadOnlyMemory<byte> content) => Send(new RoomMessage(type, room, content));
+
+    public void Send(RoomMessage message) => message.SendOver(_link);
 
     public void Watch(string room, bool watches) => _sessions.Watch(room, this, watches);
 

@@ -78,14 +78,16 @@ internal sealed class SessionRooms<TState>(
             await LeaveAsync(room).ConfigureAwait(false);
             await DelayRefusalAsync(room).ConfigureAwait(false);
             var cause = decision is null ? "It cannot check what the user may do." : Describe(failure);
-            session.Send(RoomMessageType.Unavailable, room, Encoding.UTF8.GetBytes($"{RoomMessage.CannotOpen(room)} {cause}".TrimEnd()));
+            var sentence = Encoding.UTF8.GetBytes($"{RoomMessage.CannotOpen(room)} {cause}".TrimEnd());
+            var code = decision is not null && FullHost.IsCauseOf(failure) ? UnavailableCode.HostIsFull : UnavailableCode.Failure;
+            session.Send(new RoomMessage(RoomMessageType.Unavailable, room, sentence) { Code = code });
         }
     }
 
     /// <summary>Names the kind of a failure. Its own message may hold paths and addresses.</summary>
     /// <returns><see langword="null"/> if the room may only be moving to another instance.</returns>
     private string? Describe(Exception failure) =>
-        failure.Message.Contains(OpenRooms<TState>.Full, StringComparison.Ordinal) ? RoomMessage.HostIsFull
+        FullHost.IsCauseOf(failure) ? RoomMessage.HostIsFull
         : router is not LocalRouter<TState> ? null
         : failure is IOException or StoreFaultedException ? "The room's storage is full, fails, or cannot be reached."
         : "The room has failed, and the host's log says why.";

@@ -8,67 +8,8 @@ namespace Scuttlegen.Rooms;
 /// </summary>
 internal abstract class Database : IDisposable
 {
-    /// <summary>
-    /// The tables that a database of 0.3.0 lacks. They do not raise the format, so 0.3.0 still opens the database.
-    /// </summary>
-    /// <param name="collation">That of the rooms' names. A join uses an index only if both sides have the same one.</param>
-    public static string ReportTables(string collation = "BINARY") => $"""
-        CREATE TABLE IF NOT EXISTS deleted_room (
-          name text COLLATE "{collation}" NOT NULL,
-          nonce bytea NOT NULL,
-          state integer NOT NULL,
-          since bigint NOT NULL,
-          epoch bigint NOT NULL,
-          PRIMARY KEY (name, nonce),
-          UNIQUE (state, name, nonce)
-        );
-        CREATE TABLE IF NOT EXISTS erasure (room text COLLATE "{collation}" PRIMARY KEY, mark bytea NOT NULL);
-        CREATE TABLE IF NOT EXISTS backlog (
-          room text COLLATE "{collation}" NOT NULL,
-          consumer text NOT NULL,
-          since bigint NOT NULL,
-          problem text NOT NULL,
-          has_failed integer NOT NULL,
-          key text NOT NULL,
-          cause text NOT NULL,
-          PRIMARY KEY (room, consumer)
-        );
-        CREATE INDEX IF NOT EXISTS worst_backlog ON backlog (has_failed DESC, since);
-        CREATE TABLE IF NOT EXISTS file_refusal (
-          room text NOT NULL, reference text NOT NULL, reason text NOT NULL, refused_at bigint NOT NULL, PRIMARY KEY (room, reference)
-        );
-        CREATE TABLE IF NOT EXISTS receipt (
-          room text COLLATE "{collation}" NOT NULL,
-          projection integer NOT NULL,
-          epoch bigint NOT NULL,
-          checksum bigint NOT NULL,
-          row_count bigint NOT NULL,
-          PRIMARY KEY (room, projection)
-        );
-        CREATE TABLE IF NOT EXISTS duty (
-          room text COLLATE "{collation}" PRIMARY KEY,
-          epoch bigint NOT NULL,
-          alarm bigint NOT NULL,
-          checksum bigint NOT NULL,
-          decided_end bigint NOT NULL,
-          UNIQUE (alarm, room)
-        );
-        CREATE TABLE IF NOT EXISTS last_restore (id bigint PRIMARY KEY, is_resumed integer NOT NULL);
-        CREATE TABLE IF NOT EXISTS device_return (key bytea PRIMARY KEY, restore_id bigint NOT NULL, refused_rooms text NOT NULL);
-        CREATE TABLE IF NOT EXISTS account (
-          person bytea PRIMARY KEY, id_hash bytea NOT NULL, id_source integer NOT NULL, UNIQUE (id_hash, person), UNIQUE (id_source, person)
-        );
-        CREATE TABLE IF NOT EXISTS user_alias (alias bytea PRIMARY KEY, id_hash bytea NOT NULL UNIQUE, id bytea NOT NULL);
-        CREATE TABLE IF NOT EXISTS sign_in (
-          key bytea PRIMARY KEY, claims bytea NOT NULL, fingerprint bytea, issued_at bigint NOT NULL, connected_at bigint NOT NULL
-        );
-        CREATE TABLE IF NOT EXISTS replaced_claims (
-          person bytea PRIMARY KEY, claims bytea NOT NULL, replaced_at bigint NOT NULL, outdated bytea NOT NULL
-        );
-        """;
-
-    /// <summary>Whether the host can use the <see cref="ReportTables"/>. If not, it works without them, and its health says so.</summary>
-    public bool HasReportTables { get; set; } = true;
+    /// <summary>The releases whose <see cref="HostTables"/> the host cannot use.</summary>
+    public HashSet<string> MissingReleases { get; } = [];
 
     /// <summary>Whether each write to a log stores the room's version with it. If not, an open room knows its version alone.</summary>
     public virtual bool StoresVersions => false;
@@ -114,9 +55,12 @@ internal abstract class Database : IDisposable
     public virtual Task<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
         UseAsync(connection => connection.QueryAsync(sql, read, values));
 
-    /// <summary>Queries the <see cref="ReportTables"/>. Missing ones count as empty.</summary>
-    public Task<List<T>> QueryReportsAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
-        HasReportTables ? QueryAsync(sql, read, values) : Task.FromResult<List<T>>([]);
+    /// <summary>Whether the host can use a table, and all others of its release.</summary>
+    public bool Has(HostTable table) => !MissingReleases.Contains(table.Release);
+
+    /// <summary>Queries a table that may be missing. It then counts as empty.</summary>
+    public Task<List<T>> QueryAsync<T>(HostTable table, string sql, Func<DbDataReader, T> read, params object[] values) =>
+        Has(table) ? QueryAsync(sql, read, values) : Task.FromResult<List<T>>([]);
 
     public abstract void Dispose();
 }

@@ -8,32 +8,20 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
     // A room in which work is waiting, or whose scan has failed, is scanned again after this time.
     private const long RetrySeconds = 60 * 60;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
-
-    /// <summary>Runs until it is stopped.</summary>
-    public async Task RunAsync(CancellationToken stop)
-    {
-        using var timer = new PeriodicTimer(Interval, host.Parts.Time);
-        while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
-        {
-            if (host.Router.CollectsFiles) await TryAsync(room: null, () => CollectAsync(stop), stop).ConfigureAwait(false);
-        }
-    }
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     /// <summary>Does all that is due.</summary>
     public async Task CollectAsync(CancellationToken stop)
     {
         while (await files.List.FindDueScansAsync(files.Now, files.Limits, MostAtOnce).ConfigureAwait(false) is [_, ..] scans)
         {
-            foreach (var scan in scans)
-            {
-                await files.List.PlanScanAsync(scan.Room, files.Now + RetrySeconds).ConfigureAwait(false);
-                await TryAsync(scan.Room, () => ScanAsync(scan, stop), stop).ConfigureAwait(false);
-            }
+            foreach (var scan in scans) await files.List.PlanScanAsync(scan.Room, files.Now + RetrySeconds).ConfigureAwait(false);
+            var byRoom = scans.ToDictionary(static scan => scan.Room);
+            await ForEachAsync(byRoom.Keys, (room, token) => ScanAsync(byRoom[room], token), stop).ConfigureAwait(false);
         }
 
-        foreach (var room in await files.List.FindRoomsWithDeletionsAsync().ConfigureAwait(false))
-            await TryAsync(room, () => files.DeleteMarkedAsync(room, stop), stop).ConfigureAwait(false);
+        var withDeletions = await files.List.FindRoomsWithDeletionsAsync().ConfigureAwait(false);
+        await ForEachAsync(withDeletions, files.DeleteMarkedAsync, stop).ConfigureAwait(false);
     }
 
     private async Task ScanAsync(FileScan scan, CancellationToken stop)
@@ -56,15 +44,6 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
         await files.List.PlanScanAsync(scan.Room, began + FileScan.IntervalSeconds).ConfigureAwait(false);
     }
 
-    private async Task TryAsync(string? room, Func<Task> work, CancellationToken stop)
-    {
-        try
-        {
-            await work().ConfigureAwait(false);
-        }
-        catch (Exception failure) when (!stop.IsCancellationRequested)
-        {
-            host.Parts.Logger.FilesNotCollected(failure, room);
-        }
-    }
+    private Task ForEachAsync(IEnumerable<string> rooms, Func<string, CancellationToken, Task> work, CancellationToken stop) =>
+        host.Parts.Supervisor.RunForEachAsync(rooms, new RoomJob(work, host.Parts.Logger.FilesNotCollected) { Patience = Patience }, stop);
 }

@@ -43,7 +43,8 @@ internal sealed class FileList(Database database)
     public Task<FileState?> FindAsync(string room, Attachment file) => database.UseAsync(connection => FindAsync(connection, room, file));
 
     /// <summary>The limit for which an upload of a file was refused, if one was. A later reservation outdates it.</summary>
-    public async Task<string?> FindRefusalAsync(string room, Attachment file) => (await database.QueryReportsAsync(
+    public async Task<string?> FindRefusalAsync(string room, Attachment file) => (await database.QueryAsync(
+        HostTables.FileRefusal,
         "SELECT reason FROM file_refusal WHERE room = @0 AND reference = @1", static row => row.GetString(0), room, file.ToString())
         .ConfigureAwait(false)).SingleOrDefault();
 
@@ -67,7 +68,7 @@ internal sealed class FileList(Database database)
             if (state != FileState.Reserved
                 && await FindExcessAsync(connection, room, file.Length, bytes, person, limits).ConfigureAwait(false) is { } excess)
             {
-                if (database.HasReportTables) await NoteRefusedAsync(connection, room, file, excess, now).ConfigureAwait(false);
+                if (database.Has(HostTables.FileRefusal)) await NoteRefusedAsync(connection, room, file, excess, now).ConfigureAwait(false);
                 return (state, excess);
             }
 

@@ -132,9 +132,10 @@ internal sealed class HostFiles(FileList list, IKeyValueStorage storage, RoomHos
         var refusal = state is null
             ? FileList.FindExcess(file.Length, limits) ?? await list.FindRefusalAsync(room, file).ConfigureAwait(false)
             : null;
-        return refusal is null
-            ? new(AttachmentUnavailableReason.NotArrived, "The file has not arrived yet.")
-            : new(AttachmentUnavailableReason.Refused, $"The host refuses the file's upload. {refusal}");
+        if (refusal is not null) return new(AttachmentUnavailableReason.Refused, $"The host refuses the file's upload. {refusal}");
+        return FileWait.IsOver
+            ? new(AttachmentUnavailableReason.Refused, "The file has not arrived within MaxFileWait. Catch this, and go on without it.")
+            : new(AttachmentUnavailableReason.NotArrived, "The file has not arrived yet.");
     }
 
     private sealed class StoredPieces(HostFiles files, IKeyValueStorage storage, string room, Attachment file) : AttachmentPieces(file)

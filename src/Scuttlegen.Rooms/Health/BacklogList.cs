@@ -17,16 +17,16 @@ internal sealed class BacklogList(Database database)
     public static string NameOfProjection(int number) => $"projection/{number}";
 
     public Task<List<Backlog>> FindAsync(string room) =>
-        database.QueryReportsAsync($"{Select} WHERE room = @0", static row => Read(row).Backlog, room);
+        database.QueryAsync(HostTables.Backlog, $"{Select} WHERE room = @0", static row => Read(row).Backlog, room);
 
     /// <summary>Failures first, then the oldest.</summary>
     public Task<List<RoomBacklog>> FindWorstAsync(int count) =>
-        database.QueryReportsAsync($"{Select} ORDER BY has_failed DESC, since LIMIT @0", Read, count);
+        database.QueryAsync(HostTables.Backlog, $"{Select} ORDER BY has_failed DESC, since LIMIT @0", Read, count);
 
     /// <summary>Replaces the rows of a room, unless it was opened again meanwhile.</summary>
     public Task ReplaceAsync(ListedRoom room, IReadOnlyList<Backlog> backlogs) => database.InTransactionAsync([], async connection =>
     {
-        if (!database.HasReportTables) return false;
+        if (!database.Has(HostTables.Backlog)) return false;
 
         // This also makes the next opening wait for the commit.
         const string Hold = "UPDATE room SET epoch = epoch WHERE name = @0 AND epoch = @1";
@@ -49,7 +49,7 @@ internal sealed class BacklogList(Database database)
     });
 
     /// <summary>Lets the host look at all listed rooms again. Another build may have done their work, or may be able to.</summary>
-    public Task MarkDueAsync() => database.HasReportTables
+    public Task MarkDueAsync() => database.Has(HostTables.Backlog)
         ? database.ExecuteAsync("UPDATE room SET due = 1 WHERE due = 0 AND name IN (SELECT room FROM backlog)")
         : Task.CompletedTask;
 

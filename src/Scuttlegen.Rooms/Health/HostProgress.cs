@@ -76,6 +76,7 @@ internal sealed class HostProgress<TState>(HostParts<TState> host, OpenRooms<TSt
             .ToList();
         foreach (var (room, cause, since) in here.Failures)
             Add(room, since, $"It cannot be opened: {cause.Message}", hasFailed: true);
+        foreach (var (room, since) in here.Opening) Add(room, since, "It is being opened.", hasFailed: false);
         if (sweeper.Waiting is { } waiting)
             Add(waiting.Room, waiting.Since, "It is the next of the rooms that wait to be opened for their work.", hasFailed: false);
         return [.. all.OrderBy(static work => work.Backlog.Since).ThenBy(static work => work.Room, StringComparer.Ordinal)];

@@ -6,7 +6,7 @@ namespace Scuttlegen.Rooms;
 /// <param name="host">The host.</param>
 /// <param name="room">The room.</param>
 /// <param name="log">Its store.</param>
-/// <param name="findBacklogs">Lists the unfinished work of its consumers and decisions.</param>
+/// <param name="findBacklogs">Lists the unfinished work of all its parts.</param>
 /// <param name="findProblem">Says what holds up the whole room, if anything does.</param>
 /// <param name="stored">Its rows when it was opened.</param>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
@@ -48,21 +48,8 @@ internal sealed class RoomProgress<TState>(
     }
 
     /// <summary>Stores the stuck work every few seconds, for other instances and for the time after a crash.</summary>
-    public async Task RunAsync(CancellationToken stop)
-    {
-        using var timer = new PeriodicTimer(HostProgress<TState>.Interval, host.Time);
-        while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
-        {
-            try
-            {
-                await StoreAsync(host.IsStuck).ConfigureAwait(false);
-            }
-            catch (Exception failure) when (failure is IOException or System.Data.Common.DbException)
-            {
-                host.Logger.BacklogNotStored(failure, room.Name);
-            }
-        }
-    }
+    public Task RunAsync(CancellationToken stop) =>
+        host.Supervisor.RunAsync([new("Storing the stuck work", HostProgress<TState>.Interval, StoreStuckAsync, LogFailure)], stop);
 
     /// <summary>Stores some of the unfinished work, if that has changed.</summary>
     public async Task StoreAsync(Predicate<Backlog> counts)
@@ -79,4 +66,8 @@ internal sealed class RoomProgress<TState>(
             _turn.Release();
         }
     }
+
+    private Task StoreStuckAsync(CancellationToken _) => StoreAsync(host.IsStuck);
+
+    private void LogFailure(Exception failure) => host.Logger.BacklogNotStored(failure, room.Name);
 }

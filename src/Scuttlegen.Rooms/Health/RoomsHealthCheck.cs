@@ -34,10 +34,11 @@ internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthC
         };
         var problems = new List<string>();
         if (failure is not null) problems.Add("The host's database does not answer.");
-        if (!host.Parts.Database.HasReportTables) problems.Add(NoReports);
+        if (host.Parts.Database.MissingReleases.Count > 0) problems.Add(NoReports);
         if (stuckRooms > 0) problems.Add($"Rooms with a problem: {stuckRooms}{(host.Progress.MayHaveMore ? " or more" : "")}.");
         var named = host.Progress.StuckOf(unfinished).Take(MostNamed);
         problems.AddRange(named.Select(static work => $"{work.Room}: {work.Problem} Since {work.Since:u}."));
+        problems.AddRange(host.Parts.Supervisor.FindFailing(host.Parts.Options.StuckAfter));
         problems.AddRange(host.Parts.Consumers.Mistakes);
         return problems.Count == 0
             ? HealthCheckResult.Healthy("No work is stuck.", data)

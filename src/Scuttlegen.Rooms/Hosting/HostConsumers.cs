@@ -51,7 +51,11 @@ internal sealed class HostConsumers<TState>
         _routes.Zip(_settings.Effects, (route, effect) => new EffectConsumer<TState>(log, route, async call =>
         {
             var author = _scopes.ArePrepared ? await _findUser(call.Author).ConfigureAwait(false) : null;
-            await _scopes.RunAsync(room, author, services => effect.Handle(room, call, services)).ConfigureAwait(false);
+            await _scopes.RunAsync(room, author, services =>
+            {
+                FileWait.IsOver = log.Time.GetUtcNow() - call.ServerTime >= _settings.Options.MaxFileWait;
+                return effect.Handle(room, call, services);
+            }).ConfigureAwait(false);
         }));
 
     public List<ProjectionConsumer<TState>> CreateProjections(string room, FinalLog<TState> log) =>

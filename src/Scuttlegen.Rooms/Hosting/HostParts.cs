@@ -27,6 +27,12 @@ internal sealed class HostParts<TState> : IDisposable
 
         if (settings.Options.MaxStateBytes is not null && settings.CreateTable() is not { HasAuthority: true, StateVersion: > 0 })
             throw new InvalidOperationException("MaxStateBytes needs HasAuthority = true and a StateVersion in [GossipStore].");
+        if (!settings.Duties.IsEmpty && (!settings.HasOwner || !settings.CreateTable().HasAuthority))
+        {
+            throw new InvalidOperationException(
+                "Decide, Mirror and Schedule need a state with AccessControl, and HasAuthority = true in [GossipStore].");
+        }
+
         (Settings, _services, Time) = (settings, services, services.GetService<TimeProvider>() ?? TimeProvider.System);
         Loggers = services.GetRequiredService<ILoggerFactory>();
         Logger = Loggers.CreateLogger("Scuttlegen.Rooms");
@@ -35,7 +41,11 @@ internal sealed class HostParts<TState> : IDisposable
         Scopes = new RoomScopes(services, settings.PrepareScope);
         if (!Scopes.ArePrepared && services.GetService<IHttpContextAccessor>() is not null) Logger.ScopesNotPrepared(typeof(TState).Name);
         Consumers = new HostConsumers<TState>(settings, Scopes, author => Users!.FindOwnerAsync(author), Logger);
-        Duties = settings.Duties.IsEmpty ? null : new HostDuties<TState>(settings, services, Scopes, Time);
+
+        // Few open rooms leave little space for those that the host opens by itself.
+        Supervisor = new Supervisor(Time, settings.Watchdog, roomsAtOnce: Math.Clamp(Options.MaxOpenRooms / 8, 1, 4));
+        Decisions = settings.Duties.Decisions is [] ? null : new HostDecisions<TState>(settings, services);
+        Mirrors = settings.Duties.Mirrors is [] ? null : new HostMirrors<TState>(settings, Scopes, Time);
         var options = Configure(new StoreOptions());
         _signer = options.SignerFactory?.Invoke(options)
             ?? throw new InvalidOperationException("The host needs a key: pass o => o.UseEd25519(\"server.key\") to AddRooms.");
@@ -78,8 +88,13 @@ internal sealed class HostParts<TState> : IDisposable
 
     public HostConsumers<TState> Consumers { get; }
 
-    /// <summary><see langword="null"/> if the host has no decisions, mirrors or schedules.</summary>
-    public HostDuties<TState>? Duties { get; }
+    public Supervisor Supervisor { get; }
+
+    /// <summary><see langword="null"/> if the host has no decisions.</summary>
+    public HostDecisions<TState>? Decisions { get; }
+
+    /// <summary><see langword="null"/> if the host has no mirrors.</summary>
+    public HostMirrors<TState>? Mirrors { get; }
 
     public DutyList DutyList { get; }
 

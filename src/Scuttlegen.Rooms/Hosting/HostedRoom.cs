@@ -6,22 +6,20 @@ using Scuttlegen.Sync;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>One open room: its store, its members, and the consumers of what it has decided.</summary>
+/// <summary>One open room: its store, its version, and its work.</summary>
 internal sealed class HostedRoom<TState> : IAsyncDisposable
 {
     private readonly HostParts<TState> _host;
     private readonly ListedRoom _listed;
     private readonly FinalLog<TState> _log;
-    private readonly RoomMembers<TState> _members;
-    private readonly RoomDuties<TState>? _duties;
-    private readonly List<ProjectionConsumer<TState>> _projections;
-    private readonly ConsumerRunner<TState> _consumers;
+    private readonly RoomWork<TState> _work;
+    private readonly List<IRoomWork> _all;
+    private readonly Action<string> _changed;
     private readonly CancellationTokenSource _stop = new();
     private Task[] _loops = [];
     private ImmutableList<PeerId> _returning = [];
     private (PoisonUpdateRejected? Update, long At) _poison;
     private readonly Lock _versionGate = new();
-    private Action<string> _changed = null!;
     private volatile byte[] _version;
 
     // The number of updates that the version stands for.
@@ -30,20 +28,20 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     private HostedRoom(
         HostParts<TState> host,
         ListedRoom listed,
-        FinalLog<TState> log,
+        RoomWork<TState> work,
         RoomMembers<TState> members,
-        RoomDuties<TState>? duties,
-        List<Backlog> earlier)
+        List<Backlog> earlier,
+        Action<string> changed)
     {
         _host = host;
         _listed = listed;
-        _log = log;
-        _members = members;
-        _duties = duties;
+        _log = work.Log;
+        _work = work;
+        _all = [members, .. work.All];
+        _changed = changed;
         _version = listed.Version;
-        _projections = host.Consumers.CreateProjections(Name, log);
-        _consumers = new(log, [.. host.Consumers.CreateEffects(Name, log), .. _projections, .. duties?.Consumers ?? []], earlier);
-        Progress = new RoomProgress<TState>(host, listed, log, FindBacklogs, FindProblem, earlier);
+        Members = members;
+        Progress = new RoomProgress<TState>(host, listed, _log, FindBacklogs, FindProblem, earlier);
     }
 
     public string Name => _listed.Name;
@@ -58,29 +56,26 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
     public required RoomLimits<TState> Limits { get; init; }
 
-    public RoomMembers<TState> Members => _members;
+    public RoomMembers<TState> Members { get; }
 
     public RoomProgress<TState> Progress { get; }
 
     /// <summary>Completes with the cause if the room has failed and must be closed.</summary>
     public Task<Task> Failed => Task.WhenAny(_loops);
 
-    /// <inheritdoc cref="ConsumerRunner{TState}.IsBusy"/>
-    public bool IsBusy => _consumers.IsBusy || _duties?.Decider?.IsBusy == true;
+    /// <inheritdoc cref="IRoomWork.State"/>
+    public WorkState State => _all.Max(static work => work.State);
 
-    /// <summary>Whether closing would interrupt only calls that are stuck, if any.</summary>
-    public bool MayGiveWay => _consumers.HasHungFor(_host.Options.StuckAfter) && _duties?.Decider?.IsBusy != true;
-
-    /// <summary>Whether no update waits for a verdict or for a consumer, and the last one's version is announced.</summary>
+    /// <summary>Whether all work is done, and the version of the last update is announced.</summary>
     public bool IsDone => IsWorkDone && Volatile.Read(ref _updates) == _log.End.Updates;
 
-    /// <summary>Whether no update or effect waits, and the authority is not paused.</summary>
-    public bool IsQuiet => _consumers.AreEffectsDone && _duties?.IsInDoubt != true && Store.Health.AuthorityPause is null;
+    /// <summary>Whether no update or effect can still need a file that the state does not name.</summary>
+    public bool IsQuiet => _work.Consumers.Runner.AreEffectsDone && !_work.IsInDoubt && Store.Health.AuthorityPause is null;
 
     /// <summary>Whether a later version of the application has accepted an update that this one cannot read.</summary>
     public bool NeedsLaterVersion => _log.IsTooOld;
 
-    private bool IsWorkDone => _consumers.IsDone && _duties?.IsDone != false;
+    private bool IsWorkDone => _all.TrueForAll(static work => work.IsDone) && !_work.LacksAlarm;
 
     /// <param name="host">The host.</param>
     /// <param name="name">A room that exists.</param>
@@ -94,15 +89,20 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
         var earlier = await host.Backlogs.FindAsync(name).ConfigureAwait(false);
-        var watched = host.Duties?.Tables is null ? null : await host.DutyList.FindAsync(name).ConfigureAwait(false);
-        FinalLog<TState> log = null!;
-        RoomDuties<TState>? duties = null;
-        var members = new RoomMembers<TState>(host, name, () => log.Wake());
+        var watched = host.Decisions is null ? null : await host.DutyList.FindAsync(name).ConfigureAwait(false);
+        var gate = new MemberGate(host.Time, HostParts<TState>.RecheckInterval);
         var transport = new RoomTransport();
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var limits = new RoomLimits<TState>(host);
+        RoomWork<TState>? work = null;
         var store = limits.Store = await host.Settings.Open(Configure, stop).ConfigureAwait(false);
-        var room = new HostedRoom<TState>(host, listed, log, members, duties, earlier)
+        if (work is null)
+        {
+            await store.DisposeAsync().ConfigureAwait(false);
+            throw new InvalidOperationException("The function that AddRooms got has opened a store without the options of the host.");
+        }
+
+        var room = new HostedRoom<TState>(host, listed, work, new RoomMembers<TState>(host, name, gate, store, work.Log), earlier, changed)
         {
             Store = store,
             Transport = transport,
@@ -110,7 +110,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         };
         try
         {
-            await room.StartAsync(lost.Task, changed).ConfigureAwait(false);
+            await room.StartAsync(lost.Task).ConfigureAwait(false);
             return room;
         }
         catch
@@ -119,36 +119,34 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             throw;
         }
 
-        void Attach(FinalLog<TState> opened)
-        {
-            log = opened;
-            if (host.Duties is not null) duties = new RoomDuties<TState>(host, listed, log, watched?.DecidedEnd ?? 0, earlier);
-        }
-
         StoreOptions Configure(StoreOptions options) => host.Configure(options with { Room = name }).UseTransport(_ => transport) with
         {
             Room = name,
             Genesis = host.Settings.HasOwner ? listed.Genesis : null,
             StorageFactory = _ => host.Database.CreateLog(listed, cause => lost.TrySetException(cause)),
-            Hosting = new StoreHosting<TState>(Attach)
+            Hosting = new StoreHosting<TState>(log => work = new RoomWork<TState>(host, listed, log, watched?.DecidedEnd ?? 0, earlier))
             {
                 Limits = limits,
                 OpenedFor = cause,
-                FindCause = () => duties?.Decider?.IsStalled == true ? SyncCause.ServerFailure : limits.FindCause(),
-                MayConfirm = members.MayConfirm,
+                FindCause = () => work?.IsStalled == true ? SyncCause.ServerFailure : limits.FindCause(),
+                MayConfirm = gate.MayConfirm,
                 Checkpoints = host.Settings.Checkpoints,
                 WasInterrupted = listed.WasInterrupted,
                 KnownUpdates = listed.Updates,
                 Effects = [.. host.Settings.Effects.Select(static effect => effect.Name)],
+                UnfinishedEffects = [.. earlier.Select(EffectConsumer<TState>.NameIn).OfType<string>()],
             },
         };
     }
 
     public async Task<LogCut?> CutAsync(CutOptions? options, CancellationToken cancellationToken)
     {
-        var cut = await _consumers.CutAsync(options ?? new CutOptions(), cancellationToken).ConfigureAwait(false);
+        var cut = await _work.Consumers.Runner.CutAsync(options ?? new CutOptions(), cancellationToken).ConfigureAwait(false);
         if (cut is not null) ChangeVersion();
-        if (options?.Remember == TimeSpan.Zero && _duties is not null) await _duties.EraseAsync(cancellationToken).ConfigureAwait(false);
+
+        // The application's database has copies of the decided updates.
+        if (options?.Remember == TimeSpan.Zero && _host.Decisions?.Tables is { } tables)
+            await tables.EraseAsync(DutyList.IdOf(Name, Genesis.Nonce.Span), _log.End.Updates, cancellationToken).ConfigureAwait(false);
         return cut;
     }
 
@@ -196,11 +194,20 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <summary>Lets the authority and the projections go on, although the room may have lost updates.</summary>
     public async Task ResumeAsync(CancellationToken cancellationToken)
     {
-        await _members.RecoverDeletionsAsync(Store).ConfigureAwait(false);
-        await _members.ApplyRemovalsAsync(Store, cancellationToken).ConfigureAwait(false);
-        if (_log.HasAuthority) await Store.Sync.ResumeAsync(cancellationToken).ConfigureAwait(false);
-        _projections.ForEach(static projection => projection.Resume());
-        _consumers.Retry(patience: TimeSpan.MaxValue);
+        try
+        {
+            await Members.RecoverDeletionsAsync().ConfigureAwait(false);
+            await Members.ApplyRemovalsAsync(cancellationToken).ConfigureAwait(false);
+            if (_log.HasAuthority) await Store.Sync.ResumeAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (InvalidOperationException refusal) when (IsRefusal(refusal))
+        {
+            // The operator has agreed to what is there now, and not to what a later opening may find.
+            await _host.Rooms.WithdrawConsentAsync(_listed).ConfigureAwait(false);
+            throw;
+        }
+
+        _work.Consumers.Resume();
         await _host.Rooms.NoteResumedAsync(_listed).ConfigureAwait(false);
     }
 
@@ -214,7 +221,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         try
         {
             await _log.FetchAllAsync(device, cancellationToken).ConfigureAwait(false);
-            await _members.RecoverDeletionsAsync(Store).ConfigureAwait(false);
+            await Members.RecoverDeletionsAsync().ConfigureAwait(false);
         }
         finally
         {
@@ -222,29 +229,25 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc cref="RoomDuties{TState}.WhenFilledAsync"/>
+    /// <inheritdoc cref="MirrorConsumer{TState}.WhenFilledAsync"/>
     public Task WhenFilledAsync(CancellationToken cancellationToken) =>
-        _duties?.WhenFilledAsync(Store.State, cancellationToken) ?? Task.CompletedTask;
+        _work.Mirrors?.WhenFilledAsync(Store.State, cancellationToken) ?? Task.CompletedTask;
 
     public async Task RefreshAsync(CancellationToken cancellationToken)
     {
-        if (_duties?.Mirrors is not { } mirrors) throw new IOException($"The instance of the room '{Name}' runs a build without mirrors.");
+        if (_work.Mirrors is not { } mirrors) throw new IOException($"The instance of the room '{Name}' runs a build without mirrors.");
         var refreshed = mirrors.RefreshAsync(cancellationToken);
-        if (_duties.Decider?.IsStalled == true || await Task.WhenAny([refreshed, .. _loops]).ConfigureAwait(false) != refreshed)
+        if (_work.IsStalled || await Task.WhenAny([refreshed, .. _loops]).ConfigureAwait(false) != refreshed)
             throw new IOException($"The room '{Name}' has closed, or waits for the application's database.");
         await refreshed.ConfigureAwait(false);
     }
 
-    public void Retry()
-    {
-        _consumers.Retry(patience: _host.Options.StuckAfter);
-        _duties?.Decider?.Retry();
-    }
+    public void Retry() => _all.ForEach(static work => work.Retry());
 
     public async Task<bool> SkipAsync(string key)
     {
-        var isSkipped = await _consumers.SkipAsync(key).ConfigureAwait(false)
-            || (_duties?.Decider is { } decider && await decider.SkipAsync(key, _stop.Token).ConfigureAwait(false));
+        var isSkipped = false;
+        foreach (var work in _all) isSkipped = isSkipped || await work.SkipAsync(key, _stop.Token).ConfigureAwait(false);
 
         // The operator may be looking through another instance.
         await Progress.StoreAsync(backlog => backlog.Key != key && _host.IsStuck(backlog)).ConfigureAwait(false);
@@ -253,38 +256,46 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        // The failure that closes a room is logged already.
+        var hadFailed = Array.Exists(_loops, static loop => loop.IsFaulted);
         await _stop.CancelAsync().ConfigureAwait(false);
-        await Task.WhenAll(_loops).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var ended = Task.WhenAll(_loops);
+        await ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!hadFailed && ended.Exception?.InnerException is { } failure) _host.Logger.RoomNotClosed(failure, Name);
         await Store.DisposeAsync().ConfigureAwait(false);
         _stop.Dispose();
 
         // After a failure, the room keeps the version and the mark that it got when it began to open.
-        if (_loops.Length == 0 || Array.Exists(_loops, static loop => loop.IsFaulted) || Store.Health.Fault is not null) return;
+        if (_loops.Length == 0 || ended.IsFaulted || Store.Health.Fault is not null) return;
         await Progress.StoreAsync(static _ => true).ConfigureAwait(false);
 
         // It also keeps the mark if the next opening has to look for an unlogged decision.
-        if (_duties is not null) await _duties.NoteClosedAsync(Store.ConfirmedState).ConfigureAwait(false);
-        if (_duties?.IsInDoubt == true) return;
+        await _work.NoteClosedAsync(Store.ConfirmedState).ConfigureAwait(false);
+        if (_work.IsInDoubt) return;
         var updates = _log.End.Updates;
         var version = updates == _updates && !_log.HasUnshown ? _version : RoomList.NewVersion();
         await _host.Rooms.NoteClosedAsync(_listed, version, _log.HasAuthority ? updates : 0, IsWorkDone).ConfigureAwait(false);
     }
 
-    private async Task StartAsync(Task lost, Action<string> changed)
+    /// <summary>Whether resuming cannot end the pause. After any other failure, the room opens again soon, and resumes then.</summary>
+    private static bool IsRefusal(InvalidOperationException failure) => failure is not (ObjectDisposedException or StoreFaultedException);
+
+    private async Task StartAsync(Task lost)
     {
         var stop = _stop.Token;
-        _changed = changed;
-        _members.IsAuthority = _log.HasAuthority;
         _updates = (await _log.PeekStateAsync(known: -1, stop).ConfigureAwait(false)).Position.Updates;
+        try
+        {
+            if (_listed.Resumes) await ResumeAsync(stop).ConfigureAwait(false);
+        }
+        catch (InvalidOperationException refusal) when (IsRefusal(refusal))
+        {
+            // The room still opens, and its health says why it is paused.
+            _host.Logger.RoomNotResumed(refusal, Name);
+        }
 
-        // If something keeps the authority from resuming, the room still opens, and its health says why.
-        if (_listed.Resumes) await ResumeAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await _members.ApplyRemovalsAsync(Store, stop).ConfigureAwait(false);
-        _loops =
-        [
-            lost.WaitAsync(stop), FollowUpdatesAsync(stop), _members.RunAsync(Store, stop), _consumers.RunAsync(stop),
-            Progress.RunAsync(stop), .. _duties?.Start(stop) ?? [],
-        ];
+        await Members.ApplyRemovalsAsync(stop).ConfigureAwait(false);
+        _loops = [lost.WaitAsync(stop), FollowUpdatesAsync(stop), Progress.RunAsync(stop), .. _all.Select(work => work.RunAsync(stop))];
     }
 
     private async Task FollowUpdatesAsync(CancellationToken stop)
@@ -298,7 +309,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         _changed(Name);
     }
 
-    private IEnumerable<Backlog> FindBacklogs() => _consumers.FindBacklogs().Concat(_duties?.Decider?.FindBacklogs() ?? []);
+    private IEnumerable<Backlog> FindBacklogs() => _all.SelectMany(static work => work.FindBacklogs());
 
     private string? FindProblem()
     {
@@ -310,9 +321,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             ?? health.UpgradeNeeded?.Message
             ?? _log.KeyProblem
             ?? (health.StoringFor >= _host.Options.StuckAfter ? "A write to its log does not end." : null)
-            ?? (_projections.Count > 0 ? _log.Obstacle : null)
+            ?? (_host.Settings.Projections.Count > 0 ? _log.Obstacle : null)
             ?? _log.CheckpointProblem
-            ?? _members.Problem
             ?? health.CutFailure
             ?? Limits.Problem
             ?? DescribeIfRecent(health.PoisonUpdate);

@@ -8,8 +8,8 @@ namespace Scuttlegen.Rooms;
 /// </summary>
 internal interface IRoomRouter<TState>
 {
-    /// <summary>Whether this is the one instance that deletes unused attachments.</summary>
-    bool CollectsFiles { get; }
+    /// <summary>Whether this is the one instance that runs the jobs of the whole cluster.</summary>
+    bool IsLeader { get; }
 
     /// <summary>Runs while the host does.</summary>
     Task RunAsync(CancellationToken stop);

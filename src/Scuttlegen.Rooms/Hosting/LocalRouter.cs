@@ -5,7 +5,7 @@ namespace Scuttlegen.Rooms;
 /// <summary>Works with the rooms and connections of this instance.</summary>
 internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TState> rooms, Sessions<TState> sessions) : IRoomRouter<TState>
 {
-    public bool CollectsFiles => true;
+    public bool IsLeader => true;
 
     public Task RunAsync(CancellationToken stop) => Task.CompletedTask;
 
@@ -105,7 +105,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         using var use = await rooms.UseAsync(room, isVisit: false, CancellationToken.None).ConfigureAwait(false);
         var store = use.Room.Store;
         if (!host.Settings.HasOwner) use.Room.Transport.DropAll();
-        else await use.Room.Members.RecheckAsync(store, host.Settings.AccessIn(store.State).Persons.Keys).ConfigureAwait(false);
+        else await use.Room.Members.RecheckAsync(host.Settings.AccessIn(store.State).Persons.Keys).ConfigureAwait(false);
     }
 
     public Task ResumeAsync(CancellationToken cancellationToken) => Task.WhenAll(rooms.Names().Select(async name =>
@@ -125,7 +125,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
 
     private static async Task<AccessRole?> FindRoleAsync(
         HostedRoom<TState> room, PeerId? key, Decision decision, CancellationToken cancellationToken) => key is { } device
-        ? (await room.Members.UpdateAsync(room.Store, device, decision, cancellationToken).ConfigureAwait(false))?.Role
+        ? (await room.Members.UpdateAsync(device, decision, cancellationToken).ConfigureAwait(false))?.Role
         : decision.Access?.Role;
 
     /// <summary>Callers never see a room's store. If that stops, they get the same exception as for a room that cannot open.</summary>
@@ -154,7 +154,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         {
             using var use = await rooms.UseAsync(name, isVisit: false, CancellationToken.None).ConfigureAwait(false);
             Array.ForEach(asked, use.Room.Members.DropSeats);
-            await use.Room.Members.RecheckAsync(use.Room.Store, asked).ConfigureAwait(false);
+            await use.Room.Members.RecheckAsync(asked).ConfigureAwait(false);
         })).ConfigureAwait(false);
     }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
+using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
@@ -25,11 +26,6 @@ internal interface IOpenRooms
 [SuppressMessage("Design", "CA1001", Justification = "A source of cancellation without a timer holds nothing to release.")]
 internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState> sessions) : IOpenRooms
 {
-    /// <summary>Ends the message of a full host. Only the message of an exception reaches other instances.</summary>
-    public const string Full = "open rooms are in use. Try again, or raise the host's limit.";
-
-    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5));
-
     // How much longer an idle room stays open if it has unfinished work.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
@@ -37,7 +33,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     private readonly Dictionary<string, Slot> _slots = [];
 
     // The rooms that have failed to open or while they were open, until they have closed well or opened elsewhere.
-    private readonly Dictionary<string, (Exception Cause, long At, TimeSpan Pause, DateTimeOffset Since)> _failures = [];
+    private readonly Failures<string, Exception> _failures = new(host.Time, new Backoff(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5)));
     private readonly CancellationTokenSource _stop = new();
 
     public bool IsStopped => _stop.IsCancellationRequested;
@@ -65,15 +61,19 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     {
         lock (_gate)
         {
-            var closed = _failures.Where(failure => _slots.GetValueOrDefault(failure.Key) is not { Room: not null, HasFailed: false });
-            return new(List(includesClosing: true), [.. closed.Select(static each => (each.Key, each.Value.Cause, each.Value.Since))]);
+            var closed = _failures.All.Where(failure => _slots.GetValueOrDefault(failure.Key) is not { Room: not null, HasFailed: false });
+            var opening = _slots.Values.Where(slot => slot is { Room: null, Closing: null } && _failures.Find(slot.Name) is null);
+            return new(
+                List(includesClosing: true),
+                [.. closed.Select(static each => (each.Key, each.Value.Why, each.Value.Since))],
+                [.. opening.Select(static slot => (slot.Name, slot.CreatedAt))]);
         }
     }
 
     /// <summary>The closed rooms whose pause after a failure is over.</summary>
     public List<string> ListRetryable()
     {
-        lock (_gate) return [.. _failures.Keys.Where(IsRetryable)];
+        lock (_gate) return [.. _failures.All.Select(static each => each.Key).Where(IsRetryable)];
     }
 
     /// <summary>Forgets the failure of a room that is gone or has opened elsewhere, unless it has just failed here again.</summary>
@@ -81,18 +81,12 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     {
         lock (_gate)
         {
-            if (IsRetryable(name)) _failures.Remove(name);
+            if (IsRetryable(name)) _failures.Forget(name);
         }
     }
 
     /// <summary>Lets a room that has failed be opened again at once.</summary>
-    public void EndPause(string name)
-    {
-        lock (_gate)
-        {
-            if (_failures.TryGetValue(name, out var failure)) _failures[name] = failure with { Pause = TimeSpan.Zero };
-        }
-    }
+    public void EndPause(string name) => _failures.EndPause(name);
 
     public bool Contains(string name)
     {
@@ -102,7 +96,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     public bool CannotServe(string name)
     {
         if (Find(name) is { } room) return room.NeedsLaterVersion;
-        lock (_gate) return !_slots.ContainsKey(name) && _failures.ContainsKey(name);
+        lock (_gate) return !_slots.ContainsKey(name) && _failures.Find(name) is not null;
     }
 
     /// <summary>The rooms that are open, or about to open or close.</summary>
@@ -181,7 +175,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     public async Task DropAsync(string name)
     {
         await CloseAsync(name).ConfigureAwait(false);
-        lock (_gate) _failures.Remove(name);
+        _failures.Forget(name);
     }
 
     public Task StopAsync()
@@ -195,8 +189,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     }
 
     /// <summary>Needs the lock.</summary>
-    private bool IsRetryable(string name) =>
-        !_slots.ContainsKey(name) && _failures.TryGetValue(name, out var failure) && host.Time.GetElapsedTime(failure.At) >= failure.Pause;
+    private bool IsRetryable(string name) => !_slots.ContainsKey(name) && _failures.Find(name) is not null && _failures.IsDue(name);
 
     /// <summary>Needs the lock. Whether a room has been idle for some time beyond its timeout.</summary>
     private bool HasIdledFor(Slot slot, TimeSpan more) =>
@@ -225,10 +218,10 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             ObjectDisposedException.ThrowIf(_stop.IsCancellationRequested, typeof(RoomHost<TState>));
             if (!_slots.TryGetValue(name, out var slot))
             {
-                if (_failures.TryGetValue(name, out var failure) && host.Time.GetElapsedTime(failure.At) < failure.Pause)
-                    throw new IOException($"The room '{name}' has failed a moment ago: {failure.Cause.Message}", failure.Cause);
+                if (_failures.Find(name) is { Why: var why } && !_failures.IsDue(name))
+                    throw new IOException($"The room '{name}' has failed a moment ago: {why.Message}", why);
                 if (_slots.Count >= host.Options.MaxOpenRooms) return (null, MakeRoom());
-                _slots.Add(name, slot = new Slot(name));
+                _slots.Add(name, slot = new Slot(name, host.Time.GetUtcNow()));
                 var cause = Activity.Current?.Context;
                 slot.Opening = CleanContext.RunAsync(() => OpenAsync(slot, cause));
             }
@@ -241,10 +234,10 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
 
     /// <summary>Needs the lock. Returns a closing that will free a slot.</summary>
     private Task MakeRoom() =>
-        _slots.Values.Where(static slot => slot is { Users: 0, Closing: null, Room.MayGiveWay: true })
+        _slots.Values.Where(static slot => slot is { Users: 0, Closing: null, Room.State: not WorkState.Busy })
             .MinBy(static slot => (!slot.IsIdle, slot.WasVisited, slot.UsedAt)) is { } unused ? Close(unused)
         : _slots.Values.Select(static slot => slot.Closing).FirstOrDefault(static closing => closing is not null)
-            ?? throw new IOException($"All {_slots.Count} {Full}");
+            ?? throw FullHost.Create(_slots.Count);
 
     private void Release(Slot slot)
     {
@@ -287,10 +280,9 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         lock (_gate)
         {
             // A room that has worked for a while since its last failure begins with the shortest pause again.
-            var isRepeated = _failures.TryGetValue(slot.Name, out var before)
-                && (slot.Room is null || host.Time.GetElapsedTime(before.At) < before.Pause + Patience);
-            var pause = Retries.After(isRepeated ? before.Pause : TimeSpan.Zero);
-            _failures[slot.Name] = (cause, host.Time.GetTimestamp(), pause, isRepeated ? before.Since : host.Time.GetUtcNow());
+            if (slot.Room is not null && _failures.Find(slot.Name) is { } last && host.Time.GetElapsedTime(last.At) >= last.Pause + Patience)
+                _failures.Forget(slot.Name);
+            _failures.Note(slot.Name, cause);
             slot.HasFailed = true;
             Close(slot);
         }
@@ -312,12 +304,15 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         lock (_gate)
         {
             _slots.Remove(slot.Name);
-            if (!slot.HasFailed) _failures.Remove(slot.Name);
+            if (!slot.HasFailed) _failures.Forget(slot.Name);
         }
     });
 
-    /// <summary>The rooms that are open or closing, and those that have failed and are not open.</summary>
-    internal sealed record Snapshot(List<HostedRoom<TState>> Open, List<(string Room, Exception Cause, DateTimeOffset Since)> Failures);
+    /// <summary>The rooms that are open or closing, those that have failed and are not open, and the others that are opening.</summary>
+    internal sealed record Snapshot(
+        List<HostedRoom<TState>> Open,
+        List<(string Room, Exception Cause, DateTimeOffset Since)> Failures,
+        List<(string Room, DateTimeOffset Since)> Opening);
 
     /// <summary>Keeps a room open.</summary>
     internal sealed class Use(HostedRoom<TState> room, Action release) : IDisposable
@@ -328,9 +323,11 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     }
 
     /// <summary>A room from the beginning of its opening to the end of its closing. Needs the lock.</summary>
-    private sealed class Slot(string name)
+    private sealed class Slot(string name, DateTimeOffset createdAt)
     {
         public string Name => name;
+
+        public DateTimeOffset CreatedAt => createdAt;
 
         public Task<HostedRoom<TState>> Opening { get; set; } = null!;
 
@@ -348,6 +345,6 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
 
         public bool HasFailed { get; set; }
 
-        public bool IsIdle => this is { Users: 0, Closing: null, Room.IsBusy: false };
+        public bool IsIdle => this is { Users: 0, Closing: null, Room.State: WorkState.Idle };
     }
 }

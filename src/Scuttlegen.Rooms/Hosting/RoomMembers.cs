@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Threading.Channels;
 using Scuttlegen.Hosting;
 using Scuttlegen.People;
 
@@ -16,9 +15,12 @@ namespace Scuttlegen.Rooms;
 /// </remarks>
 /// <param name="host">The host.</param>
 /// <param name="room">The room's name.</param>
-/// <param name="wake">Lets the authority look at the pending updates again.</param>
+/// <param name="gate">Holds the updates back.</param>
+/// <param name="store">The room's store.</param>
+/// <param name="log">Its log.</param>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
-internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, Action wake)
+internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, MemberGate gate, Store<TState> store, FinalLog<TState> log)
+    : IRoomWork
 #pragma warning restore CA1001
 {
     // The limit of a person.
@@ -26,36 +28,38 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
 
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<PeerId, Check> _checks = [];
     private readonly ConcurrentDictionary<object, (PeerId Key, SignedInUser User, Action Drop)> _seats = [];
-    private readonly Channel<PeerId> _unchecked = Channel.CreateUnbounded<PeerId>();
+    private readonly Failures<PeerId, Exception> _failures = new(host.Time, new Backoff(RetryAfter, RetryAfter));
 
     // One change at a time, so that an older answer never overwrites a newer one.
     private readonly SemaphoreSlim _turn = new(1);
 
-    // The keys whose updates wait for a check, each with the time since when.
-    private readonly ConcurrentDictionary<PeerId, long> _waiting = [];
+    // When the running check of the loop began, in ticks of UTC; 0 if none runs.
+    private long _checkingSince;
+
+    public MemberGate Gate => gate;
+
+    // The updates that wait for a check keep the room due.
+    public WorkState State => WorkState.Idle;
+
+    public bool IsDone => true;
 
     /// <summary>Says that updates have waited too long for a check, if they have.</summary>
-    public string? Problem => _waiting.Any(key => host.Time.GetElapsedTime(key.Value) >= host.Options.StuckAfter)
-        ? "Updates wait for their verdicts, because Authorize fails or does not return."
-        : null;
-
-    /// <summary>Whether the room has an authority. Set it before the first check.</summary>
-    public bool IsAuthority { get; set; }
-
-    /// <summary>Whether the state was right for a key a short time ago. If not, begins to check it.</summary>
-    public bool MayConfirm(PeerId key)
+    public IEnumerable<Backlog> FindBacklogs()
     {
-        if (!_checks.TryGetValue(key, out var check) || check.HasExpired(host.Time))
-        {
-            var next = new Check();
-            if (check is null ? _checks.TryAdd(key, next) : _checks.TryUpdate(key, next, check)) _unchecked.Writer.TryWrite(key);
-            return false;
-        }
-
-        return check.HasPassed;
+        const string Problem = "Updates wait for their verdicts, because Authorize fails or does not return.";
+        DateTimeOffset? running = Volatile.Read(ref _checkingSince) is > 0 and var ticks ? new DateTimeOffset(ticks, TimeSpan.Zero) : null;
+        var oldest = _failures.All.Select(static each => (DateTimeOffset?)each.Value.Since).Append(running).Min();
+        return host.Time.GetUtcNow() - oldest >= host.Options.StuckAfter ? [new("members", oldest!.Value, Problem, HasFailed: true)] : [];
     }
+
+    public void Retry()
+    {
+        _failures.EndPauses();
+        foreach (var (key, _) in _failures.All) gate.Ask(key);
+    }
+
+    public Task<bool> SkipAsync(string key, CancellationToken cancellationToken) => Task.FromResult(false);
 
     /// <summary>Lets the sign-in of a connection count, until <see cref="RemoveSeat"/>. Two tabs with one key may have two.</summary>
     public void AddSeat(object seat, PeerId key, SignedInUser user, Action drop) => _seats[seat] = (key, user, drop);
@@ -73,19 +77,19 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     }
 
     /// <summary>Writes the removed devices and deleted users into the state, where it lacks them.</summary>
-    public async Task ApplyRemovalsAsync(Store<TState> store, CancellationToken cancellationToken)
+    public async Task ApplyRemovalsAsync(CancellationToken cancellationToken)
     {
         foreach (var (key, person, isDeleted) in await host.Devices.RemovedInAsync(room).ConfigureAwait(false))
         {
             if (FindRemovals(host.Settings.AccessIn(store.State), key, person, isDeleted) is not [])
-                await UpdateAsync(store, key, known: null, cancellationToken).ConfigureAwait(false);
+                await UpdateAsync(key, known: null, cancellationToken).ConfigureAwait(false);
         }
     }
 
     /// <summary>Deletes the users whose deletion a device has returned with this room, and the restored database lacks.</summary>
-    public async Task RecoverDeletionsAsync(Store<TState> store)
+    public async Task RecoverDeletionsAsync()
     {
-        if (!host.Settings.HasOwner || !host.Database.HasReportTables) return;
+        if (!host.Settings.HasOwner || !host.Database.Has(HostTables.Account)) return;
         var state = host.Settings.AccessIn(store.State);
         foreach (var (person, described) in state.Persons)
         {
@@ -98,51 +102,53 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     }
 
     /// <summary>Asks the application again about some persons, and waits until the changes are decided.</summary>
-    public async Task RecheckAsync(Store<TState> store, IEnumerable<PeerId> persons)
+    public async Task RecheckAsync(IEnumerable<PeerId> persons)
     {
-        await ApplyRemovalsAsync(store, CancellationToken.None).ConfigureAwait(false);
+        await ApplyRemovalsAsync(CancellationToken.None).ConfigureAwait(false);
         foreach (var person in persons)
         {
-            foreach (var (key, _) in FindCounting(store, await host.SignIns.OfAsync(person).ConfigureAwait(false)))
-                await UpdateAsync(store, key, known: null, CancellationToken.None).ConfigureAwait(false);
+            foreach (var (key, _) in FindCounting(await host.SignIns.OfAsync(person).ConfigureAwait(false)))
+                await UpdateAsync(key, known: null, CancellationToken.None).ConfigureAwait(false);
         }
 
         // A paused room decides nothing, but holds the keys' updates back.
-        if (store.Health.AuthorityPause is null) await WaitForVerdictsAsync(store).ConfigureAwait(false);
+        if (store.Health.AuthorityPause is null) await WaitForVerdictsAsync().ConfigureAwait(false);
     }
 
-    /// <summary>Checks the keys that <see cref="MayConfirm"/> asks for, until it is stopped.</summary>
-    public async Task RunAsync(Store<TState> store, CancellationToken stop)
+    /// <summary>Checks the keys that the gate asks for. A key whose check fails waits by itself.</summary>
+    public async Task RunAsync(CancellationToken stop)
     {
-        await foreach (var key in _unchecked.Reader.ReadAllAsync(stop).ConfigureAwait(false))
+        await foreach (var key in gate.ReadAskedAsync(stop).ConfigureAwait(false))
         {
+            if (!_failures.IsDue(key)) continue;
             try
             {
-                _waiting.TryAdd(key, host.Time.GetTimestamp());
-                await UpdateAsync(store, key, known: null, stop).ConfigureAwait(false);
-                _waiting.TryRemove(key, out _);
+                Volatile.Write(ref _checkingSince, host.Time.GetUtcNow().UtcTicks);
+                await UpdateAsync(key, known: null, stop).ConfigureAwait(false);
+                _failures.Forget(key);
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {
                 // Authorize is the application's code, and may throw anything.
-                await CheckAgainAsync(key, failure, stop).ConfigureAwait(false);
+                _ = CheckAgainAsync(key, failure);
             }
+
+            Volatile.Write(ref _checkingSince, 0);
         }
     }
 
     /// <summary>Makes the state right for a key. Completes when the changes are durable.</summary>
-    /// <param name="store">The room's store.</param>
     /// <param name="key">The key.</param>
     /// <param name="known">An answer about the key's user that the caller has already.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>What the key may do.</returns>
-    public async Task<RoomAccess?> UpdateAsync(Store<TState> store, PeerId key, Decision? known, CancellationToken cancellationToken)
+    public async Task<RoomAccess?> UpdateAsync(PeerId key, Decision? known, CancellationToken cancellationToken)
     {
         await _turn.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            var (access, actions) = await FindChangesAsync(store, key, known, cancellationToken).ConfigureAwait(false);
-            var check = _checks[key] = new Check();
+            var (access, actions) = await FindChangesAsync(key, known, cancellationToken).ConfigureAwait(false);
+            var check = gate.Begin(key);
             try
             {
                 await Task.WhenAll(actions.Select(action => store.DispatchAsync([action], CancellationToken.None).AsTask()))
@@ -150,11 +156,11 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
             }
             catch
             {
-                _checks.TryRemove(key, out _);
+                gate.Forget(key);
                 throw;
             }
 
-            _ = PassAsync(store, key, check);
+            _ = PassAsync(key, check);
             return access;
         }
         finally
@@ -182,7 +188,7 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     }
 
     private async Task<(RoomAccess? Access, List<IGossipAction> Actions)> FindChangesAsync(
-        Store<TState> store, PeerId key, Decision? known, CancellationToken cancellationToken)
+        PeerId key, Decision? known, CancellationToken cancellationToken)
     {
         // A key that has never connected has no role, so the guards reject its updates.
         if (await host.Devices.FindAsync(key).ConfigureAwait(false) is not var (person, isRemoved)) return (null, []);
@@ -202,7 +208,7 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
 
         var actions = FindDifferences(state, person, known.Access);
         if (actions is not [])
-            actions = FindDifferences(state, person, await JoinAsync(store, person, known, cancellationToken).ConfigureAwait(false));
+            actions = FindDifferences(state, person, await JoinAsync(person, known, cancellationToken).ConfigureAwait(false));
         if (known.Access is null) return (null, actions);
         await host.Devices.AddMemberAsync(person, room).ConfigureAwait(false);
         if (!state.IsDevice(key)) actions.Add(new DeviceAdded(key, person));
@@ -210,11 +216,11 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     }
 
     /// <summary>Adds to an answer what the person's other sign-ins may do. The newest one gives the name.</summary>
-    private async Task<RoomAccess?> JoinAsync(Store<TState> store, PeerId person, Decision known, CancellationToken cancellationToken)
+    private async Task<RoomAccess?> JoinAsync(PeerId person, Decision known, CancellationToken cancellationToken)
     {
         var devices = await host.SignIns.OfAsync(person).ConfigureAwait(false);
         var own = known.User.ClaimsToBytes();
-        var counting = FindCounting(store, devices);
+        var counting = FindCounting(devices);
         var stored = from device in devices where counting.Contains(device) || device.Claims.SequenceEqual(own) select device.Claims;
         var seated = from seat in _seats.Values join device in devices on seat.Key equals device.Key select seat.User.ClaimsToBytes();
         var answers = new List<RoomAccess>();
@@ -232,36 +238,36 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
     }
 
     /// <summary>Chooses the devices whose stored sign-ins count, from a list that begins with the newest.</summary>
-    private List<(PeerId Key, byte[] Claims)> FindCounting(Store<TState> store, List<(PeerId Key, byte[] Claims)> devices)
+    private List<(PeerId Key, byte[] Claims)> FindCounting(List<(PeerId Key, byte[] Claims)> devices)
     {
         var state = host.Settings.AccessIn(store.State);
         var seated = _seats.Values.Select(static seat => seat.Key).ToHashSet();
         var newest = devices.Find(device => state.IsDevice(device.Key) || seated.Contains(device.Key)).Key;
-        return devices.FindAll(device => device.Key == newest || _checks.GetValueOrDefault(device.Key)?.HasExpired(host.Time) == false);
+        return devices.FindAll(device => device.Key == newest || gate.HasCurrentCheck(device.Key));
     }
 
     /// <summary>Lets the key's updates through once the changes of membership are decided. Never fails.</summary>
-    private async Task PassAsync(Store<TState> store, PeerId key, Check check)
+    private async Task PassAsync(PeerId key, MemberGate.Check check)
     {
         try
         {
-            if (!await WaitForVerdictsAsync(store).ConfigureAwait(false)) return;
+            if (!await WaitForVerdictsAsync().ConfigureAwait(false)) return;
             check.Pass(host.Time);
-            wake();
+            log.Wake();
         }
         catch (Exception failure)
         {
-            await CheckAgainAsync(key, failure, CancellationToken.None).ConfigureAwait(false);
+            await CheckAgainAsync(key, failure).ConfigureAwait(false);
         }
     }
 
     /// <returns>Whether the changes of membership were decided before the room closed or failed.</returns>
-    private async Task<bool> WaitForVerdictsAsync(Store<TState> store)
+    private async Task<bool> WaitForVerdictsAsync()
     {
         try
         {
             // Only an authority has pending updates to wait for.
-            var pending = IsAuthority ? store.Sync.Status.Pending : [];
+            var pending = log.HasAuthority ? store.Sync.Status.Pending : [];
             if (pending.Where(static update => Members.IsChangedBy(update.Action)).ToList() is [.., var last])
                 await store.Sync.WhenConfirmedAsync(last.Stamp).ConfigureAwait(false);
             return true;
@@ -272,23 +278,16 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, A
         }
     }
 
-    private async Task CheckAgainAsync(PeerId key, Exception failure, CancellationToken stop)
+    /// <summary>Never fails.</summary>
+    private async Task CheckAgainAsync(PeerId key, Exception failure)
     {
         host.Logger.AccessNotChecked(failure, room);
-        await Task.Delay(RetryAfter, host.Time, stop).ConfigureAwait(false);
-        _unchecked.Writer.TryWrite(key);
-    }
+        var noted = _failures.Note(key, failure);
+        await Task.Delay(noted.Pause, host.Time).ConfigureAwait(false);
 
-    private sealed class Check
-    {
-        private const long Never = long.MinValue;
-        private long _passedAt = Never;
-
-        public bool HasPassed => Volatile.Read(ref _passedAt) != Never;
-
-        public bool HasExpired(TimeProvider time) =>
-            HasPassed && time.GetElapsedTime(Volatile.Read(ref _passedAt)) > HostParts<TState>.RecheckInterval;
-
-        public void Pass(TimeProvider time) => Volatile.Write(ref _passedAt, time.GetTimestamp());
+        // A later failure has its own timer.
+        if (_failures.Find(key) is { } last && !ReferenceEquals(last, noted)) return;
+        _failures.EndPause(key);
+        gate.Ask(key);
     }
 }

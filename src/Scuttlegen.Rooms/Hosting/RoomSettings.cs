@@ -40,6 +40,9 @@ internal sealed record RoomSettings<TState>(
 
     public RoomHostOptions Options { get; set; } = new();
 
+    /// <summary>The clock of the supervisor's time limits. Only tests replace it.</summary>
+    public TimeProvider Watchdog { get; set; } = TimeProvider.System;
+
     /// <summary>Lets tests have a checkpoint after so many bytes, without a pause.</summary>
     public int? CheckpointBytes { get; set; }
 

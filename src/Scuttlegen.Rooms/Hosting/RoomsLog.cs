@@ -61,6 +61,15 @@ internal static partial class RoomsLog
         "Effects get no old actions through upcasts, because the store '{Store}' was built with 0.3.0. Build it again.")]
     public static partial void UpcastsUnknown(this ILogger logger, string store);
 
+    [LoggerMessage(4117, LogLevel.Debug, "The room '{Room}' was not opened for its unfinished work. It is tried again.")]
+    public static partial void RoomNotWoken(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(4118, LogLevel.Error, "The room '{Room}' was not resumed. Remove the cause, and call ResumeAsync again.")]
+    public static partial void RoomNotResumed(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(4119, LogLevel.Warning, "The room '{Room}' has failed while it closed. Its effects may repeat their last calls.")]
+    public static partial void RoomNotClosed(this ILogger logger, Exception exception, string room);
+
     [LoggerMessage(4120, LogLevel.Error, "Unused files were not deleted. It is tried again. The room, if any, is '{Room}'.")]
     public static partial void FilesNotCollected(this ILogger logger, Exception exception, string? room);
 
@@ -125,6 +134,9 @@ internal static partial class RoomsLog
 
     [LoggerMessage(4170, LogLevel.Warning, "The mirrors, schedules or decisions of the room '{Room}' were not checked.")]
     public static partial void DutyNotChecked(this ILogger logger, Exception exception, string room);
+
+    [LoggerMessage(4173, LogLevel.Error, "The schedule '{Schedule}' leaves out the {Row} until that row changes.")]
+    public static partial void RowSetAside(this ILogger logger, Exception exception, string schedule, string row);
 
     [LoggerMessage(
         4180,

@@ -47,7 +47,7 @@ internal sealed class SignInList(Database database)
 
     /// <summary>The devices of a person that are not removed, the one with the newest claims first.</summary>
     public Task<List<(PeerId Key, byte[] Claims)>> OfAsync(PeerId person) => database.QueryAsync(
-        database.HasReportTables
+        database.Has(HostTables.SignIn)
             ? $"""
                 SELECT device.key, coalesce(sign_in.claims, person.claims)
                 FROM device JOIN person ON id = device.person LEFT JOIN sign_in ON {IsCurrent} WHERE id = @0 AND NOT is_removed

@@ -48,7 +48,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
 
     public async Task<SignedInUser> ResolveAsync(DbConnection connection, SignedInUser user)
     {
-        if (!database.HasReportTables) return user;
+        if (!database.Has(HostTables.Account)) return user;
         if (AreIdsUnique)
         {
             var persons = await FindAsync(connection, IdOf(user.Presented)!).ConfigureAwait(false);
@@ -85,10 +85,17 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
     {
         const string OfDevice = "SELECT claims FROM device JOIN person ON id = device.person WHERE key = @0";
         if (await database.QueryAsync(OfDevice, row => IdOf((byte[])row[0]), key).ConfigureAwait(false) is [var id]) return id;
-        return (await database.QueryReportsAsync(
-            "SELECT id FROM user_alias WHERE alias = @0", static row => Encoding.UTF8.GetString((byte[])row[0]), key)
+        return (await database.QueryAsync(
+            HostTables.UserAlias, "SELECT id FROM user_alias WHERE alias = @0", static row => Encoding.UTF8.GetString((byte[])row[0]), key)
             .ConfigureAwait(false)).SingleOrDefault();
     }
+
+    /// <summary>The device keys and the alias of the users with an id.</summary>
+    public Task<List<PeerId>> FindAuthorsAsync(string id) => database.QueryAsync(
+        HostTables.Account,
+        "SELECT key FROM device JOIN account USING (person) WHERE id_hash = @0 UNION SELECT alias FROM user_alias WHERE id_hash = @0",
+        static row => new PeerId((byte[])row[0]),
+        HashOf(id));
 
     /// <summary>The random bytes that stand for a user in logs. Devices get those logs, and must not learn the id.</summary>
     public async Task<byte[]> AliasOfAsync(string id)
@@ -119,7 +126,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
     {
         const string Sql = "INSERT INTO person (id, claims) VALUES (@0, @1) ON CONFLICT (id) DO UPDATE SET claims = @1";
         await connection.ExecuteAsync(Sql, person, SignedInUser.Encode(user)).ConfigureAwait(false);
-        if (database.HasReportTables) await IndexAsync(connection, person, user).ConfigureAwait(false);
+        if (database.Has(HostTables.Account)) await IndexAsync(connection, person, user).ConfigureAwait(false);
     }
 
     /// <summary>Indexes the persons that 0.3.0 has stored, and those whose ids have changed with the application's function.</summary>
@@ -134,7 +141,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
             ORDER BY id LIMIT {PersonsPerQuery}
             """;
         var after = default(PeerId);
-        while (await database.QueryReportsAsync(sql, Read, after).ConfigureAwait(false) is [_, ..] page)
+        while (await database.QueryAsync(HostTables.Account, sql, Read, after).ConfigureAwait(false) is [_, ..] page)
         {
             after = page[^1].Person;
             await database.InTransactionAsync([], async connection =>
@@ -196,7 +203,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
     {
         var person = SignedInUser.PersonOf(user)!.Value;
         if (await database.UseAsync(connection => FindClaimsAsync(connection, person)).ConfigureAwait(false) is not null) return [person];
-        if (!database.HasReportTables || SourceOf(user) != IdSource.LocalClaim) return [];
+        if (!database.Has(HostTables.Account) || SourceOf(user) != IdSource.LocalClaim) return [];
 
         // A claim that a job makes names no issuer. But if users also sign in locally, this may be a namesake of a provider's user.
         const string AnyLocal = "SELECT 1 FROM account WHERE id_source = @0 LIMIT 1";
@@ -222,7 +229,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
 
     private void CheckTables()
     {
-        if (!database.HasReportTables)
+        if (!database.Has(HostTables.Account))
             throw new IOException("The host lacks the tables for users' ids. Grant its role CREATE on its schema, and restart it.");
     }
 

@@ -28,6 +28,9 @@ internal sealed class StateHashes<TState>(
     private bool _isWanted;
     private bool _hasReportedFailure;
 
+    // Two clones of different builds are one member, which shows only the later heartbeat. So each heartbeat since the last check counts.
+    private bool _hasHeardPartner;
+
     // The basis of the state that was hashed last, and its hash once that is known.
     private (ulong Basis, ulong? Hash)? _hashed;
 
@@ -64,7 +67,8 @@ internal sealed class StateHashes<TState>(
     {
         // While updates arrive, the state changes before anybody can compare it. So wait until the digest has rested for an interval.
         if (now < _check.Due) return;
-        _isWanted |= Digest == _check.Digest && context.Members.All.Any(CanCompareWith);
+        _isWanted |= Digest == _check.Digest && (_hasHeardPartner || context.Members.All.Any(CanCompareWith));
+        _hasHeardPartner = false;
         _check = (Digest, now + context.Options.Gossip.HeartbeatInterval);
     }
 
@@ -94,6 +98,7 @@ internal sealed class StateHashes<TState>(
     /// </summary>
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {
+        _hasHeardPartner |= CanCompareWith(member);
         var digest = Digest;
         if ((heartbeat.ConfirmedDigest ?? heartbeat.DigestHash) != digest) return;
         if (!CanCompareWith(member) || heartbeat.MissingKeysHash != MissingKeysHash) return;

@@ -59,10 +59,6 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
 {
     internal const string ConfirmationKind = "$confirmed";
 
-    private const string OutOfStack = "it recurses too deeply.";
-    private const string OutOfMemory = "it needs too much memory.";
-    private const string Fatal = "the process has died twice while judging it.";
-
     /// <summary>A sentence that describes the cause.</summary>
     public string Message => Reason switch
     {
@@ -110,15 +106,16 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
 
     internal static UnappliedCause Repeated { get; } = new(UnappliedReason.Repeated, Kind: null);
 
-    /// <summary>Whether the update has exhausted or killed this process.</summary>
-    internal bool IsPoison => Reason == UnappliedReason.Authority && Detail is OutOfStack or OutOfMemory or Fatal;
+    /// <summary>Whether the update has exhausted or killed this process. The verdict takes this mark over, so users never see it.</summary>
+    internal bool IsPoison { get; init; }
 
-    internal static UnappliedCause Exhausts(string? kind, Exception failure) => new(
-        UnappliedReason.Authority,
-        kind,
-        Detail: failure.GetBaseException() is InsufficientExecutionStackException ? OutOfStack : OutOfMemory);
+    internal static UnappliedCause Exhausts(string? kind, Exception failure) => Poison(
+        kind, failure.GetBaseException() is InsufficientExecutionStackException ? "it recurses too deeply." : "it needs too much memory.");
 
-    internal static UnappliedCause Kills(string? kind) => new(UnappliedReason.Authority, kind, Detail: Fatal);
+    internal static UnappliedCause Kills(string? kind) => Poison(kind, "the process has died twice while judging it.");
 
     internal static string Describe(Exception exception) => $"{exception.GetType().Name}: {exception.Message}";
+
+    private static UnappliedCause Poison(string? kind, string detail) =>
+        new(UnappliedReason.Authority, kind, Detail: detail) { IsPoison = true };
 }

@@ -8,10 +8,10 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
 {
     private static readonly TimeSpan LongCall = TimeSpan.FromSeconds(30);
 
-    private readonly Backoff _backoff = new(TimeSpan.FromSeconds(1), consumer.LongestPause);
+    private readonly Failures<string, Exception> _failures = new(time, new Backoff(TimeSpan.FromSeconds(1), consumer.LongestPause));
+    private readonly string _id = consumer.Id;
     private Backlog? _known = earlier;
     private volatile Attempt? _running;
-    private volatile Exception? _failure;
 
     // Completes when the pause after the present attempt has to end.
     private volatile TaskCompletionSource _hurry = new();
@@ -19,13 +19,13 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
     public Consumer Consumer => consumer;
 
     /// <summary>Whether work is running that has not failed in this opening.</summary>
-    public bool IsBusy => _running is not null && _failure is null;
+    public bool IsBusy => _running is not null && Failure is null;
 
     /// <summary>How long the present attempt has been running; zero if there is none.</summary>
     public TimeSpan RunningFor => _running is { } running ? time.GetElapsedTime(running.Began) : TimeSpan.Zero;
 
     /// <summary>Why the last attempt of this opening has failed; <see langword="null"/> if it has not.</summary>
-    public Exception? Failure => _failure;
+    public Exception? Failure => _failures.Find(_id)?.Why;
 
     /// <summary>What is unfinished; <see langword="null"/> if nothing is.</summary>
     public Backlog? FindBacklog()
@@ -63,7 +63,6 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
     {
         // Reading the log takes time, and the caller is opening a room.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        var pause = TimeSpan.Zero;
         for (string? lastKey = null; ;)
         {
             var hurry = _hurry = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -73,10 +72,10 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
             // Work that failed may have been skipped.
             if (lastKey is not null && work.Key != lastKey) NoteProgress();
             lastKey = work.Key;
-            pause = _backoff.After(_failure is null ? TimeSpan.Zero : pause);
             if (await TryAsync(work, stop).ConfigureAwait(false) is not { } failure) continue;
             var since = FindBacklog()?.Since ?? time.GetUtcNow();
-            var problem = consumer.Report(_failure = failure, pause);
+            var pause = _failures.Note(_id, failure).Pause;
+            var problem = consumer.Report(failure, pause);
             var failed = new Backlog(consumer.Id, since, problem, HasFailed: true) { Key = work.Key, Cause = Backlog.Describe(failure) };
             Volatile.Write(ref _known, failed);
             using var pausing = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -88,7 +87,7 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
 
     private void NoteProgress()
     {
-        _failure = null;
+        _failures.Forget(_id);
         Volatile.Write(ref _known, null);
     }
 

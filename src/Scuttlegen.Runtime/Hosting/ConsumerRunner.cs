@@ -34,22 +34,21 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
 
     private IEnumerable<EffectConsumer<TState>> Effects => _loops.Select(static loop => loop.Consumer).OfType<EffectConsumer<TState>>();
 
-    /// <summary>Lists each consumer's pending work, and each effect's missed updates and left-out answers.</summary>
+    /// <summary>Lists each consumer's pending work, each effect's missed updates and left-out answers, and absent effects.</summary>
     public IEnumerable<Backlog> FindBacklogs() => _loops.Select(static loop => loop.FindBacklog())
-        .Concat(Effects.SelectMany(static effect => new[] { effect.FindGap(), effect.FindDoubt() })).OfType<Backlog>();
+        .Concat(Effects.SelectMany(static effect => new[] { effect.FindGap(), effect.FindDoubt() })).OfType<Backlog>()
+        .Concat(log.Leases.Absent.Backlogs);
 
     /// <summary>Runs until <paramref name="stop"/> is cancelled, and then stores the leases.</summary>
     /// <exception cref="IOException">The leases cannot be stored.</exception>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
     public async Task RunAsync(CancellationToken stop)
     {
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        Task[] loops = [KeepSavingAsync(ending.Token), .. _loops.Select(loop => loop.RunAsync(ending.Token))];
-        var first = await Task.WhenAny(loops).ConfigureAwait(false);
-        await ending.CancelAsync().ConfigureAwait(false);
-        await Task.WhenAll(loops).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var consuming = _loops.Select(static Func<CancellationToken, Task> (loop) => loop.RunAsync);
+        var running = Loops.RunTogetherAsync([KeepSavingAsync, .. consuming], stop);
+        await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await log.SaveLeasesAsync().ConfigureAwait(false);
-        if (!first.IsCanceled) await first.ConfigureAwait(false);
+        if (!running.IsCanceled) await running.ConfigureAwait(false);
     }
 
     /// <inheritdoc cref="ConsumerLoop.Retry"/>
@@ -68,6 +67,7 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
             return true;
         }
 
+        if (await log.Leases.Absent.TryDismissAsync(key).ConfigureAwait(false)) return true;
         foreach (var effect in Effects)
         {
             if (await effect.TryAcceptDoubtAsync(key).ConfigureAwait(false)) return true;

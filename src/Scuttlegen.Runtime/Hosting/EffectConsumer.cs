@@ -42,7 +42,8 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
 
     /// <summary>The name of the effect that has a backlog; <see langword="null"/> if it is that of another consumer.</summary>
     public static string? NameIn(Backlog backlog) =>
-        backlog.Consumer.Split('/', count: 2) is [var kind, var name] && $"{kind}/" is IdPrefix or GapPrefix or DoubtPrefix ? name : null;
+        backlog.Consumer.Split('/', count: 2) is [var kind, var name]
+        && $"{kind}/" is IdPrefix or GapPrefix or DoubtPrefix or AbsentEffects.IdPrefix ? name : null;
 
     public override async Task<Work> NextAsync(CancellationToken stop)
     {

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Attachments;
+using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 
 namespace Scuttlegen.Hosting;
@@ -29,6 +30,8 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     public ILogger Logger => logger;
 
     public TimeProvider Time => driver.Options.TimeProvider;
+
+    public ReplayTable<TState> Table => driver.Table;
 
     public bool HasAuthority => driver.Table.HasAuthority;
 
@@ -73,6 +76,10 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
     public Task<FinalState<TState>> PeekStateAsync(long known, CancellationToken cancellationToken) =>
         WaitForStateAsync(replica => EndOf(replica).Updates != known, cancellationToken);
+
+    /// <summary>Waits until the state shows all verdicts in the log.</summary>
+    public async Task WhenShownAsync(CancellationToken cancellationToken) =>
+        await driver.WatchAsync(static replica => replica.Order!.IsShown ? replica : null, cancellationToken).ConfigureAwait(false);
 
     /// <summary>Waits for the updates after a lease. Also waits while the authority is paused: its verdicts may be replaced.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>

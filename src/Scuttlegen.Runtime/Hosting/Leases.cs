@@ -8,20 +8,24 @@ namespace Scuttlegen.Hosting;
 /// <summary>Keeps the leases of a store's effects in its local values, with their gaps, doubts and skipped calls.</summary>
 internal sealed class Leases
 {
-    private const string CursorPrefix = "effect/", NotePrefix = "effect-", GapPrefix = "effect-gap/", SkipPrefix = "effect-skip/";
+    private const string CommonPrefix = "effect", CursorPrefix = "effect/", GapPrefix = "effect-gap/", SkipPrefix = "effect-skip/";
     private const string DoubtPrefix = "effect-doubt/";
 
     private readonly IKeyValueStorage _storage;
     private readonly ImmutableArray<Lease> _leases;
     private readonly Channel<bool> _advanced =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Dictionary<string, EffectCursor> _absentCursors = [];
     private ImmutableHashSet<string> _skipped = [];
 
     private Leases(IKeyValueStorage storage, ImmutableArray<string> effects)
     {
         _storage = storage;
         _leases = [.. effects.Select(static name => new Lease(name))];
+        Absent = new AbsentEffects(storage);
     }
+
+    public AbsentEffects Absent { get; }
 
     /// <summary>The stored positions. A new effect needs none of the stored updates.</summary>
     public ImmutableArray<(UInt128 Hash, ulong Position)> Stored =>
@@ -33,16 +37,19 @@ internal sealed class Leases
     public static async Task<Leases> ReadAsync(IKeyValueStorage storage, ImmutableArray<string> effects, CancellationToken stop)
     {
         var leases = new Leases(storage, effects);
-        if (effects.IsEmpty) return leases;
-        var notes = await storage.ListKeysAsync(NotePrefix, stop).ConfigureAwait(false);
+        var notes = await storage.ListKeysAsync(CommonPrefix, stop).ConfigureAwait(false);
         var skips = notes.Where(static key => key.StartsWith(SkipPrefix, StringComparison.Ordinal));
         leases._skipped = [.. skips.Select(static key => key[SkipPrefix.Length..])];
-        foreach (var lease in leases._leases)
+        var absent = notes.Where(static key => key.StartsWith(CursorPrefix, StringComparison.Ordinal))
+            .Select(static key => Uri.UnescapeDataString(key[CursorPrefix.Length..])).Except(effects);
+        foreach (var lease in leases._leases.Concat(absent.Select(static name => new Lease(name))))
         {
             try
             {
                 if (await storage.ReadValueAsync(KeyOf(CursorPrefix, lease), stop).ConfigureAwait(false) is { } cursor)
                     lease.Stored = lease.Cursor = EffectCursor.Read(cursor);
+                if (effects.Contains(lease.Name)) await leases.Absent.NoteBackAsync(lease.Name, notes).ConfigureAwait(false);
+                else leases._absentCursors[lease.Name] = lease.Cursor;
 
                 // The room's previous instance may still delete a listed note.
                 var gapKey = KeyOf(GapPrefix, lease);
@@ -63,6 +70,10 @@ internal sealed class Leases
 
         return leases;
     }
+
+    /// <inheritdoc cref="AbsentEffects.ReviewAsync"/>
+    public Task ReviewAbsentAsync(Func<string, EffectCursor, bool> isUnfinished, long now) =>
+        Absent.ReviewAsync(_absentCursors, isUnfinished, now);
 
     public void BeginNewAt(EffectCursor present)
     {
@@ -106,9 +117,11 @@ internal sealed class Leases
         lease.SetDoubt(call, doubt);
     }
 
+    public bool HasSkipped => !Volatile.Read(ref _skipped).IsEmpty;
+
     public bool IsSkipped(string key) => Volatile.Read(ref _skipped).Contains(key);
 
-    /// <summary>Notes a skipped call for good. A cursor cannot do that: it may move back, and does not stop inside a group.</summary>
+    /// <summary>Notes skipped work for good. A cursor cannot do that: it may move back, and does not stop inside a group.</summary>
     public async Task SkipAsync(string key)
     {
         await _storage.WriteValueAsync(SkipPrefix + key, ReadOnlyMemory<byte>.Empty).ConfigureAwait(false);

@@ -108,7 +108,7 @@ internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
         writer.WriteInt64(decision.WallClock);
 
         // Decoding an update that has exhausted the room could do so again.
-        writer.WriteString(decision.Cause?.IsPoison == true ? "" : decision.Kind ?? "");
+        writer.WriteString(decision.IsPoison ? "" : decision.Kind ?? "");
         writer.WriteBytes(decision.Payload.Span);
         if (decision.Cause is { } cause) WriteCause(ref writer, cause);
         else writer.WriteNull();

@@ -56,6 +56,11 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
             // An authority without confirmations first copies the log from before it was switched on.
             var first = end.Writer is null ? (uint)order.Pending.Ready.Values.Sum(static updates => updates.Count) : end.Position;
             leases.BeginNewAt(new EffectCursor(first, end.Position, end.Hash));
+
+            // A room that was closed well has listed all its unfinished work. After a crash, only the cursor can tell.
+            await leases.ReviewAbsentAsync(
+                (name, cursor) => UnfinishedEffects.Contains(name) || (WasInterrupted == true && cursor.Next < end.Position),
+                driver.WallClock).ConfigureAwait(false);
         }
 
         var log = new FinalLog<TState>(driver, sync, leases, logger);

@@ -33,6 +33,9 @@ internal record StoreHosting
     /// <summary>The names of the effects. Each gets a lease on the log.</summary>
     public ImmutableArray<string> Effects { get; init; } = [];
 
+    /// <summary>The names of the effects for which the last opening has listed unfinished work.</summary>
+    public ImmutableArray<string> UnfinishedEffects { get; init; } = [];
+
     /// <summary>Set if the store is one of many rooms, and must not take the resources of the others.</summary>
     public IRoomLimits? Limits { get; init; }
 }

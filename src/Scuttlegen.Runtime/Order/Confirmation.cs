@@ -22,6 +22,9 @@ internal sealed class Confirmation
     /// <summary>Is added to the number of a cause if the author can ask for an <see cref="IReason"/>.</summary>
     internal const uint HasReason = 64;
 
+    /// <summary>Is added to the number of a cause if the update has exhausted or killed the authority.</summary>
+    internal const uint IsPoison = 128;
+
     /// <summary>Higher terms and positions are refused, so that adding to them never overflows.</summary>
     public const ulong MaxNumber = long.MaxValue;
 
@@ -112,7 +115,8 @@ internal sealed class Confirmation
             wallClock += delta;
             var isRejected = reader.TryReadNull();
             if (fields != (isRejected ? RejectedFields : AcceptedFields)) throw Invalid(offset, $"An entry cannot have {fields} fields");
-            var (cause, places) = isRejected ? (ReadCause(ref reader, kinds), ReadPlaces(ref reader)) : (null, []);
+            var isPoison = false;
+            var (cause, places) = isRejected ? (ReadCause(ref reader, kinds, out isPoison), ReadPlaces(ref reader)) : (null, []);
             var (kind, payload) = isRejected ? default : (ReadKind(ref reader, kinds), ReadMemory(ref reader));
             decisions?.Add(new(key with { Sequence = key.Sequence + i }, new Stamp(time, source), sequence + i, wallClock, version)
             {
@@ -120,6 +124,7 @@ internal sealed class Confirmation
                 Kind = kind,
                 Payload = payload,
                 Cause = cause,
+                IsPoison = isPoison,
                 Places = places,
             });
         }
@@ -137,16 +142,21 @@ internal sealed class Confirmation
         return fields == 1 ? new Origin(source, batch, sequence) : new Origin(reader.ReadSource(), batch, ReadSequence(ref reader));
     }
 
-    private static UnappliedCause ReadCause(ref CborReader reader, string[] kinds)
+    private static UnappliedCause ReadCause(ref CborReader reader, string[] kinds, out bool isPoison)
     {
         // A later version may know more reasons.
         var number = reader.ReadUInt64();
-        var reason = (UnappliedReason)Math.Min(number & ~(ulong)HasReason, (ulong)UnappliedReason.Authority);
+        var reason = (UnappliedReason)Math.Min(number & ~(ulong)(HasReason | IsPoison), (ulong)UnappliedReason.Authority);
         var kind = reader.TryReadNull() ? null : ReadKind(ref reader, kinds);
         var note = reader.TryReadNull() ? null : reader.ReadString();
         UnappliedCause cause = NamesDecider(reason) ? new(reason, kind, DecidedBy: note) : new(reason, kind, Detail: note);
+        isPoison = (number & IsPoison) != 0 || (reason == UnappliedReason.Authority && IsOldPoison(note));
         return (number & HasReason) == 0 ? cause : cause with { GivenReason = EncodedReason.Withheld };
     }
+
+    /// <summary>An authority of 0.4.0 wrote only these sentences.</summary>
+    private static bool IsOldPoison(string? note) =>
+        note is "it recurses too deeply." or "it needs too much memory." or "the process has died twice while judging it.";
 
     /// <summary>Whether the note of a rejection names a guard, a verifier or a room key. Otherwise it is the detail.</summary>
     internal static bool NamesDecider(UnappliedReason reason) =>

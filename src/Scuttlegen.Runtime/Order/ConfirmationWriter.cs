@@ -118,7 +118,8 @@ internal static class ConfirmationWriter
         }
 
         writer.WriteNull();
-        writer.WriteUInt32((uint)cause.Reason | (cause.GivenReason is null ? 0 : Confirmation.HasReason));
+        var flags = (cause.GivenReason is null ? 0 : Confirmation.HasReason) | (decision.IsPoison ? Confirmation.IsPoison : 0);
+        writer.WriteUInt32((uint)cause.Reason | flags);
         if (cause.Kind is { } kind) writer.WriteUInt32((uint)kinds.IndexOf(kind));
         else writer.WriteNull();
         if (NoteOf(cause) is { } note) writer.WriteString(note);

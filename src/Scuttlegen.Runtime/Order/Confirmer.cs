@@ -103,7 +103,7 @@ internal sealed class Confirmer<TState>(
         foreach (var payload in round.Payloads) own.WriteConfirmation(payload, round.Date);
         (_last, HasUnread) = (round.IsFolded ? (round.Tip, order.Start.Cut) : null, true);
         WrittenPosition = round.Tip.End.Position;
-        foreach (var poison in round.Decisions.Where(static decision => decision.Cause?.IsPoison == true))
+        foreach (var poison in round.Decisions.Where(static decision => decision.IsPoison))
             context.Raise(new PoisonUpdateRejected(poison.Stamp, poison.Cause!.Kind, poison.Cause.Detail!));
         pause.Confirmed();
         return true;

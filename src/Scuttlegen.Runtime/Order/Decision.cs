@@ -24,6 +24,9 @@ internal sealed record Decision(Origin Key, Stamp Stamp, ulong Sequence, long Wa
     /// <summary>Why the update is rejected; <see langword="null"/> if it is accepted.</summary>
     public UnappliedCause? Cause { get; init; }
 
+    /// <summary>Whether the update is rejected because it has exhausted or killed the authority.</summary>
+    public bool IsPoison { get; init; }
+
     /// <summary>The places that a rejected update leaves in texts and lists.</summary>
     public ImmutableArray<EditPlaces> Places { get; init; } = [];
 

@@ -67,7 +67,12 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
             var decision = new Decision(update.Key, stamp, entry.Sequence, entry.WallClock, update.Header.Version);
             decisions.Add(cause is null
                 ? decision with { Kind = update.Kind, Payload = update.Payload }
-                : decision with { Cause = WithoutContent(cause), Places = FindPlaces(entry, stamp.Source.Peer, state) });
+                : decision with
+                {
+                    Cause = WithoutContent(cause) with { IsPoison = false },
+                    IsPoison = cause.IsPoison,
+                    Places = FindPlaces(entry, stamp.Source.Peer, state),
+                });
             if (decisions[^1].Places is [_, ..] left)
                 context.Places = places = places.Add(stamp.Source, entry.Sequence, position: -1, left);
             if (IsHandedOver(state)) break;

@@ -196,10 +196,10 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                     RoomRefused?.Invoke(room, type);
                     break;
                 case RoomMessageType.Unavailable when room.Length == 0:
-                    foreach (var each in _seats.Values) each.Unavailable(Encoding.UTF8.GetString(content.Span));
+                    foreach (var each in _seats.Values) each.Unavailable(message);
                     break;
                 case RoomMessageType.Unavailable:
-                    seat?.Unavailable(Encoding.UTF8.GetString(content.Span));
+                    seat?.Unavailable(message);
                     seat?.Retry.Change(RetryUnavailable, Timeout.InfiniteTimeSpan);
                     RoomRefused?.Invoke(room, type);
                     break;
@@ -328,12 +328,13 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         }
 
         /// <summary>A first opening fails once the host has said this for <see cref="LongestOutage"/>.</summary>
-        public void Unavailable(string reason)
+        public void Unavailable(RoomMessage message)
         {
+            var reason = Encoding.UTF8.GetString(message.Content.Span);
             _unavailableSince ??= _connection._time.GetTimestamp();
             if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailableSince.Value) > LongestOutage)
                 _genesis.SetException(new TransportUnavailableException(reason));
-            var isFull = reason.EndsWith(RoomMessage.HostIsFull, StringComparison.Ordinal);
+            var isFull = message.SaysHostIsFull;
             _connection.Delayed?.Invoke(_room, isFull ? SyncCause.ServerFull : SyncCause.ServerFailure, reason);
             _refused = (isFull ? ConnectionRefusal.ServerFull : ConnectionRefusal.ServerFailure, reason);
             Receiver?.OnRefused(_refused.Value.Refusal, reason);

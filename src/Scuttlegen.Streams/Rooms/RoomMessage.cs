@@ -75,6 +75,13 @@ internal enum RoomMessageType : uint
     Returned = 22,
 }
 
+/// <summary>Why a host cannot open a room. An unknown number counts as a failure.</summary>
+internal enum UnavailableCode : uint
+{
+    Failure = 0,
+    HostIsFull = 1,
+}
+
 /// <summary>
 /// A message between a device and a host, as the CBOR array <c>[type, room, content]</c>. These messages travel as the frames of a store
 /// that does not exist, so the protocol of streams need not know them. The package <c>Scuttlegen.Rooms</c> compiles this file, too.
@@ -93,7 +100,7 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>How many rooms a host of 0.3.0 lets a connection watch. Many more requests would end the connection.</summary>
     public const int MaxWatchedWithoutHello = 1024;
 
-    /// <summary>Ends the sentence of <see cref="RoomMessageType.Unavailable"/> if that is the cause.</summary>
+    /// <summary>Ends the sentence of <see cref="UnavailableCode.HostIsFull"/>. Devices before 0.5.0 look for it.</summary>
     public const string HostIsFull = "It has too many rooms in use.";
 
     public const int ChallengeSize = 32;
@@ -105,6 +112,13 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
 
     /// <summary>The store whose frames are these messages.</summary>
     public static StoreId Store { get; } = StoreOf("");
+
+    /// <summary>Follows the array of <see cref="RoomMessageType.Unavailable"/>. Hosts before 0.5.0 send none.</summary>
+    public UnavailableCode? Code { get; init; }
+
+    /// <summary>Whether a refusal says that the host has too many open rooms.</summary>
+    public bool SaysHostIsFull =>
+        Code is { } code ? code == UnavailableCode.HostIsFull : Content.Span.EndsWith(System.Text.Encoding.UTF8.GetBytes(HostIsFull));
 
     /// <summary>The store for the messages about a further kind of rooms.</summary>
     public static StoreId StoreOf(string kind) => StoreId.Create("scuttlegen rooms 1", kind);
@@ -166,6 +180,8 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
             var reader = new CborReader(frame);
             reader.ReadArrayHeader(3);
             var message = new RoomMessage((RoomMessageType)reader.ReadUInt32(), reader.ReadString(), reader.ReadBytes().ToArray());
+            if (message.Type == RoomMessageType.Unavailable && !reader.IsAtEnd)
+                message = message with { Code = (UnavailableCode)reader.ReadUInt32() };
             return message.Room.Length == 0 || IsName(message.Room) ? message : null;
         }
         catch (WireFormatException)
@@ -198,6 +214,7 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
         writer.WriteUInt32((uint)Type);
         writer.WriteString(Room);
         writer.WriteBytes(Content.Span);
+        if (Code is { } code) writer.WriteUInt32((uint)code);
 
         // A link of a StreamTransport never waits.
         _ = link.BroadcastAsync(writer.Written.ToArray()).AsTask();

@@ -75,16 +75,11 @@ public sealed class FolderTests
         ],
         ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire"],
         ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Wire"],
-        ["HostRounds"] =
-        [
-            "Access", "Actions", "Encryption", "Feeds", "Generated", "History", "Hosting", "Ids", "Jobs", "Order", "Replica", "Tables",
-            "Wire",
-        ],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
         [
-            "Actions", "Attachments", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
-            "Options", "Order", "Ports", "Reasons", "Replica", "Saving", "Sync", "Wire",
+            "Access", "Actions", "Attachments", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids",
+            "Jobs", "Options", "Order", "Ports", "Reasons", "Replica", "Saving", "Sync", "Tables", "Wire",
         ],
         ["Store"] =
         [

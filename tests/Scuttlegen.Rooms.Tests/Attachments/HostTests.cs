@@ -254,6 +254,43 @@ public sealed class HostTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task With_the_preset_an_effect_learns_after_seven_days_that_a_file_does_not_come()
+    {
+        var reasons = new System.Collections.Concurrent.ConcurrentQueue<AttachmentUnavailableReason>();
+        _configure = host => host.UsePreset05().OnConfirmed<Attached>("mail", async call =>
+        {
+            var reason = await ReadAsync(call.Action.Photo);
+            reasons.Enqueue(reason);
+            if (reason != AttachmentUnavailableReason.Refused) throw new IOException("The photo is late.");
+        });
+        await StartAsync();
+        await _company.Host.CreateAsync("mill", Soon);
+        await using var elsewhere = _company.Device("ann-phone", LongToken("ann"));
+        var photo = await (await elsewhere.OpenAsync("mill", Soon)).Store.AddAsync(Draw(200));
+        await _company.Host.DispatchAsync(Room, new Attached(photo), Soon);
+        _calendar.DaysAhead += 6.9;
+        reasons.Clear();
+        await RetryUntilAsync(() => reasons.Count >= 2);
+        Assert.DoesNotContain(AttachmentUnavailableReason.Refused, reasons);
+
+        _calendar.DaysAhead += 0.2;
+        await RetryUntilAsync(() => _company.Host.Rooms.List().Single(static room => room.Name == Room).IsQuiet);
+        Assert.Equal((AttachmentUnavailableReason.Refused, NotArrived), (reasons.Last(), await ReadAsync(photo)));
+
+        async Task<AttachmentUnavailableReason> ReadAsync(Attachment file)
+        {
+            await using var stream = await _company.Host.OpenAttachmentAsync(Room, file, Soon);
+            return (await Assert.ThrowsAsync<AttachmentUnavailableException>(() => stream.CopyToAsync(Stream.Null, Soon))).Reason;
+        }
+
+        Task RetryUntilAsync(Func<bool> condition) => Waiting.UntilAsync(async () =>
+        {
+            await _company.Host.RetryAsync(Room, Soon);
+            return condition();
+        });
+    }
+
+    [Fact]
     public async Task Nothing_is_deleted_while_an_effect_lags()
     {
         var mailed = new TaskCompletionSource();

@@ -149,7 +149,7 @@ public sealed class StuckWorkTests : HostWithClock
             await Host.ReadAsync(room, Soon);
         }
 
-        await Waiting.UntilAsync(() => _sent.Count >= 2 && Host.Rooms.List().TrueForAll(static room => room.IsBusy));
+        await Waiting.UntilAsync(() => _sent.Count >= 2 && Host.Rooms.List().TrueForAll(static room => room.State != WorkState.Idle));
         Assert.Equal(2, _sent.Count);
         database.SetResult();
         await Waiting.UntilAsync(() => _sent.Count == 5);

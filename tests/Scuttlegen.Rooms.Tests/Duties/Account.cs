@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
+using System.Globalization;
 using Scuttlegen.People;
 using Scuttlegen.Sync;
 using Scuttlegen.Tables;
@@ -11,6 +12,15 @@ public sealed partial record Article(int Id, [Required] string Name, decimal Pri
 
 [Row("invoice")]
 public sealed partial record Invoice(int Number, string Order, int Notes);
+
+[Row("fee")]
+public sealed partial record Fee(int Id, DateTimeOffset Due, bool IsDisputed = false, int Cancels = 0);
+
+[GossipAction]
+public sealed partial record Planned(ImmutableArray<Fee> Fees);
+
+[GossipAction, DispatchedBy(AccessRole.Owner)]
+public sealed partial record Charged(int Id);
 
 [GossipAction]
 public sealed partial record Placed(string Order, int Count = 1);
@@ -39,9 +49,10 @@ public sealed record Account(
     ImmutableList<Quoted> Quotes,
     [Mirrored, EditedBy(AccessRole.Writer)] Table<int, Article> Articles,
     [Mirrored] Table<int, Invoice> Invoices,
+    Table<int, Fee> Fees,
     DateTimeOffset Changed)
 {
-    public static Account Initial { get; } = new(AccessControl.Initial, [], [], [], [], default);
+    public static Account Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], default);
 
     public Account Add(string line, ReplayContext context) => this with { Lines = Lines.Add(line), Changed = context.ServerTime };
 }
@@ -54,6 +65,20 @@ public sealed partial class AccountStore
 
     [Guard]
     public static bool HasNumber(Account account, Booked action) => action.Number > 0;
+
+    [Guard]
+    public static bool IsUndisputed(Account account, Charged action) => account.Fees.Find(action.Id)?.IsDisputed != true;
+
+    [Reducer]
+    public static Account Plan(Account account, Planned action) =>
+        account with { Fees = action.Fees.Aggregate(account.Fees, static (fees, fee) => fees.Set(fee)) };
+
+    [Reducer]
+    public static Account Charge(Account account, Charged action) => account with
+    {
+        Lines = account.Lines.Add(action.Id.ToString(CultureInfo.InvariantCulture)),
+        Fees = account.Fees.Remove(action.Id).Remove(account.Fees.Find(action.Id)?.Cancels ?? 0),
+    };
 
     [Reducer]
     public static Account Place(Account account, Placed action, ReplayContext context) => account.Add(action.Order, context);

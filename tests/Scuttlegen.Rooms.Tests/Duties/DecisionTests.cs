@@ -257,7 +257,7 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
             await Host.DispatchAsync(Room, order, Soon);
         await CloseRoomsAsync();
         await RunSqlAsync("DELETE FROM RoomDecision WHERE Position > 0; UPDATE RoomClaim SET End = 1");
-        await Host.Duties!.CheckDecisionsAsync(Soon);
+        await Host.Decisions!.CheckAsync(Soon);
 
         var report = await WhenStuckAsync("lacks the decisions on 2 accepted updates. The first are: Placed");
         Assert.Null(await Host.DispatchAsync(Room, new Placed("next"), Soon));

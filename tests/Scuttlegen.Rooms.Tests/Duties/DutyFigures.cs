@@ -47,6 +47,52 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
         }
     }
 
+    /// <summary>Processor time for 10,000 charges, scheduled or dispatched at once: the median of five runs after a first.</summary>
+    [Theory]
+    [InlineData("dispatch", 0)]
+    [InlineData("table", 0)]
+    [InlineData("function", 0)]
+    [InlineData("dispatch", 100_000)]
+    [InlineData("table", 100_000)]
+    public async Task Cost_of_due_entries(string way, int notDue)
+    {
+        const int Count = 10_000;
+        var clock = new Scuttlegen.Tests.RunningClock();
+        Time = clock;
+        await DeployAsync(rooms => _ = way switch
+        {
+            "table" => rooms.Schedule("fees", static account => account.Fees, static fee => fee.Due, static fee => new Charged(fee.Id)),
+            "function" => rooms.Schedule("fees", static account => account.Fees.Select(static fee => (fee.Due, new Charged(fee.Id)))),
+            _ => rooms,
+        });
+        using var use = await Host.Rooms.UseAsync(Room, isVisit: true, Soon);
+        await PlanAsync(first: 1, notDue, DateTimeOffset.MaxValue);
+        var times = new List<double>();
+        for (var run = 1; run <= 6; run++)
+        {
+            var first = notDue + (run * Count);
+            await PlanAsync(first, Count, clock.GetUtcNow().AddDays(1));
+            await Waiting.UntilAsync(() => use.Room.IsDone);
+            GC.Collect();
+            var began = Environment.CpuUsage.TotalTime;
+            clock.DaysAhead += 2;
+            await Host.RetryAsync(Room, Soon);
+            if (way == "dispatch")
+                await Task.WhenAll(Enumerable.Range(first, Count).Select(id => Host.DispatchAsync(Room, new Charged(id), default)));
+            await Waiting.UntilAsync(() => use.Room.Store.ConfirmedState.Fees.Count == notDue);
+            times.Add((Environment.CpuUsage.TotalTime - began).TotalMilliseconds);
+        }
+
+        Assert.Equal(6 * Count, (await LinesAsync()).Count());
+        output.WriteLine($"{way}, among {notDue} others: {times.Skip(1).Order().ElementAt(2):0} ms");
+
+        async Task PlanAsync(int first, int count, DateTimeOffset due)
+        {
+            foreach (var some in Enumerable.Range(first, count).Select(id => new Fee(id, due)).Chunk(1000))
+                await Host.DispatchAsync(Room, new Planned([.. some]), Soon);
+        }
+    }
+
     /// <summary>Counts all bytes that a connected device receives, including the next checkpoint.</summary>
     [Theory]
     [InlineData(false, 40)]

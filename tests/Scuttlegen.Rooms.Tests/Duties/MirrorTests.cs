@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Tables;
+using Scuttlegen.Tests;
 using Scuttlegen.Wire;
 using ServerPeer.Tests;
 
@@ -149,6 +150,43 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
         await Waiting.UntilAsync(() => ann.State.Articles[1].Stock == 10);
         Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Name = "Axe" })));
         await Waiting.UntilAsync(() => bob.State.Articles.Find(1)?.Name == "Axe");
+    }
+
+    [Fact]
+    public async Task A_room_decides_while_its_mirror_waits_for_a_slot_and_a_query_is_cancelled_at_its_limit()
+    {
+        var clock = new RunningClock();
+        var hanging = new TaskCompletionSource<CancellationToken>();
+        Time = clock;
+        await DeployAsync(static rooms => MirrorArticles(rooms.Configure(static o => o with { MaxProjectionWrites = 1 })
+            .Decide<Account, Placed, Warehouse>(static (order, _) => Task.FromResult(order.Accept()))));
+        var ann = await OpenAsync("ann");
+        await Host.RefreshAsync(cancellationToken: Soon);
+        Accidents.BeforeItems = token => hanging.TrySetResult(token) ? Task.Delay(Timeout.InfiniteTimeSpan, token) : Task.CompletedTask;
+        var stuck = Host.RefreshAsync(Other, Soon);
+        var query = await hanging.Task.WaitAsync(Soon);
+        var queued = Host.RefreshAsync(Room, Soon);
+        await Waiting.UntilAsync(() => Host.Rooms.List().Single(static room => room.Name == Room).State == WorkState.Busy);
+
+        Assert.Null(await DecideAsync(ann, new Placed("a")));
+        Assert.False(queued.IsCompleted || query.IsCancellationRequested);
+        clock.Jump(TimeSpan.FromMinutes(2));
+        await queued;
+        await Record.ExceptionAsync(() => stuck);
+        Assert.True(query.IsCancellationRequested);
+    }
+
+    [Fact]
+    public async Task The_change_of_a_statement_is_passed_on_after_a_failure()
+    {
+        await DeployAsync(MirrorArticles);
+        var ann = await OpenAsync("ann");
+        await Host.RefreshAsync(cancellationToken: Soon);
+        await Host.Parts.Database.ExecuteAsync("ALTER TABLE duty RENAME TO away");
+        await InWarehouseAsync(static db => db.Items.ExecuteUpdateAsync(static set => set.SetProperty(item => item.Price, 2), Soon));
+        await Waiting.UntilAsync(() => Company.Log.Warnings.Any(static text => text.Contains("not passed on", StringComparison.Ordinal)));
+        await Host.Parts.Database.ExecuteAsync("ALTER TABLE away RENAME TO duty");
+        await Waiting.UntilAsync(() => ann.State.Articles[1].Price == 2);
     }
 
     private static void MirrorArticles(RoomsBuilder<Account> rooms) =>

@@ -77,9 +77,11 @@ internal sealed class SaleNote
     public int SaleId { get; set; }
 }
 
-/// <summary>Lets transactions fail to begin, and does something around the commit of a sale.</summary>
-internal sealed class Accidents : DbTransactionInterceptor
+/// <summary>Lets transactions fail to begin, and does something around the commit of a sale or before items are read.</summary>
+internal sealed class Accidents : DbTransactionInterceptor, IDbCommandInterceptor
 {
+    public Func<CancellationToken, Task>? BeforeItems { get; set; }
+
     public bool IsDown { get; set; }
 
     public Action? BeforeSale { get; set; }
@@ -104,6 +106,17 @@ internal sealed class Accidents : DbTransactionInterceptor
     {
         if (AfterSale is { } after && HasSale(eventData)) after();
         return Task.CompletedTask;
+    }
+
+    public async ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(
+        DbCommand command,
+        CommandEventData eventData,
+        InterceptionResult<DbDataReader> result,
+        CancellationToken cancellationToken = default)
+    {
+        if (BeforeItems is { } before && command.CommandText.Contains("FROM \"Items\"", StringComparison.Ordinal))
+            await before(cancellationToken);
+        return result;
     }
 
     private static bool HasSale(TransactionEventData eventData) => eventData.Context!.ChangeTracker.Entries<Sale>().Any();

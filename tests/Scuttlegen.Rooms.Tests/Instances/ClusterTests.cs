@@ -186,7 +186,7 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         Assert.Null(await ofBob.Store.DecideAsync(new Detached(photo)));
         await Waiting.UntilAsync(() => _other.Host.EraseAsync(Room, photo, Soon));
         Assert.Equal(HttpStatusCode.Gone, (await http.GetAsync(AddressOf(_holder), Soon)).StatusCode);
-        Assert.Equal((true, 0), (_holder.Host.Router.CollectsFiles ^ _other.Host.Router.CollectsFiles, _other.Host.Rooms.Count));
+        Assert.Equal((true, 0), (_holder.Host.Router.IsLeader ^ _other.Host.Router.IsLeader, _other.Host.Rooms.Count));
         Assert.Empty(await _files.ListKeysAsync("", Soon));
 
         Uri AddressOf(Company instance) => new($"http://127.0.0.1:{instance.Port}/sites/{Room}/files/{photo}");

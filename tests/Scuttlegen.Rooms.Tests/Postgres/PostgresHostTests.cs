@@ -209,6 +209,24 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
         Assert.Equal(["harbour", "never-opened"], await _company.Host.ListAsync(Soon).ToListAsync(Soon));
     }
 
+    [Fact]
+    public async Task A_folder_that_waits_for_devices_after_a_restore_still_does_so_after_its_move()
+    {
+        _company.Database = null;
+        await _company.StartAsync("harbour");
+        await using (var ann = _company.Device("ann-laptop")) await ann.OpenAsync("harbour", Soon);
+        await _company.StopAsync();
+        await File.WriteAllTextAsync(Path.Combine(_company.Folder, "sites", "restored"), "", Soon);
+
+        await MoveAsync(exitCode: 0);
+        _company.Database = _database;
+        await _company.StartAsync();
+        Assert.False(Assert.Single(await _company.Host.ListReturnsAsync(Soon)).HasReturned);
+        await using var back = _company.Device("ann-laptop");
+        await back.OpenAsync("harbour", Soon);
+        await Waiting.UntilAsync(async () => await _company.Host.ListReturnsAsync(Soon) is [{ HasReturned: true }]);
+    }
+
     private async Task<string> MoveAsync(int exitCode)
     {
         var tool = Path.Combine(AppContext.BaseDirectory, "Scuttlegen.Tool.dll");

@@ -104,7 +104,7 @@ public abstract class WatcherTests : IAsyncLifetime
     public async Task A_host_that_cannot_keep_receipts_says_so_and_still_projects()
     {
         await _company.StartAsync("mill");
-        _company.Host.Parts.Database.HasReportTables = false;
+        _company.Host.Parts.Database.MissingReleases.Add(HostTables.Receipt.Release);
         await _company.Host.Parts.Database.ExecuteAsync("DROP TABLE receipt");
         Assert.Contains("The host cannot use the tables", await _company.CheckHealthAsync());
         await _company.Host.DispatchAsync("mill", new Found("rust"), Soon);

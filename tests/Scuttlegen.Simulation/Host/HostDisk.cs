@@ -33,7 +33,7 @@ internal sealed class HostDisk : IDisposable
     public static async Task<HostDisk> CreateAsync(SimulatedProcess installer, IEnumerable<string> rooms)
     {
         var disk = new HostDisk(new());
-        await disk._tables.ExecuteAsync(SqliteFolder.Schema + Database.ReportTables());
+        await disk._tables.ExecuteAsync(SqliteFolder.Schema + HostTables.Create(HostTables.Added));
         foreach (var room in rooms)
         {
             disk._logs[room] = LogFile.Create(installer.World, Owner);
@@ -52,7 +52,7 @@ internal sealed class HostDisk : IDisposable
     {
         var copy = new HostDisk(_unfinishedNotes);
         _tables.BackupDatabase(copy._tables);
-        await RestoreList.NoteRestoredAsync(copy._tables, hasReportTables: true);
+        await RestoreList.NoteRestoredAsync(copy._tables, hasTable: true);
         foreach (var room in _logs.Keys) copy._logs[room] = new(LogOf(room) with { IsCopy = true });
         return copy;
     }
@@ -69,7 +69,8 @@ internal sealed class HostDisk : IDisposable
 
         public override IFeedStorage CreateLog(ListedRoom room, Action<Exception> lost) => new LogFile(
             disk._logs[room.Name],
-            () => disk.IsFull ? throw new IOException("The disk is full.") : disk.IsShared ? WorkIfLastAsync(room) : process.WorkAsync(),
+            () => disk.IsFull ? throw new IOException("The disk is full.")
+                : disk.IsShared ? WorkIfLastAsync(room, lost) : process.WorkAsync(),
             disk._unfinishedNotes);
 
         public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>
@@ -81,10 +82,14 @@ internal sealed class HostDisk : IDisposable
         {
         }
 
-        private async Task WorkIfLastAsync(ListedRoom room)
+        /// <summary>Like a log in PostgreSQL, it also tells its room.</summary>
+        private async Task WorkIfLastAsync(ListedRoom room, Action<Exception> lost)
         {
             await process.WorkAsync();
-            if (!await new DutyList(this).IsLastOpeningAsync(room)) throw new IOException("Another instance has the room.");
+            if (await new DutyList(this).IsLastOpeningAsync(room)) return;
+            var cause = new IOException("Another instance has the room.");
+            lost(cause);
+            throw cause;
         }
     }
 }

@@ -22,6 +22,9 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
     /// <summary>The effects and rooms for which the host has reported missed updates, with the orders that were accepted by then.</summary>
     public HashSet<(string Effect, int Order)> InReportedGaps { get; } = [];
 
+    /// <summary>The rooms in which a rollback has left orders without mail, until the operator ends that report.</summary>
+    public HashSet<string> LeftByRollback { get; } = [];
+
     private World World => observer.World;
 
     public Shop StateOf(string room) => _rooms[room].State;
@@ -48,6 +51,10 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
         }
     }
 
+    /// <summary>Notes the rooms with orders without mail that a host has accepted before it is rolled back.</summary>
+    public void NoteRollback(SimulatedHost stopped) => LeftByRollback.UnionWith(_rooms.Keys.Where(room =>
+        Unhandled(BackOffice.Mail, StateOf(room).Orders).Any(order => _acceptedAt[order] > stopped.StartedAt)));
+
     /// <summary>Whenever health or a device's status says that all is well, it is.</summary>
     public async Task CheckClaimsAsync(SimulatedHost host)
     {
@@ -61,6 +68,7 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
         World.See(health.Status == HealthStatus.Healthy ? "a healthy host" : "a degraded host");
         var running = World.Now - host.StartedAt;
         if (health.Status != HealthStatus.Healthy || running < StartGrace) return;
+        Assert.True(LeftByRollback.Count == 0, "The host is healthy, but a removed effect has left work.");
         foreach (var room in _rooms.Keys)
         {
             var overdue = OlderThan(SimulatedHost.StuckAfter + StartGrace, room).ToList();

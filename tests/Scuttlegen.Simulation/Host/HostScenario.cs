@@ -190,7 +190,11 @@ internal sealed class HostScenario : IDisposable
 
     private async Task RestartAsync(bool crashes, bool isOld)
     {
+        var stopped = _host!;
         await StopHostAsync(crashes);
+        await _invariants.ReadAsync(_disk, Rooms);
+        if (!isOld) _invariants.LeftByRollback.Clear();
+        else if (!_isOld) _invariants.NoteRollback(stopped);
         if (isOld != _isOld) Note(isOld ? "a rollback" : "an upgrade");
         _isOld = isOld;
         await StartHostAsync();
@@ -237,6 +241,8 @@ internal sealed class HostScenario : IDisposable
         _backup = null;
         _isOld = false;
         _mayHaveGaps = true;
+        _invariants.LeftByRollback.Clear();
+        await _invariants.ReadAsync(_disk, Rooms);
         await MendAsync();
         await StartHostAsync();
         for (var end = _world.Now + TimeSpan.FromMinutes(2); (await _host!.ListReturnsAsync()).Any(static device => !device.HasReturned);)
@@ -264,7 +270,9 @@ internal sealed class HostScenario : IDisposable
             }
 
             Assert.True(_mayHaveGaps || !isGap, $"A cut has passed a lease. {work.Problem}");
-            Note(isGap ? "a reported gap" : "a skipped action");
+            var isAbsent = work.Problem.Contains("was removed", StringComparison.Ordinal);
+            Note(isGap ? "a reported gap" : isAbsent ? "a reported removal" : "a skipped action");
+            if (isAbsent) _invariants.LeftByRollback.Remove(work.Room);
             if (isGap) _invariants.InReportedGaps.UnionWith(_invariants.StateOf(work.Room).Orders.Select(order => (work.Effect!, order)));
             _office.Skipped.Add(work.Key);
             await TryAsync(() => _host.SkipAsync(work.Room, work.Key));

@@ -28,7 +28,11 @@ public sealed class HostSimulationTests
     public async Task Each_accepted_order_is_booked_once_under_random_faults()
     {
         var report = await RunAsync("--decisions", "--seeds", "10");
-        string[] faults = ["a crash", "a frozen host", "a commit without an answer", "a stale claim", "an unlogged decision", "a reason"];
+        string[] faults =
+        [
+            "a crash", "a frozen host", "a commit without an answer", "a stale claim", "an unlogged decision", "a reason",
+            "an order beside a broken one", "a skipped fee",
+        ];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }
 
@@ -39,6 +43,8 @@ public sealed class HostSimulationTests
     [InlineData("--host", 911000428)] // Two crashes while one order is judged.
     [InlineData("--decisions", 147210166)] // A first opening meets a room that has just failed.
     [InlineData("--decisions", 147210000)] // A frozen instance opens a room after its successor has.
+    [InlineData("--decisions", 1230000607)] // A superseded opening writes only local values.
+    [InlineData("--decisions", 1230000705)]
     public async Task A_seed_that_has_failed_passes(string mode, int seed) =>
         Assert.Contains("1 seeds passed", await RunAsync(mode, "--first", $"{seed}", "--seeds", "1"), StringComparison.Ordinal);
 

@@ -65,6 +65,7 @@ internal abstract class SimulatedHost(SimulatedProcess process)
 
     public static async Task<SimulatedHost> StartAsync<TState>(SimulatedProcess process, IServiceProvider provider)
     {
+        provider.GetRequiredService<RoomSettings<TState>>().Watchdog = process;
         var service = provider.GetRequiredService<IHostedService>();
         await service.StartAsync(CancellationToken.None);
         return new Of<TState>(process, provider.GetRequiredService<RoomHost<TState>>(), service);

@@ -20,7 +20,10 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
     private double _chanceOfAccident = world.UpTo(3) / 60.0;
     private SimulatedHost _host = null!;
     private RoomHost<Desk> _rooms = null!;
-    private int _orders;
+    private int _orders, _fees;
+
+    // The user for whom the host has dispatched each of its orders.
+    private readonly Dictionary<int, string> _users = [];
 
     private bool IsRunning => _host.Process is { IsFrozen: false, Killed.IsCompleted: false };
 
@@ -40,6 +43,8 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         [
             (14, "an order", OrderAsync),
             (2, "the host orders", () => Unawaited(_rooms.DispatchAsync(Any(Rooms), new Asked(++_orders)))),
+            (3, "an endpoint orders", () => Unawaited(OrderForAsync(Any(Rooms), Any(["r0", "e1", "e2"]), isBroken: world.Chance(0.25)))),
+            (1, "fees are planned", PlanAsync),
             (4, "a lock changes", async () => (await Any(_devices).OpenAsync(Any(Rooms))).Dispatch(new Locked(world.Chance(0.4)))),
             (2, "new stock", () => Task.FromResult(_ledger.Content = _ledger.Content.Restock(4))),
             (3, "a refresh", () => Unawaited(_rooms.RefreshAsync())),
@@ -71,7 +76,9 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         }
 
         if (!IsRunning) await ReplaceHostAsync();
-        await clock.WaitAsync(700);
+        await clock.WaitAsync(130);
+        await CheckSetAsideAsync();
+        await clock.WaitAsync(570);
         await CheckEndAsync();
     }
 
@@ -82,8 +89,48 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         return Task.CompletedTask;
     }
 
+    private Task<UnappliedCause?> OrderForAsync(string room, string user, bool isBroken)
+    {
+        _users[++_orders] = user;
+        if (isBroken) _ledger.Broken.Add(_orders);
+        return _rooms.DispatchAsync(room, [new Asked(_orders)], user);
+    }
+
+    private Task PlanAsync()
+    {
+        var fees = Enumerable.Range(0, 3).Select(_ => new Fee(++_fees, clock.GetUtcNow().AddSeconds(world.UpTo(2) * 10)));
+        return Unawaited(_rooms.DispatchAsync(Any(Rooms), new Planned([.. fees])));
+    }
+
+    /// <summary>Broken orders and fees hold up only what depends on them. Then the operator mends or skips them.</summary>
+    private async Task CheckSetAsideAsync()
+    {
+        foreach (var room in _hasCheckpoints ? Rooms : [])
+        {
+            var verdict = OrderForAsync(room, "newcomer", isBroken: false);
+            if (await Task.WhenAny(verdict, clock.WaitAsync(100)) != verdict) Assert.Fail($"Another user's order holds up '{room}'.");
+            await verdict;
+            if (_ledger.Broken.Count > 0) world.See("an order beside a broken one");
+        }
+
+        _ledger.Broken.Clear();
+        foreach (var room in Rooms) await _rooms.RetryAsync(room);
+        await clock.WaitAsync(40);
+        foreach (var room in Rooms)
+        {
+            var left = (await _rooms.ReadAsync(room)).Fees;
+            await clock.WaitAsync(5);
+            var stuck = (await _host.ListStuckAsync()).Where(work => work.Room == room).ToList();
+            Assert.DoesNotContain(left, static fee => Fee.IsGood(fee.Id));
+            Assert.True(left.Count == stuck.Count, $"{left.Count} fees are left: {string.Join(' ', stuck)}");
+            foreach (var work in stuck) Assert.True(await _rooms.SkipAsync(room, work.Key!));
+            if (stuck is not []) world.See("a skipped fee");
+        }
+    }
+
     private void CheckAlways(Desk confirmed)
     {
+        Assert.Distinct(confirmed.Charges);
         Assert.Equal(confirmed.Orders, confirmed.Sales.Select(static sale => sale.Order));
         Assert.Empty(confirmed.Orders.Except(_ledger.Content.Sales.Select(static sale => sale.Order)));
         Assert.True(_ledger.Content.Level.Stock >= 0);
@@ -94,7 +141,7 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         Assert.Empty(await _host.ListStuckAsync());
         Assert.Equal(0, _rooms.Rooms.Count);
         Assert.DoesNotContain(_ledger.Content.Decisions, static row => row.Position is null);
-        var rejected = new HashSet<int>();
+        var (rejected, debited) = (new HashSet<int>(), new List<int>());
         foreach (var room in Rooms)
         {
             // The first state after opening shows what was done while nobody looked.
@@ -103,6 +150,9 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
             Assert.Equal(_ledger.Content.Sales.Where(sale => sale.Room == room).Select(static sale => (sale.Time, sale.Order)), desk.Sales);
             Assert.Equal(desk.Orders.Order(), desk.Shipments.Order());
             Assert.Equal([_ledger.Content.Level], desk.Levels);
+            debited.AddRange(desk.Charges.Where(Fee.IsDecided));
+            foreach (var orders in desk.Orders.Where(_users.ContainsKey).GroupBy(order => _users[order]))
+                Assert.Equal(orders.Order(), orders);
             await CheckLevelsAscendAsync(room);
             foreach (var device in _devices)
             {
@@ -115,13 +165,15 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
                     var orders = update.Update.GetParts().Select(static part => (part.Action as Asked)?.Order ?? -1).ToList();
 
                     // Two crashes in the judging of one update reject it.
-                    Assert.True(update.Cause.IsPoison || orders.Contains(update.Cause.As<NotSold>()?.Order ?? 0), $"{update}");
+                    var isFatal = update.Cause.Message.Contains("died twice", StringComparison.Ordinal);
+                    Assert.True(isFatal || orders.Contains(update.Cause.As<NotSold>()?.Order ?? 0), $"{update}");
                     rejected.UnionWith(orders);
                     world.See("a reason");
                 }
             }
         }
 
+        Assert.Equal(_ledger.Content.Debits.Order(), debited.Order());
         var sold = _ledger.Content.Sales.ConvertAll(static sale => sale.Order);
         Assert.Distinct(sold);
         Assert.Equal(_placed.Except(rejected).Order(), _placed.Intersect(sold).Order());
@@ -191,12 +243,18 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
                 from sale in desk.Sales
                 where !desk.Shipments.Contains(sale.Order)
                 select (sale.Time.AddSeconds(20), new Shipped(sale.Order)))
+            .Schedule(
+                "fees",
+                static desk => desk.Fees,
+                static fee => Fee.HasNoTime(fee.Id) ? throw new FormatException() : fee.Due,
+                static fee => Fee.IsDecided(fee.Id) ? new Debited(fee.Id) : new Charged(fee.Id))
             .Settings;
         settings.OpenDatabase = _ => Task.FromResult(disk.OpenIn(process));
         settings.CheckpointBytes = world.Random.Next(500, 5000);
         settings.MaxLoadedBytes = world.Random.Next(1, 9000);
         settings.Duties.DecisionDatabase = _ledger;
-        settings.Duties.Decisions.Add((typeof(Asked), Ledger.SellAsync));
+        settings.Duties.Decisions.Add((typeof(Asked), _ledger.SellAsync));
+        settings.Duties.Decisions.Add((typeof(Debited), Ledger.DebitAsync));
         settings.Duties.Mirrors.Add(new Mirror<Desk, int, Level>(static desk => desk.Levels, (_, _, _) => _ledger.ReadAsync(process)));
         var provider = services.BuildServiceProvider();
         _host = await SimulatedHost.StartAsync<Desk>(process, provider);

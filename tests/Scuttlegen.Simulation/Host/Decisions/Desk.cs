@@ -22,6 +22,31 @@ public sealed partial record Sold(int Order, Level Level);
 [GossipAction, DispatchedBy(AccessRole.Owner)]
 public sealed partial record Shipped(int Order);
 
+/// <summary>What becomes of a fee follows from its id.</summary>
+[Row("fee")]
+public sealed partial record Fee(int Id, DateTimeOffset Due)
+{
+    public static bool HasNoTime(int id) => id % 7 == 0;
+
+    public static bool IsRefused(int id) => id % 7 == 1;
+
+    public static bool IsDecided(int id) => id % 7 is 2 or 3;
+
+    public static bool IsRejected(int id) => id % 7 == 2;
+
+    public static bool IsGood(int id) => id % 7 > 2;
+}
+
+[GossipAction]
+public sealed partial record Planned(ImmutableArray<Fee> Fees);
+
+[GossipAction, DispatchedBy(AccessRole.Owner)]
+public sealed partial record Charged(int Fee);
+
+/// <summary>A charge that the database decides.</summary>
+[GossipAction, DispatchedBy(AccessRole.Owner)]
+public sealed partial record Debited(int Fee);
+
 [Reason]
 public sealed partial record NotSold(int Order);
 
@@ -31,9 +56,13 @@ public sealed record Desk(
     ImmutableList<int> Orders,
     ImmutableList<(DateTimeOffset Time, int Order)> Sales,
     ImmutableList<int> Shipments,
+    Table<int, Fee> Fees,
+    ImmutableList<int> Charges,
     bool IsLocked)
 {
-    public static Desk Initial { get; } = new(AccessControl.Initial, [], [], [], [], false);
+    public static Desk Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], [], false);
+
+    public Desk Charge(int fee) => this with { Fees = Fees.Remove(fee), Charges = Charges.Add(fee) };
 }
 
 [GossipStore(typeof(Desk), Name = "desk", StateVersion = 1, HasAuthority = true)]
@@ -41,6 +70,19 @@ public sealed partial class DeskStore
 {
     [Guard]
     public static NotSold? IsUnlocked(Desk desk, Asked action) => desk.IsLocked ? new NotSold(action.Order) : null;
+
+    [Guard]
+    public static bool MayCharge(Desk desk, Charged action) => !Fee.IsRefused(action.Fee);
+
+    [Reducer]
+    public static Desk Plan(Desk desk, Planned action) =>
+        desk with { Fees = action.Fees.Aggregate(desk.Fees, static (fees, fee) => fees.Set(fee)) };
+
+    [Reducer]
+    public static Desk Charge(Desk desk, Charged action) => desk.Charge(action.Fee);
+
+    [Reducer]
+    public static Desk Debit(Desk desk, Debited action) => desk.Charge(action.Fee);
 
     [Reducer]
     public static Desk Ask(Desk desk, Asked action) => desk with { Orders = desk.Orders.Add(action.Order) };

@@ -1,22 +1,33 @@
 using System.Collections.Immutable;
-using Scuttlegen.Hosting;
+using Scuttlegen.Rooms;
 
 namespace Scuttlegen.Simulation.Host.Decisions;
 
 /// <summary>The application's database. A transaction works on a copy, and conflicts with any commit since it began.</summary>
 internal sealed class Ledger(World world)
 {
-    public Rows Content { get; set; } = new(new Level(1, Stock: 10, Changes: 0), [], [], []);
+    public Rows Content { get; set; } = new(new Level(1, Stock: 10, Changes: 0), [], [], [], []);
 
     public bool IsDown { get; set; }
 
     /// <summary>How often the connection ends during a commit.</summary>
     public double ChanceOfLoss { get; set; }
 
-    public static Task<Outcome> SellAsync(string room, DecisionCall<Desk> call)
+    /// <summary>The orders for which the handler throws.</summary>
+    public HashSet<int> Broken { get; } = [];
+
+    public static Task<Outcome> DebitAsync(string room, DecisionCall<Desk> call)
+    {
+        var (transaction, fee) = ((Transaction)call.Services, ((Debited)call.Update.Action!).Fee);
+        transaction.Rows = transaction.Rows with { Debits = transaction.Rows.Debits.Add(fee) };
+        return Task.FromResult(new Outcome(!Fee.IsRejected(fee), [], Reason: null));
+    }
+
+    public Task<Outcome> SellAsync(string room, DecisionCall<Desk> call)
     {
         var transaction = (Transaction)call.Services;
         var order = ((Asked)call.Update.Action!).Order;
+        if (Broken.Contains(order)) throw new FormatException($"Order {order} is broken.");
         var rows = transaction.Rows =
             transaction.Rows.Restock(-1) with { Sales = transaction.Rows.Sales.Add((room, call.ServerTime, order)) };
         return Task.FromResult<Outcome>(
@@ -67,6 +78,7 @@ internal sealed class Ledger(World world)
     internal sealed record Rows(
         Level Level,
         ImmutableList<(string Room, DateTimeOffset Time, int Order)> Sales,
+        ImmutableList<int> Debits,
         ImmutableDictionary<string, RoomClaim> Claims,
         ImmutableList<StoredDecision> Decisions)
     {

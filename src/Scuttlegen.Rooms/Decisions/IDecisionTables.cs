@@ -1,4 +1,4 @@
-namespace Scuttlegen.Hosting;
+namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// The host's tables in the application's database. A decision exists once its row is committed there, with the handler's own changes.
@@ -74,6 +74,6 @@ internal sealed record DecisionRows(long End, List<StoredDecision> Rows);
 /// <param name="Key">Identifies the update, as 32 hexadecimal digits.</param>
 /// <param name="Position">Its position in the room's log; <see langword="null"/> if a restored log has gone on without it.</param>
 /// <param name="IsAccepted">The verdict.</param>
-/// <param name="Content">The <see cref="DecisionContent"/>; <see langword="null"/> once it is erased.</param>
+/// <param name="Content">The <see cref="Hosting.StoredVerdict"/>; <see langword="null"/> once it is erased.</param>
 /// <param name="Mismatch">Says how log and database disagree, until that ends or an operator dismisses it.</param>
 internal sealed record StoredDecision(string Room, string Key, long? Position, bool IsAccepted, byte[]? Content, string? Mismatch = null);

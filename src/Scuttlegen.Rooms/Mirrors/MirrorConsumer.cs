@@ -1,13 +1,16 @@
-using Scuttlegen.Sync;
+using Scuttlegen.Hosting;
 
-namespace Scuttlegen.Hosting;
+namespace Scuttlegen.Rooms;
 
 /// <summary>Refreshes the mirrors of one room: when it opens, and when it is asked to. Requests that wait are served together.</summary>
 internal sealed class MirrorConsumer<TState> : Consumer
 {
+    private static readonly TimeSpan LongestFilling = TimeSpan.FromSeconds(10);
+
     private readonly RoundLender<TState> _lender;
-    private readonly IReadOnlyList<Mirror<TState>> _mirrors;
-    private readonly PeerId _host;
+    private readonly HostMirrors<TState> _mirrors;
+    private readonly string _room;
+    private readonly Task _firstAttempt;
     private readonly Lock _gate = new();
 
     // The next refresh, and the one that runs or has failed.
@@ -15,20 +18,14 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private Refresh? _unfinished;
 
     /// <summary>Call this before the store's first turn.</summary>
-    public MirrorConsumer(RoundLender<TState> lender, IReadOnlyList<Mirror<TState>> mirrors)
+    public MirrorConsumer(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room)
     {
         _lender = lender;
         _mirrors = mirrors;
-        _host = lender.Log.Driver.Self.Peer;
-        lender.Log.Driver.Use(replica => replica.Authority!.Confirmer.Judge.Refuse = CheckEdit);
-        FirstAttempt = Ask();
+        _room = room;
+        lender.GuardMirrors(mirrors.All, edited: () => Ask());
+        _firstAttempt = Ask();
     }
-
-    /// <summary>Completes when the first refresh of this opening has ended, in whatever way.</summary>
-    public Task FirstAttempt { get; }
-
-    /// <summary>Runs a query. It must end when its token is cancelled.</summary>
-    public required Func<Mirror<TState>, CancellationToken, Task<object>> ReadAsync { get; init; }
 
     public override string Id => "mirrors";
 
@@ -52,6 +49,15 @@ internal sealed class MirrorConsumer<TState> : Consumer
         if (_lender.Pause is { } pause) throw new IOException($"The mirrors are not refreshed while the room is paused. {pause}");
         if (await ended.WaitAsync(cancellationToken).ConfigureAwait(false) is { } failure)
             throw new IOException($"A mirror was not refreshed: {Backlog.Describe(failure)}", failure);
+    }
+
+    /// <summary>Waits a little for the first rows of a new room, so that a device's first sync does not show empty tables.</summary>
+    public async Task WhenFilledAsync(TState state, CancellationToken cancellationToken)
+    {
+        if (_firstAttempt.IsCompleted || _lender.IsInDoubt || _lender.Pause is not null) return;
+        if (!_mirrors.All.Any(mirror => mirror.IsEmptyIn(state))) return;
+        await _firstAttempt.WaitAsync(LongestFilling, _lender.Log.Time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public override void Retry() => Ask();
@@ -82,20 +88,6 @@ internal sealed class MirrorConsumer<TState> : Consumer
         }
     }
 
-    /// <summary>Refuses a device's edit that the database never hears of, because the next refresh would silently undo it.</summary>
-    private string? CheckEdit(PendingUpdate update, TState before, TState after)
-    {
-        var isOwn = update.Key.Source.Peer == _host;
-        if (isOwn && FeedlessSource.Is(update.Key.Source)) return null;
-        if (_mirrors.FirstOrDefault(mirror => !mirror.TableIn(before).Equals(mirror.TableIn(after))) is not { } changed) return null;
-        if (!isOwn && !_lender.NeedsDecision(update))
-            return $"it changes mirrored rows of '{changed.Row.Name}', and the host has no decision for it.";
-
-        // The handler may save only a part of the edit. The refresh waits for this round.
-        Ask();
-        return null;
-    }
-
     private async Task RunAsync(CancellationToken stop)
     {
         var refresh = _next;
@@ -107,7 +99,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
         }
 
         Exception? first = null;
-        foreach (var mirror in _mirrors)
+        foreach (var mirror in _mirrors.All)
         {
             try
             {
@@ -127,35 +119,29 @@ internal sealed class MirrorConsumer<TState> : Consumer
 
     private async Task RefreshAsync(Mirror<TState> mirror, CancellationToken stop)
     {
-        // No decision runs during a round. Other updates need not wait for the query, so return this round at once.
-        using (await _lender.BorrowAsync(stop).ConfigureAwait(false)) _lender.IsMirrorReading = true;
-        try
-        {
-            var wanted = await ReadAsync(mirror, stop).ConfigureAwait(false);
-            using var lent = await _lender.BorrowAsync(stop).ConfigureAwait(false);
-            var updates = new List<PendingUpdate>();
-            foreach (var part in mirror.PrepareRefresh(lent.Tip.State, wanted))
-                updates.Add(lent.Stamp(lent.Encode(part), updates.LastOrDefault()));
-            if (updates is []) return;
-
-            // The database is the master, also of rows that break a rule for edits.
-            var round = lent.Judge(updates, skipsGuards: true);
-            if (!wanted.Equals(mirror.TableIn(round.Tip.State)))
-            {
-                var why = round.Decisions.Find(static decision => decision.Cause is not null)?.Cause!.Message
-                    ?? "Mirror must name the table that is [Mirrored], and no other reducer may change it in a refresh.";
-                throw new InvalidOperationException($"The rows of '{mirror.Row.Name}' would differ from the query. {why}");
-            }
-
-            await lent.WriteAsync(round, stop).ConfigureAwait(false);
-        }
-        finally
-        {
-            _lender.IsMirrorReading = false;
-            _lender.Log.Wake();
-        }
-
+        await _mirrors.ReadAsync(mirror, _room, _lender, wanted => WriteAsync(mirror, wanted, stop), stop).ConfigureAwait(false);
         await _lender.Log.PeekStateAsync(known: -1, stop).ConfigureAwait(false);
+    }
+
+    private async Task WriteAsync(Mirror<TState> mirror, object wanted, CancellationToken stop)
+    {
+        using var lent = await _lender.BorrowAsync(() => !_lender.IsInDoubt, stop).ConfigureAwait(false);
+        var encoder = new HostEncoder<TState>(_lender.Log.Table);
+        var updates = new List<HostUpdate>();
+        foreach (var part in mirror.PrepareRefresh(lent.State, wanted))
+            updates.Add(lent.Stamp(encoder.Encode(part), updates.LastOrDefault()));
+        if (updates is []) return;
+
+        // The database is the master, also of rows that break a rule for edits.
+        var trial = lent.Try(updates, skipsGuards: true);
+        if (!wanted.Equals(mirror.TableIn(trial.State)))
+        {
+            var why = trial.Refusal?.Message
+                ?? "Mirror must name the table that is [Mirrored], and no other reducer may change it in a refresh.";
+            throw new InvalidOperationException($"The rows of '{mirror.Row.Name}' would differ from the query. {why}");
+        }
+
+        await lent.WriteAsync(trial, stop).ConfigureAwait(false);
     }
 
     private sealed class Refresh

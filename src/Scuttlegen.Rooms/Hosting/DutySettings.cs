@@ -12,7 +12,8 @@ internal sealed class DutySettings<TState>
 
     public List<Mirror<TState>> Mirrors { get; } = [];
 
-    public OrderedDictionary<string, Func<TState, IEnumerable<(DateTimeOffset, IGossipAction)>>> Schedules { get; } = [];
+    /// <summary>Each function creates a reader for one opening of a room.</summary>
+    public OrderedDictionary<string, Func<ScheduleReader<TState>>> Schedules { get; } = [];
 
     /// <summary>Identifies the code of mirrors and schedules. If it changes, closed rooms may have new work.</summary>
     public List<string> Build { get; } = [];

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Scuttlegen.Rooms;
 
 /// <summary>The stored facts about a room's duties. Reading them does not open the room.</summary>
@@ -11,6 +13,7 @@ internal sealed record WatchedRoom(string Name, string Id, long? Checksum, long 
 internal sealed class DutyList(Database database)
 {
     private const long Never = long.MaxValue;
+    private const int RoomsPerQuery = 500;
 
     public static string IdOf(string room, ReadOnlySpan<byte> nonce) => $"{room}/{Convert.ToHexStringLower(nonce[..8])}";
 
@@ -18,14 +21,25 @@ internal sealed class DutyList(Database database)
 
     public async Task<WatchedRoom?> FindAsync(string room) => (await QueryAsync("name = @0", room).ConfigureAwait(false)).SingleOrDefault();
 
-    public Task<List<WatchedRoom>> FindAfterAsync(string after, int count) => QueryAsync("name > @0 ORDER BY name LIMIT @1", after, count);
+    /// <summary>Lists all rooms, in pages.</summary>
+    public async IAsyncEnumerable<List<WatchedRoom>> ListAsync([EnumeratorCancellation] CancellationToken stop)
+    {
+        const string Page = "name > @0 ORDER BY name LIMIT @1";
+        var after = "";
+        while (await QueryAsync(Page, after, RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false) is [.., var last] rooms)
+        {
+            yield return rooms;
+            after = last.Name;
+        }
+    }
 
     /// <summary>The closed rooms with a due schedule, the most overdue first.</summary>
-    public Task<List<string>> FindAlarmedAsync(DateTimeOffset now, int count) => database.QueryReportsAsync(
+    public Task<List<string>> FindAlarmedAsync(DateTimeOffset now) => database.QueryAsync(
+        HostTables.Duty,
         "SELECT name FROM duty JOIN room ON name = duty.room AND duty.epoch = room.epoch WHERE alarm <= @0 ORDER BY alarm LIMIT @1",
         static row => row.GetString(0),
         now.ToUnixTimeMilliseconds(),
-        count);
+        RoomsPerQuery);
 
     public async Task<bool> IsLastOpeningAsync(ListedRoom room) => await database
         .QueryAsync("SELECT 1 FROM room WHERE name = @0 AND epoch = @1", static _ => true, room.Name, room.Epoch).ConfigureAwait(false)
@@ -38,7 +52,7 @@ internal sealed class DutyList(Database database)
     public Task NoteClosedAsync(ListedRoom room, DateTimeOffset? alarm, long checksum, long? decidedEnd) =>
         StoreAsync(room, room.Epoch, alarm?.ToUnixTimeMilliseconds() ?? Never, checksum, decidedEnd ?? 0);
 
-    private Task StoreAsync(ListedRoom room, long epoch, long alarm, long checksum, long end) => !database.HasReportTables
+    private Task StoreAsync(ListedRoom room, long epoch, long alarm, long checksum, long end) => !database.Has(HostTables.Duty)
         ? Task.CompletedTask
         : database.ExecuteAsync(
             """
@@ -53,7 +67,7 @@ internal sealed class DutyList(Database database)
             end);
 
     private Task<List<WatchedRoom>> QueryAsync(string condition, params object[] values) => database.QueryAsync(
-        database.HasReportTables
+        database.Has(HostTables.Duty)
             ? "SELECT name, genesis, CASE WHEN duty.epoch = room.epoch THEN checksum END, decided_end "
                 + $"FROM room LEFT JOIN duty ON duty.room = name WHERE {condition}"
             : $"SELECT name, genesis, NULL, NULL FROM room WHERE {condition}",

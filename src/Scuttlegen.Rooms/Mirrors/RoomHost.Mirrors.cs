@@ -3,8 +3,8 @@ namespace Scuttlegen.Rooms;
 /// <content>Refreshes mirrors.</content>
 public sealed partial class RoomHost<TState>
 {
-    /// <summary><see langword="null"/> if the host has no decisions, mirrors or schedules.</summary>
-    internal DutyWatcher<TState>? Duties => Parts.Duties is { } duties ? new(Parts, duties, Router) : null;
+    /// <summary><see langword="null"/> if the host has no mirrors.</summary>
+    internal MirrorWatcher<TState>? Mirrors => Parts.Mirrors is { } mirrors ? new(Parts, mirrors, Router) : null;
 
     /// <summary>
     /// Makes the mirrored tables equal to their queries, and waits until that is confirmed. Call it after another program has changed the
@@ -17,9 +17,9 @@ public sealed partial class RoomHost<TState>
     /// <exception cref="IOException">A query has failed, or a room is paused or cannot be opened. The others are refreshed.</exception>
     public async Task RefreshAsync(string? room = null, CancellationToken cancellationToken = default)
     {
-        if (Parts.Settings.Duties.Mirrors is [])
+        if (Mirrors is not { } mirrors)
             throw new InvalidOperationException($"The rooms of '{typeof(TState).Name}' have no mirror. Call Mirror after AddRooms.");
         if (room is not null && !await ExistsAsync(room, cancellationToken).ConfigureAwait(false)) throw RoomList.NotFound(room);
-        await Task.Run(() => Duties!.RefreshAsync(room, cancellationToken), cancellationToken).ConfigureAwait(false);
+        await Task.Run(() => mirrors.RefreshAsync(room, cancellationToken), cancellationToken).ConfigureAwait(false);
     }
 }

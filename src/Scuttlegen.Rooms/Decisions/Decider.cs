@@ -1,0 +1,267 @@
+using System.Collections.Concurrent;
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Decides the updates of one room with the application's database, one at a time. If a transaction has surely failed, only its update
+/// and the dependants wait. If the outcome is unknown, the room is in doubt until the <see cref="Reconciler{TState}"/> has read it.
+/// </summary>
+internal sealed class Decider<TState> : IRoomWork
+{
+    private const string FailurePrefix = "decision/", MismatchPrefix = "mismatch/", Reconciling = "room";
+
+    private static readonly TimeSpan LongestRest = TimeSpan.FromSeconds(3), LongestTransaction = TimeSpan.FromSeconds(30);
+
+    private readonly RoundLender<TState> _lender;
+    private readonly RoomDecisions<TState> _room;
+    private readonly FinalLog<TState> _log;
+    private readonly Reconciler<TState> _reconciler;
+    private readonly List<Backlog> _earlierMismatches;
+    private readonly DateTimeOffset _openedAt;
+    private readonly long _began;
+
+    // By the key of the update, or under Reconciling. The failures of an earlier opening have no update.
+    private readonly Failures<string, (Backlog Backlog, HostUpdate? Update)> _failures;
+    private readonly ConcurrentDictionary<string, bool> _skipped = [];
+    private volatile bool _mustReconcile, _isBusy;
+
+    // A slow failure is followed by some time for the updates that need no decision.
+    private TimeSpan _restsUntil;
+
+    /// <param name="lender">The room's rounds.</param>
+    /// <param name="room">Its handlers and databases.</param>
+    /// <param name="earlier">What the last opening has left unfinished. It is reported until this one knows better.</param>
+    public Decider(RoundLender<TState> lender, RoomDecisions<TState> room, List<Backlog> earlier)
+    {
+        _lender = lender;
+        _room = room;
+        _log = lender.Log;
+        _reconciler = new Reconciler<TState>(lender, room);
+        _openedAt = _log.Time.GetUtcNow();
+        _began = _log.Time.GetTimestamp();
+        _failures = new(_log.Time, new Backoff(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1)));
+        foreach (var backlog in earlier.Where(static backlog => backlog.Consumer.StartsWith(FailurePrefix, StringComparison.Ordinal)))
+            _failures.Restore(backlog.Key ?? Reconciling, backlog.Since, (backlog, null));
+        _earlierMismatches = earlier.FindAll(IsMismatch);
+        _mustReconcile = _earlierMismatches is not [] || _failures.Find(Reconciling) is not null;
+    }
+
+    /// <inheritdoc cref="RoomClaim.End"/>
+    public long End => _reconciler.End;
+
+    public WorkState State => _isBusy ? WorkState.Busy : WorkState.Idle;
+
+    public bool IsDone => !_isBusy && !_mustReconcile && !_lender.IsInDoubt;
+
+    /// <summary>Whether the whole room waits for a database that does not answer.</summary>
+    public bool IsStalled => _lender.IsInDoubt && _failures.Find(Reconciling) is not null;
+
+    private TimeSpan Now => _log.Time.GetElapsedTime(_began);
+
+    public IEnumerable<Backlog> FindBacklogs()
+    {
+        // A decision whose commit seemed to fail may have been found in the database since.
+        _failures.Forget((key, why) => key != Reconciling && (why.Update is { } update ? _lender.HasVerdict(update) : _log.IsDecided));
+        var mismatches = _reconciler.HasClaimed
+            ? _reconciler.Apart.Where(static row => row.Value is not null).Select(row => ToBacklog(row.Key, row.Value!))
+            : _earlierMismatches;
+        return _failures.All.Select(static each => each.Value.Why.Backlog with { Since = each.Value.Since }).Concat(mismatches)
+            .Where(backlog => backlog.Key is null || !_skipped.ContainsKey(backlog.Consumer))
+            .OrderBy(static backlog => backlog.Consumer, StringComparer.Ordinal);
+
+        Backlog ToBacklog(string key, string report) => _earlierMismatches.Find(backlog => backlog.Consumer == MismatchPrefix + key)
+            ?? new Backlog(MismatchPrefix + key, _openedAt, report, HasFailed: true) { Key = key };
+    }
+
+    /// <summary>Also compares the room with the database again.</summary>
+    public void Retry()
+    {
+        _failures.EndPauses();
+        _mustReconcile = true;
+        _log.Wake();
+    }
+
+    /// <summary>Rejects an update whose decision fails, or ends the report of a mismatch.</summary>
+    public async Task<bool> SkipAsync(string key, CancellationToken cancellationToken)
+    {
+        if (FindBacklogs().FirstOrDefault(backlog => backlog.Key == key) is not { } stuck) return false;
+        if (IsMismatch(stuck)) await _reconciler.DismissAsync(key, cancellationToken).ConfigureAwait(false);
+        _skipped[stuck.Consumer] = true;
+        _log.Logger.WorkSkipped("The decision", key);
+        _log.Wake();
+        return true;
+    }
+
+    public Task RunAsync(CancellationToken stop) => Loops.RunTogetherAsync(
+        [DecideAllAsync, token => _room.KeepNotingAsync(() => End, token), _room.Lost.WaitAsync], stop);
+
+    /// <summary>Decides a scheduled action. A rejection writes nothing, because the schedule tries the action again.</summary>
+    /// <returns>Whether it was accepted. If not, the round was needed for an earlier decision.</returns>
+    /// <exception cref="EntryRefusedException">It was rejected.</exception>
+    public async Task<bool> DecideScheduledAsync(LentRound<TState> lent, HostUpdate update, CancellationToken stop) =>
+        await DecideAsync(lent, update, isScheduled: true, stop).ConfigureAwait(false) is { } trial
+        && (trial.Refusal is { } refusal ? throw new EntryRefusedException(refusal) : true);
+
+    private static bool IsMismatch(Backlog backlog) => backlog.Consumer.StartsWith(MismatchPrefix, StringComparison.Ordinal);
+
+    private async Task DecideAllAsync(CancellationToken stop)
+    {
+        using var timer = _log.Time.CreateTimer(_ => _log.Wake(), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        while (true)
+        {
+            // Pauses end between two turns.
+            var tick = _failures.IsEmpty && Now >= _restsUntil ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1);
+            timer.Change(tick, tick);
+            if (await DecideNextAsync(stop).ConfigureAwait(false) is { } failed && _room.MaySetAside)
+                await SetAsideAsync(failed, stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <returns>The update, if its decision has failed.</returns>
+    private async Task<HostUpdate?> DecideNextAsync(CancellationToken stop)
+    {
+        HostUpdate? update = null;
+        using var lent = await _lender.BorrowAsync(() => HasWork(out update), stop).ConfigureAwait(false);
+        var key = update?.Key ?? Reconciling;
+        var began = Now;
+        _isBusy = _failures.Find(key) is null;
+        try
+        {
+            if (update is null) await ReconcileAsync(lent, stop).ConfigureAwait(false);
+            else await DecideAsync(lent, update, isScheduled: false, stop).ConfigureAwait(false);
+            _failures.Forget(key);
+            return null;
+        }
+        catch (Exception failure)
+        {
+            // Handlers and database providers may throw anything, also when they are cancelled.
+            stop.ThrowIfCancellationRequested();
+            _restsUntil = Now + new TimeSpan(Math.Min((Now - began).Ticks, LongestRest.Ticks));
+            NoteFailure(key, update, failure);
+            return update;
+        }
+        finally
+        {
+            _isBusy = false;
+        }
+    }
+
+    /// <summary>Needs the lock. The update is <see langword="null"/> if the work is to reconcile.</summary>
+    private bool HasWork(out HostUpdate? update)
+    {
+        update = null;
+        if ((_lender.IsInDoubt || _mustReconcile) && IsDue(Reconciling)) return true;
+        if (!_lender.MayDecide) return false;
+        update = _lender.FindDecidable().FirstOrDefault(next => _failures.IsEmpty || IsDue(next.Key));
+        return update is not null;
+    }
+
+    private bool IsDue(string key) =>
+        _skipped.ContainsKey(FailurePrefix + key) || ((_lender.IsInDoubt || Now >= _restsUntil) && _failures.IsDue(key));
+
+    /// <summary>Decides an update and writes its verdict.</summary>
+    /// <returns>The verdict; <see langword="null"/> if the round was needed for an earlier decision.</returns>
+    private async Task<Trial<TState>?> DecideAsync(LentRound<TState> lent, HostUpdate update, bool isScheduled, CancellationToken stop)
+    {
+        if (_skipped.ContainsKey(FailurePrefix + update.Key))
+            update = update.Rejected(new(UnappliedReason.Authority, update.Kind, Detail: "an operator has given it up."));
+        var guarded = await lent.TryNewAsync(update, stop).ConfigureAwait(false);
+        if (guarded.Refusal is not null)
+        {
+            await lent.WriteAsync(guarded, stop).ConfigureAwait(false);
+            return guarded;
+        }
+
+        if (_reconciler.Claim is null && !await ReconcileAsync(lent, stop).ConfigureAwait(false)) return null;
+        var attempt = new DecisionAttempt<TState>(_room, _log, lent, update)
+        {
+            Stamp = guarded.Stamp,
+            MayBeStored = _failures.Find(update.Key) is not null || _reconciler.Apart.ContainsKey(update.Key),
+            IsScheduled = isScheduled,
+        };
+        var claim = _reconciler.Claim!;
+        try
+        {
+            return await _lender.CommitAsync(lent, CommitAsync, attempt.Abandon, () => _reconciler.NoteLogged(attempt), stop)
+                .ConfigureAwait(false);
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested && (failure is not EntryRefusedException || _lender.IsInDoubt))
+        {
+            _reconciler.ForgetClaim();
+            throw;
+        }
+
+        Task<Trial<TState>> CommitAsync() => WithTimeoutAsync(token => Task.Run(() => TransactAsync(token), token).WaitAsync(token), stop);
+
+        async Task<Trial<TState>> TransactAsync(CancellationToken cancellationToken)
+        {
+            var author = await _lender.FindAuthorAsync(update, cancellationToken).ConfigureAwait(false);
+            attempt.UserId = await _room.FindUserAsync(author).ConfigureAwait(false);
+            await _room.Shared.Tables.DecideAsync(claim, attempt, cancellationToken).ConfigureAwait(false);
+            return attempt.Trial!;
+        }
+    }
+
+    private async Task<bool> ReconcileAsync(LentRound<TState> lent, CancellationToken stop)
+    {
+        bool agrees;
+        try
+        {
+            agrees = await WithTimeoutAsync(token => _reconciler.StepAsync(lent, token), stop).ConfigureAwait(false);
+        }
+        catch
+        {
+            _reconciler.ForgetClaim();
+            throw;
+        }
+
+        _mustReconcile = false;
+        _failures.Forget(Reconciling);
+        return agrees;
+    }
+
+    /// <summary>Lets the work of other users pass a failed update. If its user is not found, they wait until its next failure.</summary>
+    private async Task SetAsideAsync(HostUpdate update, CancellationToken stop)
+    {
+        try
+        {
+            _lender.SetAside(update, await WithTimeoutAsync(FindUserAsync, stop).ConfigureAwait(false));
+        }
+        catch (Exception failure) when (failure is IOException or TimeoutException or System.Data.Common.DbException)
+        {
+            _log.Logger.WorkFailed(failure, "Finding the user of a failed decision", _failures.Find(update.Key)?.Pause.TotalSeconds ?? 0);
+        }
+
+        async Task<HashSet<PeerId>> FindUserAsync(CancellationToken token) =>
+            await _room.FindAuthorsAsync(await _lender.FindAuthorAsync(update, token).ConfigureAwait(false)).WaitAsync(token)
+                .ConfigureAwait(false);
+    }
+
+    private async Task<T> WithTimeoutAsync<T>(Func<CancellationToken, Task<T>> work, CancellationToken stop)
+    {
+        using var timeout = new CancellationTokenSource(LongestTransaction, _log.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
+        try
+        {
+            return await work(either.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
+        {
+            throw new TimeoutException($"The transaction has not ended within {LongestTransaction.TotalSeconds} s.");
+        }
+    }
+
+    private void NoteFailure(string key, HostUpdate? update, Exception exception)
+    {
+        var (work, consequence) = update is not null ? ($"The decision on '{update.Kind}'", " Later updates of its author wait.")
+            : ("Reading its decisions from the database", _lender.IsInDoubt ? " The room decides nothing until then." : "");
+        var problem = $"{work} fails with {exception.GetType().Name}, and is tried again.{consequence}";
+        var backlog = new Backlog(FailurePrefix + key, Since: default, problem, HasFailed: true)
+        {
+            Key = update?.Key,
+            Cause = Backlog.Describe(exception),
+        };
+        _log.Logger.WorkFailed(exception, work, _failures.Note(key, (backlog, update)).Pause.TotalSeconds);
+    }
+}

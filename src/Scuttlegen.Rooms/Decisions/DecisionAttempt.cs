@@ -1,0 +1,110 @@
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Turns the handlers' outcomes for one update into a finished confirmation, before the commit. A handler may outlast the room's patience,
+/// so the attempt can be abandoned from another thread.
+/// </summary>
+internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalLog<TState> log, LentRound<TState> lent, HostUpdate update)
+    : IDecisionAttempt
+{
+    private const string Refused = "the application refuses it.", TooLarge = "it is too large to be confirmed with its answer.";
+
+    private readonly Lock _gate = new();
+    private readonly VerdictCodec<TState> _codec = new(log);
+    private bool _isAbandoned, _hasBegunCommit;
+
+    public string Key => update.Key;
+
+    public required bool MayBeStored { get; init; }
+
+    public required Stamp Stamp { get; init; }
+
+    /// <summary>Whether a rejection ends the transaction without a commit.</summary>
+    public required bool IsScheduled { get; init; }
+
+    public string? UserId { get; set; }
+
+    public long End => lent.Position + 1;
+
+    /// <summary>The verdicts of the last run.</summary>
+    public Trial<TState>? Trial { get; private set; }
+
+    public async Task<StoredDecision> RunAsync(
+        StoredDecision? earlier, IServiceProvider services, Func<Task> save, CancellationToken cancellationToken)
+    {
+        var (rejected, answer) = earlier is null ? await AskAsync(services, save, cancellationToken).ConfigureAwait(false) : Repeat(earlier);
+        lock (_gate)
+        {
+            ThrowIfAbandoned();
+            Trial = rejected is null ? Accept(answer) : lent.Try([rejected]);
+            if (IsScheduled && earlier is null && Trial.Refusal is { } refusal) throw new EntryRefusedException(refusal);
+            return new StoredDecision(room.Id, Key, End - 1, IsAccepted: Trial.Refusal is null, _codec.Write(Trial));
+        }
+    }
+
+    public void BeginCommit()
+    {
+        lock (_gate)
+        {
+            ThrowIfAbandoned();
+            _hasBegunCommit = true;
+        }
+    }
+
+    /// <summary>Keeps the attempt from beginning a commit.</summary>
+    /// <returns>Whether it has surely committed nothing.</returns>
+    public bool Abandon()
+    {
+        lock (_gate)
+        {
+            _isAbandoned = true;
+            return !_hasBegunCommit;
+        }
+    }
+
+    private async Task<(HostUpdate? Rejected, EncodedAction? Answer)> AskAsync(
+        IServiceProvider services, Func<Task> save, CancellationToken cancellationToken)
+    {
+        var calls =
+            from part in update.ToUpdate(Stamp).GetParts()
+            from handler in room.Shared.Handlers
+            where handler.Route.Takes(part.Action)
+            select (Part: handler.Route.Convert(part), handler.Handle);
+        var answers = new List<IGossipAction>();
+        foreach (var (part, handle) in calls)
+        {
+            var call = new DecisionCall<TState>(part, lent.State, UserId, lent.ServerTime, services, cancellationToken);
+            var outcome = await handle(room.Name, call).ConfigureAwait(false);
+            if (!outcome.IsAccepted) return (update.Rejected(Cause(Refused) with { Kind = part.Kind }, outcome.Reason), null);
+            answers.AddRange(outcome.Answers);
+            await save().ConfigureAwait(false);
+        }
+
+        return (null, answers is [] ? null : new HostEncoder<TState>(log.Table).EncodeOwn(answers));
+    }
+
+    /// <summary>A restored log has lost this decision, and a device has brought the update back.</summary>
+    private (HostUpdate? Rejected, EncodedAction? Answer) Repeat(StoredDecision earlier) => _codec.Read(earlier.Key, earlier.Content) switch
+    {
+        null => (earlier.IsAccepted ? null : update.Rejected(Cause(Refused)), null),
+        { Refusal: { } cause } => (update.Rejected(cause), null),
+        var stored => (null, stored.Answer),
+    };
+
+    private Trial<TState> Accept(EncodedAction? answer)
+    {
+        var trial = lent.Try(answer is { } action ? [update, lent.Stamp(action, update)] : [update]);
+        if (trial.Refusal is { } refusal)
+            throw new InvalidOperationException($"Nothing was committed, because '{refusal.Kind}' would have no effect. {refusal}");
+        return trial.FitsOneConfirmation ? trial : lent.Try([update.Rejected(Cause(TooLarge))]);
+    }
+
+    private UnappliedCause Cause(string detail) => new(UnappliedReason.Authority, update.Kind, Detail: detail);
+
+    private void ThrowIfAbandoned()
+    {
+        if (_isAbandoned) throw new OperationCanceledException("The room has stopped waiting for this decision.");
+    }
+}

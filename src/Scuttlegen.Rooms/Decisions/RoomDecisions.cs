@@ -1,0 +1,62 @@
+using System.Collections.Concurrent;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>All that the decisions of one opening of a room need from the host's own database.</summary>
+/// <param name="host">The host.</param>
+/// <param name="room">The opening.</param>
+/// <param name="knownEnd">The <see cref="RoomClaim.End"/> that earlier openings have noted.</param>
+internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom room, long knownEnd)
+{
+    private readonly ConcurrentDictionary<PeerId, string?> _users = [];
+    private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public HostDecisions<TState> Shared { get; } = host.Decisions!;
+
+    public string Name => room.Name;
+
+    /// <summary>The room's id in the application's database. A new room with the name of a deleted one has another.</summary>
+    public string Id { get; } = DutyList.IdOf(room.Name, room.Genesis.Nonce.Span);
+
+    public long KnownEnd => knownEnd;
+
+    /// <summary>Without checkpoints, devices see and build on all pending updates, so those must keep their order.</summary>
+    public bool MaySetAside => host.Options.Checkpoints;
+
+    /// <summary>Fails once another instance has opened the room.</summary>
+    public Task Lost => _lost.Task;
+
+    /// <summary>The application's id for an author. A key stays with its first user.</summary>
+    public async Task<string?> FindUserAsync(PeerId author) =>
+        _users.GetValueOrDefault(author) ?? (_users[author] = await host.Users.FindOwnerAsync(author).ConfigureAwait(false));
+
+    /// <summary>An author, with all other authors that stand for the same user.</summary>
+    public async Task<HashSet<PeerId>> FindAuthorsAsync(PeerId author) => await FindUserAsync(author).ConfigureAwait(false) is { } id
+        ? [author, .. await host.Users.FindAuthorsAsync(id).ConfigureAwait(false)]
+        : [author];
+
+    /// <summary>An earlier opening can never claim the room, so it closes instead of trying again.</summary>
+    public async Task CheckOwnerAsync()
+    {
+        if (await host.DutyList.IsLastOpeningAsync(room).ConfigureAwait(false)) return;
+        var cause = new IOException($"The room '{Name}' was deleted, or another instance has opened it.");
+        _lost.TrySetException(cause);
+        throw cause;
+    }
+
+    /// <summary>A crash and a restore of the application's database may come together, so this cannot wait until the room closes.</summary>
+    public Task KeepNotingAsync(Func<long> findEnd, CancellationToken stop)
+    {
+        var noted = knownEnd;
+        return host.Supervisor.RunAsync([new("Noting decisions", HostProgress<TState>.Interval, NoteAsync, LogFailure)], stop);
+
+        async Task NoteAsync(CancellationToken _)
+        {
+            var end = findEnd();
+            if (end != noted) await host.DutyList.NoteDecidedAsync(room, end).ConfigureAwait(false);
+            noted = end;
+        }
+
+        void LogFailure(Exception failure) => host.Logger.BacklogNotStored(failure, Name);
+    }
+}

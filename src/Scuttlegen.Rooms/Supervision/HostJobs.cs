@@ -1,0 +1,71 @@
+namespace Scuttlegen.Rooms;
+
+/// <summary>The periodic work of a host. An open room adds the jobs that store its progress, and a context of EF Core its checks.</summary>
+internal static class HostJobs
+{
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    public static IEnumerable<PeriodicJob> List<TState>(RoomHost<TState> host, Sweeper<TState> sweeper, CancellationToken stop)
+    {
+        var parts = host.Parts;
+        var logger = parts.Logger;
+
+        // A poll that was given up would lose the changes that it has found, so only the end of the host cancels it.
+        yield return new("Reading which rooms have changed", Second, _ => ReadChangesAsync(host, stop), logger.PollFailed);
+        yield return new("Reading the stuck work", HostProgress<TState>.Interval, host.Progress.ReadStoredAsync, logger.PollFailed);
+        yield return new("Closing idle rooms", Second, sweeper.CloseIdleAsync, logger.SweepFailed);
+        yield return new("Finishing deletions", 30 * Second, host.Deleter.FinishAllAsync, logger.PollFailed)
+        {
+            IsForLeader = true,
+            Limit = null,
+        };
+        if (parts.Files is { } files)
+        {
+            var collect = new FileCollector<TState>(host, files).CollectAsync;
+            yield return new("Deleting unused files", 60 * Second, collect, failure => logger.FilesNotCollected(failure, room: null))
+            {
+                IsForLeader = true,
+                Limit = null,
+            };
+        }
+
+        if (parts.Settings.Duties.Schedules.Count > 0)
+        {
+            yield return new("Opening rooms for their schedules", Second, sweeper.WakeAlarmedAsync, logger.PollFailed)
+            {
+                IsForLeader = true,
+                Limit = TimeSpan.FromMinutes(10),
+            };
+        }
+
+        if (host.Decisions is { } decisions)
+        {
+            yield return new("Comparing decisions with their database", 15 * Second, decisions.CheckAsync, logger.PollFailed)
+            {
+                IsForLeader = true,
+                Limit = null,
+            };
+        }
+
+        if (host.Mirrors is { } mirrors)
+        {
+            // This check takes a tenth of the time at most.
+            yield return new("Checking the mirrors", parts.Options.MirrorInterval, mirrors.CheckAsync, logger.PollFailed)
+            {
+                IsForLeader = true,
+                Limit = null,
+                RestAfter = static duration => 9 * duration,
+            };
+        }
+
+        yield return new("Opening rooms with unfinished work", Second, sweeper.SweepAsync, logger.SweepFailed) { StartsAtOnce = true };
+    }
+
+    private static async Task ReadChangesAsync<TState>(RoomHost<TState> host, CancellationToken stop)
+    {
+        (await host.Parts.Database.PollAsync().WaitAsync(stop).ConfigureAwait(false)).ForEach(host.Sessions.NoteChanged);
+
+        // Devices hear of a restore when they connect. The backup may also lack their keys.
+        if (await host.Parts.Restores.RefreshAsync().WaitAsync(stop).ConfigureAwait(false)) host.Sessions.EndAll();
+    }
+}

@@ -1,0 +1,57 @@
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Puts together the work that follows from the application's registrations, for one opening of a room.</summary>
+internal sealed class RoomWork<TState>
+{
+    private readonly HostParts<TState> _host;
+    private readonly ListedRoom _room;
+    private readonly RoundLender<TState>? _lender;
+    private readonly Decider<TState>? _decider;
+    private readonly List<ScheduleRunner<TState>> _schedules = [];
+
+    /// <summary>Call this before the store's first turn.</summary>
+    public RoomWork(HostParts<TState> host, ListedRoom room, FinalLog<TState> log, long decidedEnd, List<Backlog> earlier)
+    {
+        _host = host;
+        _room = room;
+        Log = log;
+        if (!host.Settings.Duties.IsEmpty)
+        {
+            _lender = new RoundLender<TState>(log, host.Decisions?.Routes ?? [], room.WasInterrupted);
+            _decider = host.Decisions is null ? null : new Decider<TState>(_lender, new RoomDecisions<TState>(host, room, decidedEnd), earlier);
+            Mirrors = host.Mirrors is { } mirrors ? new MirrorConsumer<TState>(_lender, mirrors, room.Name) : null;
+            _schedules = [.. host.Settings.Duties.Schedules.Select(each =>
+                new ScheduleRunner<TState>(_lender, _decider, each.Key, each.Value(), host.Options.StuckAfter, earlier))];
+        }
+
+        Consumers = new RoomConsumers<TState>(host, room.Name, log, Mirrors, earlier);
+        All = [.. ((IRoomWork?[])[Consumers, _decider, .. _schedules]).OfType<IRoomWork>()];
+    }
+
+    public FinalLog<TState> Log { get; }
+
+    public List<IRoomWork> All { get; }
+
+    public RoomConsumers<TState> Consumers { get; }
+
+    public MirrorConsumer<TState>? Mirrors { get; }
+
+    /// <inheritdoc cref="RoundLender{TState}.IsInDoubt"/>
+    public bool IsInDoubt => _lender?.IsInDoubt == true;
+
+    /// <inheritdoc cref="Decider{TState}.IsStalled"/>
+    public bool IsStalled => _decider?.IsStalled == true;
+
+    /// <summary>Without its table the host cannot set an alarm, so such a room has to stay due.</summary>
+    public bool LacksAlarm => Alarm is not null && !_host.Database.Has(HostTables.Duty);
+
+    private DateTimeOffset? Alarm => _schedules.Min(static schedule => schedule.Next);
+
+    /// <summary>Stores what the host needs to watch the room while it is closed.</summary>
+    public Task NoteClosedAsync(TState confirmed) =>
+        _lender is null ? Task.CompletedTask
+        : IsInDoubt ? _host.DutyList.NoteDecidedAsync(_room, _decider!.End)
+        : _host.DutyList.NoteClosedAsync(_room, Alarm, _host.Mirrors?.ChecksumOf(confirmed) ?? 0, _decider?.End);
+}

@@ -1,0 +1,210 @@
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Hosting;
+
+/// <summary>
+/// Lends the rounds of one room to its decisions, mirrors and schedules, in the order of their requests. It keeps the updates that need a
+/// decision out of ordinary rounds. It alone says whether the room is in doubt, and whether a mirror is reading.
+/// </summary>
+internal sealed class RoundLender<TState> : IRoundLender<TState>
+{
+    private readonly FinalLog<TState> _log;
+    private readonly Replica<TState> _replica;
+    private readonly IReadOnlyList<EffectRoute> _decided;
+    private readonly DecisionOrder<TState> _order;
+    private readonly List<Request> _requests = [];
+    private volatile bool _isInDoubt, _isMirrorReading;
+
+    /// <summary>Attaches itself to a store that has had no turn yet.</summary>
+    /// <param name="log">The store.</param>
+    /// <param name="decided">The actions that need a decision.</param>
+    /// <param name="wasInterrupted">Whether the last opening may have left a decision unlogged.</param>
+    public RoundLender(FinalLog<TState> log, IReadOnlyList<EffectRoute> decided, bool wasInterrupted)
+    {
+        _log = log;
+        _decided = decided;
+        _replica = log.Driver.Use(static replica => replica);
+        _order = new DecisionOrder<TState>(_replica, NeedsDecision);
+        _isInDoubt = wasInterrupted && decided.Count > 0;
+        OpenedAt = (long)_replica.Order!.Chain.End.Position;
+        _replica.Authority!.Confirmer.Lender = this;
+    }
+
+    public FinalLog<TState> Log => _log;
+
+    /// <summary>The end of the log when the room was opened.</summary>
+    public long OpenedAt { get; }
+
+    /// <summary>Whether the database may hold a decision that the log lacks. Nothing else may be decided then.</summary>
+    public bool IsInDoubt => _isInDoubt;
+
+    /// <summary>Whether a decision may begin. It waits while a mirror reads, or the older rows could overwrite its results.</summary>
+    public bool MayDecide => !_isInDoubt && !_isMirrorReading;
+
+    /// <summary>The end of a restored log, with all that devices have returned; 0 if this opening has not resumed one.</summary>
+    public long RestoredEnd { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
+
+    /// <summary>Why the room decides nothing until an operator acts, if so.</summary>
+    public string? Pause => _log.Driver.Use(_ => _replica.Authority!.Pause.FindReason());
+
+    bool IRoundLender<TState>.IsWanted => _requests.Exists(static request => request.IsReady());
+
+    public bool NeedsDecision(object? action) => action is ActionGroup group ? group.Any(IsDecided) : IsDecided(action);
+
+    /// <summary>The updates whose decisions can begin. Call it only in the condition of <see cref="BorrowAsync"/>.</summary>
+    public IEnumerable<HostUpdate> FindDecidable() => _replica.Order!.Pending.Ready.Count == 0
+        ? []
+        : _order.Classify(PendingOrder.Arrange(_replica.Order.Pending, _replica.Parts.Feeds, _replica.Order.Decided))
+            .TakeWhile(static item => item.Turn != Turn.Ordinary)
+            .Where(static item => item.Turn == Turn.Decision)
+            .Select(static item => new HostUpdate(item.Update));
+
+    /// <inheritdoc cref="DecisionOrder{TState}.SetAside"/>
+    public void SetAside(HostUpdate update, IReadOnlySet<PeerId> user)
+    {
+        _log.Driver.Use(_ =>
+        {
+            _order.SetAside(update.Pending.Key, user);
+            return true;
+        });
+        _log.Wake();
+    }
+
+    public bool HasVerdict(HostUpdate update) => _log.Driver.Use(_ => _replica.Order!.Decided.Contains(update.Pending.Key));
+
+    /// <summary>Waits until an update is durable. Otherwise a crash could free its key for another update.</summary>
+    /// <returns>Its author: a key, or the alias of the user for whom the host has dispatched it.</returns>
+    public async Task<PeerId> FindAuthorAsync(HostUpdate update, CancellationToken cancellationToken)
+    {
+        var key = update.Pending.Key;
+        await _log.Driver.WatchAsync(
+            _ => key.Source != _replica.Self || _replica.Parts.Own.Outbox.LastDurable >= key.Sequence ? this : null, cancellationToken)
+            .ConfigureAwait(false);
+        return _log.History.AuthorOf(key);
+    }
+
+    /// <summary>Waits while the room is paused or in doubt, so that such a room has no running work and can close.</summary>
+    public async Task WhenAvailableAsync(CancellationToken stop) =>
+        await _log.Driver.WatchAsync(_ => _isInDoubt || Pause is not null ? null : this, stop).ConfigureAwait(false);
+
+    /// <summary>Waits for a round. The condition is called with the lock, for the last time just before the round is lent.</summary>
+    public async Task<LentRound<TState>> BorrowAsync(Func<bool> isReady, CancellationToken stop)
+    {
+        stop.ThrowIfCancellationRequested();
+        var request = new Request(isReady, new(TaskCreationOptions.RunContinuationsAsynchronously));
+        if (_log.Driver.Use(_ => Add(request))) _log.Wake();
+        using var cancelling = stop.Register(() => request.Round.TrySetCanceled(stop));
+        try
+        {
+            return await request.Round.Task.ConfigureAwait(false);
+        }
+        finally
+        {
+            _log.Driver.Use(_ => _requests.Remove(request));
+        }
+    }
+
+    /// <summary>Commits a decision in the database, and then writes its verdicts. The room is in doubt between the two.</summary>
+    /// <param name="lent">The round.</param>
+    /// <param name="commit">Runs the transaction, and returns the verdicts that it has stored.</param>
+    /// <param name="abandon">Called after a failure. Keeps a commit from beginning, and says whether none has begun.</param>
+    /// <param name="logged">Called with the lock once the verdicts are written, before anything else is decided.</param>
+    /// <param name="stop">Ends the wait.</param>
+    public async Task<Trial<TState>> CommitAsync(
+        LentRound<TState> lent, Func<Task<Trial<TState>>> commit, Func<bool> abandon, Action logged, CancellationToken stop)
+    {
+        try
+        {
+            var trial = await commit().ConfigureAwait(false);
+            _isInDoubt = true;
+            await lent.WriteAsync(trial, stop, EndDoubt).ConfigureAwait(false);
+            return trial;
+        }
+        catch
+        {
+            if (!abandon()) _isInDoubt = true;
+            throw;
+        }
+
+        void EndDoubt()
+        {
+            logged();
+            _isInDoubt = false;
+        }
+    }
+
+    /// <summary>Appends the next decision that only the database has. If there is none, the doubt ends, and the round stays usable.</summary>
+    public async Task ReconcileAsync(LentRound<TState> lent, StoredVerdict? unlogged, CancellationToken cancellationToken)
+    {
+        _isInDoubt = unlogged is not null;
+        if (unlogged is null) return;
+        await lent.WriteAsync(lent.Repeat(unlogged), cancellationToken).ConfigureAwait(false);
+        _log.Logger.DecisionRecovered(unlogged.Stamp);
+    }
+
+    /// <summary>Waits for the running decision, and holds the next ones back until the result is disposed.</summary>
+    public async Task<IDisposable> BeginMirrorReadAsync(CancellationToken stop)
+    {
+        // No decision runs during a round. Other updates need not wait for the query, so return this round at once.
+        using (await BorrowAsync(() => !_isInDoubt, stop).ConfigureAwait(false)) _isMirrorReading = true;
+        return new MirrorRead(this);
+    }
+
+    /// <summary>
+    /// Refuses a device's edit of mirrored rows that the database never hears of, because the next refresh would silently undo it. Call
+    /// this before the store's first turn.
+    /// </summary>
+    /// <param name="mirrors">The mirrors.</param>
+    /// <param name="edited">Called for each other edit. A handler may save only a part of it, so a refresh has to follow.</param>
+    public void GuardMirrors(IReadOnlyList<Mirror<TState>> mirrors, Action edited)
+    {
+        var host = _replica.Self.Peer;
+        _replica.Authority!.Confirmer.Judge.Refuse = (update, before, after) =>
+        {
+            var isOwn = update.Key.Source.Peer == host;
+            if (isOwn && FeedlessSource.Is(update.Key.Source)) return null;
+            if (mirrors.FirstOrDefault(mirror => !mirror.TableIn(before).Equals(mirror.TableIn(after))) is not { } changed) return null;
+            if (!isOwn && !NeedsDecision(update))
+                return $"it changes mirrored rows of '{changed.Row.Name}', and the host has no decision for it.";
+            edited();
+            return null;
+        };
+    }
+
+    IEnumerable<PendingUpdate> IRoundLender<TState>.Filter(IEnumerable<PendingUpdate> ready) =>
+        _isInDoubt ? [] : _order.Classify(ready).Where(static item => item.Turn == Turn.Ordinary).Select(static item => item.Update);
+
+    bool IRoundLender<TState>.TryLend(Tip<TState> tip, ulong term, long date) =>
+        _requests.Find(static request => request.IsReady()) is { } next
+        && _requests.Remove(next)
+        && next.Round.TrySetResult(new LentRound<TState>(_log.Driver, _replica, tip, term, date));
+
+    void IRoundLender<TState>.Resumed()
+    {
+        _isInDoubt = _decided.Count > 0;
+
+        // A restored storage has a new source.
+        if (_replica.Order!.Chain.End is var end && end.Writer != _replica.Self) RestoredEnd = (long)end.Position;
+    }
+
+    private bool Add(Request request)
+    {
+        _requests.Add(request);
+        return request.IsReady();
+    }
+
+    private bool NeedsDecision(PendingUpdate update) => NeedsDecision(update.Entry.Action);
+
+    private bool IsDecided(object? action) => _decided.Any(route => route.Takes(action));
+
+    private sealed record Request(Func<bool> IsReady, TaskCompletionSource<LentRound<TState>> Round);
+
+    private sealed class MirrorRead(RoundLender<TState> lender) : IDisposable
+    {
+        public void Dispose()
+        {
+            lender._isMirrorReading = false;
+            lender._log.Wake();
+        }
+    }
+}
