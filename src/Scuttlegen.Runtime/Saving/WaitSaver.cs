@@ -19,7 +19,9 @@ internal sealed class WaitSaver : Module
     private readonly IKeyValueStorage _storage;
     private readonly ILogger _logger;
     private readonly JobLane _lane;
-    private byte[] _stored = [];
+
+    // Null after a failed write, which may have left the old value or the new one.
+    private byte[]? _stored = [];
     private TimeSpan _due = Interval;
 
     private WaitSaver(ModuleContext context, Waits waits, IKeyValueStorage storage, ILogger logger) =>
@@ -47,9 +49,8 @@ internal sealed class WaitSaver : Module
         if ((now < _due && !_context.IsClosing) || _lane.IsRunning) return;
         _due = now + Interval;
         var bytes = _waits.ToBytes();
-        if (bytes.AsSpan().SequenceEqual(_stored)) return;
-        _stored = bytes;
-        _lane.Start(new Job<bool>(WriteAsync, static _ => { }, Failed) { WritesToStorage = true });
+        if ((_stored is not null && bytes.AsSpan().SequenceEqual(_stored)) || !_lane.MayWrite()) return;
+        _lane.Start(new Job<bool>(WriteAsync, _ => _stored = bytes, Failed) { WritesToStorage = true });
 
         async ValueTask<bool> WriteAsync(IJobContext job)
         {
@@ -58,5 +59,9 @@ internal sealed class WaitSaver : Module
         }
     }
 
-    private void Failed(Exception failure) => _logger.WaitsNotKept(failure.Message);
+    private void Failed(Exception failure)
+    {
+        _stored = null;
+        _logger.WaitsNotKept(failure.Message);
+    }
 }
