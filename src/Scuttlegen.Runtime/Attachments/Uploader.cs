@@ -46,7 +46,7 @@ internal sealed class Uploader(FileCache cache, IAttachmentServer? server, IAtta
     public void Start()
     {
         var loaded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        (_loading, _running) = (loaded.Task, Task.Run(() => RunAsync(loaded, _stop.Token)));
+        (_loading, _running) = (loaded.Task, CleanContext.RunAsync(() => RunAsync(loaded, _stop.Token)));
     }
 
     /// <summary>Notes the files that a new update of this peer names. Called with the store's lock.</summary>

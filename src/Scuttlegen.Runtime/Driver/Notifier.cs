@@ -43,13 +43,15 @@ internal sealed class Notifier<TState> : IAsyncDisposable
 
         // Exceptions of subscribers to events are only logged. An event about them would go to the same subscriber, which might throw
         // again, without end.
-        _eventSubscriptions = new Subscriptions<StoreEvent>(logger.EventSubscriberThrew);
-        Subscriptions<TState> Create() => new(exception =>
+        _eventSubscriptions = new Subscriptions<StoreEvent>(logger.EventSubscriberThrew, MarkAsOnLoop);
+        Subscriptions<TState> Create() => new(Report, MarkAsOnLoop);
+        void Report(Exception exception)
         {
             var happened = new SubscriberThrew(exception);
             EventLog.Write(logger, happened, exception);
             Tell(happened);
-        });
+        }
+
         _batched = new StateSubscribers<TState>(read, Create());
         _immediate = new StateSubscribers<TState>(read, Create());
         _loop = Task.Run(RunAsync);
@@ -141,6 +143,9 @@ internal sealed class Notifier<TState> : IAsyncDisposable
         if (!IsOnLoop.Value) await _loop.ConfigureAwait(false);
     }
 
+    /// <summary>Tells <see cref="DisposeAsync"/> that the loop may wait for the running code. Subscribers do not inherit that.</summary>
+    public static void MarkAsOnLoop() => IsOnLoop.Value = true;
+
     private ISubscription Add(Action<TState> subscriber, Delivery delivery, Action<Exception?>? completed = null)
     {
         var group = delivery.IsImmediate ? _immediate : _batched;
@@ -151,12 +156,12 @@ internal sealed class Notifier<TState> : IAsyncDisposable
         return subscription;
     }
 
-    // Whether the running code was called by the loop, directly or through a subscriber.
+    // Whether the running code may have been called by the loop, directly or through a subscriber.
     private static AsyncLocal<bool> IsOnLoop { get; } = new();
 
     private async Task RunAsync()
     {
-        IsOnLoop.Value = true;
+        MarkAsOnLoop();
         while (true)
         {
             // Read the flag first, so that subscribers still get all that happened before DisposeAsync was called.

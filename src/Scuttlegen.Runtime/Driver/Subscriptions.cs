@@ -9,13 +9,14 @@ namespace Scuttlegen;
 /// </summary>
 /// <typeparam name="T">The type of the values.</typeparam>
 /// <param name="subscriberThrew">Called with each exception that a subscriber throws.</param>
-internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew)
+/// <param name="addValues">Sets ambient values that subscribers get besides their own.</param>
+internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew, Action? addValues = null)
 {
     private ImmutableArray<Subscription> _subscriptions = [];
 
     public bool IsEmpty => _subscriptions.IsEmpty;
 
-    /// <summary>Adds a subscriber, until the result is disposed.</summary>
+    /// <summary>Adds a subscriber, until the result is disposed. It runs with the caller's ambient values.</summary>
     /// <param name="subscriber">Called with each value. If its calls are posted, it may miss all but the newest value.</param>
     /// <param name="delivery">Determines on which thread the subscriber is called.</param>
     /// <param name="completed">
@@ -24,7 +25,7 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew)
     /// </param>
     public ISubscription Add(Action<T> subscriber, Delivery delivery, Action<Exception?>? completed = null)
     {
-        var subscription = new Subscription(this, subscriber, delivery, completed);
+        var subscription = new Subscription(this, subscriber, delivery, completed, CallbackContext.Capture(addValues));
         ImmutableInterlocked.Update(ref _subscriptions, static (all, added) => all.Add(added), subscription);
         return subscription;
     }
@@ -46,7 +47,8 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew)
         ImmutableInterlocked.Update(ref _subscriptions, static (all, removed) => all.Remove(removed), subscription);
 
     private sealed class Subscription(
-        Subscriptions<T> owner, Action<T> subscriber, Delivery delivery, Action<Exception?>? completed) : ISubscription
+        Subscriptions<T> owner, Action<T> subscriber, Delivery delivery, Action<Exception?>? completed, CallbackContext context)
+        : ISubscription
     {
         // The newest value for which no posted call has begun yet.
         private StrongBox<T>? _waiting;
@@ -129,7 +131,7 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew)
             if (_isDisposed) return;
             try
             {
-                call(argument);
+                context.Run(call, argument);
             }
             catch (Exception exception)
             {

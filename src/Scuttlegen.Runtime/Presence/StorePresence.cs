@@ -71,7 +71,8 @@ internal abstract class StorePresence
 
     private void RequestNotification()
     {
-        if (!_subscriptions.IsEmpty && Interlocked.Increment(ref _requests) == 1) _ = Task.Run(Notify);
+        if (_subscriptions.IsEmpty || Interlocked.Increment(ref _requests) != 1) return;
+        using (CleanContext.ForNewWork()) _ = Task.Run(Notify);
     }
 
     private void Notify()

@@ -102,28 +102,35 @@ public sealed class OpenStore<TState>
             transport = options.TransportFactory?.Invoke(options);
             var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger);
             await tracker.LoadAsync(self, cancellationToken).ConfigureAwait(false);
-            driver = new StoreDriver<TState>(replica, options, new LogStorage(storage, restores), transport, signer, cipher, logger)
+
+            // Loops, timers and the transport outlive this call, so they must not inherit the caller's ambient values.
+            return await CleanContext.RunAsync(StartAsync).ConfigureAwait(false);
+
+            async Task<OpenStore<TState>> StartAsync()
             {
-                StoreType = typeof(Store<TState>),
-            };
+                driver = new StoreDriver<TState>(replica, options, new LogStorage(storage, restores), transport, signer, cipher, logger)
+                {
+                    StoreType = typeof(Store<TState>),
+                };
 
-            var sync = new StoreSync<TState>(driver, tracker);
-            if (hosting is not null) await hosting.BeginAsync(driver, sync, leases!, logger).ConfigureAwait(false);
-            replica.Authority?.Pause.Report();
+                var sync = new StoreSync<TState>(driver, tracker);
+                if (hosting is not null) await hosting.BeginAsync(driver, sync, leases!, logger).ConfigureAwait(false);
+                replica.Authority?.Pause.Report();
 
-            // In a browser, pause before and after starting the driver, to keep the page responsive. Code that runs for the first time is
-            // slow there, and the caller is about to draw the state.
-            await pauses.PauseIfDueAsync().ConfigureAwait(false);
-            var presence = new StorePresence<TState>(driver, PresenceModule.AddTo(replica));
-            var attachments = new StoreAttachments<TState>(driver, sync, storage, logger);
-            await driver.StartAsync(StartServices(driver, sync, attachments, storage, transport, logger), cancellationToken)
-                .ConfigureAwait(false);
+                // In a browser, pause before and after starting the driver, to keep the page responsive. Code that runs for the first time
+                // is slow there, and the caller is about to draw the state.
+                await pauses.PauseIfDueAsync().ConfigureAwait(false);
+                var presence = new StorePresence<TState>(driver, PresenceModule.AddTo(replica));
+                var attachments = new StoreAttachments<TState>(driver, sync, storage, logger);
+                await driver.StartAsync(StartServices(driver, sync, attachments, storage, transport, logger), cancellationToken)
+                    .ConfigureAwait(false);
 
-            // Go on with the uploads of earlier sessions. The first status has to count them.
-            if (options.AttachmentServer is not null && storage is IKeyValueStorage)
-                await attachments.Store.WhenLoadedAsync(cancellationToken).ConfigureAwait(false);
-            await pauses.PauseIfDueAsync().ConfigureAwait(false);
-            return new OpenStore<TState>(driver, sync, presence, attachments);
+                // Go on with the uploads of earlier sessions. The first status has to count them.
+                if (options.AttachmentServer is not null && storage is IKeyValueStorage)
+                    await attachments.Store.WhenLoadedAsync(cancellationToken).ConfigureAwait(false);
+                await pauses.PauseIfDueAsync().ConfigureAwait(false);
+                return new OpenStore<TState>(driver, sync, presence, attachments);
+            }
         }
         catch
         {

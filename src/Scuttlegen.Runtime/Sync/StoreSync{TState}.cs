@@ -70,7 +70,7 @@ internal sealed class StoreSync<TState> : StoreSync
             Delivery.Captured);
         Change(() =>
         {
-            if (!_isNotifying) _ = Task.Run(NotifyAsync);
+            if (!_isNotifying) _ = CleanContext.RunAsync(NotifyAsync);
             (_isNotifying, _hasNewSubscriber) = (true, true);
         });
         return subscription;

@@ -18,7 +18,7 @@ internal sealed class UpdateSubscription<TState> : IDisposable
     public UpdateSubscription(StoreDriver<TState> driver, StoreSync sync, Action<Update> subscriber)
     {
         _driver = driver;
-        _ = DeliverAsync(subscriber);
+        CallbackContext.Capture().Run(deliver => _ = DeliverAsync(deliver), subscriber);
         _watch = driver.Use(replica => ArrivalWatch<TState>.Join(replica, _queue.Writer, sync, driver.Raise));
     }
 

@@ -52,7 +52,7 @@ public sealed partial class UndoStack<TState>
             _driver.Use(static replica => (replica, replica.Context.Modules.OfType<SyncTracker<TState>>().Single().Rejections));
         _subscribers = new StateSubscribers<int>(
             () => Abilities[_driver.Use(_ => (HasStep(_undo) ? 1 : 0) + (HasStep(_redo) ? 2 : 0))],
-            new Subscriptions<int>(exception => _driver.Raise(new SubscriberThrew(exception))));
+            new Subscriptions<int>(exception => _driver.Raise(new SubscriberThrew(exception)), Notifier<TState>.MarkAsOnLoop));
     }
 
     /// <summary>Whether there is a step to undo. A guard may still refuse the undo, and others may have left nothing to reverse.</summary>

@@ -46,7 +46,25 @@ internal static class Machine
     public static async Task<DriveStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, Action strain)
     {
         Current.Value = strain;
-        return await DriveStore.OpenAsync(configure, TestContext.Current.CancellationToken);
+        return await DriveStore.OpenAsync(o => WithClock(configure(o)), TestContext.Current.CancellationToken);
+
+        StoreOptions WithClock(StoreOptions options) => options with { TimeProvider = new Clock(options.TimeProvider, strain) };
+    }
+
+    /// <summary>The store's loop and jobs inherit no ambient value. They read the clock before they run reducers, so it sets one.</summary>
+    private sealed class Clock(TimeProvider inner, Action strain) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => inner.GetUtcNow();
+
+        public override long GetTimestamp()
+        {
+            // A test reads this clock through the store, and must not pass the value on to its other stores.
+            if (TestContext.Current.Test is null) Current.Value = strain;
+            return inner.GetTimestamp();
+        }
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            inner.CreateTimer(callback, state, dueTime, period);
     }
 }
 
