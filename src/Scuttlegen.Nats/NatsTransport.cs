@@ -73,6 +73,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_disposing is not null, this);
+            using var clean = CleanContext.ForNewWork();
             var link = new NatsLink(
                 this, _options.SubjectPrefix, store, self, new LinkInbox(receiver, _options.ReceiveBufferBytes, _logger), _logger);
             _links.Add(link);

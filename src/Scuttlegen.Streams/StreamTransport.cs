@@ -120,6 +120,7 @@ public sealed partial class StreamTransport : ITransport
                         + $"({nameof(StreamTransportOptions.MaxConnections)}).");
             }
 
+            using var clean = CleanContext.ForNewWork();
             var connection = new StreamConnection(this, _options, stream, options, remote ?? stream.GetType().Name, _logger)
             {
                 IsAccepted = isAccepted,
@@ -147,6 +148,7 @@ public sealed partial class StreamTransport : ITransport
             ObjectDisposedException.ThrowIf(_disposing is not null, this);
             if (_isStarted) return;
             _isStarted = true;
+            using var clean = CleanContext.ForNewWork();
             if (_options.Listen is { } address) _loops.Add(ListenAsync(address));
             _dials = _options.Dial.Length;
             foreach (var dialled in _options.Dial) _loops.Add(DialAsync(dialled));

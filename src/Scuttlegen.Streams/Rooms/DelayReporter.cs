@@ -8,6 +8,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class DelayReporter(IProgress<(SyncCause Cause, string Detail)>? delays, ILogger logger)
 {
     private readonly Lock _gate = new();
+    private readonly CallbackContext _context = CallbackContext.Capture();
     private (SyncCause Cause, string Detail)? _last;
     private Task _reported = Task.CompletedTask;
 
@@ -27,7 +28,7 @@ internal sealed class DelayReporter(IProgress<(SyncCause Cause, string Detail)>?
         await previous.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
-            delays!.Report((cause, detail));
+            _context.Run(delays!.Report, (cause, detail));
         }
         catch (Exception failure)
         {

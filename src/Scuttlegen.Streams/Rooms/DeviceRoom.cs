@@ -170,7 +170,9 @@ internal sealed partial class DeviceRoom<TStore>(
 
     private async Task<TStore> OpenAsync(bool dispatches, CancellationToken cancellationToken)
     {
-        var seat = connection.Enter(name, _record?.Genesis);
+        // The seat has a timer.
+        HostConnection.Seat seat;
+        using (CleanContext.ForNewWork()) seat = connection.Enter(name, _record?.Genesis);
         try
         {
             // Mark the room before anything is written to it. Otherwise a crash would leave updates that nobody sends.

@@ -26,6 +26,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     private readonly DeviceRooms<TStore> _rooms;
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
+    private readonly EventHandlers _roomClosed = new(), _signedOut = new();
 
     // A further kind of rooms uses the socket of its owner.
     private readonly Dictionary<string, IRoomSet> _kinds = [];
@@ -85,7 +86,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     }
 
     /// <summary>Raised on any thread after a room has closed or was forgotten, also after a sync in the background.</summary>
-    public event EventHandler? RoomClosed;
+    public event EventHandler? RoomClosed { add => _roomClosed.Add(value); remove => _roomClosed.Remove(value); }
 
     private IRoomSet[] Sets
     {
@@ -328,9 +329,9 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_disposing is not null || _stop.IsCancellationRequested, this);
-            var loading = _loading = _loading is null or { IsFaulted: true } ? Task.Run(LoadAsync) : _loading;
+            var loading = _loading = _loading is null or { IsFaulted: true } ? CleanContext.RunAsync(LoadAsync) : _loading;
             if (!connects) return loading;
-            return _starting = _starting is null or { IsFaulted: true } ? Task.Run(() => ConnectAsync(loading)) : _starting;
+            return _starting = _starting is null or { IsFaulted: true } ? CleanContext.RunAsync(() => ConnectAsync(loading)) : _starting;
         }
     }
 
@@ -371,7 +372,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         };
 
         // A handler may open the room again, so it must not run while the room closes.
-        room.Closed += () => Task.Run(() => Raise(RoomClosed));
+        room.Closed += () => Task.Run(() => _roomClosed.Raise(this, _logger));
         return room;
 
         ValueTask<TStore> Open(Genesis genesis, HostConnection.Seat? seat, CancellationToken cancellationToken) => _open(
@@ -391,18 +392,6 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         : options.UseTransports(
             o => o with { TransportFactory = options.TransportFactory, OwnsTransport = options.OwnsTransport },
             o => o.UseTransport(_ => host));
-
-    private void Raise(EventHandler? handlers)
-    {
-        try
-        {
-            handlers?.Invoke(this, EventArgs.Empty);
-        }
-        catch (Exception failure)
-        {
-            _logger.HandlerThrew(failure);
-        }
-    }
 
     private async Task CloseAsync(Func<Task>? afterStopping = null)
     {

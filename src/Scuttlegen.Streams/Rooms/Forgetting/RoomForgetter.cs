@@ -15,6 +15,7 @@ internal sealed class RoomForgetter<TStore>
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly RoomNotices _notices;
+    private CallbackContext _saveContext;
     private bool _hasRemains;
 
     public RoomForgetter(
@@ -34,7 +35,15 @@ internal sealed class RoomForgetter<TStore>
     }
 
     /// <inheritdoc cref="RoomSet{TStore}.SaveUnsentWork"/>
-    public Func<string, TStore, CancellationToken, Task>? Save { get; set; }
+    public Func<string, TStore, CancellationToken, Task>? Save
+    {
+        get;
+        set
+        {
+            _saveContext = value is null ? default : CallbackContext.Capture();
+            field = value;
+        }
+    }
 
     public OtherTabs Tabs => field ??= new(_rooms.Index.Shared, _time);
 
@@ -150,8 +159,13 @@ internal sealed class RoomForgetter<TStore>
         {
             var status = store.Sync.Status;
             isKept = keeps?.Invoke(status) == true;
-            if (!isKept && save is not null && HasWork(status)) await save(room.Name, store, stop).WaitAsync(stop).ConfigureAwait(false);
-            return !isKept;
+            if (isKept || save is null || !HasWork(status)) return !isKept;
+
+            // A notice of the host has no caller whose ambient values the function could use.
+            Task saving = null!;
+            (notice is null ? default : _saveContext).Run(name => saving = save(name, store, stop), room.Name);
+            await saving.WaitAsync(stop).ConfigureAwait(false);
+            return true;
         }
 
         async ValueTask DeleteStorageAsync()

@@ -4,7 +4,7 @@ namespace Scuttlegen.Rooms;
 public sealed partial class RoomSet<TStore>
 {
     /// <summary>Raised on any thread after <see cref="SignOutAsync"/>, in this tab or another one, has disposed the set.</summary>
-    public event EventHandler? SignedOut;
+    public event EventHandler? SignedOut { add => _signedOut.Add(value); remove => _signedOut.Remove(value); }
 
     /// <summary>
     /// Gets a room's name and store before the device deletes unsent or rejected work. Read it from the store's sync status, state and
@@ -85,7 +85,7 @@ public sealed partial class RoomSet<TStore>
         await MayForgetAsync(unsent).ConfigureAwait(false)
         && await _forgetter.ForgetAllAsync(unsent, failures, cancellationToken).ConfigureAwait(false);
 
-    void IRoomSet.RaiseSignedOut() => Raise(SignedOut);
+    void IRoomSet.RaiseSignedOut() => _signedOut.Raise(this, _logger);
 
     private static void Check(UnsentWork unsent) =>
         ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)unsent, (uint)UnsentWork.Discard, nameof(unsent));

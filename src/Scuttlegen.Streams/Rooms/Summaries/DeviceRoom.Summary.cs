@@ -24,6 +24,7 @@ internal sealed partial class DeviceRoom<TStore>
 
     private void FollowSummary(TStore store)
     {
+        using var clean = CleanContext.ForNewWork();
         _ = Summarizer?.FollowAsync(name, store, _ended.Task, index.IsShared ? () => InTurnAsync(ShareAsync) : null);
 
         // Only the mark tells others of a crash, after which the log may differ from this summary.

@@ -80,7 +80,8 @@ internal sealed class Summarizer(Func<IGossipStore, string> toJson, string versi
         void Note()
         {
             NoteChanged();
-            if (share is not null && !Interlocked.Exchange(ref isWaiting, true)) _ = ShareAsync();
+            if (share is null || Interlocked.Exchange(ref isWaiting, true)) return;
+            using (CleanContext.ForNewWork()) _ = ShareAsync();
         }
 
         async Task ShareAsync()
