@@ -143,7 +143,7 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
         _opened.Remove(user);
         opened.StopWaiting();
         Task closing = null!;
-        _closing[user] = closing = Task.Run(async () =>
+        _closing[user] = closing = CleanContext.RunAsync(async () =>
         {
             try
             {
@@ -229,6 +229,7 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
         public void WaitForReturn(TimeProvider time, TimeSpan timeout, Action end)
         {
             UnusedSince = time.GetTimestamp();
+            using var clean = CleanContext.ForNewWork();
             _waiting = time.CreateTimer(static end => ((Action)end!)(), end, timeout, Timeout.InfiniteTimeSpan);
         }
 

@@ -14,7 +14,7 @@ public sealed class InspectorServer : IAsyncDisposable
     private InspectorServer(HttpListener listener, Uri address, InspectorSite site)
     {
         (_listener, Address, _site) = (listener, address, site);
-        _loop = Task.Run(RunAsync);
+        _loop = CleanContext.RunAsync(RunAsync);
     }
 
     /// <summary>The address to open in a browser.</summary>
