@@ -146,8 +146,9 @@ internal sealed class Invariants(World world, Dispatches dispatches, IReadOnlyLi
                 peer,
                 () => $"holds {update}, which its admission has refused");
 
-            // Skip updates that this peer cannot decrypt yet, or has decrypted but does not show yet.
-            var mayBeLocked = peer.Replica.GetStatistics().BatchesUndecryptable > 0 || peer.Replica.Rewriting is not null;
+            // Skip updates that this peer cannot decrypt yet, or has decrypted or removed but does not show so yet.
+            var mayBeLocked = peer.Replica.GetStatistics().BatchesUndecryptable > 0 || peer.Replica.Rewriting is not null
+                || peer.Replica.Parts.Timeline.HasUnmerged;
             if (update.Action is null && update.Kind is null && mayBeLocked) continue;
 
             // Skip re-issues that do not count.

@@ -46,6 +46,7 @@ public class SimulationTests
     [InlineData(940008619, nameof(Extras.Copies))]
     [InlineData(1210101204, nameof(Extras.Copies))]
     [InlineData(5520276, nameof(Extras.Cuts))]
+    [InlineData(1230107335, nameof(Extras.Cuts))]
     public void A_seed_that_once_failed_passes(int seed, string extras) =>
         Assert.Null(Runs.Run(seed, Enum.Parse<Extras>(extras), trace: null, out _));
 

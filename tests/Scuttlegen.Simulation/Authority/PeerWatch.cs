@@ -259,7 +259,10 @@ internal sealed class PeerWatch
         Require(lost == 0 || _allowed.AuthorityCopies, $"takes {lost} verdicts back");
         if (lost > 0) _world.See("confirmations lost");
         if (lost > 0 && isCut) _world.See("confirmations lost to a snapshot");
-        Require(reported == lost, $"has lost {lost} verdicts, and reports {reported}");
+
+        // A snapshot says only where its terms begin. If the chains part within one, the event counts too few, as its documentation says.
+        var mayBeTooFew = isCut && before.PartsWithinTerm(shown);
+        Require(reported == lost || (mayBeTooFew && reported < lost), $"has lost {lost} verdicts, and reports {reported}");
         if (isCut || _allowed.ClockWentBack || _allowed.HasClones) _ownLast = null;
         Require(_ownLast is null || lost == 0 || before.CountShared(_ownLast) < _ownLast.Log.Count, $"overturns its own verdicts");
     }

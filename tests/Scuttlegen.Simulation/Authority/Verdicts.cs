@@ -93,7 +93,7 @@ internal sealed class Verdicts
             _world.See("a rival chain");
         }
 
-        var link = previous with { Previous = previous, Writer = writer.Source.Peer };
+        var link = previous with { Previous = previous, Writer = writer.Source.Peer, Term = term };
         reader.SkipValue();
         for (var runs = reader.ReadArrayHeader(); runs > 0; runs--) link = ReadRun(ref reader, link, writer);
         if (link.Log.Count - previous.Log.Count > 64) _world.See("a round that runs as a job");
@@ -114,12 +114,12 @@ internal sealed class Verdicts
             reader.ReadArrayHeader();
             time += reader.ReadUInt64();
             reader.SkipValue();
-            UnappliedReason? reason = reader.TryReadNull() ? (UnappliedReason)reader.ReadUInt32() : null;
+            UnappliedReason? reason = reader.TryReadNull() ? (UnappliedReason)(reader.ReadUInt32() % 64) : null;
             reader.SkipValues(2);
             var places = reason is null ? 0 : reader.ReadMapHeader();
             reader.SkipValues(2 * places);
             BrokenRule.Unless(_numbers.TryGetValue(key, out var number), $"{writer} decides {key}, which is no durable original.");
-            var verdict = new Verdict(_dispatched[number].Update, new Stamp(time, source), sequence++, reason);
+            var verdict = new Verdict(_dispatched[number].Update, new Stamp(time, source), sequence++, reason) { Term = link.Term };
             link = Decide(link, verdict, writer, leavesPlaces: places > 0);
         }
 
@@ -179,6 +179,8 @@ internal sealed class Verdicts
 /// <param name="State">The state after it.</param>
 internal sealed record Verdict(Dispatched Update, Stamp Stamp, ulong Sequence, UnappliedReason? Reason, Desk? State = null)
 {
+    public ulong Term { get; init; }
+
     public bool IsReadableBy(BoardVersion version) =>
         Update.Version <= version.Number && Update.Actions.All(action => action.Kind != version.Without);
 }
@@ -198,6 +200,8 @@ internal sealed record Link(
     ImmutableDictionary<Source, ulong> LastSequences,
     ImmutableDictionary<string, string> Anchors)
 {
+    public ulong Term { get; init; }
+
     public Desk State => StateAfter(Log.Count);
 
     public Desk StateAfter(int count) => count == 0 ? Desk.Initial : Log[count - 1].State!;
@@ -209,6 +213,11 @@ internal sealed record Link(
         while (count > 0 && !ReferenceEquals(Log[count - 1], other.Log[count - 1])) count--;
         return count;
     }
+
+    /// <summary>Whether two clones have continued one term differently. That needs clones that open in the same millisecond.</summary>
+    public bool PartsWithinTerm(Link other) =>
+        CountShared(other) is > 0 and var at && at < Math.Min(Log.Count, other.Log.Count)
+        && Log[at].Term == Log[at - 1].Term && other.Log[at].Term == Log[at].Term;
 
     public bool Equals(Link? other) => ReferenceEquals(this, other);
 
