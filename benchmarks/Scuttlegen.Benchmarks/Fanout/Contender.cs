@@ -6,16 +6,23 @@ namespace Scuttlegen.Benchmarks.Fanout;
 /// <summary>A server and its clients, in one process each. Both end when this is disposed.</summary>
 internal sealed class Contender : IDisposable
 {
+    /// <summary>Ends the name of a server whose idle threads spin, as they do by default. Those of the templates do not.</summary>
+    public const string Spins = "-spins";
+
+    private const int MostSecondsToSettle = 12;
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-fanout-");
     private readonly Process _server, _typists;
     private string? _port;
     private int _joins;
+    private bool _isDisposed;
 
-    public Contender(string kind)
+    public Contender(string name)
     {
-        Kind = kind;
+        var kind = KindOf(name);
+        (Name, Kind) = (name, kind);
         (_server, _typists) = (Start("serve"), Start("type"));
 
         Process Start(string role)
@@ -25,16 +32,31 @@ internal sealed class Contender : IDisposable
                 ? new ProcessStartInfo("node", [script, role])
                 : new ProcessStartInfo("dotnet", [typeof(Contender).Assembly.Location, "fanout", role, kind, _folder.FullName]);
             start.RedirectStandardInput = start.RedirectStandardOutput = true;
+            if (role == "type" || name == kind) start.Environment["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0";
             return Process.Start(start)!;
         }
     }
 
+    public string Name { get; }
+
     public string Kind { get; }
+
+    public static string KindOf(string name) => name.Replace(Spins, "", StringComparison.Ordinal);
 
     public async Task JoinAsync(Load load) =>
         await AskAsync($"join {_port ??= await ReadAsync(_server)} room{++_joins} {load.Rooms} {load.Peers}");
 
     public Task LeaveAsync() => AskAsync("leave");
+
+    /// <summary>A new load runs other code. While .NET optimizes that, in the server and the clients, all else is slower.</summary>
+    public async Task SettleAsync(Load load)
+    {
+        for (var second = 0; second < MostSecondsToSettle; second++)
+        {
+            var settling = await TypeAsync(load, seconds: 1);
+            if (second > 0 && settling.Compiling < settling.Microseconds / 20) break;
+        }
+    }
 
     /// <summary>Lets the clients type, and returns what a key has cost the server.</summary>
     public async Task<KeyCost> TypeAsync(Load load, int seconds)
@@ -55,6 +77,8 @@ internal sealed class Contender : IDisposable
 
     public void Dispose()
     {
+        if (_isDisposed) return;
+        _isDisposed = true;
         foreach (var process in new[] { _typists, _server })
         {
             process.Kill();

@@ -5,10 +5,11 @@ namespace Scuttlegen.Benchmarks.Fanout;
 /// <summary>
 /// Measures what a key stroke costs a server that passes it on to a room: <c>fanout [loads] [servers]</c>. All servers run from the
 /// beginning, so their code is warm, and they get each load in turn. Only one has clients at a time. Needs Linux.
+/// <c>fanout capacity [servers]</c> measures their <see cref="Capacity"/>.
 /// </summary>
 internal static class FanoutFigures
 {
-    private const int Seconds = 4, MostSecondsToSettle = 12;
+    private const int Seconds = 4;
 
     private static readonly string[] Kinds = ["hocuspocus", "relay", "floor", "memory", "sqlite", "host", "checkpoints"];
 
@@ -34,11 +35,19 @@ internal static class FanoutFigures
 
     private static async Task CompareAsync(string[] chosen)
     {
-        var loads = chosen.Except(Kinds).Any() ? chosen.Where(name => !Kinds.Contains(name)).Select(FindLoad) : Loads.Select(l => l.Load);
-        var contenders = chosen.Intersect(Kinds).ToList() is [_, ..] some ? some.ConvertAll(Start) : [.. Kinds.Select(Start)];
+        var servers = Array.FindAll(chosen, static name => Kinds.Contains(Contender.KindOf(name)));
+        var named = Array.FindAll(chosen, name => !servers.Contains(name));
+        var loads = named is [] ? Loads.Select(static known => known.Load) : named.Select(FindLoad);
+        var contenders = (servers is [] ? Kinds : servers).Select(static name => new Contender(name)).ToList();
         try
         {
             foreach (var contender in contenders) await MeasureAsync(contender, WarmUp, seconds: 6);
+            if (chosen.Contains("capacity"))
+            {
+                await Capacity.CompareAsync(contenders);
+                return;
+            }
+
             Console.WriteLine("| rooms | peers | keys/s | server | µs a key | compiling | context switches | KB | seen after, ms | 95 % |");
             Console.WriteLine("| ---: | ---: | ---: | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
             foreach (var load in loads)
@@ -50,7 +59,7 @@ internal static class FanoutFigures
                     var cost = await MeasureAsync(contender, load, Seconds);
                     Console.WriteLine(string.Create(
                         CultureInfo.InvariantCulture,
-                        $"| {load.Rooms} | {load.Peers:N0} | {load.Rooms * load.Typists * 1000 / load.Interval} | {contender.Kind} "
+                        $"| {load.Rooms} | {load.Peers:N0} | {load.Rooms * load.Typists * 1000 / load.Interval} | {contender.Name} "
                         + $"| {cost.Microseconds:N0} | {cost.Compiling:N0} | {cost.Switches:N1} | {cost.Kilobytes:N1} "
                         + $"| {cost.MedianDelay:N1} | {cost.SlowDelay:N1} |"));
                 }
@@ -60,8 +69,6 @@ internal static class FanoutFigures
         {
             contenders.ForEach(static contender => contender.Dispose());
         }
-
-        static Contender Start(string kind) => new(kind);
     }
 
     private static Load FindLoad(string name) => Array.Find(Loads, known => known.Name == name).Load ?? throw new ArgumentException(
@@ -70,14 +77,7 @@ internal static class FanoutFigures
     private static async Task<KeyCost> MeasureAsync(Contender contender, Load load, int seconds)
     {
         await contender.JoinAsync(load);
-
-        // A new load runs other code. While .NET optimizes that, in the server and in the clients, everything else is slower.
-        for (var second = 0; second < MostSecondsToSettle; second++)
-        {
-            var settling = await contender.TypeAsync(load, seconds: 1);
-            if (second > 0 && settling.Compiling < settling.Microseconds / 20) break;
-        }
-
+        await contender.SettleAsync(load);
         var cost = await contender.TypeAsync(load, seconds);
         await contender.LeaveAsync();
         return cost;
