@@ -38,7 +38,8 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
     {
         foreach (var table in HostTables.All)
         {
-            var names = await from.QueryAsync("SELECT name FROM pragma_table_info(@0) ORDER BY cid", static row => row.GetString(0), table.Name)
+            var names = await from
+                .QueryAsync("SELECT name FROM pragma_table_info(@0) ORDER BY cid", static row => row.GetString(0), table.Name)
                 .ConfigureAwait(false);
             var columns = string.Join(", ", names);
             var insert = $"INSERT INTO {table.Name} ({columns}) VALUES ({Statements.ListOf(names.Count)})";

@@ -77,6 +77,7 @@ public static class StreamStoreOptionsExtensions
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(address);
+        accessToken = CallbackContext.Bind(accessToken);
         var server = new WebSocketEndPoint(TcpAddress.ParseWebSocket(address, nameof(address))) { AccessTokenProvider = accessToken };
         return UseOwnTransport(options, new StreamTransportOptions { Dial = [server] }, configure);
     }
@@ -96,7 +97,7 @@ public static class StreamStoreOptionsExtensions
         ArgumentNullException.ThrowIfNull(address);
         var room = TcpAddress.ParseWebSocket(address, nameof(address));
 #pragma warning disable CA2000 // Without options of its own, it uses the connections that all stores share.
-        var client = new AttachmentClient(room, accessToken, configure: null, options.TimeProvider);
+        var client = new AttachmentClient(room, CallbackContext.Bind(accessToken), configure: null, options.TimeProvider);
 #pragma warning restore CA2000
         return options with { AttachmentServer = client.ForRoom(name: null) };
     }

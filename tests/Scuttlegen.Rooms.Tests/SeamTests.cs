@@ -6,7 +6,7 @@ namespace Scuttlegen.Rooms.Tests;
 public sealed class SeamTests
 {
     [Theory]
-    [InlineData(typeof(RoomAccess), "Backoff")]
+    [InlineData(typeof(RoomAccess), "Backoff CleanContext")]
     [InlineData(typeof(DatabaseExtensions), "")]
     [InlineData(typeof(OrleansExtensions), "")]
     public void Of_the_internal_types_of_the_runtime_a_host_uses_only_those_for_hosting(Type ofPackage, string exceptions)
@@ -18,6 +18,7 @@ public sealed class SeamTests
             let name = $"{metadata.GetString(reference.Namespace)}.{metadata.GetString(reference.Name)}"
             let type = typeof(StoreOptions).Assembly.GetType(name)
             where type is { IsPublic: false, Namespace: not "Scuttlegen.Hosting" }
+            orderby type.Name
             select type.Name;
         Assert.Equal(exceptions, string.Join(' ', others));
     }

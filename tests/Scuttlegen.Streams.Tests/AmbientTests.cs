@@ -32,7 +32,7 @@ public sealed class AmbientTests : IDisposable
     [Fact]
     public async Task Storage_connection_logger_and_subscribers_of_a_set_do_not_see_its_first_user()
     {
-        var (rooms, lease) = await _requests.RunAsync("Ann", OpenAsync);
+        var (rooms, lease) = await OpenAsAnnAsync();
         await using var closing = rooms;
         _requests.Clear();
         _opened.SetResult();
@@ -46,7 +46,7 @@ public sealed class AmbientTests : IDisposable
     [Fact]
     public async Task The_values_of_the_first_user_are_collected_while_the_room_is_open()
     {
-        var (rooms, lease) = await _requests.RunAsync("Ann", OpenAsync);
+        var (rooms, lease) = await OpenAsAnnAsync();
         await using var closing = rooms;
         _opened.SetResult();
 
@@ -57,7 +57,7 @@ public sealed class AmbientTests : IDisposable
     [Fact]
     public async Task A_handler_of_a_set_sees_the_values_of_the_code_that_has_added_it()
     {
-        var (rooms, lease) = await _requests.RunAsync("Ann", OpenAsync);
+        var (rooms, lease) = await OpenAsAnnAsync();
         await using var closing = rooms;
         _opened.SetResult();
         EventHandler removed = (_, _) => _requests.Note("handler");
@@ -79,7 +79,7 @@ public sealed class AmbientTests : IDisposable
     [Fact]
     public async Task The_delays_of_an_opening_are_reported_with_the_values_of_its_caller()
     {
-        var (rooms, _) = await _requests.RunAsync("Ann", OpenAsync);
+        var (rooms, _) = await OpenAsAnnAsync();
         await using var closing = rooms;
         var delays = new Progress<(SyncCause, string)>(_ => _requests.Note("delays"));
         using var end = new CancellationTokenSource();
@@ -92,8 +92,24 @@ public sealed class AmbientTests : IDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => opening);
     }
 
-    /// <summary>Opens a room that the device knows. The host cannot be reached.</summary>
-    private async Task<(RoomSet<LedgerStore>, RoomLease<LedgerStore>)> OpenAsync()
+    [Fact]
+    public async Task The_functions_of_a_set_see_the_values_of_the_code_that_has_created_it()
+    {
+        await using var rooms = await _requests.RunAsync("Bob", () => CreateAsync(usesToken: true));
+        _requests.Clear();
+        await _requests.RunAsync("Ann", () => rooms.OpenAsync("mill", Cancel));
+
+        Assert.Equal(["configure: Bob", "token: Bob"], await _requests.SeenByAsync("configure", "token"));
+    }
+
+    private async Task<(RoomSet<LedgerStore>, RoomLease<LedgerStore>)> OpenAsAnnAsync()
+    {
+        var rooms = await CreateAsync(usesToken: false);
+        return (rooms, await _requests.RunAsync("Ann", () => rooms.OpenAsync("mill", Cancel)));
+    }
+
+    /// <summary>Creates a set that knows the room "mill". It never gets as far as dialling its host.</summary>
+    private async Task<RoomSet<LedgerStore>> CreateAsync(bool usesToken)
     {
         var key = PeerId.NewRandom();
         var (records, log) = (new SideStorage(key), new SideStorage(key) { Appending = () => _requests.Note("storage") });
@@ -104,12 +120,26 @@ public sealed class AmbientTests : IDisposable
             "ws://127.0.0.1/rooms",
             (room, options) => options.UseSigner(_ => new TestSigner(key)) with
             {
-                StorageFactory = _ => room == RoomIndex.Name ? records : log,
+                StorageFactory = room == RoomIndex.Name ? _ => records : NoteAndUse(log),
                 LoggerFactory = _requests,
             },
-            configureConnection: options => options with { Connect = RefuseAsync });
+            usesToken ? WithholdTokenAsync : null,
+            options => usesToken ? options : options with { Connect = RefuseAsync });
         rooms.Summarize(static _ => "", AmbientJson.Default.String);
-        return (rooms, await rooms.OpenAsync("mill", Cancel));
+        return rooms;
+
+        Func<StoreOptions, IFeedStorage> NoteAndUse(IFeedStorage storage)
+        {
+            _ = _requests.Note("configure");
+            return _ => storage;
+        }
+
+        async Task<string?> WithholdTokenAsync(CancellationToken cancellationToken)
+        {
+            await _requests.Note("token");
+            await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
+            return null;
+        }
     }
 
     private async Task<Stream> RefuseAsync(CancellationToken cancellationToken)

@@ -29,7 +29,7 @@ internal static class OfflineSales
 
         RoomsBuilder<T> Keep<T>(string name, RoomsBuilder<T> rooms) =>
             (postgres is null ? rooms.UseSqliteFolder($"{folder}/{name}") : rooms.UsePostgres(postgres, schema: name))
-            .Configure(o => o with { Checkpoints = true });
+            .UsePreset05();
     }
 
     private static IQueryable<string> RoomsOf(ClaimsPrincipal user, IServiceProvider scope) =>

@@ -12,7 +12,7 @@ builder.Services.AddDbContext<Office>(o => o.UseSqlite($"Data Source={folder}/of
 builder.Services.AddRooms<SiteStore, Site>(SiteStore.OpenAsync, o => o.UseEd25519($"{folder}/server.key"))
     .UseSqliteFolder($"{folder}/sites")
     .UseAttachmentFolder($"{folder}/photos")
-    .Configure(o => o with { Checkpoints = true, MaxStateBytes = 16 << 20 })
+    .UsePreset05()
     .Authorize((user, site, _) => Task.FromResult(user.AccessTo(site)))
     .ListRooms(async (user, services) => await services.GetRequiredService<Office>().SitesOf(user).ToListAsync())
     .OnConfirmed<FindingAssigned>("assignment-mail", Effects.MailAsync)

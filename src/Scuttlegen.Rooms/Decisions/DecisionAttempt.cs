@@ -34,7 +34,9 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
     public async Task<StoredDecision> RunAsync(
         StoredDecision? earlier, IServiceProvider services, Func<Task> save, CancellationToken cancellationToken)
     {
-        var (rejected, answer) = earlier is null ? await AskAsync(services, save, cancellationToken).ConfigureAwait(false) : Repeat(earlier);
+        var (rejected, answer) = earlier is null
+            ? await AskAsync(services, save, cancellationToken).ConfigureAwait(false)
+            : Repeat(earlier);
         lock (_gate)
         {
             ThrowIfAbandoned();

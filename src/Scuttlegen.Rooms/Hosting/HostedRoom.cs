@@ -270,7 +270,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         await Progress.StoreAsync(static _ => true).ConfigureAwait(false);
 
         // It also keeps the mark if the next opening has to look for an unlogged decision.
-        await _work.NoteClosedAsync(Store.ConfirmedState).ConfigureAwait(false);
+        await _work.NoteClosedAsync(Store).ConfigureAwait(false);
         if (_work.IsInDoubt) return;
         var updates = _log.End.Updates;
         var version = updates == _updates && !_log.HasUnshown ? _version : RoomList.NewVersion();

@@ -280,8 +280,12 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         lock (_gate)
         {
             // A room that has worked for a while since its last failure begins with the shortest pause again.
-            if (slot.Room is not null && _failures.Find(slot.Name) is { } last && host.Time.GetElapsedTime(last.At) >= last.Pause + Patience)
+            if (slot.Room is not null && _failures.Find(slot.Name) is { } last
+                && host.Time.GetElapsedTime(last.At) >= last.Pause + Patience)
+            {
                 _failures.Forget(slot.Name);
+            }
+
             _failures.Note(slot.Name, cause);
             slot.HasFailed = true;
             Close(slot);

@@ -54,7 +54,7 @@ internal sealed class HostMirrors<TState>
         await use(await QueryInSlotAsync(mirror, room, stop).ConfigureAwait(false)).ConfigureAwait(false);
     }
 
-    /// <summary>Never holds the room's decisions back while it waits for a slot, and holds no slot for long while it waits for them.</summary>
+    /// <summary>Holds no decision back while it waits for a slot, and keeps no slot for long while it waits for a decision.</summary>
     private async Task<IDisposable> TakeSlotAndBeginAsync(RoundLender<TState> lender, CancellationToken stop)
     {
         while (true)

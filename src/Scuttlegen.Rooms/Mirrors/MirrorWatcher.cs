@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
+
 namespace Scuttlegen.Rooms;
 
-/// <summary>Passes changes of the database on to the rooms. It opens a closed room only if a query returns other rows than it has.</summary>
+/// <summary>Passes changes of the database on to the rooms. It opens a closed room only if its rows differ from the query's.</summary>
 internal sealed class MirrorWatcher<TState>(HostParts<TState> host, HostMirrors<TState> mirrors, IRoomRouter<TState> router)
 {
     // A room goes on with its refresh when the host stops waiting for it.
@@ -23,7 +25,8 @@ internal sealed class MirrorWatcher<TState>(HostParts<TState> host, HostMirrors<
 
     /// <summary>Does the same for all rooms that are concerned.</summary>
     public async Task NoteChangedAsync(Predicate<string> isConcerned, CancellationToken stop) =>
-        await PassOnAsync((await ListAsync(stop).ConfigureAwait(false)).FindAll(room => isConcerned(room.Name)), stop).ConfigureAwait(false);
+        await PassOnAsync((await ListAsync(stop).ConfigureAwait(false)).FindAll(room => isConcerned(room.Name)), stop)
+            .ConfigureAwait(false);
 
     /// <summary>Refreshes the mirrors of one room or of all. Throws the first failure after the last room.</summary>
     public async Task RefreshAsync(string? name, CancellationToken cancellationToken)
@@ -52,7 +55,8 @@ internal sealed class MirrorWatcher<TState>(HostParts<TState> host, HostMirrors<
     }
 
     /// <summary>Somebody may be looking at an open one.</summary>
-    private static IEnumerable<WatchedRoom> OpenOnesFirst(List<WatchedRoom> rooms) => rooms.OrderBy(static room => room.Checksum is not null);
+    private static IEnumerable<WatchedRoom> OpenOnesFirst(List<WatchedRoom> rooms) =>
+        rooms.OrderBy(static room => room.Checksum is not null);
 
     private ValueTask<List<WatchedRoom>> ListAsync(CancellationToken stop) =>
         host.DutyList.ListAsync(stop).SelectMany(static some => some).ToListAsync(stop);
@@ -61,7 +65,7 @@ internal sealed class MirrorWatcher<TState>(HostParts<TState> host, HostMirrors<
     /// <exception cref="IOException">A mark was not stored.</exception>
     private async Task PassOnAsync(List<WatchedRoom> rooms, CancellationToken stop)
     {
-        var behind = new System.Collections.Concurrent.ConcurrentDictionary<string, WatchedRoom>(rooms.ToDictionary(static room => room.Name));
+        var behind = new ConcurrentDictionary<string, WatchedRoom>(rooms.ToDictionary(static room => room.Name));
         var job = new RoomJob(RefreshIfChangedAsync, host.Logger.DutyNotChecked) { Patience = Patience };
         await host.Supervisor.RunForEachAsync(OpenOnesFirst(rooms).Select(static room => room.Name), job, stop).ConfigureAwait(false);
         foreach (var room in rooms.Where(room => behind.ContainsKey(room.Name)))

@@ -55,7 +55,7 @@ internal abstract class ScheduleReader<TState>
     public abstract bool Lists(TState state, ScheduleEntry entry, EntryCodec<TState> codec);
 }
 
-/// <summary>Compares and names the entries of one schedule by their bytes, because a record compares its collections by reference.</summary>
+/// <summary>Compares and names a schedule's entries by their bytes, because a record compares its collections by reference.</summary>
 internal sealed class EntryCodec<TState>(string schedule, HostEncoder<TState> encoder)
 {
     public EncodedAction Encode(ScheduleEntry entry) => entry.Encoded ??= encoder.EncodeOwn(entry.Action);

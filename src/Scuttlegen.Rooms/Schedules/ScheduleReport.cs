@@ -38,7 +38,8 @@ internal sealed class ScheduleReport<TState>(FinalLog<TState> log, string name, 
     /// <summary>Lists the oldest failures. One more backlog says if there are others, or if new entries wait.</summary>
     public IEnumerable<Backlog> FindBacklogs(DateTimeOffset? behindSince)
     {
-        var failed = Failed.OrderBy(static each => (each.Key is not null, each.Since)).ThenBy(static each => each.Key, StringComparer.Ordinal)
+        var failed = Failed.OrderBy(static each => (each.Key is not null, each.Since))
+            .ThenBy(static each => each.Key, StringComparer.Ordinal)
             .ToList();
         var summary = failed is [{ Key: null }, ..] ? null
             : failed.Count > MostListed ? new Backlog(_id, failed[MostListed].Since, $"{_title} has further failed entries.", true)
@@ -77,8 +78,8 @@ internal sealed class ScheduleReport<TState>(FinalLog<TState> log, string name, 
     /// <returns>The pause before the next attempt.</returns>
     public TimeSpan NoteUnreadable(Exception failure)
     {
-        var pause = _failures.Note(Whole, Describe(Whole, $"{_title} fails with {failure.GetType().Name}, and is tried again.", "", failure))
-            .Pause;
+        var problem = $"{_title} fails with {failure.GetType().Name}, and is tried again.";
+        var pause = _failures.Note(Whole, Describe(Whole, problem, "", failure)).Pause;
         log.Logger.WorkFailed(failure, _title, pause.TotalSeconds);
         return pause;
     }

@@ -10,7 +10,7 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
     /// <summary>Whether services may differ from room to room, and may not work outside of one.</summary>
     public bool ArePrepared => prepare is not null;
 
-    /// <summary>Runs work on the thread pool, in a <see cref="CleanContext"/>.</summary>
+    /// <summary>Runs work on the thread pool, without the ambient values of its caller.</summary>
     public Task<T> RunAsync<T>(string room, string? userId, Func<IServiceProvider, Task<T>> work) =>
         CleanContext.RunAsync(() => RunNestedAsync(room, userId, work));
 

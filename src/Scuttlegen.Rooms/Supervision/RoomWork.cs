@@ -20,7 +20,9 @@ internal sealed class RoomWork<TState>
         if (!host.Settings.Duties.IsEmpty)
         {
             _lender = new RoundLender<TState>(log, host.Decisions?.Routes ?? [], room.WasInterrupted);
-            _decider = host.Decisions is null ? null : new Decider<TState>(_lender, new RoomDecisions<TState>(host, room, decidedEnd), earlier);
+            _decider = host.Decisions is null
+                ? null
+                : new Decider<TState>(_lender, new RoomDecisions<TState>(host, room, decidedEnd), earlier);
             Mirrors = host.Mirrors is { } mirrors ? new MirrorConsumer<TState>(_lender, mirrors, room.Name) : null;
             _schedules = [.. host.Settings.Duties.Schedules.Select(each =>
                 new ScheduleRunner<TState>(_lender, _decider, each.Key, each.Value(), host.Options.StuckAfter, earlier))];
@@ -50,8 +52,8 @@ internal sealed class RoomWork<TState>
     private DateTimeOffset? Alarm => _schedules.Min(static schedule => schedule.Next);
 
     /// <summary>Stores what the host needs to watch the room while it is closed.</summary>
-    public Task NoteClosedAsync(TState confirmed) =>
+    public Task NoteClosedAsync(Store<TState> store) =>
         _lender is null ? Task.CompletedTask
         : IsInDoubt ? _host.DutyList.NoteDecidedAsync(_room, _decider!.End)
-        : _host.DutyList.NoteClosedAsync(_room, Alarm, _host.Mirrors?.ChecksumOf(confirmed) ?? 0, _decider?.End);
+        : _host.DutyList.NoteClosedAsync(_room, Alarm, _host.Mirrors?.ChecksumOf(store.ConfirmedState) ?? 0, _decider?.End);
 }

@@ -3,7 +3,7 @@ using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>Runs all periodic work of a host. It limits the time of each run, logs each failure, and knows which jobs keep failing.</summary>
+/// <summary>Runs all periodic work of a host. It limits each run, logs each failure, and knows which jobs keep failing.</summary>
 /// <param name="time">The clock of the intervals.</param>
 /// <param name="watchdog">The clock of the time limits. It is the real one even if an application's test lets its own clock jump.</param>
 /// <param name="roomsAtOnce">For how many rooms a job works at a time, apart from those that take long.</param>

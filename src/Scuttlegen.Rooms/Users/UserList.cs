@@ -90,12 +90,14 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
             .ConfigureAwait(false)).SingleOrDefault();
     }
 
-    /// <summary>The device keys and the alias of the users with an id.</summary>
-    public Task<List<PeerId>> FindAuthorsAsync(string id) => database.QueryAsync(
-        HostTables.Account,
-        "SELECT key FROM device JOIN account USING (person) WHERE id_hash = @0 UNION SELECT alias FROM user_alias WHERE id_hash = @0",
-        static row => new PeerId((byte[])row[0]),
-        HashOf(id));
+    /// <summary>The device keys of the users with an id, and the alias that the host uses for them, now or in its first dispatch.</summary>
+    public async Task<List<PeerId>> FindAuthorsAsync(string id)
+    {
+        if (!database.Has(HostTables.UserAlias)) return [];
+        const string Keys = "SELECT key FROM device JOIN account USING (person) WHERE id_hash = @0";
+        var keys = await database.QueryAsync(Keys, static row => new PeerId((byte[])row[0]), HashOf(id)).ConfigureAwait(false);
+        return [.. keys, new PeerId(await AliasOfAsync(id).ConfigureAwait(false))];
+    }
 
     /// <summary>The random bytes that stand for a user in logs. Devices get those logs, and must not learn the id.</summary>
     public async Task<byte[]> AliasOfAsync(string id)

@@ -29,6 +29,20 @@ internal readonly struct CallbackContext
         }
     }
 
+    /// <summary>Returns a function that runs the given one with the present values.</summary>
+    [return: System.Diagnostics.CodeAnalysis.NotNullIfNotNull(nameof(function))]
+    public static Func<T, TResult>? Bind<T, TResult>(Func<T, TResult>? function)
+    {
+        if (function is null) return null;
+        var context = Capture();
+        return argument =>
+        {
+            TResult result = default!;
+            context.Run(given => result = function(given), argument);
+            return result;
+        };
+    }
+
     public void Run<T>(Action<T> callback, T argument)
     {
         if (_context is null)

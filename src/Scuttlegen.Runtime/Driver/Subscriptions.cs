@@ -25,7 +25,9 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew, Action
     /// </param>
     public ISubscription Add(Action<T> subscriber, Delivery delivery, Action<Exception?>? completed = null)
     {
-        var subscription = new Subscription(this, subscriber, delivery, completed, CallbackContext.Capture(addValues));
+        // An immediate call is a part of the dispatch, and keeps the dispatcher's values.
+        var context = delivery.IsImmediate ? default : CallbackContext.Capture(addValues);
+        var subscription = new Subscription(this, subscriber, delivery, completed, context);
         ImmutableInterlocked.Update(ref _subscriptions, static (all, added) => all.Add(added), subscription);
         return subscription;
     }

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace Scuttlegen;
+namespace Scuttlegen.Hosting;
 
 /// <summary>The log messages of the stores on a host. Never change the id of a message.</summary>
 internal static partial class HostingLog

@@ -69,7 +69,11 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     {
         ArgumentNullException.ThrowIfNull(open);
         ArgumentNullException.ThrowIfNull(configure);
-        (_open, _configure, _indexOptions) = (open, configure, configure(RoomIndex.Name, new StoreOptions()));
+
+        // A room must get the same storage whoever opens it, also in the background.
+        var bound = CallbackContext.Bind(((string Room, StoreOptions Options) given) => configure(given.Room, given.Options));
+        _configure = (room, options) => bound((room, options));
+        (_open, _indexOptions) = (open, configure(RoomIndex.Name, new StoreOptions()));
         _owner = owner;
         _kind = kind;
         (_connection, _createFiles) = connect(_indexOptions, () => _indexOptions.SignerFactory?.Invoke(_indexOptions)
@@ -82,7 +86,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         _background = new BackgroundSync<TStore>(_connection, _rooms, time, _logger);
         _return = new RoomReturn<TStore>(_connection, _rooms, time, _logger);
         _eraser = new RoomEraser<TStore>(_connection, _rooms, time, _logger);
-        _forgetter = new RoomForgetter<TStore>(_connection, _rooms, room => configure(room, new() { Room = room }), time, _logger);
+        _forgetter = new RoomForgetter<TStore>(_connection, _rooms, room => _configure(room, new() { Room = room }), time, _logger);
     }
 
     /// <summary>Raised on any thread after a room has closed or was forgotten, also after a sync in the background.</summary>
@@ -282,6 +286,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         Func<ISigner> createSigner)
     {
         ArgumentNullException.ThrowIfNull(address);
+        accessToken = CallbackContext.Bind(accessToken);
         var host = new WebSocketEndPoint(TcpAddress.ParseWebSocket(address, nameof(address))) { AccessTokenProvider = accessToken };
         var (time, loggers) = (index.TimeProvider, index.LoggerFactory);
         var options = new StreamTransportOptions { Dial = [host], Referrals = false, TimeProvider = time, LoggerFactory = loggers };

@@ -62,13 +62,15 @@ public sealed class StuckWorkTests : HostWithClock
     }
 
     [Fact]
-    public async Task A_removed_effect_is_no_longer_listed()
+    public async Task A_removed_effect_is_listed_as_such_until_it_is_skipped()
     {
         await DeployAsync(Mail);
         await AcceptAsync(new Found("bad"));
         await WhenStuckAsync();
         await DeployAsync();
-        await Company.HealthSaysAsync("Healthy");
+        await Company.HealthSaysAsync("The effect 'mail' was removed or renamed");
+        Assert.True(await Host.SkipAsync(Room, (await WhenStuckAsync()).Key!, Soon));
+        await AssertHealthAsync("Healthy");
     }
 
     [Fact]

@@ -85,7 +85,7 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
     }
 
     [Fact]
-    public async Task An_outage_holds_back_only_decisions_and_their_dependants_and_new_members_get_in()
+    public async Task An_outage_holds_back_only_users_with_decisions_and_new_members_get_in()
     {
         await DeployAsync(static rooms => Decide(rooms.Configure(static o => o with { Checkpoints = true })));
         var ann = await OpenAsync("ann");
@@ -101,15 +101,13 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         var eve = await OpenAsync("eve");
         await Waiting.UntilAsync(() => eve.ConfirmedState.Access.Persons.Count == 3);
 
-        // Eve may have built on the order that she sees.
         await Waiting.UntilAsync(() => eve.State.Lines.Contains("job"));
-        var dependant = DecideAsync(eve, new Remarked("seen"));
-        await Waiting.UntilAsync(() => HostStore.State.Lines.Contains("seen"));
-        Assert.Equal(["hello"], await LinesAsync());
+        Assert.Null(await DecideAsync(eve, new Remarked("seen")));
+        Assert.Equal(["hello", "seen"], await LinesAsync());
 
         Accidents.IsDown = false;
         await Host.RetryAsync(Room, Soon);
-        Assert.All(await Task.WhenAll(later, job, dependant), Assert.Null);
+        Assert.All(await Task.WhenAll(later, job), Assert.Null);
         Assert.Equal(["a", "job"], (await SalesAsync()).Order());
         await WhenHealthyAsync();
     }

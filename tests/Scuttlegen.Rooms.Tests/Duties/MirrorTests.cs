@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Tables;
-using Scuttlegen.Tests;
 using Scuttlegen.Wire;
 using ServerPeer.Tests;
 
@@ -155,7 +154,7 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
     [Fact]
     public async Task A_room_decides_while_its_mirror_waits_for_a_slot_and_a_query_is_cancelled_at_its_limit()
     {
-        var clock = new RunningClock();
+        var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(DateTimeOffset.UtcNow);
         var hanging = new TaskCompletionSource<CancellationToken>();
         Time = clock;
         await DeployAsync(static rooms => MirrorArticles(rooms.Configure(static o => o with { MaxProjectionWrites = 1 })
@@ -170,7 +169,7 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
 
         Assert.Null(await DecideAsync(ann, new Placed("a")));
         Assert.False(queued.IsCompleted || query.IsCancellationRequested);
-        clock.Jump(TimeSpan.FromMinutes(2));
+        clock.Advance(TimeSpan.FromMinutes(2));
         await queued;
         await Record.ExceptionAsync(() => stuck);
         Assert.True(query.IsCancellationRequested);

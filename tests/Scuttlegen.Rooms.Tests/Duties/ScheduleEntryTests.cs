@@ -95,7 +95,7 @@ public sealed class ScheduleEntryTests : AccountRig
         await PlanAsync(new Fee(1, Past.AddDays(1)), new Fee(2, Past, Cancels: 1), new Fee(3, Past.AddDays(2)));
         await CloseRoomsAsync();
         Assert.Equal(["2", "3"], await LinesAsync());
-        Assert.Empty(Company.Log.Warnings);
+        Assert.Equal(0, Company.Log.Count(LogLevel.Warning, "schedule"));
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class StuckOrderTests : AccountRig
         await WhenStuckAsync("No such item");
         await Waiting.UntilAsync(() => ann.State.Lines.Contains("bad") && (isFromDevice || bob.State.Lines.Contains("bad")));
         Task[] anns = [OrderAsync("next", "ann"), DecideAsync(ann, new Remarked("sorry"))];
-        await Waiting.UntilAsync(() => bob.State.Lines.Contains("next"));
+        await Waiting.UntilAsync(() => (isFromDevice ? ann : bob).State.Lines.Contains("next"));
 
         Assert.Null(await OrderAsync("milk", "carl"));
         Assert.Null(await Host.DispatchAsync(Room, new Remarked("open"), Soon));

@@ -109,7 +109,8 @@ public sealed class RoomLifeTests : HostWithClock
         await DeployAsync(rooms => Mail(rooms, "mail", isBroken: true));
         await WhenStuckAsync("No server.");
         await AssertHealthAsync("Degraded: Rooms with a problem: 1. harbour: The effect 'mail' fails");
-        Assert.True(await Host.SkipAsync(Room, (await RenameAsync()).Key!, Soon));
+        var again = await RenameAsync();
+        Assert.True(await Host.SkipAsync(Room, again.Key!, Soon));
         await Host.Rooms.CloseAsync(Room);
         await OpenStoreAsync();
         await AssertHealthAsync("Healthy");

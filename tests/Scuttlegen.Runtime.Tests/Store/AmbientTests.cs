@@ -46,7 +46,7 @@ public sealed class AmbientTests : IDisposable
         });
 
         Assert.Equal(
-            ["batched: Bob", "events: Bob", "immediate: Bob", "posted: Bob", "status: Bob"],
+            ["batched: Bob", "events: Bob", "immediate: Cy in the trace of Cy", "posted: Bob", "status: Bob"],
             await _requests.SeenByAsync("batched", "events", "immediate", "posted", "status"));
         Assert.Equal(["dispatcher: Cy in the trace of Cy", "first status: Ann"], await _requests.SeenByAsync("dispatcher", "first status"));
     }

@@ -133,7 +133,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         }
     }
 
-    /// <summary>Appends the next decision that only the database has. If there is none, the doubt ends, and the round stays usable.</summary>
+    /// <summary>Appends the next decision that only the database has. Without one, the doubt ends and the round stays usable.</summary>
     public async Task ReconcileAsync(LentRound<TState> lent, StoredVerdict? unlogged, CancellationToken cancellationToken)
     {
         _isInDoubt = unlogged is not null;
