@@ -29,8 +29,8 @@ public sealed partial class RoomHost<TState>
 
     /// <summary>
     /// Lets an effect go on without the action at which it is stuck, for good. A running call is cancelled. An update whose decision fails
-    /// is rejected, unless a running attempt succeeds. A failed entry of a schedule is never dispatched. For any other report with a key,
-    /// such as that of what a restore has lost, it ends that report.
+    /// is rejected, unless a running attempt succeeds. A failed entry of a schedule is never dispatched, nor is that of a failed row
+    /// until the row changes. For any other report with a key, such as that of what a restore has lost, it ends that report.
     /// </summary>
     /// <param name="room">The room's name.</param>
     /// <param name="key">The <see cref="StuckWork.Key"/>.</param>

@@ -23,11 +23,14 @@ internal sealed class Decider<TState> : IRoomWork
 
     // By the key of the update, or under Reconciling. The failures of an earlier opening have no update.
     private readonly Failures<string, (Backlog Backlog, HostUpdate? Update)> _failures;
-    private readonly ConcurrentDictionary<string, bool> _skipped = [];
+    private readonly ConcurrentDictionary<string, bool> _dismissed = [];
     private volatile bool _mustReconcile, _isBusy;
 
     // A slow failure is followed by some time for the updates that need no decision.
     private TimeSpan _restsUntil;
+
+    // New updates and failed ones take turns, so that neither kind keeps the other waiting.
+    private bool _hasJustRetried;
 
     /// <param name="lender">The room's rounds.</param>
     /// <param name="room">Its handlers and databases.</param>
@@ -67,7 +70,7 @@ internal sealed class Decider<TState> : IRoomWork
             ? _reconciler.Apart.Where(static row => row.Value is not null).Select(row => ToBacklog(row.Key, row.Value!))
             : _earlierMismatches;
         return _failures.All.Select(static each => each.Value.Why.Backlog with { Since = each.Value.Since }).Concat(mismatches)
-            .Where(backlog => backlog.Key is null || !_skipped.ContainsKey(backlog.Consumer))
+            .Where(backlog => !_dismissed.ContainsKey(backlog.Consumer) && !_log.Leases.IsSkipped(backlog.Consumer))
             .OrderBy(static backlog => backlog.Consumer, StringComparer.Ordinal);
 
         Backlog ToBacklog(string key, string report) => _earlierMismatches.Find(backlog => backlog.Consumer == MismatchPrefix + key)
@@ -86,8 +89,16 @@ internal sealed class Decider<TState> : IRoomWork
     public async Task<bool> SkipAsync(string key, CancellationToken cancellationToken)
     {
         if (FindBacklogs().FirstOrDefault(backlog => backlog.Key == key) is not { } stuck) return false;
-        if (IsMismatch(stuck)) await _reconciler.DismissAsync(key, cancellationToken).ConfigureAwait(false);
-        _skipped[stuck.Consumer] = true;
+        if (IsMismatch(stuck))
+        {
+            await _reconciler.DismissAsync(key, cancellationToken).ConfigureAwait(false);
+            _dismissed[stuck.Consumer] = true;
+        }
+        else
+        {
+            await _log.Leases.SkipAsync(stuck.Consumer).ConfigureAwait(false);
+        }
+
         _log.Logger.WorkSkipped("The decision", key);
         _log.Wake();
         return true;
@@ -110,9 +121,10 @@ internal sealed class Decider<TState> : IRoomWork
         using var timer = _log.Time.CreateTimer(_ => _log.Wake(), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         while (true)
         {
-            // Pauses end between two turns.
-            var tick = _failures.IsEmpty && Now >= _restsUntil ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1);
-            timer.Change(tick, tick);
+            // A rest and the pauses end between two turns. A timer may fire up to a millisecond early.
+            var rest = _restsUntil - Now;
+            var tick = _failures.IsEmpty && rest <= TimeSpan.Zero ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1);
+            timer.Change(rest > TimeSpan.Zero ? rest + TimeSpan.FromMilliseconds(2) : tick, tick);
             if (await DecideNextAsync(stop).ConfigureAwait(false) is { } failed && _room.MaySetAside)
                 await SetAsideAsync(failed, stop).ConfigureAwait(false);
         }
@@ -126,6 +138,7 @@ internal sealed class Decider<TState> : IRoomWork
         var key = update?.Key ?? Reconciling;
         var began = Now;
         _isBusy = _failures.Find(key) is null;
+        if (update is not null) _hasJustRetried = !_isBusy;
         try
         {
             if (update is null) await ReconcileAsync(lent, stop).ConfigureAwait(false);
@@ -153,18 +166,25 @@ internal sealed class Decider<TState> : IRoomWork
         update = null;
         if ((_lender.IsInDoubt || _mustReconcile) && IsDue(Reconciling)) return true;
         if (!_lender.MayDecide) return false;
-        update = _lender.FindDecidable().FirstOrDefault(next => _failures.IsEmpty || IsDue(next.Key));
+        update = _failures.IsEmpty ? _lender.FindDecidable().FirstOrDefault() : ChooseNext();
         return update is not null;
     }
 
-    private bool IsDue(string key) =>
-        _skipped.ContainsKey(FailurePrefix + key) || ((_lender.IsInDoubt || Now >= _restsUntil) && _failures.IsDue(key));
+    /// <summary>Chooses the first new update, or the failed one that has waited longest.</summary>
+    private HostUpdate? ChooseNext() => _lender.FindDecidable().Where(next => IsDue(next.Key))
+        .Select(next => (Update: next, FailedAt: _failures.Find(next.Key)?.At))
+        .OrderBy(next => next.FailedAt is null != _hasJustRetried).ThenBy(static next => next.FailedAt)
+        .FirstOrDefault().Update;
+
+    private bool IsSkipped(string key) => _log.Leases.IsSkipped(FailurePrefix + key);
+
+    private bool IsDue(string key) => IsSkipped(key) || ((_lender.IsInDoubt || Now >= _restsUntil) && _failures.IsDue(key));
 
     /// <summary>Decides an update and writes its verdict.</summary>
     /// <returns>The verdict; <see langword="null"/> if the round was needed for an earlier decision.</returns>
     private async Task<Trial<TState>?> DecideAsync(LentRound<TState> lent, HostUpdate update, bool isScheduled, CancellationToken stop)
     {
-        if (_skipped.ContainsKey(FailurePrefix + update.Key))
+        if (IsSkipped(update.Key))
             update = update.Rejected(new(UnappliedReason.Authority, update.Kind, Detail: "an operator has given it up."));
         var guarded = await lent.TryNewAsync(update, stop).ConfigureAwait(false);
         if (guarded.Refusal is not null)

@@ -81,9 +81,15 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <param name="name">A room that exists.</param>
     /// <param name="changed">Gets the name after each write.</param>
     /// <param name="cause">The trace of the caller that needs the room, if any.</param>
+    /// <param name="beforeWork">The room's work waits for it. The caller has to observe its failure.</param>
     /// <param name="stop">Gives up reading and folding the log.</param>
     public static async Task<HostedRoom<TState>> OpenAsync(
-        HostParts<TState> host, string name, Action<string> changed, ActivityContext? cause, CancellationToken stop)
+        HostParts<TState> host,
+        string name,
+        Action<string> changed,
+        ActivityContext? cause,
+        Func<HostedRoom<TState>, Task>? beforeWork,
+        CancellationToken stop)
     {
         var listed = await host.Rooms.BeginOpeningAsync(name).ConfigureAwait(false);
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
@@ -110,7 +116,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         };
         try
         {
-            await room.StartAsync(lost.Task).ConfigureAwait(false);
+            await room.StartAsync(lost.Task, beforeWork).ConfigureAwait(false);
             return room;
         }
         catch
@@ -280,7 +286,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <summary>Whether resuming cannot end the pause. After any other failure, the room opens again soon, and resumes then.</summary>
     private static bool IsRefusal(InvalidOperationException failure) => failure is not (ObjectDisposedException or StoreFaultedException);
 
-    private async Task StartAsync(Task lost)
+    private async Task StartAsync(Task lost, Func<HostedRoom<TState>, Task>? beforeWork)
     {
         var stop = _stop.Token;
         _updates = (await _log.PeekStateAsync(known: -1, stop).ConfigureAwait(false)).Position.Updates;
@@ -295,6 +301,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         }
 
         await Members.ApplyRemovalsAsync(stop).ConfigureAwait(false);
+        if (beforeWork is not null) await beforeWork(this).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _loops = [lost.WaitAsync(stop), FollowUpdatesAsync(stop), Progress.RunAsync(stop), .. _all.Select(work => work.RunAsync(stop))];
     }
 

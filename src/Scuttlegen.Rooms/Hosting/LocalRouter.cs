@@ -80,8 +80,11 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
 
     public async Task<bool> SkipAsync(string room, string key, CancellationToken cancellationToken)
     {
-        using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);
-        return await use.Room.SkipAsync(key).ConfigureAwait(false);
+        // A room that opens tries its failed work at once, so skip before that.
+        Task<bool>? skipping = null;
+        using var use = await rooms.UseAsync(room, isVisit: false, opened => skipping = opened.SkipAsync(key), cancellationToken)
+            .ConfigureAwait(false);
+        return await (skipping ?? use.Room.SkipAsync(key)).ConfigureAwait(false);
     }
 
     public Task RemoveDeviceAsync(PeerId person, PeerId key)

@@ -129,12 +129,17 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="KeyNotFoundException">There is no such room.</exception>
     /// <exception cref="IOException">Too many rooms are in use, or this one has failed a short time ago.</exception>
-    public async Task<Use> UseAsync(string name, bool isVisit, CancellationToken cancellationToken)
+    public Task<Use> UseAsync(string name, bool isVisit, CancellationToken cancellationToken) =>
+        UseAsync(name, isVisit, beforeWork: null, cancellationToken);
+
+    /// <summary>If this call opens the room, the room's work begins only when <paramref name="beforeWork"/> has ended in any way.</summary>
+    public async Task<Use> UseAsync(
+        string name, bool isVisit, Func<HostedRoom<TState>, Task>? beforeWork, CancellationToken cancellationToken)
     {
         if (!await ExistsAsync(name).ConfigureAwait(false)) throw RoomList.NotFound(name);
         while (true)
         {
-            var (slot, closing) = Take(name, isVisit);
+            var (slot, closing) = Take(name, isVisit, beforeWork);
             if (slot is null)
             {
                 await closing!.WaitAsync(cancellationToken).ConfigureAwait(false);
@@ -211,7 +216,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     }
 
     /// <returns>The room's slot, or else a closing to wait for.</returns>
-    private (Slot? Slot, Task? Closing) Take(string name, bool isVisit)
+    private (Slot? Slot, Task? Closing) Take(string name, bool isVisit, Func<HostedRoom<TState>, Task>? beforeWork)
     {
         lock (_gate)
         {
@@ -223,7 +228,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
                 if (_slots.Count >= host.Options.MaxOpenRooms) return (null, MakeRoom());
                 _slots.Add(name, slot = new Slot(name, host.Time.GetUtcNow()));
                 var cause = Activity.Current?.Context;
-                slot.Opening = CleanContext.RunAsync(() => OpenAsync(slot, cause));
+                slot.Opening = CleanContext.RunAsync(() => OpenAsync(slot, cause, beforeWork));
             }
 
             if (slot.Closing is not null) return (null, slot.Closing);
@@ -244,11 +249,12 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
         lock (_gate) (slot.Users, slot.UsedAt) = (slot.Users - 1, host.Time.GetTimestamp());
     }
 
-    private async Task<HostedRoom<TState>> OpenAsync(Slot slot, ActivityContext? cause)
+    private async Task<HostedRoom<TState>> OpenAsync(Slot slot, ActivityContext? cause, Func<HostedRoom<TState>, Task>? beforeWork)
     {
         try
         {
-            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged, cause, _stop.Token).ConfigureAwait(false);
+            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged, cause, beforeWork, _stop.Token)
+                .ConfigureAwait(false);
             lock (_gate) (slot.Room, slot.UsedAt) = (room, host.Time.GetTimestamp());
             _ = CloseAfterFailureAsync(slot, room);
             return room;

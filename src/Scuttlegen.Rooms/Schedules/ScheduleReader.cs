@@ -14,6 +14,9 @@ internal class ScheduleEntry(DateTimeOffset time, IGossipAction action)
     /// <summary>The entry's <see cref="EntryCodec{TState}.KeyOf(ScheduleEntry)"/>, once that is known.</summary>
     public string? Key { get; set; }
 
+    /// <summary>The <see cref="BrokenRow.Content"/> of the row from which the entry comes, if there is one.</summary>
+    public virtual string? RowContent => null;
+
     /// <summary>Whether an earlier attempt has failed.</summary>
     public bool HasFailed { get; set; }
 
@@ -30,8 +33,9 @@ internal class ScheduleEntry(DateTimeOffset time, IGossipAction action)
 
 /// <summary>A row for which the application's functions throw.</summary>
 /// <param name="Row">Names the row by its key.</param>
+/// <param name="Content">A hash of its members. So a skip holds until the row changes, also once the functions are mended.</param>
 /// <param name="Cause">The exception.</param>
-internal sealed record BrokenRow(string Row, Exception Cause);
+internal sealed record BrokenRow(string Row, string Content, Exception Cause);
 
 /// <summary>What a schedule lists in one state.</summary>
 /// <param name="Due">The due entries, the earliest first.</param>
@@ -68,7 +72,7 @@ internal sealed class EntryCodec<TState>(string schedule, HostEncoder<TState> en
     /// <summary>Identifies an entry in all openings of its room, as 32 hexadecimal digits.</summary>
     public string KeyOf(ScheduleEntry entry) => entry.Key ??= Hash($"{entry.Time.UtcTicks} {Describe(entry)}");
 
-    public string KeyOf(BrokenRow row) => Hash($"row {row.Row} {row.Cause.GetType().Name}");
+    public string KeyOfRow(string content) => Hash($"row {content}");
 
     private string Describe(ScheduleEntry entry) =>
         TryEncode(entry) is var (kind, payload) ? $"{kind} {Convert.ToBase64String(payload)}" : $"{entry.Action}";

@@ -62,9 +62,9 @@ internal sealed class ScheduleReport<TState>(FinalLog<TState> log, string name, 
     {
         _failures.Forget(Whole);
         if (listing.Broken.Count + _broken.Count > 0)
-            _broken = listing.Broken.DistinctBy(codec.KeyOf).Select(ToBacklog).ToDictionary(static backlog => backlog.Key!);
+            _broken = listing.Broken.Select(ToBacklog).ToDictionary(static backlog => backlog.Key!);
         if (_failures.IsEmpty && !log.Leases.HasSkipped) return (listing.Due, []);
-        var wanted = listing.Due.FindAll(entry => !log.Leases.IsSkipped(codec.KeyOf(entry)));
+        var wanted = listing.Due.FindAll(entry => !IsSkipped(entry));
         var keys = wanted.Select(codec.KeyOf).ToHashSet();
         _failures.Forget((key, _) => !keys.Contains(key));
         var byFailure = wanted.ToLookup(entry => entry.HasFailed = _failures.Find(entry.Key!) is not null);
@@ -103,11 +103,14 @@ internal sealed class ScheduleReport<TState>(FinalLog<TState> log, string name, 
         if (backlog.Cause != before?.Cause) log.Logger.WorkFailed(failure, $"An entry of the schedule '{name}'", pause.TotalSeconds);
     }
 
+    private bool IsSkipped(ScheduleEntry entry) => log.Leases.HasSkipped
+        && (log.Leases.IsSkipped(codec.KeyOf(entry)) || (entry.RowContent is { } row && log.Leases.IsSkipped(codec.KeyOfRow(row))));
+
     private string IdOf(string key) => key is Whole ? _id : $"{_id}/{key}";
 
     private Backlog ToBacklog(BrokenRow row)
     {
-        var key = codec.KeyOf(row);
+        var key = codec.KeyOfRow(row.Content);
         if (_broken.TryGetValue(key, out var known)) return known;
         if (!log.Leases.IsSkipped(key)) log.Logger.RowSetAside(row.Cause, name, row.Row);
         var problem = $"{_title} fails with {row.Cause.GetType().Name} for a row, which is left out until it changes.";

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Scuttlegen.Hosting;
 using Scuttlegen.Tables;
 
 namespace Scuttlegen.Rooms;
@@ -61,7 +62,7 @@ internal sealed class TableReader<TState, TKey, TRow>(
             }
             catch (Exception failure) when (failure is not OutOfMemoryException)
             {
-                SetAside(key, failure);
+                SetAside(after!, failure);
             }
         }
 
@@ -70,15 +71,15 @@ internal sealed class TableReader<TState, TKey, TRow>(
 
     private RowEntry? TryCreateEntry(Planned planned)
     {
+        var row = _table[planned.Key];
         try
         {
-            var row = _table[planned.Key];
             return planned.Entry ??= new RowEntry(
                 planned.Time, actionOf(row) ?? throw new InvalidOperationException("The schedule has returned null as the action."), row);
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
-            SetAside(planned.Key, failure);
+            SetAside(row, failure);
             return null;
         }
     }
@@ -89,10 +90,12 @@ internal sealed class TableReader<TState, TKey, TRow>(
         if (_planned.Remove(key, out var planned)) _byTime.Remove(planned);
     }
 
-    private void SetAside(TKey key, Exception cause)
+    private void SetAside(TRow row, Exception cause)
     {
+        var key = Table<TKey, TRow>.KeyOf(row);
         Remove(key);
-        _broken[key] = new BrokenRow(string.Create(CultureInfo.InvariantCulture, $"'{typeof(TRow).Name}' with the key {key}"), cause);
+        var name = string.Create(CultureInfo.InvariantCulture, $"'{typeof(TRow).Name}' with the key {key}");
+        _broken[key] = new BrokenRow(name, RowHash.Of(row), cause);
     }
 
     /// <summary>The number orders the rows with equal times.</summary>
@@ -104,5 +107,7 @@ internal sealed class TableReader<TState, TKey, TRow>(
     private sealed class RowEntry(DateTimeOffset time, IGossipAction action, TRow row) : ScheduleEntry(time, action)
     {
         public TRow Row => row;
+
+        public override string RowContent => field ??= RowHash.Of(row);
     }
 }

@@ -24,6 +24,8 @@ public abstract class AccountRig(string? folder = null) : IAsyncDisposable
 
     protected RoomHost<Account> Host => Company.Services.GetRequiredService<RoomHost<Account>>();
 
+    private protected Store<Account> HostStore => Host.Rooms.List().Single(static room => room.Name == Room).Store;
+
     public virtual async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);

@@ -7,8 +7,6 @@ namespace Scuttlegen.Rooms.Tests.Duties;
 
 public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
 {
-    private Store<Account> HostStore => Host.Rooms.List().Single(static room => room.Name == Room).Store;
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -68,7 +68,7 @@ public sealed class ScheduleEntryTests : AccountRig
     }
 
     [Fact]
-    public async Task A_row_whose_function_throws_is_set_aside_until_it_changes()
+    public async Task A_row_whose_function_throws_is_set_aside_or_skipped_until_it_changes()
     {
         await DeployAsync(static rooms => rooms.Schedule(
             "fees",
@@ -84,6 +84,12 @@ public sealed class ScheduleEntryTests : AccountRig
         await PlanAsync(new Fee(1, Past));
         await WhenChargedAsync(3, 1);
         await WhenHealthyAsync();
+
+        await DeployAsync(rooms => Schedule(rooms, isTable: true));
+        await PlanAsync(new Fee(5, Past));
+        await WhenChargedAsync(3, 1, 4, 5);
+        await PlanAsync(new Fee(2, Past.AddDays(1)));
+        await WhenChargedAsync(3, 1, 4, 5, 2);
     }
 
     [Theory]

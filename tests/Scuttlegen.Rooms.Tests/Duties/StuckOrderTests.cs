@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Scuttlegen.Rooms.Tests.Duties;
 
 /// <summary>A handler throws for one order.</summary>
@@ -31,6 +33,69 @@ public sealed class StuckOrderTests : AccountRig
         Assert.Equal(["carl", "bob", "ann", "ann"], await QueryAsync<string>("""SELECT "User" FROM "Sales" ORDER BY "Id" """));
         var lines = await LinesAsync();
         await Waiting.UntilAsync(() => ann.State.Lines.SequenceEqual(lines) && bob.State.Lines.SequenceEqual(lines));
+    }
+
+    [Fact]
+    public async Task New_orders_take_turns_with_the_retries_of_many_failed_ones()
+    {
+        var (attempts, isHeld) = (new ConcurrentQueue<string>(), new TaskCompletionSource());
+        await DeployAsync(rooms => rooms.UsePreset05().Decide(async (Proposal<Placed, Account> order, Warehouse db) =>
+        {
+            attempts.Enqueue(order.Action.Order);
+            if (order.Action.Order == "hold") await isHeld.Task;
+            return order.Action.Order == "bad" ? throw new FormatException() : await Warehouse.DecideAsync(order, db);
+        }));
+        for (var user = 0; user < 40; user++) _ = OrderAsync("bad", $"user {user}");
+        await Waiting.UntilAsync(async () => (await Host.ListStuckAsync(Soon)).Length == 40);
+
+        var held = OrderAsync("hold", "ann");
+        await Waiting.UntilAsync(() => attempts.Contains("hold"));
+        var next = OrderAsync("milk", "carl");
+        await Waiting.UntilAsync(() => HostStore.State.Lines.Contains("milk"));
+        await Host.RetryAsync(Room, Soon);
+        isHeld.SetResult();
+        await Task.WhenAll(held, next);
+        Assert.Equal(["hold", "bad", "milk"], attempts.SkipWhile(static order => order != "hold").Take(3));
+    }
+
+    [Fact]
+    public async Task An_order_that_is_skipped_in_a_closed_room_gets_no_further_attempt()
+    {
+        await DeployAsync(Decide);
+        var ann = await OpenAsync("ann");
+        var stamp = ann.Dispatch(new Placed("bad"));
+        var key = (await WhenStuckAsync("No such item")).Key!;
+        await CloseDevicesAsync();
+        await Host.Rooms.CloseAsync(Room);
+
+        _isBroken = false;
+        Assert.True(await Host.SkipAsync(Room, key, Soon));
+        var verdict = await (await OpenAsync("ann")).Sync.WhenConfirmedAsync(stamp, Soon);
+        Assert.Equal("an operator has given it up.", verdict?.Detail);
+        Assert.Empty(await SalesAsync());
+    }
+
+    [Fact]
+    public async Task A_skip_is_stored_before_the_order_is_rejected()
+    {
+        var isHeld = new TaskCompletionSource();
+        var attempts = 0;
+        await DeployAsync(rooms => rooms.Decide(async (Proposal<Placed, Account> order, Warehouse _) =>
+        {
+            if (Interlocked.Increment(ref attempts) == 1) throw new FormatException("No such item.");
+            await isHeld.Task.WaitAsync(order.CancellationToken);
+            return order.Accept();
+        }));
+        var stamp = (await OpenAsync("ann")).Dispatch(new Placed("bad"));
+        var key = (await WhenStuckAsync("No such item")).Key!;
+        await Waiting.UntilAsync(() => attempts == 2);
+        Assert.True(await Host.SkipAsync(Room, key, Soon));
+        await CloseDevicesAsync();
+
+        _isBroken = false;
+        await DeployAsync(Decide);
+        Assert.NotNull(await (await OpenAsync("ann")).Sync.WhenConfirmedAsync(stamp, Soon));
+        Assert.Empty(await SalesAsync());
     }
 
     [Fact]

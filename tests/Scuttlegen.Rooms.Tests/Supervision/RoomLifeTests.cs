@@ -90,8 +90,8 @@ public sealed class RoomLifeTests : HostWithClock
     {
         await DeployAsync(rooms => Mail(Mail(rooms, "done"), "mail", isBroken: true));
         await AcceptAsync(new Found("rust"));
-        await Waiting.UntilAsync(() => _sent.Count == 1);
         await WhenStuckAsync();
+        await Waiting.UntilAsync(() => _sent.Count == 1 && Host.Progress.FindKnown().Count(static each => each.Room == Room) == 1);
         await Host.Rooms.CloseAsync(Room);
         if (hasCrashed)
         {

@@ -45,6 +45,9 @@ public sealed class HostSimulationTests
     [InlineData("--decisions", 147210000)] // A frozen instance opens a room after its successor has.
     [InlineData("--decisions", 1230000607)] // A superseded opening writes only local values.
     [InlineData("--decisions", 1230000705)]
+    [InlineData("--decisions", 1350100042)] // A fatal update is reported beside failed entries.
+    [InlineData("--decisions", 1350100140)]
+    [InlineData("--decisions", 1350100527)]
     public async Task A_seed_that_has_failed_passes(string mode, int seed) =>
         Assert.Contains("1 seeds passed", await RunAsync(mode, "--first", $"{seed}", "--seeds", "1"), StringComparison.Ordinal);
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Scuttlegen.People;
 using Scuttlegen.Sync;
 using Scuttlegen.Wire;
@@ -74,7 +75,11 @@ internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<Pendin
     /// <summary>The updates that stay pending in one pass. The first of each author in each source stands for the later ones.</summary>
     private sealed class Blockers(PeerId host)
     {
-        private readonly Dictionary<(Source Source, PeerId Author, bool IsForAll), Blocker> _all = [];
+        private readonly HashSet<(Source Source, PeerId Author, bool IsForAll)> _all = [];
+
+        // The host's updates that are set aside stand under each author whom they hold up. A room can have thousands of them.
+        private readonly Dictionary<PeerId, List<Blocker>> _byAuthor = [];
+        private readonly List<Blocker> _others = [];
 
         // The keys of which all later updates wait.
         private readonly HashSet<PeerId> _heldKeys = [];
@@ -87,8 +92,15 @@ internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<Pendin
         {
             HasOwn |= source.Peer == host;
             if (onlyFor is null) _heldKeys.Add(source.Peer);
-            if (!_all.ContainsKey((source, author, onlyFor is null)))
-                _all[(source, author, onlyFor is null)] = new Blocker(source.Peer, SeenUpdates.HashOf(source), sequence, onlyFor);
+            if (!_all.Add((source, author, onlyFor is null))) return;
+            var blocker = new Blocker(source.Peer, SeenUpdates.HashOf(source), sequence, onlyFor);
+            if (source.Peer != host || onlyFor is null)
+            {
+                _others.Add(blocker);
+                return;
+            }
+
+            foreach (var held in onlyFor) (CollectionsMarshal.GetValueRefOrAddDefault(_byAuthor, held, out _) ??= []).Add(blocker);
         }
 
         /// <summary>Whether an update has to wait.</summary>
@@ -101,7 +113,7 @@ internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<Pendin
             onlyFor = null;
             if (_heldKeys.Contains(key)) return true;
             var seen = SeenUpdates.Read(header.Seen).ToList();
-            var holding = _all.Values.Where(Holds).ToList();
+            var holding = _others.Concat(_byAuthor.GetValueOrDefault(author) ?? []).Where(Holds).ToList();
             if (holding is not [] && holding.TrueForAll(static blocker => blocker.OnlyFor is not null))
                 onlyFor = holding.SelectMany(static blocker => blocker.OnlyFor!).Append(author).ToHashSet();
             return holding is not [];
@@ -110,7 +122,6 @@ internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<Pendin
             bool Holds(Blocker blocker) => blocker.OnlyFor switch
             {
                 { } user when key == host => user.Contains(author),
-                { } user when blocker.Key == host && !user.Contains(author) => false,
                 _ => blocker.Key == key || seen.Exists(each => each.Source == blocker.Name && each.Sequence >= blocker.Sequence),
             };
         }

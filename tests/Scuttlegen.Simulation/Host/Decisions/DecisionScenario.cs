@@ -120,7 +120,9 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         {
             var left = (await _rooms.ReadAsync(room)).Fees;
             await clock.WaitAsync(5);
-            var stuck = (await _host.ListStuckAsync()).Where(work => work.Room == room).ToList();
+            var stuck = (await _host.ListStuckAsync())
+                .Where(work => work.Room == room && work.Problem.StartsWith("The schedule", StringComparison.Ordinal))
+                .ToList();
             Assert.DoesNotContain(left, static fee => Fee.IsGood(fee.Id));
             Assert.True(left.Count == stuck.Count, $"{left.Count} fees are left: {string.Join(' ', stuck)}");
             foreach (var work in stuck) Assert.True(await _rooms.SkipAsync(room, work.Key!));
