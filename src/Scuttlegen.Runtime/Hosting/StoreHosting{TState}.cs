@@ -4,21 +4,10 @@ using Scuttlegen.Sync;
 
 namespace Scuttlegen.Hosting;
 
-/// <summary>The steps that a server adds to the opening of a store.</summary>
+/// <summary>Opens a store with a certain state for a server.</summary>
 /// <param name="Opened">Gets the reader of the store before its first turn.</param>
-internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : StoreHosting
+internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : StoreHosting, IHostedOpening<TState>
 {
-    /// <exception cref="ArgumentException">The options are for a store with another state.</exception>
-    public static StoreHosting<TState>? Of(StoreOptions options) => options.Hosting switch
-    {
-        null => null,
-        StoreHosting<TState> hosting => hosting,
-        _ => throw new ArgumentException(
-            $"The store has the state '{typeof(TState).Name}', but its host or its projections are registered for another one."),
-    };
-
-    /// <summary>Prepares a replica that has loaded nothing yet.</summary>
-    /// <exception cref="InvalidOperationException">The host has effects, but the store has no authority.</exception>
     public async Task<Leases> PrepareAsync(
         Replica<TState> replica, IFeedStorage storage, ILogger logger, CancellationToken cancellationToken)
     {
@@ -43,7 +32,6 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
         return leases;
     }
 
-    /// <summary>Checks the loaded log. A new effect begins at the present position, which is stored before more is confirmed.</summary>
     public async Task BeginAsync(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger)
     {
         if (driver.Use(static replica => replica) is { Order: { } order, Authority: { } authority })

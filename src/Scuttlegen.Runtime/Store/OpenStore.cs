@@ -76,7 +76,7 @@ public sealed class OpenStore<TState>
             if (signer is not null) self = await IdentifyAsync(storage, self, signer.Peer, cancellationToken).ConfigureAwait(false);
             cipher = options.RoomCipherFactory?.Invoke(options) is { } room ? new SharedCipher(room) : null;
             var replica = CreateReplica(table, store, self, options, signer, cipher);
-            var hosting = StoreHosting<TState>.Of(options);
+            var hosting = IHostedOpening<TState>.Of(options);
             var leases = hosting is null
                 ? null
                 : await hosting.PrepareAsync(replica, storage, logger, cancellationToken).ConfigureAwait(false);

@@ -37,7 +37,7 @@ public sealed class ScheduleTests : AccountRig
             account.Quotes.Select(static quote => (quote.Ends, new Expired(quote.Name.Trim())))));
         await Host.DispatchAsync(Room, [new Quoted(" stays", default), new Quoted("b", DateTimeOffset.UnixEpoch)], userId: null, Soon);
         await WhenStuckAsync("would stay due for ever");
-        Assert.Equal(["b expired"], await LinesAsync());
+        await Waiting.UntilAsync(async () => (await LinesAsync()).SequenceEqual(["b expired"]));
     }
 
     [Fact]
