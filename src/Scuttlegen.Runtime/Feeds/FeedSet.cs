@@ -287,13 +287,15 @@ internal sealed partial class FeedSet
     /// Whether the original of an update that was written again (re-issued) is still in its feed, or in the part of the feed that a
     /// snapshot covers.
     /// </summary>
-    public bool Holds(Origin origin)
+    public bool Holds(Origin origin) =>
+        (TryGet(origin.Source, out var feed) && feed.Covered?.Has(origin) == true) || FindBatch(origin) is not null;
+
+    /// <summary>Finds the batch in which an update was written first. A snapshot can also cover updates that no feed has had.</summary>
+    public (Feed Feed, int Index)? FindBatch(Origin origin)
     {
-        if (!TryGet(origin.Source, out var feed)) return false;
-        if (feed.Covered is { } covered && covered.Has(origin)) return true;
-        if (origin.Sequence <= feed.CoveredSequence) return false;
+        if (!TryGet(origin.Source, out var feed) || origin.Sequence <= feed.CoveredSequence) return null;
         var index = feed.FirstBatchAfter(origin.Sequence - 1);
-        return index < feed.BatchCount && feed.HashBefore(index + 1).Prefix == origin.Batch;
+        return index < feed.BatchCount && feed.HashBefore(index + 1).Prefix == origin.Batch ? (feed, index) : null;
     }
 
     /// <summary>Removes a feed from the digest's hash before the feed changes. <see cref="AddToDigest"/> adds it again.</summary>

@@ -44,8 +44,8 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
 
     /// <summary>Finds the batch in which an update was written first: in its feed, or among those that a fork has cut off.</summary>
     public static BatchHeader? FindHeader(Origin key, FeedSet feeds) =>
-        feeds.TryGet(key.Source, out var feed) && key.Sequence > feed.CoveredSequence && feeds.Holds(key)
-            ? feed[feed.FirstBatchAfter(key.Sequence - 1)].Header
+        feeds.FindBatch(key) is var (feed, batch)
+            ? feed[batch].Header
             : feeds.Evidence.Of(key.Source).Where(cutOff => cutOff.After.Prefix == key.Batch)
                 .Select(static cutOff => cutOff.Batch.Header).FirstOrDefault();
 }

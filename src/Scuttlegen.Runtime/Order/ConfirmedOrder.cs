@@ -294,11 +294,8 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     {
         var key = decision.Key;
         var entries = new List<LogEntry>();
-        if (_feeds.TryGet(key.Source, out var feed) && key.Sequence > feed.CoveredSequence && _feeds.Holds(key))
-        {
-            var batch = feed[feed.FirstBatchAfter(key.Sequence - 1)];
-            UpdateDecoder<TState>.Quiet(_table, _context.Encryption).DecodeBatch(batch, key.Source, feed.Index, entries);
-        }
+        if (_feeds.FindBatch(key) is var (feed, batch))
+            UpdateDecoder<TState>.Quiet(_table, _context.Encryption).DecodeBatch(feed[batch], key.Source, feed.Index, entries);
 
         var entry = entries.Find(entry => entry.Sequence == key.Sequence);
         var update = new Update(decision.Stamp, decision.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(decision.WallClock), null, null);

@@ -48,6 +48,7 @@ public sealed class HostSimulationTests
     [InlineData("--decisions", 1350100042)] // A fatal update is reported beside failed entries.
     [InlineData("--decisions", 1350100140)]
     [InlineData("--decisions", 1350100527)]
+    [InlineData("--decisions", 1450100266)] // A snapshot covers a rejected update that is in no feed.
     public async Task A_seed_that_has_failed_passes(string mode, int seed) =>
         Assert.Contains("1 seeds passed", await RunAsync(mode, "--first", $"{seed}", "--seeds", "1"), StringComparison.Ordinal);
 
