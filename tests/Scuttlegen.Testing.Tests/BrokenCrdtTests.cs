@@ -8,6 +8,9 @@ public sealed class BrokenCrdtTests
 {
     private static readonly Gen<uint> Numbers = Gen.UInt[0, 9];
 
+    // Some flaws show in few cases only, and the cases are random.
+    private static readonly LawOptions Thorough = new() { Iterations = 3000 };
+
     [Fact]
     public void Totality() => Assert_finds<BreaksTotality>();
 
@@ -78,9 +81,7 @@ public sealed class BrokenCrdtTests
     private static void Assert_finds<TFlaw>()
         where TFlaw : IFlaw
     {
-        // Some flaws show in few cases only.
-        var options = new LawOptions { Iterations = 3000 };
-        var onValues = Assert.Throws<CrdtLawException>(() => CrdtLaws.Check(Values<TFlaw>(), options));
+        var onValues = Assert.Throws<CrdtLawException>(() => CrdtLaws.Check(Values<TFlaw>(), Thorough));
         Assert.Equal((TFlaw.Law, typeof(Peaks<TFlaw>)), (onValues.Law, onValues.Type));
         if (TFlaw.Law is not CrdtLaw.Identity)
         {
@@ -89,11 +90,11 @@ public sealed class BrokenCrdtTests
         }
 
         if (TFlaw.Law is CrdtLaw.RoundTrip or CrdtLaw.SizeBound or CrdtLaw.Nesting or CrdtLaw.CanonicalBytes or CrdtLaw.Refusal)
-            Assert.Equal(TFlaw.Law, Assert.Throws<CrdtLawException>(() => CodecLaws.Check(Values<TFlaw>(), options)).Law);
+            Assert.Equal(TFlaw.Law, Assert.Throws<CrdtLawException>(() => CodecLaws.Check(Values<TFlaw>(), Thorough)).Law);
     }
 
     private static CrdtLawException InHistories<TFlaw>()
-        where TFlaw : IFlaw => Assert.Throws<CrdtLawException>(() => CrdtLaws.Check(Mutations<TFlaw>()));
+        where TFlaw : IFlaw => Assert.Throws<CrdtLawException>(() => CrdtLaws.Check(Mutations<TFlaw>(), Thorough));
 
     private static Gen<Peaks<TFlaw>> Values<TFlaw>()
         where TFlaw : IFlaw => Gen.Select(Numbers, Numbers).Select(static pair => new Peaks<TFlaw>(pair.Item1, pair.Item2));
