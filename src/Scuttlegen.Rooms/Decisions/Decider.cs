@@ -34,7 +34,7 @@ internal sealed class Decider<TState> : IRoomWork
 
     /// <param name="lender">The room's rounds.</param>
     /// <param name="room">Its handlers and databases.</param>
-    /// <param name="earlier">What the last opening has left unfinished. It is reported until this one knows better.</param>
+    /// <param name="earlier">The backlogs of the last opening. They are reported until their work is tried again.</param>
     public Decider(RoundLender<TState> lender, RoomDecisions<TState> room, List<Backlog> earlier)
     {
         _lender = lender;

@@ -37,7 +37,7 @@ internal class ScheduleEntry(DateTimeOffset time, IGossipAction action)
 /// <param name="Cause">The exception.</param>
 internal sealed record BrokenRow(string Row, string Content, Exception Cause);
 
-/// <summary>What a schedule lists in one state.</summary>
+/// <summary>The result of reading a schedule from one state.</summary>
 /// <param name="Due">The due entries, the earliest first.</param>
 /// <param name="Next">The time of the earliest other entry, if there is one.</param>
 /// <param name="Broken">The rows that are set aside.</param>

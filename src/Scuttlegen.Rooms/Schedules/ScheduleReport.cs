@@ -6,7 +6,7 @@ namespace Scuttlegen.Rooms;
 /// <param name="log">The room.</param>
 /// <param name="name">The schedule's name.</param>
 /// <param name="codec">Names the entries. Only the thread that dispatches may call the members that take entries.</param>
-/// <param name="earlier">What the last opening has left unfinished. It is reported until the schedule has been read.</param>
+/// <param name="earlier">The backlogs of the last opening. They are reported until the schedule has been read.</param>
 internal sealed class ScheduleReport<TState>(FinalLog<TState> log, string name, EntryCodec<TState> codec, List<Backlog> earlier)
 {
     private const int MostListed = 100;

@@ -2,7 +2,7 @@ using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>What closing a room would interrupt. A greater value matters more.</summary>
+/// <summary>Says whether work is running. A room has the highest state of all its work.</summary>
 internal enum WorkState
 {
     /// <summary>Nothing runs, apart from work that has failed before.</summary>

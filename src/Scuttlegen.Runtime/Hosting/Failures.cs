@@ -4,7 +4,7 @@ namespace Scuttlegen.Hosting;
 
 /// <summary>Work that has failed, and has not succeeded since.</summary>
 /// <param name="Since">When it failed first.</param>
-/// <param name="Why">What its owner has noted about the last failure.</param>
+/// <param name="Why">The cause of the last failure.</param>
 /// <param name="At">The timestamp of the last failure.</param>
 /// <param name="Pause">How long after that the next attempt is due.</param>
 internal sealed record Failure<TWhy>(DateTimeOffset Since, TWhy Why, long At, TimeSpan Pause);

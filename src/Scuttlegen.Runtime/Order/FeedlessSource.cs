@@ -11,7 +11,7 @@ internal static class FeedlessSource
     /// <summary>The source of answers, scheduled actions and mirrored rows.</summary>
     public static Source ForNew(Source authority) => authority with { Incarnation = (authority.Incarnation << 1) | Mark };
 
-    /// <summary>The source of changes of membership that pass a waiting update in the authority's feed.</summary>
+    /// <summary>The source of the authority's updates that pass a waiting one: changes of membership, or another user's work.</summary>
     public static Source ForOvertaking(Source authority) => authority with { Incarnation = (authority.Incarnation << 1) | Mark | 1 };
 
     /// <summary>Whether a source of the authority is one of these.</summary>

@@ -6,7 +6,7 @@ using Scuttlegen.Rooms.Tests.Consumers;
 
 namespace Scuttlegen.Rooms.Tests.Supervision;
 
-/// <summary>What goes wrong while rooms open and close.</summary>
+/// <summary>Failures while rooms open and close.</summary>
 public sealed class RoomLifeTests : HostWithClock
 {
     private readonly ConcurrentQueue<string> _sent = [];

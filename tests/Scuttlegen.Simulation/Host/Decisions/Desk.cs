@@ -22,7 +22,7 @@ public sealed partial record Sold(int Order, Level Level);
 [GossipAction, DispatchedBy(AccessRole.Owner)]
 public sealed partial record Shipped(int Order);
 
-/// <summary>What becomes of a fee follows from its id.</summary>
+/// <summary>A fee's id decides whether it is charged, refused or broken.</summary>
 [Row("fee")]
 public sealed partial record Fee(int Id, DateTimeOffset Due)
 {
