@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using System.Threading.Channels;
@@ -26,6 +27,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly byte[] _challenge = RandomNumberGenerator.GetBytes(RoomMessage.ChallengeSize);
     private readonly Channel<Func<Task>> _work = Channel.CreateBounded<Func<Task>>(MaxWaiting);
     private readonly bool _ownsTransport;
+    private readonly ActivityContext? _request = TraceCause.Current;
 
     // The rooms that the device wants to have open, whether or not it may.
     private readonly HashSet<string> _wanted = [];
@@ -93,6 +95,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
 
     private async Task<bool> RunUntilAsync(Task closed, string hostName, CancellationToken ended)
     {
+        TraceCause.Current = _request;
         await using var ending = ended.Register(End).ConfigureAwait(false);
         var serving = ServeAsync(hostName);
         await Task.WhenAny(closed, serving).ConfigureAwait(false);

@@ -227,7 +227,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
                     throw new IOException($"The room '{name}' has failed a moment ago: {why.Message}", why);
                 if (_slots.Count >= host.Options.MaxOpenRooms) return (null, MakeRoom());
                 _slots.Add(name, slot = new Slot(name, host.Time.GetUtcNow()));
-                var cause = Activity.Current?.Context;
+                var cause = TraceCause.Current;
                 slot.Opening = CleanContext.RunAsync(() => OpenAsync(slot, cause, beforeWork));
             }
 

@@ -70,7 +70,9 @@ public sealed class OpenStore<TState>
             var store = options.Genesis is { } genesis
                 ? StoreId.Create(table.StoreName, options.Room, genesis)
                 : StoreId.Create(table.StoreName, options.Room);
-            var self = await storage.OpenAsync(store, cancellationToken).ConfigureAwait(false);
+
+            // A storage may start timers or keep a connection, which outlive this call.
+            var self = await CleanContext.RunAsync(() => storage.OpenAsync(store, cancellationToken).AsTask()).ConfigureAwait(false);
             isStorageOpen = true;
             signer = options.SignerFactory?.Invoke(options);
             if (signer is not null) self = await IdentifyAsync(storage, self, signer.Peer, cancellationToken).ConfigureAwait(false);

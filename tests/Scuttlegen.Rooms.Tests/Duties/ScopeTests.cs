@@ -139,25 +139,29 @@ public sealed class ScopeTests : AccountRig
         Assert.Contains(message, failure.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task The_trace_of_an_opening_links_to_its_cause()
+    [Theory]
+    [InlineData("a device")]
+    [InlineData("a call")]
+    public async Task The_trace_of_an_opening_links_to_its_cause(string opener)
     {
         await DeployAsync(static _ => { });
         await CloseRoomsAsync();
-        var openings = new ConcurrentQueue<Activity>();
+        var started = new ConcurrentQueue<Activity>();
         using var listener = new ActivityListener
         {
-            ShouldListenTo = static source => source.Name == StoreTelemetry.ActivitySourceName,
+            ShouldListenTo = static source => source.Name is StoreTelemetry.ActivitySourceName or "Microsoft.AspNetCore",
             Sample = static (ref _) => ActivitySamplingResult.AllData,
-            ActivityStopped = openings.Enqueue,
+            ActivityStarted = started.Enqueue,
         };
         ActivitySource.AddActivityListener(listener);
         using var request = new Activity("request").Start();
 
-        await Host.ReadAsync(Room, Soon);
+        await (opener == "a device" ? OpenAsync("ann") : (Task)Host.ReadAsync(Room, Soon));
 
-        var opening = Assert.Single(openings, activity => activity.Links.Any(link => link.Context.SpanId == request.SpanId));
-        Assert.Equal(("open account", null), (opening.OperationName, opening.ParentId));
+        var causes = opener == "a device" ? started.Where(static activity => activity.Kind == ActivityKind.Server) : [request];
+        var opening = started.First(activity => activity.OperationName == "open account"
+            && activity.Links.Any(link => causes.Any(cause => cause.SpanId == link.Context.SpanId)));
+        Assert.Null(opening.ParentId);
     }
 
     /// <summary>Adds work of each kind, which notes what it finds around itself.</summary>

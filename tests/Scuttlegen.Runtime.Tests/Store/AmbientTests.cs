@@ -26,6 +26,16 @@ public sealed class AmbientTests : IDisposable
     }
 
     [Fact]
+    public async Task A_storage_opens_without_the_values_of_the_opener()
+    {
+        var storage = new SideStorage { Opening = () => _requests.Note("opening") };
+        await using var store = await _requests.RunAsync(
+            "Ann", () => LedgerStore.OpenAsync(options => options with { StorageFactory = _ => storage }).AsTask());
+
+        Assert.Empty(await _requests.SeenByAsync("opening"));
+    }
+
+    [Fact]
     public async Task Each_subscriber_sees_the_values_of_its_own_request_but_not_the_trace()
     {
         await using var store = await _requests.RunAsync("Ann", OpenAsync);

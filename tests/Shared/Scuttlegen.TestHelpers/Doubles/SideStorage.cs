@@ -17,6 +17,9 @@ internal sealed class SideStorage(PeerId? peer = null) : IFeedStorage, ICutStora
     /// <summary>The source of another storage, if this one is to be its clone.</summary>
     public Source? CloneOf { get; init; }
 
+    /// <summary>Called before the storage opens.</summary>
+    public Func<Task>? Opening { get; set; }
+
     /// <summary>Called before batches are appended.</summary>
     public Func<Task>? Appending { get; set; }
 
@@ -47,6 +50,7 @@ internal sealed class SideStorage(PeerId? peer = null) : IFeedStorage, ICutStora
 
     public async ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default)
     {
+        await (Opening?.Invoke() ?? Task.CompletedTask);
         var own = await _inner.OpenAsync(store, cancellationToken);
         return CloneOf ?? own;
     }
