@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Rooms;
 
 namespace Scuttlegen.Simulation.Host;
@@ -14,6 +15,9 @@ internal enum Outage
 internal sealed class BackOffice(Action<string> fail)
 {
     public const string Bill = "bill", Mail = "mail", Table = "table", SignIn = "sign-in";
+
+    /// <summary>Whether the mail for some orders needs a <see cref="LostPhoto"/>.</summary>
+    public bool LosesPhotos { get; init; }
 
     public Dictionary<string, Outage> Outages { get; } = [];
 
@@ -44,6 +48,8 @@ internal sealed class BackOffice(Action<string> fail)
         if (!Keys.TryAdd((effect, order), call.Key)) caller.World.See("a repeated call");
         if (Keys[(effect, order)] != call.Key) fail($"The effect '{effect}' got order {order} with two keys.");
         if (effect == Bill && await call.DispatchAsync(new Billed(order)) is { } cause) fail($"A bill was rejected: {cause}");
+        if (LosesPhotos && effect == Mail && order % 4 == 0 && call is Confirmed<Ordered, Shop> ordered)
+            await LostPhoto.ReadAsync(call.Services.GetRequiredService<RoomHost<Shop>>(), ordered, caller, fail);
         await CallAsync(effect, caller);
         Done.Add(call.Key);
     }

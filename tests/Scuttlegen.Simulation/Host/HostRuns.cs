@@ -55,7 +55,7 @@ internal static class HostRuns
 
     private static async Task RunAsync(World world, int seed, bool decides)
     {
-        using var scenario = decides ? null : new HostScenario(world);
+        using var scenario = decides ? null : new HostScenario(world, seed);
         var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world);
         while (true)
         {

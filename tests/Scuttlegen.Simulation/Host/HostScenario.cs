@@ -23,12 +23,12 @@ internal sealed class HostScenario : IDisposable
     private bool _isOld, _mayHaveGaps, _hasLooped, _hasMoved;
     private int _orders;
 
-    public HostScenario(World world)
+    public HostScenario(World world, int seed)
     {
         _world = world;
         _chanceOfCheckpoints = Any([0, 0.5, 1]);
         _clock = new SimulatedProcess(world, HostDisk.Owner);
-        _office = new BackOffice(what => _failed.TrySetException(new InvalidOperationException(what)));
+        _office = new BackOffice(what => _failed.TrySetException(new InvalidOperationException(what))) { LosesPhotos = seed % 5 == 0 };
         _devices = [Device("ann"), Device("bob")];
         _invariants = new HostInvariants(_clock, _office, _devices);
 

@@ -19,7 +19,7 @@ public sealed class HostSimulationTests
         [
             "the host crashes", "a restore", "a rollback", "an upgrade", "a cut", "a reported gap", "a repeated call", "bill: Fails",
             "mail: Hangs", "table: Fails", "a healthy host", "a degraded host", "a used-up budget", "a room fills up",
-            "a host with checkpoints",
+            "a host with checkpoints", "a wait for a photo", "an ended wait for a photo",
         ];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }

@@ -37,6 +37,8 @@ internal abstract class SimulatedHost(SimulatedProcess process)
         }
 
         var rooms = services.AddRooms<ShopStore, Shop>(ShopStore.OpenAsync, process.Configure);
+        if (office.LosesPhotos)
+            rooms.UseAttachments(new SimulatedValues()).Configure(static o => o with { MaxFileWait = LostPhoto.MaxWait });
         foreach (var effect in (string[])[BackOffice.Bill, BackOffice.Mail])
         {
             rooms.OnConfirmed<Ordered>(effect, call =>
