@@ -34,5 +34,5 @@ public sealed class LivePart<TState, TPart> : LiveComponent<TState>
         builder.AddContent(0, ChildContent, _shown);
     }
 
-    private protected override bool IsOutdated() => !EqualityComparer<TPart>.Default.Equals(_shown, Select(Store.State));
+    private protected override bool IsOutdated() => !Tables.TableCode.IsSamePart(_shown, Select(Store.State));
 }

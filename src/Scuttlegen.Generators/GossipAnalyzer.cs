@@ -57,6 +57,8 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
         Descriptors.InvalidTable,
         Descriptors.UncheckedValidation,
         Descriptors.InvalidRights,
+        Descriptors.ManyOverloads,
+        Descriptors.SharedReasonKind,
     ];
 
     /// <inheritdoc/>

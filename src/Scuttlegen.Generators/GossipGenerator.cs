@@ -22,6 +22,8 @@ public sealed class GossipGenerator : IIncrementalGenerator
     internal const string StateSuffix = ".State.GossipStore.g.cs";
     internal const string CrdtStateSuffix = ".CrdtState.g.cs";
     internal const string RowSuffix = ".Row.g.cs";
+    internal const string RightSuffix = ".Right.g.cs";
+    internal const string DispatchSuffix = ".Dispatch.GossipStore.g.cs";
     internal const string RegistrationSuffix = ".Registration.GossipStore.g.cs";
 
     private static readonly Encoding Utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
@@ -50,7 +52,14 @@ public sealed class GossipGenerator : IIncrementalGenerator
         var stores = declared.Select(static (all, _) => Bind(all));
         var bindings = stores.SelectMany(static (stores, _) => stores.Bindings).WithTrackingName(TrackingNames.Bindings);
         context.RegisterSourceOutput(bindings, static (output, binding) =>
-            Add(output, binding.Store.Declaration.HintName + StoreSuffix, StoreEmitter.Emit(binding)));
+        {
+            Add(output, binding.Store.Declaration.HintName + StoreSuffix, StoreEmitter.Emit(binding));
+            if (binding.Store.DispatchClass is not null)
+                Add(output, binding.Store.Declaration.HintName + DispatchSuffix, GenericDispatchEmitter.EmitExtensions(binding));
+        });
+        var rights = declared.SelectMany(static (all, _) => all.LateRights);
+        context.RegisterSourceOutput(rights, static (output, right) =>
+            Add(output, right.Declaration.HintName + RightSuffix, LateRightEmitter.Emit(right)));
 
         // 4. The state's codec depends on the state alone, and those of its earlier versions on what they take.
         var states = bindings.SelectMany(static (binding, _) => StateEmitter.FilesOf(binding)).WithTrackingName(TrackingNames.States);
@@ -91,6 +100,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
         tree.FilePath.EndsWith(ActionSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(StoreSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(CrdtStateSuffix, StringComparison.Ordinal)
+        || tree.FilePath.EndsWith(RightSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(RowSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(SharedCodecs.FileName, StringComparison.Ordinal);
 

@@ -9,13 +9,14 @@ namespace Scuttlegen.Generators;
 
 /// <summary>
 /// Compares the finished compilation with what the generator saw of it, and reports what other source generators of the same build added
-/// to the data of actions and states: SCUT3019.
+/// to the data of actions and states (SCUT3019), and to their attributes (SCUT0034, SCUT0035).
 /// </summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class LateDeclarationAnalyzer : DiagnosticAnalyzer
 {
     /// <inheritdoc/>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Descriptors.LateDeclaration];
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+        [Descriptors.LateDeclaration, Descriptors.UnseenAttribute, Descriptors.InvalidRights];
 
     /// <inheritdoc/>
     public override void Initialize(AnalysisContext context)

@@ -1,5 +1,6 @@
 using Avalonia;
 using Avalonia.Controls;
+using Avalonia.Controls.Primitives;
 using Avalonia.Data;
 using Avalonia.Headless;
 using Avalonia.Headless.XUnit;
@@ -49,11 +50,39 @@ public sealed class BindingTests
         Assert.Equal((1, 2), (count.Value, later.Value));
         window.Close();
     }
+
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_row_stays_selected_while_it_is_edited_and_moved()
+    {
+        await using var store = await ShopStore.OpenAsync(null, Cancel);
+        foreach (var id in new[] { 1, 2, 3 }) store.Dispatch(new Product(id, $"product {id}", []).PrepareAdd());
+        using var rows = store.BindRows(static shop => shop.Products.ByName());
+        var list = new ListBox { DataContext = rows, ItemsSource = rows, [!SelectingItemsControl.SelectedItemProperty] = new Binding("Selected") };
+        var window = new Window { Content = list };
+        window.Show();
+        list.SelectedIndex = 1;
+        Assert.Equal(2, rows.Selected?.Id);
+
+        await ChangeAsync(static row => row.PreparePatch(row with { Prices = [11] }), selected: 1);
+        await ChangeAsync(static row => row.PreparePatch(row with { Name = "a" }), selected: 0);
+        await ChangeAsync(static row => row.PrepareRemove(), selected: -1);
+        window.Close();
+
+        async Task ChangeAsync(Func<Product, IGossipAction> change, int selected)
+        {
+            store.Dispatch([change(store.State.Products[2])]);
+            await ShowsAsync(() => rows.SequenceEqual(store.State.Products.ByName()));
+            Assert.Equal((selected, store.State.Products.Find(2)), (list.SelectedIndex, rows.Selected));
+            Assert.Same(rows.Selected, list.SelectedItem);
+        }
+    }
 }
 
 /// <summary>An application without a screen.</summary>
 public sealed class TestApplication : Application
 {
+    public override void Initialize() => Styles.Add(new Avalonia.Themes.Simple.SimpleTheme());
+
     public static AppBuilder BuildAvaloniaApp() =>
         AppBuilder.Configure<TestApplication>().UseHeadless(new AvaloniaHeadlessPlatformOptions());
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Scuttlegen.Tables;
 
 namespace Scuttlegen.Desktop.Tests;
 
@@ -18,3 +19,11 @@ internal static class BoardReducer
 
 [GossipStore(typeof(Board))]
 public sealed partial class BoardStore;
+
+[Row, SortedBy(nameof(Name))]
+public sealed partial record Product(int Id, string Name, ImmutableList<int> Prices);
+
+public sealed record Shop([EditedBy(AccessRole.Writer)] Table<int, Product> Products);
+
+[GossipStore(typeof(Shop))]
+public sealed partial class ShopStore;

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
@@ -10,6 +11,9 @@ namespace Scuttlegen.Generators.Binding;
 /// <summary>Everything that is wrong with the actions, reducers and stores of one compilation, by the symbol it is about.</summary>
 internal sealed class Findings
 {
+    // From here on, the overloads of a store cost about a second of each build, or more.
+    private const int ManyActions = 50;
+
     private static readonly Dictionary<string, DiagnosticDescriptor> ByRule = new(StringComparer.Ordinal)
     {
         [RuleIds.StoreWithoutReducers] = Descriptors.StoreWithoutReducers,
@@ -35,6 +39,8 @@ internal sealed class Findings
     private readonly List<DeclaredDraws> _draws = [];
     private readonly List<IPropertySymbol> _localSlices = [];
     private readonly List<IPropertySymbol> _editedTables = [];
+    private readonly List<INamedTypeSymbol> _reasons = [];
+    private readonly List<StoreBinding> _bindings = [];
     private readonly HookFindings _hooks;
     private bool _hasInvalidStore;
 
@@ -53,6 +59,9 @@ internal sealed class Findings
     /// <summary>The stores whose class and state are sound.</summary>
     public IReadOnlyList<(StoreModel Model, INamedTypeSymbol Symbol)> DeclaredStores => _stores;
 
+    /// <summary>The stores that are generated, with their actions.</summary>
+    public IReadOnlyList<StoreBinding> Bindings => _bindings;
+
     /// <summary>The names of the stores that are generated.</summary>
     public HashSet<string> Stores { get; } = new(StringComparer.Ordinal);
 
@@ -69,6 +78,10 @@ internal sealed class Findings
     }
 
     public IReadOnlyList<Diagnostic> At(ISymbol symbol) => _bySymbol.TryGetValue(symbol, out var found) ? found : [];
+
+    /// <summary>Whether a reducer or guard takes all actions of a base type or interface.</summary>
+    public bool IsTaken(string supertype) => _reducers.Exists(reducer => reducer.Model.ActionType == supertype)
+        || _hooks.Set.Guards.Concat(_stores.SelectMany(static store => store.Model.Brought.Guards)).Any(guard => guard.ActionType == supertype);
 
     private void Visit(INamespaceOrTypeSymbol container)
     {
@@ -103,7 +116,12 @@ internal sealed class Findings
         if (Attributes.Find(type, Attributes.Action) is not null
             && ActionExtractor.Extract(type, _compilation, ReportingAt(type)) is { } action) _actions[action.Facts.Type] = (action.Facts, type);
         if (Attributes.Find(type, Attributes.Presence) is not null) ActionExtractor.ExtractPresence(type, _compilation, ReportingAt(type));
-        if (Attributes.Find(type, Attributes.Reason) is not null) ActionExtractor.ExtractReason(type, _compilation, ReportingAt(type));
+        if (Attributes.Find(type, Attributes.Reason) is not null)
+        {
+            _reasons.Add(type);
+            ActionExtractor.ExtractReason(type, _compilation, ReportingAt(type));
+        }
+
         if (Attributes.Find(type, Attributes.LocalAction) is { } local)
         {
             if (Attributes.Find(type, Attributes.Action) is not null)
@@ -134,11 +152,15 @@ internal sealed class Findings
             });
             if (binding is null) continue;
             Stores.Add(store.StoreName);
-            foreach (var (action, reason) in RightFindings.Of(binding))
+            _bindings.Add(binding);
+            RightFindings.Report(binding, action =>
             {
                 var owner = _actions.TryGetValue(action.Type, out var own) ? own.Symbol : symbol;
-                Add(owner, Diagnostic.Create(Descriptors.InvalidRights, owner.Locations[0], symbol.Name, action.ShortName, reason));
-            }
+                return (ReportingAt(owner), owner.Locations[0]);
+            });
+            var attribute = Attributes.Find(symbol, Attributes.Store);
+            if (attribute.Named("GenericDispatch") is null && binding.Kinds.Count + binding.LocalKinds.Count is >= ManyActions and var count)
+                Add(symbol, Diagnostic.Create(Descriptors.ManyOverloads, Attributes.LocationOf(attribute), symbol.Name, count));
 
             // The binding lacks one of two reducers that overlap. That is no gap.
             if (!hasDuplicate) versions.ReportGaps(binding);
@@ -147,6 +169,7 @@ internal sealed class Findings
             _draws.AddRange(draws);
         }
 
+        ReasonFindings.Report(_reasons, _stores.FirstOrDefault().Symbol, _compilation, Add);
         DrawFindings.Report(_renamed, _draws, AreStoresSound && _stores.Count > 0, Add);
         foreach (var (reducer, method) in _reducers)
         {
@@ -264,11 +287,11 @@ internal sealed class Findings
 
     private IMethodSymbol? SymbolOf(object reducer) => _reducers.Find(r => ReferenceEquals(r.Model, reducer)).Symbol;
 
-    /// <summary>What is wrong with a state is found with its store, and stands where the state is declared.</summary>
-    private static INamedTypeSymbol OwnerOf(Diagnostic diagnostic, INamedTypeSymbol store) =>
-        diagnostic.Id is RuleIds.StateWithoutCanonicalForm or RuleIds.InvalidTable
-        && Attributes.Find(store, Attributes.Store)?.ConstructorArguments[0].Value is INamedTypeSymbol { DeclaringSyntaxReferences.Length: > 0 } state
-            ? state.OriginalDefinition
+    /// <summary>What is wrong with a state or its rows is found with its store, and stands where they are declared.</summary>
+    private INamedTypeSymbol OwnerOf(Diagnostic diagnostic, INamedTypeSymbol store) =>
+        diagnostic.Location.SourceTree is { } tree && _compilation.ContainsSyntaxTree(tree)
+        && tree.GetRoot().FindNode(diagnostic.Location.SourceSpan).FirstAncestorOrSelf<TypeDeclarationSyntax>() is { } declaration
+            ? _compilation.GetSemanticModel(tree).GetDeclaredSymbol(declaration) as INamedTypeSymbol ?? store
             : store;
 
     private Problems ReportingAt(ISymbol symbol) => new(diagnostic => Add(symbol, diagnostic));

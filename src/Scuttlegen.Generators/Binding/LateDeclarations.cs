@@ -17,6 +17,7 @@ internal sealed class LateDeclarations(
         [Attributes.Reducer, Attributes.Guard, Attributes.Verifier, Attributes.Signer, Attributes.Admission, Attributes.Upcast];
 
     private readonly HashSet<ISymbol> _reported = new(SymbolEqualityComparer.Default);
+    private readonly UnseenAttributes _attributes = new(compilation, report);
 
     public void Find(CancellationToken cancellationToken) => Visit(compilation.Assembly.GlobalNamespace, cancellationToken);
 
@@ -47,7 +48,13 @@ internal sealed class LateDeclarations(
 
     private bool IsSeen(INamedTypeSymbol type, AttributeData attribute, string consequence)
     {
-        if (!TypeNames.IsNamed(type) || seen.ContainsKey(TypeNames.Metadata(type))) return true;
+        if (!TypeNames.IsNamed(type)) return true;
+        if (seen.TryGetValue(TypeNames.Metadata(type), out var declaration))
+        {
+            _attributes.Compare(type, declaration);
+            return true;
+        }
+
         Report(
             type, LocationOf(type, attribute), $"'{type.Name}', or its attribute,", consequence,
             $"declare '{type.Name}' by hand, with its attribute");
@@ -56,8 +63,13 @@ internal sealed class LateDeclarations(
 
     private void VisitMethod(IMethodSymbol method)
     {
-        if (!Methods.Any(name => Attributes.Find(method, name) is not null) || DirectCalls.IsBroken(method)
-            || seen.ContainsKey(SeenExtractor.NameOf(method))) return;
+        if (!Methods.Any(name => Attributes.Find(method, name) is not null) || DirectCalls.IsBroken(method)) return;
+        if (seen.TryGetValue(SeenExtractor.NameOf(method), out var declaration))
+        {
+            _attributes.Compare(method, declaration);
+            return;
+        }
+
         Report(
             method, method.Locations.FirstOrDefault(), $"'{method.Name}', or a type in its signature,", "it is never called",
             $"declare '{method.Name}' and the types in its signature by hand; it may call what is generated");

@@ -1,21 +1,48 @@
+using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Rules;
 
 namespace Scuttlegen.Generators.Binding;
 
-/// <summary>Finds the actions of a store whose authors are not checked as the user has asked.</summary>
+/// <summary>Finds the actions of a store whose authors or patches are not checked as the user has asked.</summary>
 internal static class RightFindings
 {
-    public static IEnumerable<(ActionFacts Action, string Reason)> Of(StoreBinding binding) =>
-        from kind in binding.Kinds
-        where kind.Upcasts.Count == 0 // An old action has the rights of the action that it becomes.
-        let reason = FindFault(kind.Action, binding.Store)
-        where reason is not null
-        select (kind.Action, reason);
+    /// <param name="binding">The store with its actions.</param>
+    /// <param name="problemsOf">Takes the findings of an action, which are reported at the returned location.</param>
+    public static void Report(StoreBinding binding, Func<ActionFacts, (Problems Problems, Location Location)> problemsOf)
+    {
+        // An old action has the rights of the action that it becomes.
+        var store = binding.Store;
+        foreach (var action in binding.Kinds.Where(static kind => kind.Upcasts.Count == 0).Select(static kind => kind.Action))
+        {
+            var (problems, location) = problemsOf(action);
+            if (FindFault(action, store) is { } reason)
+            {
+                problems.Add(Descriptors.InvalidRights, location, store.Identifier, action.ShortName, reason);
+                continue;
+            }
+
+            foreach (var right in action.Rights) Rights.ReportIfKept(right, action, action.ShortName, store, location, problems);
+            if (IsEdit(action)) continue;
+            foreach (var table in store.Tables.Where(table => action.Layout.Contains(table.PatchType + "[")))
+            {
+                foreach (var member in table.LockedByGuard)
+                {
+                    problems.Add(
+                        Descriptors.UncheckedValidation, location, "[Editable]", member,
+                        $"the member only inherits it, so a patch in '{action.ShortName}' can still hold the member",
+                        "refuse such a patch in a [Guard], or repeat the attribute on the row's member if the row is not released");
+                }
+            }
+        }
+    }
+
+    private static bool IsEdit(ActionFacts action) => action.Type.StartsWith(Tables.TableTypes.InCode + "Row", StringComparison.Ordinal);
 
     private static string? FindFault(ActionFacts action, StoreModel store)
     {
-        if (action.Type.StartsWith(Tables.TableTypes.InCode + "Row", StringComparison.Ordinal))
+        if (IsEdit(action))
         {
             var isDeclared = store.Tables.Any(table => table.Edits.Any(edit => edit.Type == action.Type));
             return isDeclared ? null : "a reducer takes it, but no table has such edits; mark the table with [EditedBy]";

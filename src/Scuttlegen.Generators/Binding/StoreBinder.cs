@@ -139,7 +139,7 @@ internal static class StoreBinder
 
         IEnumerable<(VersionRange, bool)> VersionsOf(ActionFacts action) =>
             slots.Of(upcasts.TodayOf(action).Type).Select(static reducer => (reducer.Versions, reducer.ReadsVersion))
-                .Concat(HookBinder.GuardsOf(store, upcasts.TodayOf(action), hooks)
+                .Concat(HookBinder.GuardsOf(store, upcasts.TodayOf(action), hooks).Concat(store.Tables.SelectMany(static table => table.ResultGuards))
                     .Select(static guard => (guard.Versions, guard.ReadsVersion)));
     }
 
@@ -184,9 +184,10 @@ internal static class StoreBinder
         var root = slots.Find(action.Type, ReducerSlots.Root, version);
         var onResult =
             from table in store.Tables
-            where table.ResultGuard is not null && !action.IsGenesis
+            from guard in table.ResultGuards
+            where guard.Versions.Includes(version) && !action.IsGenesis
             where slices.Exists(bound => bound.Slice.Name == table.Slice) || (root is not null && root.Use?.Writes.Contains(table.Slice) != false)
-            select new GuardBinding(table.ResultGuard!, store.Slices.First(slice => slice.Name == table.Slice));
+            select new GuardBinding(guard, store.Slices.First(slice => slice.Name == table.Slice));
         hooks = hooks with { Guards = hooks.Guards.Concat(onResult).ToEquatableArray() };
         return new KindBinding(action, slices.ToEquatableArray(), root, hooks, sets.FactsOf(slices, root, hooks.Guards));
     }

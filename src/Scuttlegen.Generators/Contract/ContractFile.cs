@@ -117,8 +117,14 @@ internal sealed class ContractFile
         && !findings.DeclaredStores.Any(store => store.Model.StoreName == name && on.IsOn(store.Model)));
 
     /// <summary>The released rules of a table, if they differ now. With an authority they may, because its verdicts are final.</summary>
-    public string? FindOtherRules(Model.StoreModel store, Model.TableModel table) =>
-        !store.HasAuthority && _rules.TryGetValue((store.StoreName, table.Slice), out var rules) && rules != table.Rules ? rules : null;
+    public string? FindOtherRules(Model.StoreModel store, Model.TableModel table)
+    {
+        if (store.HasAuthority || !_rules.TryGetValue((store.StoreName, table.Slice), out var rules) || rules == table.Rules) return null;
+
+        // Corrections that begin with a later version leave the logged updates alone.
+        var isOnlyCorrected = store.AllRulesSince > 1 && table.Rules.StartsWith(rules + Tables.TableRules.Since, StringComparison.Ordinal);
+        return isOnlyCorrected ? null : rules;
+    }
 
     private static string HeaderFault(string line) => line.StartsWith(HeaderStart, StringComparison.Ordinal)
         ? "this version of Scuttlegen does not know the format that the first line names; "

@@ -93,6 +93,7 @@ internal sealed class DeclaredLayout
     /// <summary>A patch that ends before a member does not change it.</summary>
     private RecordNode AnnotatePatch(RecordNode patch, RowShape row, INamedTypeSymbol within) => patch with
     {
+        FormerOrder = FormerOrder(patch, new ObjectShape(row.Row, within, Compilation).Members.Select(static member => member.Symbol.Name)),
         Members =
         [
             .. patch.Members.Zip(row.Members, (member, declared) => member with
@@ -111,17 +112,21 @@ internal sealed class DeclaredLayout
         var encoded = model?.Encoded ?? [];
         return record with
         {
+            FormerOrder = TableTypes.IsRow(type) ? FormerOrder(record, types.Select(static known => known.Name)) : null,
             Members =
             [
-                .. record.Members.Select((member, index) =>
+                .. record.Members.Select(member =>
                 {
                     var memberType = types.First(known => known.Name == member.Name).Type;
                     var annotated = member with { Type = Annotate(member.Type, memberType, within), Default = DefaultOf(member.Type) };
-                    return index < encoded.Count ? WithDefault(annotated, encoded[index], within) : annotated;
+                    return encoded.FirstOrDefault(known => known.Name == member.Name) is { } found ? WithDefault(annotated, found, within) : annotated;
                 }),
             ],
         };
     }
+
+    private static List<string>? FormerOrder(RecordNode record, IEnumerable<string> names) =>
+        names.ToList() is var former && !record.Members.Select(static member => member.Key).SequenceEqual(former) ? former : null;
 
     /// <summary>Of a member that no model here knows, in a tuple for one: only what its type says, and a reference type may have none.</summary>
     private static string? DefaultOf(LayoutNode type) => type is NullableNode or AtomNode { Text: not ("text" or "bytes") } ? "" : null;

@@ -123,7 +123,7 @@ internal sealed class LayoutComparison
         var names = (shipped.Word, declared.Word);
         if (!_compared.Add((shipped, declared)) || _reported.Contains(names)) return;
         var known = _changes.Count;
-        CompareMembers(shipped, declared, path);
+        CompareMembers(declared.Correct(shipped), declared, path);
         if (_changes.Count > known && shipped.Word.Length > 0) _reported.Add(names);
     }
 

@@ -87,6 +87,23 @@ internal sealed record RecordNode(string Word, bool IsUnion, IReadOnlyList<Layou
 {
     public const string Union = "union";
 
+    /// <summary>Of a declared row of another assembly, the order in which Scuttlegen 0.4.0 listed its members, if that was wrong.</summary>
+    public IReadOnlyList<string>? FormerOrder { get; init; }
+
+    /// <summary>Puts the members of a shipped record into the order of their bytes, if they are in <see cref="FormerOrder"/>.</summary>
+    public RecordNode Correct(RecordNode shipped)
+    {
+        var names = shipped.Members.Select(static member => member.Key).ToList();
+        if (FormerOrder is null || !names.SequenceEqual(FormerOrder.Where(names.Contains))) return shipped;
+
+        // A patch had no place for the member that was taken for the key.
+        var members =
+            from now in Members
+            join before in shipped.Members on now.Key equals before.Key
+            select now.Key == names[0] || now.Key == Members[0].Key ? before with { Type = now.Type } : before;
+        return shipped with { Members = [.. members] };
+    }
+
     public override string Describe() => Word.Length == 0 ? Print() : Word;
 
     protected internal override void Print(StringBuilder text, bool withTypeNames)

@@ -84,7 +84,7 @@ internal sealed record LayoutRoot(string Type, RecordNode Layout)
             {
                 (NullableNode a, NullableNode b) => new NullableNode(Of(a.Inner, b.Inner)),
                 (GroupNode a, GroupNode b) => b with { Items = [.. b.Items.Select((item, i) => item with { Type = Of(a.Items[i].Type, item.Type) })] },
-                (RecordNode a, RecordNode b) => Of(a, b),
+                (RecordNode a, RecordNode b) => Of(b.Correct(a), b),
                 _ => WithoutDefaults(declared),
             };
         }

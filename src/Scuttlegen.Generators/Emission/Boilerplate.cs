@@ -27,7 +27,7 @@ internal static class Boilerplate
     /// <param name="baseType">What the innermost type derives from or implements, if this file says so.</param>
     public static IndentedWriter Begin(DeclarationModel declaration, string? baseType = null)
     {
-        var writer = BeginFile(declaration.Namespace);
+        var writer = BeginFile(declaration.Namespace, declaration.Usings);
         for (var i = 0; i < declaration.Headers.Count; i++)
         {
             var isInnermost = i == declaration.Headers.Count - 1;
@@ -46,7 +46,7 @@ internal static class Boilerplate
     /// <summary>The mark of generated members whose signatures name a type with these <see cref="Extraction.CompilerMarks"/>.</summary>
     public static string GeneratedFor(EquatableArray<string> marks) => string.Join("\n", new[] { GeneratedCode }.Concat(marks));
 
-    public static IndentedWriter BeginFile(string space)
+    public static IndentedWriter BeginFile(string space, UsingsModel? usings = null)
     {
         // Types and members may be marked obsolete or experimental, under ids of the user's own, or differ in nullability between reading and writing.
         // Annotations only: with warnings enabled, the compiler would analyze the flow of nulls in each method, although none is shown.
@@ -56,7 +56,9 @@ internal static class Boilerplate
             .Line("#nullable disable warnings")
             .Line(Silence)
             .Line();
+        if (usings?.OfFile.Count > 0) writer.Line(string.Join("\n", usings.OfFile)).Line();
         if (space.Length > 0) writer.Line($"namespace {space};").Line();
+        if (usings?.OfNamespace.Count > 0) writer.Line(string.Join("\n", usings.OfNamespace)).Line();
         return writer;
     }
 }

@@ -12,9 +12,11 @@ internal static class StoreEmitter
     public static string Emit(StoreBinding binding)
     {
         var store = binding.Store;
-        var writer = Boilerplate.Begin(store.Declaration, $"global::Scuttlegen.Store<{store.State.Name}>, {TableSource(store)}");
+        var interfaces = TableSource(store) + GenericDispatchEmitter.InterfacesOf(binding);
+        var writer = Boilerplate.Begin(store.Declaration, $"global::Scuttlegen.Store<{store.State.Name}>, {interfaces}");
         EmitOpening(writer, store);
         DispatchEmitter.Emit(writer, binding);
+        GenericDispatchEmitter.EmitMembers(writer, binding);
         writer.Line();
         TableEmitter.Emit(writer, binding);
         return Boilerplate.End(writer, store.Declaration);

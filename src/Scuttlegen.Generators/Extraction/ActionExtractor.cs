@@ -28,7 +28,7 @@ internal static class ActionExtractor
             new ActionFacts(
                 TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
                 layout.RoundTripsExactly, root.Layout, TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
-                Rights: Rights.Of(action)),
+                Rights: Rights.Of(action, compilation)),
             TypeNames.Declaration(action),
             UnusedMemberName(action, "GossipCodec"),
             layout.IsRecursive,
@@ -59,7 +59,7 @@ internal static class ActionExtractor
         return new ActionFacts(
             TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
             root is not null && layout.RoundTripsExactly, root?.Layout ?? "?", TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
-            Rights: Rights.Of(action));
+            Rights: Rights.Of(action, compilation));
     }
 
     /// <summary>The facts of an action that never leaves its peer, or <see langword="null"/> after what is wrong with it was reported.</summary>

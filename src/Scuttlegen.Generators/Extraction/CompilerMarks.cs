@@ -5,14 +5,14 @@ using Scuttlegen.Generators.Model;
 namespace Scuttlegen.Generators.Extraction;
 
 /// <summary>
-/// <c>[Obsolete("…", error: true)]</c> of a type. Generated members whose signatures name the type repeat it: only what is obsolete
+/// <c>[Obsolete("…", error: true)]</c> of a type or member. Generated members that name it repeat this: only what is obsolete
 /// itself may use what is.
 /// </summary>
 internal static class CompilerMarks
 {
-    public static EquatableArray<string> Of(INamedTypeSymbol type)
+    public static EquatableArray<string> Of(ISymbol symbol)
     {
-        for (var part = type; part is not null; part = part.ContainingType)
+        for (var part = symbol; part is not null; part = part.ContainingType)
         {
             var attribute = part.GetAttributes().FirstOrDefault(a =>
                 a.AttributeClass.Is("System", "ObsoleteAttribute") && a.ConstructorArguments.Any(argument => argument.Value is true));

@@ -30,8 +30,7 @@ internal sealed class DeclaredCodecs
 
         foreach (var assembly in compilation.SourceModule.ReferencedAssemblySymbols)
         {
-            // Asked of some two hundred assemblies: only those that know the attribute can have it.
-            if (!assembly.Modules.Any(module => module.ReferencedAssemblies.Any(reference => reference.Name == Runtime))) continue;
+            if (!UsesRuntime(assembly)) continue;
             foreach (var (type, codec, _) in Of(assembly))
             {
                 if (!compilation.IsSymbolAccessibleWithin(codec, compilation.Assembly)) continue;
@@ -40,6 +39,10 @@ internal sealed class DeclaredCodecs
             }
         }
     }
+
+    /// <summary>Asked of about two hundred assemblies: only those that know an attribute of the runtime can have it.</summary>
+    public static bool UsesRuntime(IAssemblySymbol assembly) =>
+        assembly.Modules.Any(module => module.ReferencedAssemblies.Any(reference => reference.Name == Runtime));
 
     public static DeclaredCodecs In(Compilation compilation) =>
         Known.GetValue(compilation, static compilation => new DeclaredCodecs(compilation));
@@ -69,7 +72,7 @@ internal sealed class DeclaredCodecs
             ? new CodecCheck(TypeNames.InCode(type)) : null;
     }
 
-    private static bool IsPartial(INamedTypeSymbol type) =>
+    public static bool IsPartial(INamedTypeSymbol type) =>
         type.DeclaringSyntaxReferences
             .Any(r => r.GetSyntax() is TypeDeclarationSyntax declaration && declaration.Modifiers.Any(SyntaxKind.PartialKeyword));
 

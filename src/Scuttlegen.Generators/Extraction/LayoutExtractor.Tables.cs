@@ -18,8 +18,7 @@ internal sealed partial class LayoutExtractor
         }
 
         var shape = new RowShape(row, compilation);
-        if (TableTypes.IsTable(type) && FindTableFault(type, shape) is { } fault)
-            problems.Add(Descriptors.InvalidTable, LocationOfMember(), _path.Length > 0 ? _path : type.Name, "a table", fault);
+        if (TableTypes.IsTable(type)) CheckTable(type, shape);
         if (ClassifyNotNull(row) is not ObjectType rows)
         {
             // The row's own finding says why.
@@ -27,32 +26,57 @@ internal sealed partial class LayoutExtractor
             return null;
         }
 
-        var layout = TableTypes.IsTable(type) ? $"table[{rows.Layout}]" : LayOutPatch(type, rows, shape);
+        var layout = TableTypes.IsTable(type) ? $"table[{LayOutRow(rows, shape)}]" : LayOutPatch(type, rows, shape);
         return layout is null ? null : new CodecType(TypeNames.InCode(type), layout, "CborCodec", Row: rows);
     }
 
-    private string? FindTableFault(INamedTypeSymbol table, RowShape shape)
+    private void CheckTable(INamedTypeSymbol table, RowShape shape)
     {
+        const string OnlyInRoot = "validation attributes and unique indexes are checked only in tables that are members of the root state";
         if (shape.Members is [var key, ..] && !compilation.ClassifyCommonConversion(key.Type, table.TypeArguments[0]).IsIdentity)
-            return $"the key of a row is its first member, '{key.Symbol.Name}'; make '{TypeNames.Short(key.Type)}' the first type argument";
-        if (store is null || !shape.ResultRules.Any()) return null;
-        var isSlice = StoreExtractor.SliceProperties(root, store, compilation)
-            .Exists(slice => slice.Name == _path && SymbolEqualityComparer.Default.Equals(slice.Type, table));
-        return isSlice
-            ? null
-            : "validation attributes and unique indexes are checked only in tables that are members of the root state; move it there";
+        {
+            Report(
+                $"the key of a row is its first member, '{key.Symbol.Name}'; make '{TypeNames.Short(key.Type)}' the first type argument");
+            return;
+        }
+
+        if (store is null || StoreExtractor.SliceProperties(root, store, compilation)
+            .Exists(slice => slice.Name == _path && SymbolEqualityComparer.Default.Equals(slice.Type, table))) return;
+        var rules = new TableRules(shape.Row, compilation);
+        if (rules.HasFormerChecks) Report(OnlyInRoot + "; move it there");
+        else if (rules.Corrections.Find(static correction => !correction.IsLock) is { } missed)
+        {
+            problems.Add(
+                Descriptors.UncheckedValidation, LocationOfMember(), $"[{missed.Name}]", missed.Member.Symbol.Name, OnlyInRoot,
+                ValidationRules.WriteGuard);
+        }
+
+        void Report(string fault) =>
+            problems.Add(Descriptors.InvalidTable, LocationOfMember(), _path.Length > 0 ? _path : table.Name, "a table", fault);
+    }
+
+    /// <summary>A row of another assembly may write its members in another order than a codec of this assembly does.</summary>
+    private string LayOutRow(ObjectType row, RowShape shape) => shape.IsOfOtherAssembly && MembersOf(row, shape) is { } members
+        ? $"{TypeNames.InText(shape.Row)}[{string.Join(", ", members.Select(static member => $"{member.Name}:{member.Type.Layout}"))}]"
+        : row.Layout;
+
+    /// <summary>Returns <see langword="null"/> while the row itself is being laid out.</summary>
+    private IEnumerable<MemberModel>? MembersOf(ObjectType row, RowShape shape)
+    {
+        var order = shape.Members.Select(static member => member.Symbol.Name).ToList();
+        return Objects.Find(model => model?.Helper == row.Helper)?.Encoded.OrderBy(member => order.IndexOf(member.Name));
     }
 
     /// <summary>A patch is a record whose members are lists of one value or none.</summary>
     private string? LayOutPatch(INamedTypeSymbol patch, ObjectType row, RowShape shape)
     {
-        if (Objects.Find(model => model?.Helper == row.Helper) is not { } model)
+        if (MembersOf(row, shape) is not { } encoded)
         {
             FailMember(patch, "a row cannot hold a patch of itself", "keep the patch in a row of another table");
             return null;
         }
 
-        var members = model.Encoded.Select((member, i) => $"{member.Name}:[{(shape.IsEditable(i) ? member.Type.Layout : "")}]");
+        var members = encoded.Select((member, i) => $"{member.Name}:[{(shape.IsEditable(i) ? member.Type.Layout : "")}]");
         return $"{TypeNames.InText(patch)}[{string.Join(", ", members)}]";
     }
 }

@@ -222,7 +222,9 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
         }
 
         Objects[slot] = result.Model;
-        return new ObjectType(name, result.Layout, helper);
+        var laidOut = new ObjectType(name, result.Layout, helper);
+        var isEdited = TableTypes.IsEdit(root) && SymbolEqualityComparer.Default.Equals(type, TableTypes.RowOf(root));
+        return isEdited ? laidOut with { Layout = LayOutRow(laidOut, new RowShape(type, compilation)) } : laidOut;
     }
 
     /// <summary>Whether a type is being laid out, so that a value can contain itself.</summary>

@@ -1,36 +1,61 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Rules;
+using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Extraction;
 
 /// <summary>Reads <c>[DispatchedBy]</c> and <c>[EditedBy]</c>, and makes their guards.</summary>
 internal static class Rights
 {
+    public const string NameVersion =
+        "set AllRulesSince = 1 in [GossipStore] if the store is not released; otherwise raise its Version, and set AllRulesSince to that";
+
     private const string OpenAction = "global::Scuttlegen.IOpenAction";
 
     private static readonly string[] AccessRoles = ["None", "Reader", "Writer", "Owner"];
 
+    public static bool IsRight(AttributeData attribute) =>
+        attribute.AttributeClass.Is("Scuttlegen.People", Attributes.DispatchedBy)
+        || attribute.AttributeClass.Is(TableTypes.Namespace, "EditedByAttribute");
+
     /// <summary>The declarations of an action, of its base classes and of its interfaces.</summary>
-    public static EquatableArray<RightModel> Of(INamedTypeSymbol action)
-    {
-        var types = new List<INamedTypeSymbol>(action.AllInterfaces);
-        for (var part = action; part is not null; part = part.BaseType) types.Add(part);
-        var rights =
-            from type in types
-            let attribute = TypeNames.Assembly(type).IsPlatform ? null : Attributes.Find(type, Attributes.DispatchedBy)
-            where attribute is not null
-            select Read(attribute, type.Name + ".DispatchedBy");
-        return rights.OrderBy(static right => right.Name + right.Text, StringComparer.Ordinal).ToEquatableArray();
-    }
+    public static IEnumerable<(INamedTypeSymbol Owner, AttributeData Attribute)> DeclarationsOf(INamedTypeSymbol action) =>
+        from type in action.AllInterfaces.Concat(RowShape.WithBases(action))
+        let attribute = TypeNames.Assembly(type).IsPlatform ? null : Attributes.Find(type, Attributes.DispatchedBy)
+        where attribute is not null
+        select (type, attribute);
+
+    public static EquatableArray<RightModel> Of(INamedTypeSymbol action, Compilation compilation) => DeclarationsOf(action)
+        .Select(declared => Read(declared.Attribute, declared.Owner, compilation))
+        .OrderBy(static right => right.Name + right.Text, StringComparer.Ordinal).ToEquatableArray();
 
     /// <summary>Arguments that name nobody give an empty access, which <see cref="FindFault"/> reports.</summary>
-    public static RightModel Read(AttributeData attribute, string name)
+    /// <param name="attribute">The declaration.</param>
+    /// <param name="owner">The type or table that has it.</param>
+    /// <param name="compilation">The compilation.</param>
+    public static RightModel Read(AttributeData attribute, ISymbol owner, Compilation compilation)
     {
-        var since = attribute.Named("Since") as int? ?? 1;
+        var name = $"{owner.Name}.{ValidationRules.NameOf(attribute)}";
+        var late = LateRights.Of(attribute, owner.OriginalDefinition, compilation);
+        var since = late?.Since ?? attribute.Named("Since") as int? ?? 1;
         if (attribute.ConstructorArguments is [{ Kind: TypedConstantKind.Enum, Value: int access }])
-            return new RightModel(name, AccessRoles.ElementAtOrDefault(access) ?? "", Roles: default, since);
+            return new RightModel(name, AccessRoles.ElementAtOrDefault(access) ?? "", Roles: default, since, late);
         var roles = attribute.Strings().OrderBy(static role => role, StringComparer.Ordinal).ToEquatableArray();
-        return new RightModel(name, roles.Count == 0 || roles.Contains("") ? "" : "Writer", roles, since);
+        return new RightModel(name, roles.Count == 0 || roles.Contains("") ? "" : "Writer", roles, since, late);
+    }
+
+    public static string KeptVerdicts(StoreModel store) =>
+        $"Scuttlegen 0.4.0 missed or misread it, and '{store.Identifier}' has to replay its logs as before";
+
+    /// <summary>Reports a right that Scuttlegen 0.4.0 missed, unless the store says from which version on it holds.</summary>
+    public static void ReportIfKept(
+        RightModel right, ActionFacts action, string owner, StoreModel store, Location? location, Problems problems)
+    {
+        if (right.Late is null || store.AllRulesSince > 0 || !NeedsGuard(right, action)) return;
+        var reason = KeptVerdicts(store);
+        if (store.RequiresRights) problems.Add(Descriptors.InvalidRights, location, store.Identifier, owner, $"{reason}; {NameVersion}");
+        else problems.Add(Descriptors.UncheckedValidation, location, $"[{right.Name.Split('.')[1]}]", owner, reason, NameVersion);
     }
 
     /// <summary>Why a store cannot enforce a declaration, with the way out.</summary>
@@ -47,18 +72,35 @@ internal static class Rights
     /// <summary>The guard of a declaration; <see langword="null"/> if the store's own check for writers does all.</summary>
     public static GuardModel? GuardOf(RightModel right, ActionFacts action, StoreModel store)
     {
-        if (store.Access is not { } slice || FindFault(right, action, store) is not null) return null;
-        if (!right.NeedsAccessControl && !action.Supertypes.Contains(OpenAction)) return null;
+        if (store.Access is not { } slice) return null;
+        if (right.Late is { } late) return store.AllRulesSince == 0 ? null : GuardOf(right, late, action, slice, store);
+        if (FindFault(right, action, store) is not null || !NeedsGuard(right, action)) return null;
 
         var access = "current." + slice.Access;
         var roles = string.Concat(right.Roles.Select(role => $" || {access}.PersonOf(context).IsInRole({Defaults.Literal(role)})"));
         var isAllowed = $"{access}.RoleOf(context) >= global::Scuttlegen.AccessRole.{right.Access}"
             + (roles.Length == 0 ? "" : $" && ({access}.IsOwner(context){roles})");
+        return Guard(right, action, slice, isAllowed, right.Since);
+    }
+
+    private static bool NeedsGuard(RightModel right, ActionFacts action) =>
+        right.NeedsAccessControl || action.Supertypes.Contains(OpenAction);
+
+    private static GuardModel GuardOf(RightModel right, LateRight late, ActionFacts action, SliceModel slice, StoreModel store)
+    {
+        var (access, declared) = ("current." + slice.Access, late.Type + ".Value");
+        var isAllowed = $"{access}.RoleOf(context) >= {declared}.Access && ({declared}.Roles.Count == 0 || {access}.IsOwner(context)"
+            + $" || global::System.Linq.Enumerable.Any({declared}.Roles, {access}.PersonOf(context).IsInRole))";
+        return Guard(right, action, slice, isAllowed, Math.Max(right.Since, store.AllRulesSince));
+    }
+
+    private static GuardModel Guard(RightModel right, ActionFacts action, SliceModel slice, string isAllowed, int since)
+    {
         var refusal = $"({isAllowed} ? null : {Defaults.Literal(right.Name)})";
         return GuardModel.Generated($"access {right.Name} {right.Text}", slice, action.Type, refusal) with
         {
             TakesContext = true,
-            Versions = VersionRange.All with { Since = right.Since },
+            Versions = VersionRange.All with { Since = since },
         };
     }
 }

@@ -23,6 +23,12 @@ internal static class StoreExtractor
             ?? (VersionOf(attribute) < 1 ? $"its Version is {VersionOf(attribute)}; versions begin with 1" : null)
             ?? (VersionOf(attribute) > VersionRange.Latest
                 ? $"its Version is {VersionOf(attribute)}; the last version is {VersionRange.Latest}, so count up by 1"
+                : null)
+            ?? (attribute.Named("AllRulesSince") is int since && (since < 0 || since > VersionOf(attribute))
+                ? $"its AllRulesSince is {since}, which is not a version that it has reached; raise the Version"
+                : null)
+            ?? (attribute.Named("GenericDispatch") is true && !TypeNames.IsInternal(store)
+                ? "GenericDispatch adds extension methods, which cannot reach it; make it, and the types around it, internal or public"
                 : null);
         if (reason is not null) problems.Add(Descriptors.UnsupportedStore, store.Locations.FirstOrDefault(), store.Name, reason);
         if (!ActionExtractor.IsPartial(store, "store", problems) || reason is not null) return null;
@@ -70,9 +76,14 @@ internal static class StoreExtractor
             stateCodec is null ? [] : migrations,
             HasAuthority: attribute.Named("HasAuthority") is true,
             OrdersByClock: attribute.Named("OrdersByClock") is true,
-            RequiresRights: attribute.Named("RequireRights") is true);
+            RequiresRights: attribute.Named("RequireRights") is true,
+            AllRulesSince: attribute.Named("AllRulesSince") is int first and > 0 ? first : attribute.Named("HasAuthority") is true ? 1 : 0,
+            DispatchClass: attribute.Named("GenericDispatch") is true ? DispatchClassOf(store) : null);
         return StoreTables.AddTo(model, SliceProperties(state, store, compilation), compilation, problems);
     }
+
+    private static string DispatchClassOf(INamedTypeSymbol store) =>
+        FormattableString.Invariant($"{store.Name}Dispatch{StableHash.Fnv1A(TypeNames.Metadata(store)):X8}");
 
     private static int VersionOf(AttributeData attribute) => attribute.Named("Version") is int version ? version : 1;
 

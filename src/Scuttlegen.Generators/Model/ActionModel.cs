@@ -44,7 +44,10 @@ internal sealed record ActionModel(
 /// <param name="Headers">The declarations to open, outermost first: <c>partial class Outer</c>, <c>partial record Inner</c>.</param>
 /// <param name="Marks">The attributes that generated members which name the type must repeat.</param>
 internal sealed record DeclarationModel(
-    string HintName, string Namespace, EquatableArray<string> Headers, EquatableArray<string> Marks = default);
+    string HintName, string Namespace, EquatableArray<string> Headers, EquatableArray<string> Marks = default, UsingsModel? Usings = null);
+
+/// <summary>The using directives that a generated file needs to repeat the user's text.</summary>
+internal sealed record UsingsModel(EquatableArray<string> OfFile, EquatableArray<string> OfNamespace);
 
 /// <summary>A type that is encoded as the CBOR array of its members.</summary>
 /// <param name="IsTuple">Whether it is created as a tuple, without its type's name.</param>

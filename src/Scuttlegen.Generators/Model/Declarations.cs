@@ -14,6 +14,11 @@ internal sealed record Declarations(
     /// <summary>Whether there is anything that a store of another assembly could reduce or call.</summary>
     public bool MayServeStores =>
         Actions.Count + Reducers.Count + Hooks.Guards.Count + Hooks.Hooks.Count + CrdtStates.Count + Rows.Count > 0;
+
+    /// <summary>The rights whose roles another generator declares, each once.</summary>
+    public IEnumerable<LateRight> LateRights => Actions.SelectMany(static action => action.Facts.Rights)
+        .Concat(Stores.SelectMany(static store => store.Tables).Select(static table => table.EditedBy))
+        .Select(static right => right?.Late).OfType<LateRight>().Distinct();
 }
 
 /// <summary>The stores of one compilation that are generated.</summary>

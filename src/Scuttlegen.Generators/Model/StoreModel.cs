@@ -54,6 +54,8 @@ internal sealed record TypeFact(string Name, string DisplayName, string ShortNam
 /// <param name="Migrations">The earlier versions that can be read, in ascending order.</param>
 /// <param name="HasAuthority">Whether one peer confirms the order of the updates.</param>
 /// <param name="OrdersByClock">Whether logical times follow the clock by milliseconds.</param>
+/// <param name="AllRulesSince">The first version with the rights and rules that Scuttlegen 0.4.0 missed; 0 if there is none.</param>
+/// <param name="DispatchClass">The class of its generic dispatch methods; <see langword="null"/> if each action has overloads.</param>
 internal sealed record StoreModel(
     DeclarationModel Declaration,
     string Type,
@@ -82,6 +84,8 @@ internal sealed record StoreModel(
     bool HasAuthority,
     bool OrdersByClock,
     bool RequiresRights,
+    int AllRulesSince,
+    string? DispatchClass,
     EquatableArray<TableModel> Tables = default)
 {
     private const string AccessControl = "global::Scuttlegen.AccessControl";

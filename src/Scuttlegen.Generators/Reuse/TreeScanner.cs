@@ -135,7 +135,8 @@ internal sealed class TreeScanner(SyntaxTree tree, CancellationToken cancellatio
         var name = identifier.ValueText;
         var keys = new HashSet<ulong> { Names.Of(name) };
         if (WellKnown.Contains(place.Namespace) || place.Namespace.StartsWith("System.", StringComparison.Ordinal)
-            || name.EndsWith("ServiceCollectionExtensions", StringComparison.Ordinal)) keys.Add(Names.Everything);
+            || name.EndsWith("ServiceCollectionExtensions", StringComparison.Ordinal)
+            || name.TrimEnd('_').EndsWith("RowExtensions", StringComparison.Ordinal)) keys.Add(Names.Everything);
 
         var text = new Reader(this, TextHash.Add(_header, place.Hash));
         text.Mentions.UnionWith(place.Mentions);

@@ -13,8 +13,8 @@ internal static partial class Descriptors
 
     public static readonly DiagnosticDescriptor UncheckedValidation = Warning(
         RuleIds.UncheckedValidation, Usage,
-        "Validation attribute is not enforced by the store",
-        "The store does not enforce {0} of '{1}', because {2}: write the rule as a [Guard]",
+        "Validation attribute or right is not enforced by the store",
+        "The store does not enforce {0} of '{1}', because {2}: {3}",
         "Most validation attributes of a row become guards. Any other rule can be passed by a device that does not use your form.");
 
     public static readonly DiagnosticDescriptor InvalidRights = Error(
@@ -22,6 +22,26 @@ internal static partial class Descriptors
         "Rights of an action are missing or cannot be enforced",
         "'{0}' cannot check who dispatches '{1}': {2}",
         "[DispatchedBy] generates a guard that asks the state's AccessControl. RequireRights demands it of every action.");
+
+    public static readonly DiagnosticDescriptor UnseenAttribute = Warning(
+        RuleIds.UnseenAttribute, Usage,
+        "Attribute from another source generator is not followed",
+        "Generated code does not follow {0} of '{1}', because another source generator adds it or a part of it: {2}",
+        "The source generators of one build do not see each other's output.");
+
+    public static readonly DiagnosticDescriptor ManyOverloads = Create(
+        RuleIds.ManyOverloads, Usage, DiagnosticSeverity.Info,
+        "Store with many actions builds slowly",
+        "'{0}' has overloads of Dispatch for {1} actions, and the compiler tries all of them at each call: "
+        + "set GenericDispatch = true in [GossipStore]",
+        "With GenericDispatch, a store has a few generic methods in place of the overloads for each action.");
+
+    public static readonly DiagnosticDescriptor SharedReasonKind = Warning(
+        RuleIds.SharedReasonKind, Wire,
+        "Two reasons have the same kind",
+        "The reasons '{0}' and '{1}' both have the kind \"{2}\", so As<T>() reads one as the other: give the newer one its own, "
+        + "as in [Reason(\"…\")]",
+        "A reason is stored and sent with its kind, which is the simple name of its type by default.");
 
     public static readonly DiagnosticDescriptor ChangedTableRules = Error(
         RuleIds.ChangedTableRules, Wire,

@@ -7,5 +7,8 @@ internal static partial class RuleIds
     public const string InvalidTable = "SCUT0032";
     public const string UncheckedValidation = "SCUT0033";
     public const string InvalidRights = "SCUT0034";
+    public const string UnseenAttribute = "SCUT0035";
+    public const string ManyOverloads = "SCUT0036";
     public const string ChangedTableRules = "SCUT3027";
+    public const string SharedReasonKind = "SCUT3028";
 }

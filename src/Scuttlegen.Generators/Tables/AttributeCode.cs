@@ -1,19 +1,19 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
+using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Tables;
 
 /// <summary>Prints the attributes of a row's member again, for the property of its form.</summary>
 internal static class AttributeCode
 {
-    public static IEnumerable<string> ForForm(ShapeMember member) =>
-        from attribute in RowShape.AttributesOf(member)
-        let type = attribute.AttributeClass
-        where attribute.AttributeConstructor is not null
-        where ValidationRules.IsValidation(type)
-            || type.Is(RowShape.Annotations, type!.MetadataName)
-            || type.Is("System.ComponentModel", "DisplayNameAttribute")
-        select $"[{TypeNames.InCode(type!)}({string.Join(", ", ArgumentsOf(attribute, member.Type))})]";
+    public static IEnumerable<FormAttribute> ForForm(INamedTypeSymbol row, ShapeMember member, Compilation compilation) =>
+        from attribute in MemberAttributes.Of(row, member)
+        let type = attribute.Data.AttributeClass!
+        where !MemberAttributes.IsReadOnly(attribute.Data)
+            && (attribute.Late is not null || !LateArguments.AreInConstructor(attribute.Data))
+        where compilation.IsSymbolAccessibleWithin(type, row) && MayMarkProperties(type)
+        select Print(attribute, row, member);
 
     public static string Of(TypedConstant constant) => constant switch
     {
@@ -24,19 +24,47 @@ internal static class AttributeCode
         _ => $"({TypeNames.InCode(constant.Type)})({Defaults.Literal(constant.Value)})",
     };
 
-    private static IEnumerable<string> ArgumentsOf(AttributeData attribute, ITypeSymbol member)
+    /// <summary>The <c>[AttributeUsage]</c> that holds for an attribute's class.</summary>
+    public static AttributeData? UsageOf(INamedTypeSymbol type) => RowShape.WithBases(type)
+        .SelectMany(static part => part.GetAttributes())
+        .FirstOrDefault(static usage => usage.AttributeClass.Is("System", "AttributeUsageAttribute"));
+
+    private static bool MayMarkProperties(INamedTypeSymbol type) =>
+        UsageOf(type)?.ConstructorArguments is not [{ Value: int targets }]
+            || ((AttributeTargets)targets).HasFlag(AttributeTargets.Property);
+
+    private static FormAttribute Print(MemberAttribute attribute, INamedTypeSymbol row, ShapeMember member)
     {
-        var positional = attribute.ConstructorArguments.Select(Of);
-        var named = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var argument in attribute.NamedArguments) named[argument.Key] = Of(argument.Value);
+        var (data, late) = (attribute.Data, attribute.Late);
+        var type = TypeNames.InCode(data.AttributeClass!);
+        var positional = (late?.Positional ?? data.ConstructorArguments.Select(Of)).ToList();
+        var named = (late?.Assignments ?? AssignmentsOf(data)).ToList();
+        if (!data.AttributeClass.Is(RowShape.Annotations, "RangeAttribute")) return new(Apply(type, positional.Concat(named)));
 
         // The form must agree with the guard. By itself, [Range(0, 9)] rounds -0.4 to 0, and reads bounds in the user's culture.
-        if (attribute.AttributeClass.Is(RowShape.Annotations, "RangeAttribute"))
-        {
-            if (attribute.ConstructorArguments.Length == 3) named["ParseLimitsInInvariantCulture"] = "true";
-            else if (member.SpecialType != SpecialType.System_Int32) positional = positional.Select(static bound => $"(double){bound}");
-        }
+        const string IsInvariant = "ParseLimitsInInvariantCulture = ";
+        if (positional.Count == 3)
+            named = [.. named.Where(static given => !given.StartsWith(IsInvariant, StringComparison.Ordinal)), IsInvariant + "true"];
+        else if (late is null && member.Type.SpecialType != SpecialType.System_Int32)
+            positional = positional.ConvertAll(static bound => $"(double){bound}");
 
-        return positional.Concat(named.Select(static argument => $"{TypeNames.Escape(argument.Key)} = {argument.Value}"));
+        var value = ValidationRules.WithoutNullable(member.Type);
+        if (RangeRule.IsExactInValidator(attribute, value) || RangeRule.ConditionOf(attribute, value, isFormer: false) is not { } condition)
+            return new(Apply(type, positional.Concat(named)));
+        var name = ActionExtractor.UnusedMemberName(row, "RangeOf" + member.Symbol.Name);
+        return new(Apply(name, named), $$"""
+            private sealed class {{name}}() : {{type}}({{string.Join(", ", positional)}})
+            {
+                public override bool IsValid(object? given) => given is not {{TypeNames.InCode(value)}} value || ({{condition}});
+            }
+            """);
     }
+
+    /// <summary>The parts of a message belong together. So if one has no value, all are left out.</summary>
+    private static IEnumerable<string> AssignmentsOf(AttributeData data) =>
+        from given in data.NamedArguments.OrderBy(static given => given.Key, StringComparer.Ordinal)
+        where !LateArguments.AreIn(data) || (ValidationRules.Options.Contains(given.Key) && !LateArguments.IsLate(given.Value))
+        select $"{TypeNames.Escape(given.Key)} = {Of(given.Value)}";
+
+    private static string Apply(string type, IEnumerable<string> arguments) => $"[{type}({string.Join(", ", arguments)})]";
 }

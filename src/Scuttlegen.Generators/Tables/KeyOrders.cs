@@ -3,7 +3,7 @@ using Scuttlegen.Generators.Model;
 namespace Scuttlegen.Generators.Tables;
 
 /// <summary>
-/// The order of keys and of indexed members. It follows from the layout alone, so no culture or code of the application can change it.
+/// The order of keys and of indexed members. It follows from the written values alone, so no culture or <c>CompareTo</c> can change it.
 /// </summary>
 internal sealed class KeyOrders(IReadOnlyList<ObjectModel> objects)
 {
@@ -16,6 +16,9 @@ internal sealed class KeyOrders(IReadOnlyList<ObjectModel> objects)
         EnumType { Underlying.Name: var number } => [$"(({number}){x}).CompareTo(({number}){y})"],
         ScalarType { Layout: not "complex" } or MeasuredType { Layout: "integer" } or CodecType { Layout: "codec(Scuttlegen.Crdt.Dot)" } =>
             [$"{x}.CompareTo({y})"],
+        CodecType { Row: null, Holder: "DeclaredCodec" or "CborCodec" } codec
+            when !codec.Layout.StartsWith("codec(Scuttlegen.Crdt.", StringComparison.Ordinal) =>
+            [$"{TableTypes.Code}CompareWritten<{codec.Name}>({x}, {y}, global::Scuttlegen.Wire.{codec.Holder}.Write<{codec.Arguments}>)"],
         NullableType nullable => OfNullable(nullable, x, y),
 
         // A type that holds itself has such a mark.

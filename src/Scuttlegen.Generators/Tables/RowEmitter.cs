@@ -35,7 +35,7 @@ internal sealed class RowEmitter(IndentedWriter writer, string row, RowParts par
         emitter.EmitForm();
         emitter.EmitSchema();
         foreach (var _ in model.Declaration.Headers) writer.Close();
-        emitter.EmitExtensions();
+        emitter.EmitExtensions(model.Declaration.Marks);
         return writer.ToString();
     }
 
@@ -48,11 +48,19 @@ internal sealed class RowEmitter(IndentedWriter writer, string row, RowParts par
             .Line($"internal {parts.FormClass}({row} row) : base(row) {{ }}");
         foreach (var member in parts.Members)
         {
-            var model = member.Model;
+            var (model, form) = (member.Model, member.Form);
             writer.Line().Line($"/// <inheritdoc cref=\"{row}.{model.Access}\"/>");
-            foreach (var attribute in member.FormAttributes) writer.Line(attribute);
-            var setter = member.IsEditable ? $" set => base.SetMember({Literal(model.Name)}, value);" : "";
+            foreach (var attribute in form.Attributes.Select(static attribute => attribute.Code).Concat(form.Marks)) writer.Line(attribute);
+            if (member.Corrected is { } corrected)
+                writer.Line($"[global::Scuttlegen.Runtime.{RowCorrections.Mark}({string.Join(", ", corrected.Texts.Select(Literal))})]");
+            var value = form.ClearsToNull ? "value is \"\" ? null : value" : "value";
+            var setter = member.IsEditable ? $" set => base.SetMember({Literal(model.Name)}, {value});" : "";
             writer.Line($"public {model.Type.Name} {model.Access} {{ get => base.ToRow().{model.Access};{setter} }}");
+        }
+
+        foreach (var attribute in parts.Members.SelectMany(static member => member.Form.Attributes))
+        {
+            if (attribute.Class is { } declaration) writer.Line().Line(declaration);
         }
 
         writer.Close();
@@ -66,8 +74,8 @@ internal sealed class RowEmitter(IndentedWriter writer, string row, RowParts par
             .Line(Boilerplate.Unrestricted)
             .Open($"private sealed class {name} : {InCode}RowSchema<{row}>")
             .Line($"public static readonly {name} Instance = new();");
-        foreach (var field in parts.Members.SelectMany(static member => member.Rules).Select(static rule => rule.Field).OfType<string>())
-            writer.Line(field);
+        var rules = parts.Members.SelectMany(static member => member.Rules.Concat(member.Corrected?.Rules ?? default));
+        foreach (var field in rules.Select(static rule => rule.Field).OfType<string>().Distinct()) writer.Line(field);
         var compact = parts.HasCompactForm ? "true" : "false";
         writer.Line().Open($"private {name}() : base({Literal(parts.Name)}, {Literal(parts.LayoutHash)}, hasCompactForm: {compact})");
         foreach (var member in parts.Members) EmitMember(member);
@@ -93,17 +101,26 @@ internal sealed class RowEmitter(IndentedWriter writer, string row, RowParts par
         List<string> arguments = [$"static ({Reader}) => {_code.Read(model.Type)}"];
         if (member.IsEditable) arguments.Add($"set: static (row, value) => row with {{ {model.Access} = value }}");
         if (member.AreSame is { } areSame) arguments.Add($"areSame: static (x, y) => {areSame}");
-        var rules = string.Concat(member.Rules.Select(static rule => $"\n    !({rule.IsMet}) ? {Literal(rule.Name)} :"));
-        if (rules.Length > 0) arguments.Add($"validate: static value =>{rules} null");
-        if (member.Initial is { } initial) arguments.Add($"initial: static () => {initial}");
-        writer.Line(string.Join(",\n", arguments) + ");").Unindent();
+        writer.Line(string.Join(",\n", arguments.Concat(Checks(member.Rules, member.Initial))) + ");").Unindent();
+        if (member.Corrected is not { } corrected) return;
+
+        var corrections = Checks(corrected.Rules, corrected.Initial)
+            .Prepend($"isLocked: {Extraction.Defaults.Literal(corrected.IsLocked)}");
+        writer.Line($"CorrectMember<{model.Type.Name}>(").Indent().Line(string.Join(",\n", corrections) + ");").Unindent();
     }
 
-    private void EmitExtensions()
+    private static IEnumerable<string> Checks(EquatableArray<ValidationRule> rules, string? initial)
+    {
+        var conditions = string.Concat(rules.Select(static rule => $"\n    !({rule.IsMet}) ? {Literal(rule.Name)} :"));
+        if (rules.Count > 0) yield return $"validate: static value =>{conditions} null";
+        if (initial is not null) yield return $"initial: static () => {initial}";
+    }
+
+    private void EmitExtensions(EquatableArray<string> marks)
     {
         writer.Line()
             .Line($"/// <summary>The edits of <see cref=\"{row}\"/>, and the indexes of its tables.</summary>")
-            .Line(Boilerplate.GeneratedCode)
+            .Line(Boilerplate.GeneratedFor(marks))
             .Open($"{(parts.IsPublic ? "public" : "internal")} static class {parts.ExtensionClass}")
             .Line($"""
                 /// <summary>Returns a mutable copy of the row, for a form.</summary>

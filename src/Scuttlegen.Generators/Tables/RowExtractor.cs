@@ -28,8 +28,19 @@ internal sealed class RowExtractor
 
     public static RowModel? Extract(INamedTypeSymbol row, Compilation compilation, Problems problems) =>
         TypeNames.IsNamed(row) && ActionExtractor.IsPartial(row, "row", problems)
-            ? new RowModel(TypeNames.Declaration(row), TypeNames.InCode(row), new RowExtractor(row, compilation, problems).ExtractParts())
+            ? new RowExtractor(row, compilation, problems).Extract()
             : null;
+
+    private RowModel Extract()
+    {
+        var repeated = _shape.Members.SelectMany(member => MemberAttributes.Of(_row, member))
+            .Select(static attribute => attribute.Late?.Usings).OfType<UsingsModel>().ToList();
+        var usings = repeated.Count == 0 ? null : new UsingsModel(
+            repeated.SelectMany(static some => some.OfFile).Distinct().ToEquatableArray(),
+            repeated.SelectMany(static some => some.OfNamespace).Distinct().ToEquatableArray());
+        var declaration = TypeNames.Declaration(_row) with { Marks = CompilerMarks.Of(_row), Usings = usings };
+        return new RowModel(declaration, TypeNames.InCode(_row), ExtractParts());
+    }
 
     private RowParts? ExtractParts()
     {
@@ -49,22 +60,29 @@ internal sealed class RowExtractor
         ValidationRules.ReportOthers(_row, layout.Types, _problems);
         SkippedCode.Report(_row, _shape, _problems);
         var isLazy = !layout.IsRecursive && !layout.Types.Any(type => RowShape.RunsCodeWhenRead(type, _compilation));
+        var corrections = RowCorrections.Declared(_shape)
+            .ToLookup(static correction => correction.Position, static correction => correction.Text);
         var parts = new RowParts(
             TableTypes.NameOf(_row),
             TypeNames.IsPublic(_row),
             ActionExtractor.UnusedMemberName(_row, "FormModel"),
-            TypeNames.Short(_row).Replace('.', '_').Replace("@", "") + "RowExtensions",
+            UnusedTypeName(TypeNames.Short(_row).Replace('.', '_').Replace("@", "") + "RowExtensions"),
             new StateCodecModel(
                 ActionExtractor.UnusedMemberName(_row, "GossipRow"), root, root.Layout, layout.IsRecursive, CanBeSaved: true,
                 layout.Helpers.ToEquatableArray(), layout.Objects.ToEquatableArray()),
             LayoutHash: isLazy ? StableHash.Of([root.Layout]) : "",
             HasCompactForm: layout.Types.Any(static type => TableTypes.IsTable(type) || type.ContainingAssembly?.Name == "Scuttlegen.Crdt"),
-            members.Select(ExtractMember).ToEquatableArray(),
+            members.Select((model, i) => ExtractMember(model, i, corrections[i].ToEquatableArray())).ToEquatableArray(),
             keyOrder.Value,
             _shape.Indexes.OrderBy(static index => index.Name, StringComparer.Ordinal)
                 .Select(index => ExtractIndex(index, members, orders)).ToEquatableArray());
         return _hasFailed ? null : parts;
     }
+
+    private string UnusedTypeName(string name) => _row.ContainingNamespace.GetTypeMembers(name, arity: 0)
+        .Any(static type => type.DeclaringSyntaxReferences.Any(static part => !GossipGenerator.IsGenerated(part.SyntaxTree)))
+            ? UnusedTypeName(name + "_")
+            : name;
 
     private string? FindFault()
     {
@@ -97,17 +115,40 @@ internal sealed class RowExtractor
     private static bool IsMarkedAsKey(ShapeMember member) =>
         member.Symbol.GetAttributes().Any(static attribute => attribute.AttributeClass.Is(RowShape.Annotations, "KeyAttribute"));
 
-    private RowMember ExtractMember(MemberModel model, int position)
+    private RowMember ExtractMember(MemberModel model, int position, EquatableArray<string> corrections)
     {
         var member = _shape.Members[position];
+        var rules = ValidationRules.Of(_row, member, _problems).ToEquatableArray();
+        var attributes = MemberAttributes.Of(_row, member).ConvertAll(static attribute => attribute.Data);
+        if (position > 0 && attributes.Find(static data => data.AttributeClass.Is(RowShape.Annotations, "KeyAttribute")) is not null)
+            Warn("[Key]", member, "the key of a row is its first member", "move it to the front if the row is not released");
+
+        var missedLock = _shape.FindMissedLock(position);
+        var initial = missedLock is null || missedLock.Named("AllowInitialValue") is true
+            ? null
+            : FindInitialValue(model, member, wayOut => Warn("[Editable]", member, "added rows have no constant default to keep", wayOut));
+        var keepsEmptyText = attributes.Exists(static data =>
+            data.Named("AllowEmptyStrings") is true || data.Named("ConvertEmptyStringToNull") is false);
+        var isOptionalText = member.Type is { SpecialType: SpecialType.System_String, NullableAnnotation: NullableAnnotation.Annotated };
         return new RowMember(
             model,
             _shape.IsEditable(position),
             FindComparison(model.Type, member.Type),
-            _shape.MustBeginWithDefault(position) ? FindInitialValue(model, member) : null,
-            ValidationRules.Of(member, _problems).ToEquatableArray(),
-            AttributeCode.ForForm(member).ToEquatableArray());
+            _shape.MustBeginWithDefault(position) ? FindInitialValue(model, member, FailInitialValue) : null,
+            ValidationRules.Former(_row, member).ToEquatableArray(),
+            corrections.Count == 0 ? null : new CorrectedMember(corrections, rules, IsLocked: missedLock is not null, initial),
+            new FormProperty(
+                AttributeCode.ForForm(_row, member, _compilation).ToEquatableArray(), CompilerMarks.Of(member.Symbol),
+                ClearsToNull: isOptionalText && !keepsEmptyText));
+
+        void FailInitialValue(string wayOut) =>
+            Fail(member.Symbol.Locations.FirstOrDefault(),
+                $"added rows cannot set '{model.Name}', and it has no constant default; {wayOut}");
     }
+
+    private void Warn(string rule, ShapeMember member, string reason, string wayOut) => _problems.Add(
+        Descriptors.UncheckedValidation, member.Symbol.Locations.FirstOrDefault(static place => place.IsInSource) ?? _row.Locations[0],
+        rule, member.Symbol.Name, reason, wayOut);
 
     /// <summary>Only a comparison that tells apart all values with different bytes will do. So 1.0 is not 1.00.</summary>
     private static string? FindComparison(WireType wire, ITypeSymbol type) => wire switch
@@ -119,15 +160,13 @@ internal sealed class RowExtractor
         _ => TableTypes.IsTable(type) || (TypeNames.IsOfScuttlegen(type) && CrdtInterfaces.IsCrdt(type)) ? "x.Equals(y)" : null,
     };
 
-    private string? FindInitialValue(MemberModel model, ShapeMember member)
+    private string? FindInitialValue(MemberModel model, ShapeMember member, Action<string> report)
     {
         // Such a default creates an instance from the other members.
         var isConstant = model.Missing?.Code.StartsWith("new ", StringComparison.Ordinal) == false;
         if (isConstant) return model.Missing!.Code;
         if (InitialStates.FindStatic(member.Type, _row, _compilation) is { Name: "Empty" }) return TypeNames.InCode(member.Type) + ".Empty";
-        Fail(
-            member.Symbol.Locations.FirstOrDefault(),
-            $"added rows cannot set '{model.Name}', and it has no constant default; make it nullable, or set AllowInitialValue = true");
+        report("make it nullable, or set AllowInitialValue = true");
         return null;
     }
 

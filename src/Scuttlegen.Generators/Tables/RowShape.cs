@@ -5,48 +5,63 @@ using Scuttlegen.Generators.Extraction;
 namespace Scuttlegen.Generators.Tables;
 
 /// <summary>What the declaration of a row says about its members. It gives the same answers for a row of another assembly.</summary>
-internal sealed class RowShape(INamedTypeSymbol row, Compilation compilation)
+internal sealed class RowShape
 {
     public const string Annotations = "System.ComponentModel.DataAnnotations";
 
-    public IReadOnlyList<ShapeMember> Members { get; } = new ObjectShape(row, row, compilation).Members;
+    private readonly Compilation _compilation;
+
+    /// <param name="row">The row.</param>
+    /// <param name="compilation">The compilation.</param>
+    /// <param name="isFormer">
+    /// Whether to see a row of another assembly as Scuttlegen 0.4.0 did, which took any constructor for the primary one.
+    /// </param>
+    public RowShape(INamedTypeSymbol row, Compilation compilation, bool isFormer = false)
+    {
+        (Row, _compilation) = (row, compilation);
+        Form = row.GetTypeMembers().FirstOrDefault(static type => type.BaseType.Is(TableTypes.Namespace, "RowForm`2"));
+        Members = new ObjectShape(row, row, compilation).Members;
+        if (isFormer || !IsOfOtherAssembly || Form is null) return;
+
+        // The form has the members in the order in which the row's own codec writes them.
+        var order = Form.GetMembers().OfType<IPropertySymbol>().Select(static property => property.Name).ToList();
+        var parameters = row.InstanceConstructors.SelectMany(static constructor => constructor.Parameters).ToList();
+        Members =
+        [
+            .. Members.OrderBy(member => (uint)order.IndexOf(member.Symbol.Name))
+                .Select(
+                    member => member with { Parameter = member.Parameter ?? parameters.Find(known => known.Name == member.Symbol.Name) }),
+        ];
+    }
+
+    public INamedTypeSymbol Row { get; }
+
+    /// <summary>The row's form, once it is generated.</summary>
+    public INamedTypeSymbol? Form { get; }
+
+    public IReadOnlyList<ShapeMember> Members { get; }
+
+    public bool IsOfOtherAssembly => !SymbolEqualityComparer.Default.Equals(Row.ContainingAssembly, _compilation.Assembly);
 
     public IEnumerable<DeclaredIndex> Indexes =>
-        from attribute in row.GetAttributes()
+        from attribute in Row.GetAttributes()
         where attribute.AttributeClass.Is(TableTypes.Namespace, "SortedByAttribute")
         let members = attribute.Strings()
         select new DeclaredIndex(
             attribute.Named("Name") as string ?? "By" + members.FirstOrDefault(), members, attribute.Named("IsUnique") is true, attribute);
 
-    /// <summary>The rules on the result of an action. Members go by their positions, so that renaming them changes nothing.</summary>
-    public IEnumerable<string> ResultRules
-    {
-        get
-        {
-            var names = Members.Select(static member => member.Symbol.Name).ToList();
-            var unique = Indexes.Where(static index => index.IsUnique)
-                .Select(index => $"Unique({string.Join(", ", index.Members.Select(name => Place(names.IndexOf(name))))})");
-            return Members.SelectMany((member, i) => ValidationRules.Of(member, Problems.Ignored).Select(rule => $"{Place(i)} {rule.Text}"))
-                .Concat(unique).OrderBy(static rule => rule, StringComparer.Ordinal);
-        }
-    }
-
-    /// <summary>The rules on added rows.</summary>
-    public IEnumerable<string> InitialRules =>
-        Enumerable.Range(0, Members.Count).Where(MustBeginWithDefault).Select(static i => Place(i) + " Editable(false)");
-
+    /// <summary>Whether the layout of a patch has a place for the member.</summary>
     public bool IsEditable(int position) =>
         position > 0 && FindLock(Members[position]) is null && !HoldsMergedData(Members[position].Type, []);
 
     public bool MustBeginWithDefault(int position) =>
         position > 0 && FindLock(Members[position]) is { } attribute && attribute.Named("AllowInitialValue") is not true;
 
-    /// <summary>The attributes of a member, with those of the parameters that pass it on to a base record.</summary>
-    public static IEnumerable<AttributeData> AttributesOf(ShapeMember member) => WithBases(member.Parameter?.ContainingType)
-        .TakeWhile(type => !SymbolEqualityComparer.Default.Equals(type, member.Symbol.ContainingType))
-        .SelectMany(static type => type.InstanceConstructors).SelectMany(static constructor => constructor.Parameters)
-        .Where(parameter => parameter.Name == member.Symbol.Name).SelectMany(static parameter => parameter.GetAttributes())
-        .Concat(Attributes.OfMember(member.Symbol));
+    /// <summary>The attribute that locks a member for which patches have a place, because Scuttlegen 0.4.0 missed it.</summary>
+    public AttributeData? FindMissedLock(int position) =>
+        MemberAttributes.Of(Row, Members[position]).Find(static found => found.IsLock) is { } missed && IsEditable(position)
+            ? missed.Data
+            : null;
 
     public static IEnumerable<INamedTypeSymbol> WithBases(ITypeSymbol? type)
     {
@@ -81,11 +96,7 @@ internal sealed class RowShape(INamedTypeSymbol row, Compilation compilation)
     private static bool Computes(SyntaxNode? code) => code is not null && code.DescendantNodes().OfType<ExpressionSyntax>().Any(
         static part => part is not (LiteralExpressionSyntax or TypeSyntax or MemberAccessExpressionSyntax or CollectionExpressionSyntax));
 
-    private static string Place(int position) => "@" + position.ToString(System.Globalization.CultureInfo.InvariantCulture);
-
-    private static AttributeData? FindLock(ShapeMember member) => AttributesOf(member).FirstOrDefault(static attribute =>
-        attribute is { AttributeClass: var type, ConstructorArguments: [{ Kind: TypedConstantKind.Primitive, Value: bool isOn }] }
-        && (isOn ? type.Is("System.ComponentModel", "ReadOnlyAttribute") : type.Is(Annotations, "EditableAttribute")));
+    private static AttributeData? FindLock(ShapeMember member) => MemberAttributes.Former(member).Find(static found => found.IsLock)?.Data;
 
     /// <summary>Whether replacing a value would discard what others have merged into it: a CRDT or a table, however deep.</summary>
     private bool HoldsMergedData(ITypeSymbol type, List<ITypeSymbol> seen)
@@ -97,7 +108,8 @@ internal sealed class RowShape(INamedTypeSymbol row, Compilation compilation)
         if (TypeNames.Assembly(type).IsPlatform || TypeNames.IsOfScuttlegen(type)) return false;
         if (seen.Contains(type.OriginalDefinition, SymbolEqualityComparer.Default)) return false;
         seen.Add(type.OriginalDefinition);
-        return new ObjectShape(named, row, compilation).Members.Select(static member => member.Type).Concat(UnionShape.PossibleCases(named))
+        return new ObjectShape(named, Row, _compilation).Members.Select(static member => member.Type)
+            .Concat(UnionShape.PossibleCases(named))
             .Any(part => HoldsMergedData(part, seen));
     }
 }

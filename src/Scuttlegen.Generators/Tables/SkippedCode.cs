@@ -27,7 +27,8 @@ internal static class SkippedCode
                         Reads(value, member) && (member.Symbol.Name != symbol.Name || Calls(value))) => ("the initializer", symbol.Name),
                     _ => (null, ""),
                 };
-                if (what is not null) problems.Add(Descriptors.UncheckedValidation, row.Locations[0], what, name, Reason);
+                if (what is not null)
+                    problems.Add(Descriptors.UncheckedValidation, row.Locations[0], what, name, Reason, ValidationRules.WriteGuard);
             }
         }
     }

@@ -18,27 +18,32 @@ internal static class StoreTables
             if (!TableTypes.IsTable(property.Type) || TableTypes.RowOf(property.Type) is not { } row) continue;
             var slice = store.Slices.First(known => known.Name == property.Name);
             if (slice.IsLocal) continue;
-            var shape = new RowShape(row, compilation);
-            var rules = shape.ResultRules.ToList();
-            var check = $"{TableTypes.Code}CheckResult(before.{slice.Access}, result.{slice.Access})";
-            var guard = rules.Count == 0 ? null : GuardModel.Generated(string.Join("; ", rules), slice, "object", check) with
-            {
-                IsOnResult = true,
-            };
-
+            var rules = new TableRules(row, compilation);
+            var (texts, corrections) = (rules.ResultTexts.ToList(), rules.CorrectionTexts.ToList());
+            var locked = rules.Corrections.Where(static rule => rule.IsLock).Select(static rule => rule.Member.Symbol.Name)
+                .ToEquatableArray();
             var edits = EditsOf(property).Select(edit => ActionExtractor.ExtractExternal(edit, compilation)!).ToEquatableArray();
-            if (Find(property, EditedBy) is { } editedBy)
+            var right = Find(property, EditedBy) is { } editedBy ? Rights.Read(editedBy, property, compilation) : null;
+            rules.ReportUnenforced(store, isEdited: right is not null, LocationOf(property), problems);
+            if (right is not null)
             {
-                var right = Rights.Read(editedBy, slice.Name + ".EditedBy");
-                Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(slice, edits.Take(RowEdits)));
-                rules.AddRange(shape.InitialRules);
-                if (right.NeedsAccessControl) rules.Add($"EditedBy({right.Text})");
+                var locks = locked.Count > 0 && store.AllRulesSince > 0 ? CheckLocks(slice, edits, store.AllRulesSince) : [];
+                Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(slice, edits.Take(RowEdits)).Concat(locks));
+                Rights.ReportIfKept(right, edits[0], slice.Name, store, LocationOf(property), problems);
+                texts.AddRange(rules.InitialTexts);
+                if (right.Late is not null) corrections.Add($"EditedBy({right.Text})");
+                else if (right.NeedsAccessControl) texts.Add($"EditedBy({right.Text})");
             }
 
             if (Find(property, Mirrored) is not null)
                 Add([edits[edits.Count - 1]], new(slice.Name + ".Mirrored", "Owner", Roles: default, Since: 1), "mirrored", checks: []);
 
-            var table = new TableModel(slice.Name, edits, guard, rules.Count == 0 ? "no rules" : string.Join("; ", rules));
+            var text = texts.Count == 0 ? "no rules" : string.Join("; ", texts);
+            if (corrections.Count > 0 && store.AllRulesSince > 0)
+                text += $"{TableRules.Since}{Defaults.Literal(store.AllRulesSince)}: {string.Join("; ", corrections)}";
+            var table = new TableModel(
+                slice.Name, edits, right, rules.ResultGuards(slice, store.AllRulesSince).ToEquatableArray(), text,
+                $"{TableTypes.Namespace}.Patch<{TypeNames.InText(row)}>", locked);
             store = store with { Tables = store.Tables.Append(table).ToEquatableArray() };
 
             void Add(ActionFacts[] actions, RightModel right, string verb, IEnumerable<GuardModel> checks)
@@ -79,6 +84,16 @@ internal static class StoreTables
         edits.Select((edit, i) => GuardModel.Generated("exists", slice, edit.Type, TableTypes.Code + (i == 0
             ? $"CheckIsNew(current.{slice.Access}, action.Row)"
             : $"CheckExists(current.{slice.Access}, action.Key)")));
+
+    /// <summary>
+    /// Released patches may hold a member whose lock Scuttlegen 0.4.0 missed. So they stay readable, and guards refuse them.
+    /// </summary>
+    private static IEnumerable<GuardModel> CheckLocks(SliceModel slice, EquatableArray<ActionFacts> edits, int since) =>
+        edits.Take(2).Select((edit, i) =>
+            GuardModel.Generated("locks", slice, edit.Type, $"{TableTypes.Code}CheckLocks(action.{(i == 0 ? "Row" : "Patch")})") with
+            {
+                Versions = VersionRange.All with { Since = since },
+            });
 
     private static BroughtMethods AddEdits(
         StoreModel store, SliceModel slice, ActionFacts[] edits, RightModel right, IEnumerable<GuardModel> checks)

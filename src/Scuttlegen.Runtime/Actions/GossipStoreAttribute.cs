@@ -65,4 +65,22 @@ public sealed class GossipStoreAttribute : Attribute
     /// <see langword="false"/>: every writer may then dispatch an action that no guard restricts, even an answer of the server.
     /// </summary>
     public bool RequireRights { get; init; }
+
+    /// <summary>
+    /// The first <see cref="Version"/> whose updates are also checked by the rights and validation rules that Scuttlegen 0.4.0 missed or
+    /// misread. The build reports each of them until this is set. Set it to 1 in a store that is not released. Otherwise raise
+    /// <see cref="Version"/> and set it to that, so that logged updates keep their effect.
+    /// </summary>
+    /// <remarks>The default 0 means no version. In a store with an authority it means all versions, because verdicts are final there.</remarks>
+    public int AllRulesSince { get; init; }
+
+    /// <summary>
+    /// Whether <c>Dispatch</c>, <c>DispatchAsync</c> and <c>CanDispatch</c> are a few generic extension methods. A store with many actions
+    /// then builds much faster. The default is <see langword="false"/>: the store has six overloads for each action.
+    /// </summary>
+    /// <remarks>
+    /// Calls look the same, and an action of another store is still a build error. Inside the store's class, write <c>this.Dispatch</c>.
+    /// Only overloads can implement an interface of your own.
+    /// </remarks>
+    public bool GenericDispatch { get; init; }
 }

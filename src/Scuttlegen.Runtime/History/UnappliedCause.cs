@@ -86,9 +86,12 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
     public string? ReasonKind => IsReasonWithheld ? null : GivenReason?.Kind;
 
     /// <summary>Returns the reason that a guard or a decision has given; <see langword="null"/> unless it has this type.</summary>
+    /// <remarks>If a row breaks one of its rules, the reason is a <see cref="Tables.BrokenRule"/>.</remarks>
     /// <typeparam name="TReason">A record with <see cref="ReasonAttribute"/>.</typeparam>
     public TReason? As<TReason>()
-        where TReason : class, IReason, IGossipAction<TReason> => GivenReason?.Decode<TReason>();
+        where TReason : class, IReason, IGossipAction<TReason> => typeof(TReason) == typeof(Tables.BrokenRule) && GivenReason is null
+            ? Tables.BrokenRule.Of(Reason == UnappliedReason.Guard ? DecidedBy : null) as TReason
+            : GivenReason?.Decode<TReason>();
 
     /// <inheritdoc/>
     public override string ToString() => ReasonKind is { } kind ? $"{Message} Reason: {kind}." : Message;

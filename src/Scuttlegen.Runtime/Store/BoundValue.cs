@@ -45,7 +45,7 @@ public sealed class BoundValue<T> : INotifyPropertyChanged, IDisposable
     {
         lock (_gate)
         {
-            if (EqualityComparer<T>.Default.Equals(Value, value)) return;
+            if (Tables.PartComparer<T>.Instance.Equals(Value, value)) return;
             Value = value;
         }
 

@@ -174,7 +174,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     /// <paramref name="selector"/> or <paramref name="subscriber"/> is <see langword="null"/>.
     /// </exception>
     public IDisposable Subscribe<TSelected>(Func<TState, TSelected> selector, Action<TSelected> subscriber) =>
-        Subscribe(selector, subscriber, EqualityComparer<TSelected>.Default, Delivery.Captured);
+        Subscribe(selector, subscriber, Tables.PartComparer<TSelected>.Instance, Delivery.Captured);
 
     /// <summary>
     /// Does the same as <see cref="Subscribe(Action{TState}, Delivery)"/>, but calls <paramref name="subscriber"/> only when the part of

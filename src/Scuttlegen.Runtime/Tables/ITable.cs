@@ -6,6 +6,9 @@ internal interface ITable<TRow>
 {
     TRow RowAt(int? index, int position);
 
+    /// <summary>The row that has the key of another.</summary>
+    TRow? FindWithKeyOf(TRow row);
+
     int CountBefore(int? index, TRow row);
 
     int Compare(int? index, TRow one, TRow other);

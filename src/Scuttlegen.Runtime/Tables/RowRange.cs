@@ -115,6 +115,9 @@ public sealed class RowRange<TRow> : IReadOnlyList<TRow>, IList<TRow>, IEquatabl
 
     void IList<TRow>.RemoveAt(int index) => throw Immutable();
 
+    /// <summary>The position of the row that has the key of another; -1 if the range does not have it.</summary>
+    internal int IndexOfKey(TRow row) => _table.FindWithKeyOf(row) is { } found ? IndexOf(found) : -1;
+
     internal int Compare(TRow one, TRow other) => _isReversed ? _table.Compare(_index, other, one) : _table.Compare(_index, one, other);
 
     /// <summary>The changes of the whole table; <see langword="null"/> if they are too many, or if the ranges differ in order.</summary>

@@ -124,6 +124,8 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
 
     TRow ITable<TRow>.RowAt(int? index, int position) => index is { } number ? Indexes[number].RowAt(position, _rows) : _rows[position];
 
+    TRow? ITable<TRow>.FindWithKeyOf(TRow row) => Find(KeyOf(row));
+
     int ITable<TRow>.CountBefore(int? index, TRow row) =>
         index is { } number ? Indexes[number].CountBefore(row) : _rows.CountBelow(KeyOf(row));
 

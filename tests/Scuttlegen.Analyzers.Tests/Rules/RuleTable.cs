@@ -137,7 +137,7 @@ public sealed class RuleTable
         ];
 
         /// <summary>What is told of work that remains, not of a mistake, stays as it is.</summary>
-        private static readonly HashSet<string> Reminders = ["SCUT0003", "SCUT0006", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared];
+        private static readonly HashSet<string> Reminders = ["SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared];
 
         public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)
             ? Word(rule.DefaultSeverity)
@@ -167,6 +167,7 @@ internal static class AllRules
             .Select(type => (DiagnosticAnalyzer)Activator.CreateInstance(type)!)
             .Concat(Analysis.Analyzers)
             .SelectMany(analyzer => analyzer.SupportedDiagnostics)
+            .Distinct()
             .OrderBy(descriptor => descriptor.Id, StringComparer.Ordinal)];
 
     public static bool HasFix(string id) => Fixed.Contains(id);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Generators.Tests.Support;
@@ -36,10 +37,10 @@ internal static partial class Tracking
     }
 
     public static async Task<ImmutableArray<Diagnostic>> Analyze(
-        string source, IEnumerable<(string Path, string Text)> files, IEnumerable<MetadataReference>? references = null)
+        string source, IEnumerable<(string Path, string Text)> files, IEnumerable<MetadataReference>? references = null, string late = "")
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile([("Source.cs", source)], references: references));
-        var analysis = output.WithAnalyzers(
+        var analysis = output.AddSyntaxTrees(CSharpSyntaxTree.ParseText(late, GeneratorRun.ParseOptions)).WithAnalyzers(
             [new WireContractAnalyzer()],
             new AnalyzerOptions([.. files.Select(f => new File(f.Path, f.Text))]));
         var found = await analysis.GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);

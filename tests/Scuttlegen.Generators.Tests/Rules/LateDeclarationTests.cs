@@ -72,7 +72,7 @@ public sealed class LateDeclarationTests
         Assert.Equal(record, Record(Usings + Program.ReplaceLineEndings("\r\n"), Usings + Part));
         Assert.Equal(
             ["//   A | 1 | Part", "//   Part | 2 | X, Y", "//   R.Reduce(global::S; global::A) | 1 | -", "//   S | 1 | Part, V", "//   Store1 | 1 | -", ""],
-            record.Split('\n').Skip(3));
+            record.Split('\n').Skip(3).Select(static line => string.Join(" | ", line.Split(" | ").Take(3))));
     }
 
     private static string Record(params string[] sources) =>

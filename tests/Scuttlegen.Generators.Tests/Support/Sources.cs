@@ -60,6 +60,31 @@ internal static class Sources
 
         """;
 
+    /// <summary>A row with indexes, rules and corrected rules, in a store with generic dispatch.</summary>
+    public const string Tables = """
+        #pragma warning disable CS1591
+        using System.ComponentModel.DataAnnotations;
+        using Scuttlegen;
+        using Scuttlegen.Tables;
+
+        namespace Shop;
+
+        public abstract record Audited
+        {
+            [Editable(false)] public abstract bool IsApproved { get; init; }
+        }
+
+        [Row("product"), SortedBy(nameof(Group), nameof(Price)), SortedBy(nameof(Code), IsUnique = true)]
+        public sealed partial record Product(
+            int Id, [Required, StringLength(80)] string Name, int Group, [Range(double.Epsilon, 9999)] decimal Price,
+            [RegularExpression("[0-9]+")] string? Code = null, bool IsApproved = false) : Audited;
+
+        public sealed record Stock([EditedBy(AccessRole.Writer)] Table<int, Product> Products);
+
+        [GossipStore(typeof(Stock), Version = 2, AllRulesSince = 2, GenericDispatch = true)]
+        public sealed partial class StockStore;
+        """;
+
     public const string Migrated = """
         using System.Collections.Immutable;
         using Scuttlegen;

@@ -10,7 +10,7 @@ public sealed partial class Patch<TRow> : IHasJsonConverter
 {
     JsonConverter IHasJsonConverter.CreateConverter() => new Converter();
 
-    /// <summary>A member has the same name and the same converter as in the JSON of its row.</summary>
+    /// <summary>A member has the same name, converter and handling of numbers as in the JSON of its row.</summary>
     private sealed class Converter : JsonConverter<Patch<TRow>>
     {
         private List<Property>? _properties;
@@ -52,9 +52,22 @@ public sealed partial class Patch<TRow> : IHasJsonConverter
         [
             .. from json in options.GetTypeInfo(typeof(TRow)).Properties
                let member = (json.AttributeProvider as MemberInfo)?.Name ?? json.Name
-               where json.Get is not null && EditableMembers.Contains(member)
-               select new Property(member, json, OptionsOf(json).GetTypeInfo(json.PropertyType)),
+               where json.Get is not null && Members.Exists(known => known.IsEditable && known.Name == member)
+               select new Property(member, json, TypeOf(json)),
         ];
+
+        private static JsonTypeInfo TypeOf(JsonPropertyInfo json)
+        {
+            var options = OptionsOf(json);
+            var shared = options.GetTypeInfo(json.PropertyType);
+            var numbers = json.NumberHandling ?? json.Options.GetTypeInfo(typeof(TRow)).NumberHandling;
+            if (numbers is null || shared.Kind == JsonTypeInfoKind.Object) return shared;
+
+            // The resolver returns a new description, which can still be changed.
+            var own = options.TypeInfoResolver!.GetTypeInfo(json.PropertyType, options)!;
+            own.NumberHandling = numbers;
+            return own;
+        }
 
         private static JsonSerializerOptions OptionsOf(JsonPropertyInfo json)
         {

@@ -23,9 +23,9 @@ public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Pa
     /// <summary>The patch that changes nothing.</summary>
     public static Patch<TRow> Empty { get; } = new([]);
 
-    /// <summary>The names of the members that a patch can hold.</summary>
+    /// <summary>The names of the members that a patch may change.</summary>
     public static IEnumerable<string> EditableMembers =>
-        Members.Where(static member => member.IsEditable).Select(static member => member.Name);
+        Members.Where(static member => member is { IsEditable: true, IsLocked: false }).Select(static member => member.Name);
 
     /// <summary>Whether the patch holds no member.</summary>
     public bool IsEmpty => _entries.Length == 0;

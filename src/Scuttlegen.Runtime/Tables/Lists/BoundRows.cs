@@ -1,4 +1,7 @@
 using System.Collections.ObjectModel;
+using System.Collections.Specialized;
+using System.ComponentModel;
+using System.Runtime.ExceptionServices;
 
 namespace Scuttlegen.Tables;
 
@@ -6,6 +9,7 @@ namespace Scuttlegen.Tables;
 /// The rows of a range as an observable list, for <c>ItemsSource</c> in XAML: <c>store.BindRows(shop =&gt; shop.Products.ByName())</c>.
 /// One changed row raises an event for that row. Hundreds at once reset the list. Dispose of it with the view model that holds it.
 /// </summary>
+/// <remarks>If a handler throws, the list and the other handlers still get the whole change. The exception is thrown afterwards.</remarks>
 /// <typeparam name="TRow">The row.</typeparam>
 public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDisposable
     where TRow : class, IRow<TRow>
@@ -13,6 +17,12 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     private readonly Func<RowRange<TRow>> _read;
     private readonly IDisposable _subscription;
     private readonly Lock _gate = new();
+    private NotifyCollectionChangedEventHandler? _collectionChanged;
+    private PropertyChangedEventHandler? _propertyChanged;
+    private ExceptionDispatchInfo? _failure;
+    private TRow? _selected;
+    private bool _isChanging;
+    private bool _isOutdated;
 
     internal BoundRows(Func<Action, IDisposable> subscribe, Func<RowRange<TRow>> read)
         : base(new FollowedRows<TRow>())
@@ -25,12 +35,100 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
         Refresh();
     }
 
-    /// <summary>Selects the range again. Call it after a change of something else that the selector reads, such as a filter.</summary>
+    /// <inheritdoc/>
+    protected override event NotifyCollectionChangedEventHandler? CollectionChanged
+    {
+        add => Change(() => _collectionChanged += value);
+        remove => Change(() => _collectionChanged -= value);
+    }
+
+    /// <inheritdoc/>
+    protected override event PropertyChangedEventHandler? PropertyChanged
+    {
+        add => Change(() => _propertyChanged += value);
+        remove => Change(() => _propertyChanged -= value);
+    }
+
+    /// <summary>
+    /// The selected row: bind a control's <c>SelectedItem</c> to it. Controls deselect a row that changes or moves, and this property
+    /// selects
+    /// its new version. It becomes <see langword="null"/> when the row leaves the list.
+    /// </summary>
+    public TRow? Selected
+    {
+        get => _selected;
+        set => Change(() =>
+        {
+            // While the list changes, a control clears its selection.
+            if ((_isChanging && value is null) || ReferenceEquals(_selected, value)) return;
+            _selected = value;
+            _propertyChanged?.Invoke(this, new(nameof(Selected)));
+        });
+    }
+
+    /// <summary>
+    /// Selects the range again. Call it after a change of something else that the selector reads, such as a filter. In a handler of this
+    /// list, it takes effect when the current change is complete.
+    /// </summary>
     public void Refresh()
     {
-        lock (_gate) ((FollowedRows<TRow>)Items).Show(_read());
+        lock (_gate)
+        {
+            _isOutdated = true;
+            if (_isChanging) return;
+            try
+            {
+                while (_isOutdated) Show();
+                _failure?.Throw();
+            }
+            finally
+            {
+                (_isChanging, _failure) = (false, null);
+            }
+        }
     }
 
     /// <summary>Ends the subscription. The list no longer changes.</summary>
     public void Dispose() => _subscription.Dispose();
+
+    /// <inheritdoc/>
+    protected override void OnCollectionChanged(NotifyCollectionChangedEventArgs args) =>
+        Raise(_collectionChanged, handler => handler(this, args));
+
+    /// <inheritdoc/>
+    protected override void OnPropertyChanged(PropertyChangedEventArgs args) => Raise(_propertyChanged, handler => handler(this, args));
+
+    private void Show()
+    {
+        (_isChanging, _isOutdated) = (true, false);
+        var range = _read();
+        ((FollowedRows<TRow>)Items).Show(range);
+
+        // Handlers of Selected may select another row, or refresh the list.
+        _isChanging = false;
+        var before = _selected;
+        _selected = before is not null && range.IndexOfKey(before) is >= 0 and var index ? this[index] : null;
+        if (!ReferenceEquals(before, _selected)) OnPropertyChanged(new(nameof(Selected)));
+    }
+
+    private void Change(Action change)
+    {
+        lock (_gate) change();
+    }
+
+    private void Raise<THandler>(THandler? handlers, Action<THandler> call)
+        where THandler : Delegate
+    {
+        foreach (var handler in Delegate.EnumerateInvocationList(handlers))
+        {
+            try
+            {
+                call(handler);
+            }
+            catch (Exception failure) when (failure is not OutOfMemoryException)
+            {
+                _failure ??= ExceptionDispatchInfo.Capture(failure);
+            }
+        }
+    }
 }

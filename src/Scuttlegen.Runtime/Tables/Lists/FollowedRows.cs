@@ -19,7 +19,7 @@ internal sealed class FollowedRows<TRow> : ObservableCollection<TRow>
     {
         var older = _shown;
 
-        // If a handler throws, the next range resets the list.
+        // If a row cannot be read, the next range resets the list.
         _shown = null;
         var isFollowed = older is not null
             && (range.ChangesSince(older, MostSteps) is { } changes ? TryFollow(range, changes) : range.Equals(older));

@@ -11,6 +11,9 @@ internal abstract class RowMember<TRow>(string name, Type type, bool isEditable)
 
     public bool IsEditable => isEditable;
 
+    /// <summary>Whether guards refuse a patch that holds it. Scuttlegen 0.4.0 missed its lock, so patches have a place for it.</summary>
+    public bool IsLocked { get; protected set; }
+
     public abstract bool CanHold(object? value);
 
     public abstract object? Get(TRow row);
@@ -22,10 +25,10 @@ internal abstract class RowMember<TRow>(string name, Type type, bool isEditable)
     public abstract bool IsSameIn(TRow one, TRow other);
 
     /// <summary>The rule that a new value breaks. A value that has not changed may be older than the rule, and passes.</summary>
-    public abstract string? FindBrokenRule(TRow? before, TRow after);
+    public abstract string? FindBrokenRule(TRow? before, TRow after, bool isCorrected);
 
     /// <summary>Whether an added row may have its value.</summary>
-    public abstract bool MayBeAdded(TRow row);
+    public abstract bool MayBeAdded(TRow row, bool isCorrected);
 
     public abstract void Write(ref CborWriter writer, object? value);
 
@@ -43,6 +46,10 @@ internal sealed class RowMember<TRow, T>(
     Func<T, string?>? validate,
     Func<T>? initial) : RowMember<TRow>(member, typeof(T), isEditable: set is not null)
 {
+    private (Func<T, string?>? Validate, Func<T>? Initial)? _corrected;
+
+    public void Correct(bool isLocked, Func<T, string?>? rules, Func<T>? value) => (IsLocked, _corrected) = (isLocked, (rules, value));
+
     public BlockFormat<T, TRow> AsKey(Comparison<T> compare, CborWriter.PartWriter<TRow> writeRow, CborReader.PartReader<TRow> readRow) =>
         new(get, compare, write, read, writeRow, readRow);
 
@@ -56,10 +63,14 @@ internal sealed class RowMember<TRow, T>(
 
     public override bool IsSameIn(TRow one, TRow other) => HaveSameBytes(get(one), get(other));
 
-    public override string? FindBrokenRule(TRow? before, TRow after) =>
-        validate is null || (before is not null && IsSameIn(before, after)) ? null : validate(get(after));
+    public override string? FindBrokenRule(TRow? before, TRow after, bool isCorrected)
+    {
+        var rules = isCorrected && _corrected is { } corrected ? corrected.Validate : validate;
+        return rules is null || (before is not null && IsSameIn(before, after)) ? null : rules(get(after));
+    }
 
-    public override bool MayBeAdded(TRow row) => initial is null || HaveSameBytes(get(row), initial());
+    public override bool MayBeAdded(TRow row, bool isCorrected) =>
+        (isCorrected ? _corrected?.Initial : initial) is not { } value || HaveSameBytes(get(row), value());
 
     public override void Write(ref CborWriter writer, object? value) => write(ref writer, (T)value!);
 

@@ -50,6 +50,13 @@ public abstract class RowSchema<TRow>(string name, string layout, bool hasCompac
         Func<T, string?>? validate = null,
         Func<T>? initial = null) => Members.Add(new RowMember<TRow, T>(member, get, write, read, set, areSame, validate, initial));
 
+    /// <summary>Gives the last member the rules that hold from <see cref="GossipStoreAttribute.AllRulesSince"/> on.</summary>
+    /// <param name="isLocked">Whether guards refuse a patch that holds the member.</param>
+    /// <param name="validate">Returns the name of the first rule that a value breaks.</param>
+    /// <param name="initial">Returns the only value that an added row may have.</param>
+    protected void CorrectMember<T>(bool isLocked, Func<T, string?>? validate = null, Func<T>? initial = null) =>
+        ((RowMember<TRow, T>)Members[^1]).Correct(isLocked, validate, initial);
+
     /// <summary>Sets the order of the first member.</summary>
     protected void SetKey<TKey>(Comparison<TKey> compare) => _format = ((RowMember<TRow, TKey>)Members[0]).AsKey(compare, Write, Read);
 

@@ -1,4 +1,6 @@
 using System.ComponentModel;
+using System.Text.RegularExpressions;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Tables;
 
@@ -34,6 +36,35 @@ public static class TableCode
     /// <summary>Whether two rows have the same canonical bytes.</summary>
     public static bool AreSame<TRow>(TRow one, TRow other)
         where TRow : class, IRow<TRow> => TRow.Schema.AreSame(one, other);
+
+    /// <summary>Whether a component may go on showing a selected part of a state, as for <c>Subscribe</c>.</summary>
+    public static bool IsSamePart<T>(T one, T other) => PartComparer<T>.Instance.Equals(one, other);
+
+    /// <summary>Orders two values with a codec of their own by the values that they write.</summary>
+    public static int CompareWritten<T>(T one, T other, CborWriter.PartWriter<T> write)
+    {
+        ArgumentNullException.ThrowIfNull(write);
+        using var buffer = new GrowingBuffer();
+        var writer = new CborWriter(buffer);
+        write(ref writer, one);
+        var middle = writer.Length;
+        write(ref writer, other);
+        return CborOrder.Compare(writer.Written[..middle], writer.Written[middle..]);
+    }
+
+    /// <summary>Creates the matcher of a <c>[RegularExpression]</c>, which takes linear time and ignores the culture.</summary>
+    /// <returns><see langword="null"/> if there is no such matcher. The build reports that as SCUT0033.</returns>
+    public static Regex? CreatePattern(string pattern)
+    {
+        try
+        {
+            return new(pattern, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout);
+        }
+        catch (Exception unsupported) when (unsupported is ArgumentException or NotSupportedException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>A range of an index. Each function compares an entry with a bound, which is included. No function means no bound.</summary>
     public static RowRange<TRow> Range<TKey, TRow, TEntry>(
@@ -72,8 +103,16 @@ public static class TableCode
         where TRow : class, IRow<TRow>
     {
         if (table.ContainsKey(Table<TKey, TRow>.KeyOf(row))) return $"{typeof(TRow).Name}.IsNew";
-        return TRow.Schema.Members.Find(member => !member.MayBeAdded(row)) is { } set ? $"{typeof(TRow).Name}.{set.Name}.Editable" : null;
+        return RefuseSetting<TRow>(member => !member.MayBeAdded(row, isCorrected: false));
     }
+
+    /// <summary>Refuses an added row that sets a member whose lock Scuttlegen 0.4.0 missed.</summary>
+    public static string? CheckLocks<TRow>(TRow row)
+        where TRow : class, IRow<TRow> => RefuseSetting<TRow>(member => !member.MayBeAdded(row, isCorrected: true));
+
+    /// <summary>Refuses a patch that holds a member whose lock Scuttlegen 0.4.0 missed.</summary>
+    public static string? CheckLocks<TRow>(Patch<TRow> patch)
+        where TRow : class, IRow<TRow> => RefuseSetting<TRow>(member => member.IsLocked && patch.Has(member.Name));
 
     /// <summary>Refuses an edit of a row that the table does not have.</summary>
     public static string? CheckExists<TKey, TRow>(Table<TKey, TRow> table, TKey key)
@@ -83,6 +122,18 @@ public static class TableCode
     /// <summary>Refuses an action after which a changed value breaks a validation attribute or a unique index.</summary>
     public static string? CheckResult<TKey, TRow>(Table<TKey, TRow>? before, Table<TKey, TRow>? after)
         where TKey : notnull
+        where TRow : class, IRow<TRow> => Check(before, after, isCorrected: false);
+
+    /// <summary>Does the same as <see cref="CheckResult"/>, also by the rules that Scuttlegen 0.4.0 missed or misread.</summary>
+    public static string? CheckAllRules<TKey, TRow>(Table<TKey, TRow>? before, Table<TKey, TRow>? after)
+        where TKey : notnull
+        where TRow : class, IRow<TRow> => Check(before, after, isCorrected: true);
+
+    private static string? RefuseSetting<TRow>(Predicate<RowMember<TRow>> isSet)
+        where TRow : class, IRow<TRow> => TRow.Schema.Members.Find(isSet) is { } set ? $"{typeof(TRow).Name}.{set.Name}.Editable" : null;
+
+    private static string? Check<TKey, TRow>(Table<TKey, TRow>? before, Table<TKey, TRow>? after, bool isCorrected)
+        where TKey : notnull
         where TRow : class, IRow<TRow>
     {
         if (after is null) return null;
@@ -91,7 +142,7 @@ public static class TableCode
             if (row is null) continue;
             foreach (var member in TRow.Schema.Members)
             {
-                if (member.FindBrokenRule(old, row) is { } rule) return $"{typeof(TRow).Name}.{member.Name}.{rule}";
+                if (member.FindBrokenRule(old, row, isCorrected) is { } rule) return $"{typeof(TRow).Name}.{member.Name}.{rule}";
             }
 
             foreach (var index in after.Indexes)
