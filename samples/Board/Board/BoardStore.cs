@@ -2,5 +2,5 @@ using Scuttlegen;
 
 namespace Board;
 
-[GossipStore(typeof(BoardState), Name = "board", OrdersByClock = true)]
+[GossipStore(typeof(BoardState), Name = "board", OrdersByClock = true, GenericDispatch = true)]
 public sealed partial class BoardStore;

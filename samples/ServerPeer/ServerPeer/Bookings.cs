@@ -116,16 +116,16 @@ public static class ScheduleRules
     }
 }
 
-[GossipStore(typeof(Schedule), Name = "bookings", StateVersion = 1, OrdersByClock = true)]
+[GossipStore(typeof(Schedule), Name = "bookings", StateVersion = 1, OrdersByClock = true, GenericDispatch = true)]
 public sealed partial class BookingStore
 {
     /// <summary>Dispatches an action of any kind, unless it would change nothing.</summary>
     /// <returns>Its stamp; <see langword="null"/> if it was not dispatched.</returns>
     public Stamp? TryDispatch(IBookingAction action) => action switch
     {
-        RoomBooked booked => CanDispatch(booked) ? Dispatch(booked) : null,
-        BookingConfirmed confirmed => CanDispatch(confirmed) ? Dispatch(confirmed) : null,
-        BookingCancelled cancelled => CanDispatch(cancelled) ? Dispatch(cancelled) : null,
+        RoomBooked booked => this.CanDispatch(booked) ? this.Dispatch(booked) : null,
+        BookingConfirmed confirmed => this.CanDispatch(confirmed) ? this.Dispatch(confirmed) : null,
+        BookingCancelled cancelled => this.CanDispatch(cancelled) ? this.Dispatch(cancelled) : null,
         _ => throw new ArgumentException($"{action.GetType().Name} is missing in {nameof(TryDispatch)}.", nameof(action)),
     };
 }

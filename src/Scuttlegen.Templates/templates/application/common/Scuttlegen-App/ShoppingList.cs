@@ -37,5 +37,5 @@ public static class ShoppingRules
 /// <c>dotnet build -t:ShipWireContract</c>: later builds then report changes that would break stored data.
 /// OrdersByClock lets the later of two offline edits win. It cannot be switched off once updates were written.
 /// </remarks>
-[GossipStore(typeof(ShoppingList), Name = "shopping", Version = 1, StateVersion = 1, OrdersByClock = true)]
+[GossipStore(typeof(ShoppingList), Name = "shopping", Version = 1, StateVersion = 1, OrdersByClock = true, GenericDispatch = true)]
 public sealed partial class ShoppingStore;

@@ -40,5 +40,7 @@ public static class ShoppingRules
 /// Raise Version when a new rule begins, and StateVersion when you change or remove a member of the state. With each release, run
 /// <c>dotnet build -t:ShipWireContract</c> in this project: later builds then report changes that would break stored data.
 /// </remarks>
-[GossipStore(typeof(ShoppingList), Name = "shopping", Version = 1, StateVersion = 1, HasAuthority = true, RequireRights = true)]
+[GossipStore(
+    typeof(ShoppingList), Name = "shopping", Version = 1, StateVersion = 1, HasAuthority = true, RequireRights = true,
+    GenericDispatch = true)]
 public sealed partial class ShoppingStore;
