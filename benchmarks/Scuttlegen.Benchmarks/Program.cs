@@ -66,19 +66,20 @@ if (args is ["codec", .. var shapes])
     return 0;
 }
 
-if (args is ["generator", "build", .. var options])
+if (args is ["generator", "build" or "build-nested", .. var options])
 {
     var numbers = options.Select(count => int.Parse(count, CultureInfo.InvariantCulture)).ToList();
     BuildFigures.Run(
         numbers is [var actions, ..] ? [actions] : BuildFigures.Sizes,
-        numbers is [_, var rounds] ? rounds : BuildFigures.Rounds);
+        numbers is [_, var rounds] ? rounds : BuildFigures.Rounds,
+        isNested: args[1] == "build-nested");
     return 0;
 }
 
 if (args is ["generator", .. var size])
 {
     EditFigures.Run(size is [var actions] ? int.Parse(actions, CultureInfo.InvariantCulture) : EditFigures.Actions);
-    if (size is []) BuildFigures.Run(BuildFigures.Sizes, BuildFigures.Rounds);
+    if (size is []) BuildFigures.Run(BuildFigures.Sizes, BuildFigures.Rounds, isNested: false);
     return 0;
 }
 

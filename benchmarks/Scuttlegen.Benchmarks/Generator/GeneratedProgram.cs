@@ -11,7 +11,7 @@ internal enum Marking
     Scuttlegen,
 }
 
-/// <summary>The text of a program with so many actions and reducers, each in a file of its own.</summary>
+/// <summary>The text of a program with so many actions, reducers and callers, each in a file of its own.</summary>
 /// <param name="Actions">How many actions there are. Each has one reducer.</param>
 /// <param name="IsNested">
 /// Whether actions also hold a list and a record, and are spread over four stores. If not, they hold four plain values, and one store has
@@ -22,6 +22,9 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
 {
     private const int SlicesOfStore = 10;
     private const int Payloads = 50;
+
+    /// <summary>Whether Scuttlegen's stores have <c>GenericDispatch</c>.</summary>
+    public bool IsGeneric { get; init; }
 
     private int Stores => IsNested ? 4 : 1;
 
@@ -35,6 +38,7 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
         .. Enumerable.Range(0, Actions).Select(i => (ActionPath(i), Action(i, ""))),
         .. Enumerable.Range(0, Actions).Select(i => (ReducerPath(i), Reducer(i, "+"))),
         .. Enumerable.Range(0, Stores).Select(i => (Name($"Stores/Store{i}.cs"), Store(i))),
+        .. Enumerable.Range(0, Actions).Select(i => (Name($"Callers/C{i}.cs"), Caller(i))),
     ];
 
     public static string ActionPath(int i) => Name($"Actions/A{i}.cs");
@@ -121,6 +125,23 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
 
         """);
 
+    /// <summary>Two calls for each action. The other variants call a store that takes any object.</summary>
+    private string Caller(int i) => Name($$"""
+        using App.Feature{{i % 20}};
+
+        namespace App;
+
+        internal static class C{{i}}
+        {
+            internal static void Click(Store{{i % (Stores * SlicesOfStore) / SlicesOfStore}} store, A{{i}} action)
+            {
+                store.Dispatch(action);
+                store.Dispatch(_ => action with { By = 1 });
+            }
+        }
+
+        """);
+
     private string MoreMembers(int i) =>
         IsNested ? Name($"ImmutableArray<string> Tags, App.P{i % Payloads}? Payload, DateTimeOffset? At = null") : "bool IsDone";
 
@@ -131,8 +152,10 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
         foreach (var slice in slices)
             text.Append(Name($"public sealed record Slice{slice}(int Count, string Last) {{ public static Slice{slice} Initial {{ get; }} = new(0, \"\"); }}\n"));
         text.Append(Name($"public sealed record State{store}({string.Join(", ", slices.Select(s => Name($"Slice{s} Of{s}")))});\n"));
-        if (Marking == Marking.Scuttlegen)
-            text.Append(Name($"[GossipStore(typeof(State{store}))] public sealed partial class Store{store};\n"));
+        var plain = Name($"public abstract void Dispatch(object a); public abstract void Dispatch<T>(System.Func<State{store}, T> a);");
+        text.Append(Marking == Marking.Scuttlegen
+            ? Name($"[GossipStore(typeof(State{store}), GenericDispatch = {(IsGeneric ? "true" : "false")})] public sealed partial class Store{store};\n")
+            : Name($"public abstract class Store{store} {{ {plain} }}\n"));
         return text.ToString();
     }
 
