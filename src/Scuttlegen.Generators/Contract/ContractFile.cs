@@ -119,11 +119,12 @@ internal sealed class ContractFile
     /// <summary>The released rules of a table, if they differ now. With an authority they may, because its verdicts are final.</summary>
     public string? FindOtherRules(Model.StoreModel store, Model.TableModel table)
     {
-        if (store.HasAuthority || !_rules.TryGetValue((store.StoreName, table.Slice), out var rules) || rules == table.Rules) return null;
+        if (store.HasAuthority || !_rules.TryGetValue((store.StoreName, table.Slice), out var rules)) return null;
+        return Keeps(table.Rules) || Keeps(table.ListedRules) ? null : rules;
 
         // Corrections that begin with a later version leave the logged updates alone.
-        var isOnlyCorrected = store.AllRulesSince > 1 && table.Rules.StartsWith(rules + Tables.TableRules.Since, StringComparison.Ordinal);
-        return isOnlyCorrected ? null : rules;
+        bool Keeps(string declared) =>
+            declared == rules || (store.AllRulesSince > 1 && declared.StartsWith(rules + Tables.TableRules.Since, StringComparison.Ordinal));
     }
 
     private static string HeaderFault(string line) => line.StartsWith(HeaderStart, StringComparison.Ordinal)

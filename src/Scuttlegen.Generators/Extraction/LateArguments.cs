@@ -76,6 +76,10 @@ internal sealed class LateArguments
             var text = name.Identifier.ValueText;
             if (ofFile.Contains(text) || different.Exists(type => type.GetMembers(text).Length > 0)) return null;
 
+            // Inside the type, a property hides a class with its name.
+            var hiding = repeated.SelectMany(RowShape.WithBases).SelectMany(type => type.GetMembers(text)).OfType<IPropertySymbol>();
+            if (name.Parent is MemberAccessExpressionSyntax && hiding.Any()) return null;
+
             // The other generator may have added the constant to a type that generated code is outside of.
             var isAlone = name.Parent is not (MemberAccessExpressionSyntax or InvocationExpressionSyntax or TypeOfExpressionSyntax);
             if (isAlone && left.Exists(DeclaredCodecs.IsPartial)) return null;

@@ -64,6 +64,7 @@ internal sealed record IndexColumn(MemberModel Member, EquatableArray<string> Or
 /// <param name="Rules">Its rules and rights, for the wire contract.</param>
 /// <param name="PatchType">The patch of its row, as layouts name it.</param>
 /// <param name="LockedByGuard">The members that a patch can hold, although they are not editable.</param>
+/// <param name="ListedRules">The same <see cref="Rules"/>, in the words that a contract of Scuttlegen 0.4.0 needed.</param>
 internal sealed record TableModel(
     string Slice,
     EquatableArray<ActionFacts> Edits,
@@ -71,7 +72,8 @@ internal sealed record TableModel(
     EquatableArray<GuardModel> ResultGuards,
     string Rules,
     string PatchType,
-    EquatableArray<string> LockedByGuard);
+    EquatableArray<string> LockedByGuard,
+    string ListedRules);
 
 /// <summary>Who may dispatch an action.</summary>
 /// <param name="Name">The name of its guard.</param>

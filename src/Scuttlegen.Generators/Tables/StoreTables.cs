@@ -20,6 +20,7 @@ internal static class StoreTables
             if (slice.IsLocal) continue;
             var rules = new TableRules(row, compilation);
             var (texts, corrections) = (rules.ResultTexts.ToList(), rules.CorrectionTexts.ToList());
+            var listed = rules.ListedTexts.ToList();
             var locked = rules.Corrections.Where(static rule => rule.IsLock).Select(static rule => rule.Member.Symbol.Name)
                 .ToEquatableArray();
             var edits = EditsOf(property).Select(edit => ActionExtractor.ExtractExternal(edit, compilation)!).ToEquatableArray();
@@ -31,6 +32,8 @@ internal static class StoreTables
                 Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(slice, edits.Take(RowEdits)).Concat(locks));
                 Rights.ReportIfKept(right, edits[0], slice.Name, store, LocationOf(property), problems);
                 texts.AddRange(rules.InitialTexts);
+                listed.AddRange(rules.InitialTexts);
+                if (right.NeedsAccessControl) listed.Add($"EditedBy({(right with { Late = null }).Text})");
                 if (right.Late is not null) corrections.Add($"EditedBy({right.Text})");
                 else if (right.NeedsAccessControl) texts.Add($"EditedBy({right.Text})");
             }
@@ -38,12 +41,12 @@ internal static class StoreTables
             if (Find(property, Mirrored) is not null)
                 Add([edits[edits.Count - 1]], new(slice.Name + ".Mirrored", "Owner", Roles: default, Since: 1), "mirrored", checks: []);
 
-            var text = texts.Count == 0 ? "no rules" : string.Join("; ", texts);
-            if (corrections.Count > 0 && store.AllRulesSince > 0)
-                text += $"{TableRules.Since}{Defaults.Literal(store.AllRulesSince)}: {string.Join("; ", corrections)}";
+            var later = corrections.Count > 0 && store.AllRulesSince > 0
+                ? $"{TableRules.Since}{Defaults.Literal(store.AllRulesSince)}: {string.Join("; ", corrections)}"
+                : "";
             var table = new TableModel(
-                slice.Name, edits, right, rules.ResultGuards(slice, store.AllRulesSince).ToEquatableArray(), text,
-                $"{TableTypes.Namespace}.Patch<{TypeNames.InText(row)}>", locked);
+                slice.Name, edits, right, rules.ResultGuards(slice, store.AllRulesSince).ToEquatableArray(), Join(texts) + later,
+                $"{TableTypes.Namespace}.Patch<{TypeNames.InText(row)}>", locked, Join(listed) + later);
             store = store with { Tables = store.Tables.Append(table).ToEquatableArray() };
 
             void Add(ActionFacts[] actions, RightModel right, string verb, IEnumerable<GuardModel> checks)
@@ -66,6 +69,8 @@ internal static class StoreTables
             ? TableTypes.EditsOf((INamedTypeSymbol)property.Type)
                 .Where(edit => Find(property, edit.MetadataName == TableTypes.Mirrored ? Mirrored : EditedBy) is not null)
             : [];
+
+    private static string Join(List<string> rules) => rules.Count == 0 ? "no rules" : string.Join("; ", rules);
 
     private static AttributeData? Find(IPropertySymbol property, string name) =>
         Attributes.OfMember(property).FirstOrDefault(attribute => attribute.AttributeClass.Is(TableTypes.Namespace, name + "Attribute"));

@@ -41,6 +41,9 @@ internal sealed class TableRules
     /// <summary>The former rules on the result of an action. The generator and the analyzer get the same texts.</summary>
     public IEnumerable<string> ResultTexts => TextsOf(_formerShape, _shape.IsOfOtherAssembly ? [] : Corrections);
 
+    /// <summary>The same, as the analyzer of 0.4.0 listed them: with the rules whose constants its generator did not see.</summary>
+    public IEnumerable<string> ListedTexts => _former;
+
     /// <summary>The former rules on added rows.</summary>
     public IEnumerable<string> InitialTexts =>
         Enumerable.Range(0, _formerShape.Members.Count).Where(_formerShape.MustBeginWithDefault)
@@ -72,10 +75,23 @@ internal sealed class TableRules
     /// <param name="problems">Takes the findings.</param>
     public void ReportUnenforced(StoreModel store, bool isEdited, Location? table, Problems problems)
     {
-        foreach (var missing in _shape.IsOfOtherAssembly ? RowCorrections.Declared(_shape).Except(Corrections) : [])
+        var library = _shape.Row.ContainingAssembly;
+        var owner = _shape.IsOfOtherAssembly ? _shape.Row.Name + "." : "";
+        var isOld = library.Modules.SelectMany(static module => module.ReferencedAssemblies)
+            .Any(static used => used.Name == "Scuttlegen.Runtime" && used.Version < new Version(0, 5));
+        foreach (var missing in _shape.IsOfOtherAssembly ? FindMissingInLibrary() : [])
         {
-            if (Corrections.Exists(known => known.Position == missing.Position && known.Name == missing.Name)) continue;
-            Report(missing, $"'{_shape.Row.ContainingAssembly.Name}' was built with Scuttlegen 0.4.0", "build it again with this version");
+            var reason = isOld ? $"'{library.Name}' was built with Scuttlegen 0.4.0" : $"the build of '{library.Name}' has not followed it";
+            if (isOld && store is { AllRulesSince: > 0, HasAuthority: false })
+            {
+                problems.Add(
+                    Descriptors.InvalidTable, table, _shape.Row.Name, "used with AllRulesSince",
+                    $"{reason}, and lacks [{missing.Name}] of '{missing.Member.Symbol.Name}'; "
+                    + "build it again first, because that changes the verdicts");
+                continue;
+            }
+
+            Report(missing, reason, "build it again with this version, and heed its warnings");
         }
 
         if (store.AllRulesSince > 0) return;
@@ -84,7 +100,25 @@ internal sealed class TableRules
 
         void Report(RowCorrection correction, string reason, string wayOut) => problems.Add(
             Descriptors.UncheckedValidation, correction.Member.Symbol.Locations.FirstOrDefault(static place => place.IsInSource) ?? table,
-            $"[{correction.Name}]", correction.Member.Symbol.Name, reason, wayOut);
+            $"[{correction.Name}]", owner + correction.Member.Symbol.Name, reason, wayOut);
+    }
+
+    /// <summary>
+    /// The declared rules that a library's generated code lacks. Its form lacks those with a constant that it did not see.
+    /// </summary>
+    private IEnumerable<RowCorrection> FindMissingInLibrary()
+    {
+        var marked = RowCorrections.Generated(_shape);
+        var unseen =
+            from position in Enumerable.Range(0, _shape.Members.Count)
+            let member = _shape.Members[position]
+            from property in _shape.Form?.GetMembers(member.Symbol.Name) ?? []
+            let copied = property.GetAttributes().SelectMany(static attribute => RowShape.WithBases(attribute.AttributeClass))
+            from rule in ValidationRules.Former(_shape.Row, member)
+            where rule.IsMet != "true" && !copied.Any(type => type.Name == rule.Name + "Attribute")
+            select new RowCorrection(position, member, rule.Text);
+        return RowCorrections.Declared(_shape).Union(unseen)
+            .Where(missing => !marked.Exists(known => known.Position == missing.Position && known.Name == missing.Name));
     }
 
     /// <param name="shape">The row.</param>

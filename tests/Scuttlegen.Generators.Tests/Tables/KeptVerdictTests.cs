@@ -55,6 +55,7 @@ public sealed class KeptVerdictTests
         Assert.Equal(
             ["[Editable] of 'Balance'", "[MaxLength] of 'Code'", "[Range] of 'Price'", "[Range] of 'Share'", "[Required] of 'Name'"],
             kept.Messages.Select(static message => message["SCUT0033 The store does not enforce ".Length..].Split(',')[0])
+                .Select(text => isInLibrary ? text.Replace("'R.", "'", StringComparison.Ordinal) : text)
                 .Order(StringComparer.Ordinal));
         Assert.Equal("1 2 3 5 6!", await kept.Run("Program", storage, 0));
 
@@ -78,6 +79,7 @@ public sealed class KeptVerdictTests
     [InlineData("[GossipAction(Late.Kind)] sealed partial record C : IReduced;", "does not follow [GossipAction] of 'C'")]
     [InlineData("[Row, SortedBy(\"Id\", IsUnique = Late.Yes)] sealed partial record N(int Id);", "[SortedBy] of 'N'")]
     [InlineData("[Row] sealed partial record N(int Id, [property: ReadOnly(Late.Yes)] int V);", "[ReadOnly] of 'V'")]
+    [InlineData("[Row] sealed partial record N(int Id, [MaxLength(Late.Most)] string Late);", "[MaxLength] of 'Late'")]
     [InlineData("[Row] sealed partial record N(int Id, [MaxLength(1)][property: MaxLength(2)] string V);", "other arguments")]
     [InlineData("[Row] public sealed partial record N(int Id, string Name, int Balance = 0) : Holder; "
         + "partial record S { public Table<int, N>[] Many { get; init; } = []; }", "members of the root state")]
@@ -112,6 +114,28 @@ public sealed class KeptVerdictTests
         Assert.Contains("table Rows \"@3 Range(5E-324D, 9D); @4 Range(\\\"0\\\", \\\"0.1\\\")", shipped, StringComparison.Ordinal);
         var found = await Tracking.Analyze(Source + Store(options), [("WireContract.Shipped.txt", shipped)], late: Late);
         Assert.Equal(id, string.Concat(found.Select(static finding => finding.Id)));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(", Version = 2, AllRulesSince = 2")]
+    public async Task A_contract_may_list_a_rule_that_only_the_analyzer_of_the_last_release_saw(string options)
+    {
+        const string Source = "using System.ComponentModel.DataAnnotations; using Scuttlegen.Tables;" + Tracking.Usings + State
+            + "[Row] public sealed partial record R(int Id, [MaxLength(Late.Most)] string Code);";
+        var shipped = Header + string.Join('\n', ContractListingTests.List(Header, source: Source + Store(""))!);
+        Assert.Contains("\"no rules\"", shipped, StringComparison.Ordinal);
+        shipped = shipped.Replace("no rules", "@1 MaxLength(3)", StringComparison.Ordinal);
+        Assert.Empty(await Tracking.Analyze(Source + Store(options), [("WireContract.Shipped.txt", shipped)], late: Late));
+    }
+
+    [Fact]
+    public async Task A_rule_that_the_build_of_a_library_has_dropped_is_reported_with_the_store()
+    {
+        var library = await Build.Of(
+            "[Row] public sealed partial record R(int Id, [MaxLength(Late.Most)] string Late);", Late, name: "Library");
+        var build = await Build.Of(State + Store(", AllRulesSince = 1"), late: "", library);
+        Assert.Contains("[MaxLength] of 'R.Late', because the build of 'Library'", Assert.Single(build.Messages), StringComparison.Ordinal);
     }
 
     /// <summary>The shipped lines are those of Scuttlegen 0.4.0, which took the second constructor for the primary one.</summary>
