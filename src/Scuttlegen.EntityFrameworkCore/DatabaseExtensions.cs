@@ -22,7 +22,10 @@ public static class DatabaseExtensions
     /// Lets the database accept or reject each action of a type, after its guards. The handler's changes and the verdict are committed
     /// together, exactly once. The handler itself may run several times, so it must change nothing but the database.
     /// </summary>
-    /// <remarks>If it throws, the update stays pending with the later ones of its author, and is tried again.</remarks>
+    /// <remarks>
+    /// If it throws, the update stays pending with the later ones of its author, and is tried again. The same goes for a build without
+    /// the handler, unless it calls <see cref="RoomsBuilder{TState}.RetireDecision{TAction}"/>.
+    /// </remarks>
     /// <typeparam name="TState">The state of a room.</typeparam>
     /// <typeparam name="TAction">The action, or an interface of several. Old actions arrive through their upcasts.</typeparam>
     /// <typeparam name="TContext">A scoped context, whose model calls <see cref="AddRoomTables"/>.</typeparam>

@@ -10,6 +10,8 @@ namespace Scuttlegen.Rooms;
 /// <summary>The tables that decisions and mirrors have in the application's database.</summary>
 internal static class RoomTables
 {
+    public const int KeyLength = 32;
+
     // A name, a slash and 16 digits.
     private const int RoomIdLength = 81;
 
@@ -26,7 +28,7 @@ internal static class RoomTables
             decision.ToTable("RoomDecision").HasKey(static row => new { row.Room, row.Key });
             decision.HasIndex(static row => new { row.Room, row.Position });
             decision.Property(static row => row.Room).HasMaxLength(RoomIdLength);
-            decision.Property(static row => row.Key).HasMaxLength(32);
+            decision.Property(static row => row.Key).HasMaxLength(KeyLength);
 
             // The application's conventions may limit all texts and bytes.
             decision.Property(static row => row.Content).HasMaxLength(-1);

@@ -16,6 +16,13 @@ public sealed record RoomHostOptions
     public bool Checkpoints { get; init; }
 
     /// <summary>
+    /// How long a room keeps its past updates. Later, host and devices delete them, and the copies in <c>RoomDecision</c>. That can take a
+    /// quarter longer, or two weeks at most. The state stays. It needs <see cref="Checkpoints"/>, and <see cref="StoreOptions.Cuts"/> take
+    /// its place if they are set. Default <see langword="null"/> (the host keeps them until you cut the log).
+    /// </summary>
+    public TimeSpan? KeepHistory { get; init; }
+
+    /// <summary>
     /// The addresses at which devices reach the host, such as <c>https://sites.example</c>. Set them if a proxy changes the header
     /// <c>Host</c>: a device signs the name that it has dialled, and a page sends its origin. Paths are ignored. Default: none.
     /// </summary>
@@ -128,6 +135,7 @@ public sealed record RoomHostOptions
                 throw new ArgumentOutOfRangeException(nameof(PublicAddresses), address, "Write an address as https://sites.example.");
         }
 
+        AtLeast(TimeSpan.FromDays(1), KeepHistory ?? TimeSpan.MaxValue, nameof(KeepHistory));
         AtLeast(1, MaxOpenRooms);
         AtLeast(TimeSpan.Zero, IdleTimeout);
         AtLeast(TimeSpan.FromSeconds(1), StuckAfter);

@@ -182,13 +182,30 @@ public sealed class RoomsBuilder<TState>
     }
 
     /// <summary>
-    /// Sets the options that release 0.5.0 recommends, and that cannot be defaults because earlier programs rely on other behaviour:
-    /// <see cref="RoomHostOptions.Checkpoints"/>, a <see cref="RoomHostOptions.MaxStateBytes"/> of 16 MiB, and a
-    /// <see cref="RoomHostOptions.MaxFileWait"/> of seven days. Later releases do not change them. Call <c>Configure</c> afterwards to
-    /// override one. The store needs an authority, access control and a <c>StateVersion</c>.
+    /// Lets the guards alone judge an action for which an earlier build has had a decision. Without this call, a build that lacks the
+    /// handler leaves such updates pending. Keep the call until no build with the handler can start any more.
     /// </summary>
-    public RoomsBuilder<TState> UsePreset05() =>
-        Configure(static o => o with { Checkpoints = true, MaxStateBytes = 16 << 20, MaxFileWait = TimeSpan.FromDays(7) });
+    /// <typeparam name="TAction">The action, or an interface of several. Those that this build decides are not retired.</typeparam>
+    public RoomsBuilder<TState> RetireDecision<TAction>()
+    {
+        Settings.Duties.Retired.Add(typeof(TAction));
+        return this;
+    }
+
+    /// <summary>
+    /// Sets the options that release 0.5.0 recommends, and that cannot be defaults because earlier programs rely on other behaviour:
+    /// <see cref="RoomHostOptions.Checkpoints"/>, a <see cref="RoomHostOptions.KeepHistory"/> of 90 days, a
+    /// <see cref="RoomHostOptions.MaxStateBytes"/> of 16 MiB, and a <see cref="RoomHostOptions.MaxFileWait"/> of seven days. Later releases
+    /// do not change them. Call <c>Configure</c> afterwards to override one. The store needs an authority, access control and a
+    /// <c>StateVersion</c>.
+    /// </summary>
+    public RoomsBuilder<TState> UsePreset05() => Configure(static o => o with
+    {
+        Checkpoints = true,
+        KeepHistory = TimeSpan.FromDays(90),
+        MaxStateBytes = 16 << 20,
+        MaxFileWait = TimeSpan.FromDays(7),
+    });
 
     /// <summary>Changes the host's options, as in <c>o => o with { MaxOpenRooms = 5000 }</c>.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is not allowed. The message names the option.</exception>

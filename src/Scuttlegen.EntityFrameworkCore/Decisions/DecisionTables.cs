@@ -55,14 +55,14 @@ internal sealed class DecisionTables : IDecisionTables
             claim = claim with { End = reviewed.End };
             if (claim.End != end)
                 await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.End, claim.End), cancellationToken).ConfigureAwait(false);
-            foreach (var each in reviewed.Rows) await WriteAsync(db, each, mayExist: true, cancellationToken).ConfigureAwait(false);
+            foreach (var each in reviewed.Rows) await WriteAsync(db, each, each.Key, cancellationToken).ConfigureAwait(false);
         }
     }
 
     public Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken)
     {
         var (room, token, before) = claim;
-        var (key, end) = (attempt.Key, attempt.End);
+        var (key, end) = (attempt.EarlierKey, attempt.End);
         return TransactAsync(room, attempt.UserId, _database.Isolation, DecideAsync, cancellationToken);
 
         async Task DecideAsync(DbContext db, IDbContextTransaction transaction, IServiceProvider services)
@@ -71,7 +71,7 @@ internal sealed class DecisionTables : IDecisionTables
             var locked = await Claims(db).Where(row => row.Room == room && row.Token == token && row.End == before)
                 .ExecuteUpdateAsync(set => set.SetProperty(row => row.End, end), cancellationToken).ConfigureAwait(false);
             if (locked == 0) throw new IOException("The room's row has changed: by a restore, another instance, or an unanswered commit.");
-            var earlier = attempt.MayBeStored
+            var earlier = key is not null
                 ? await Decisions(db, room).SingleOrDefaultAsync(row => row.Key == key, cancellationToken).ConfigureAwait(false)
                 : null;
 
@@ -81,7 +81,8 @@ internal sealed class DecisionTables : IDecisionTables
                 .ConfigureAwait(false);
             if (db.Database.CurrentTransaction != transaction) throw new InvalidOperationException(TransactionGuard.Message);
             if (!decided.IsAccepted) await transaction.RollbackToSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
-            await WriteAsync(db, decided, mayExist: earlier is not null, cancellationToken).ConfigureAwait(false);
+            await WriteAsync(db, decided, replaced: earlier?.Key, cancellationToken).ConfigureAwait(false);
+            if (attempt.Report is { } report) await WriteAsync(db, report, report.Key, cancellationToken).ConfigureAwait(false);
             attempt.BeginCommit();
         }
     }
@@ -101,17 +102,58 @@ internal sealed class DecisionTables : IDecisionTables
         }
     }
 
+    public Task<List<StoredDecision>> FindAsync(string room, long from, long before, CancellationToken cancellationToken) =>
+        UseAsync(room, db => Between(db, room, from, before).ToListAsync(cancellationToken));
+
+    public Task<List<StoredDecision>> FindAsync(string room, string prefix, CancellationToken cancellationToken)
+    {
+        // Unlike a pattern, a range uses the primary key in any collation. EF Core translates only this kind of comparison.
+        var (first, last) = (prefix.PadRight(RoomTables.KeyLength, '0'), prefix.PadRight(RoomTables.KeyLength, 'f'));
+#pragma warning disable CA1310
+        return UseAsync(room, db => Decisions(db, room).Where(row => row.Key.CompareTo(first) >= 0 && row.Key.CompareTo(last) <= 0)
+            .OrderBy(static row => row.Key).ToListAsync(cancellationToken));
+#pragma warning restore CA1310
+    }
+
+    public Task SetApartAsync(StoredDecision row, CancellationToken cancellationToken) => UseAsync(row.Room, db => Decisions(db, row.Room)
+        .Where(each => each.Key == row.Key)
+        .ExecuteUpdateAsync(
+            set => set.SetProperty(each => each.Position, (long?)null).SetProperty(each => each.Mismatch, row.Mismatch),
+            cancellationToken));
+
     public Task DismissAsync(string room, string key, CancellationToken cancellationToken) => UseAsync(room, db => Decisions(db, room)
         .Where(row => row.Key == key).ExecuteUpdateAsync(set => set.SetProperty(row => row.Mismatch, (string?)null), cancellationToken));
 
-    public Task EraseAsync(string room, long before, CancellationToken cancellationToken) => UseAsync(room, db => Decisions(db, room)
-        .Where(row => row.Content != null && (row.Position == null || row.Position < before))
-        .ExecuteUpdateAsync(set => set.SetProperty(row => row.Content, (byte[]?)null), cancellationToken));
+    public Task EraseAsync(string room, long before, CancellationToken cancellationToken) =>
+        UseAsync(
+            room, db => EraseAsync(Decisions(db, room).Where(row => row.Position == null || row.Position < before), cancellationToken));
 
-    // Without the room's row, no decision can commit any more.
+    public Task PruneAsync(string room, long from, long before, Predicate<StoredDecision> isOld, CancellationToken cancellationToken) =>
+        UseAsync(room, async db =>
+        {
+            var apart = Decisions(db, room).Where(static row => row.Position == null && row.Content != null);
+            var old = (await apart.ToListAsync(cancellationToken).ConfigureAwait(false)).FindAll(isOld).ConvertAll(static row => row.Key);
+            if (old is not []) await EraseAsync(apart.Where(row => old.Contains(row.Key)), cancellationToken).ConfigureAwait(false);
+            return await EraseAsync(Between(db, room, from, before), cancellationToken).ConfigureAwait(false);
+        });
+
     public Task DeleteAsync(string room, CancellationToken cancellationToken) => UseAsync(room, async db =>
-        await Claims(db).Where(row => row.Room == room).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false)
-        + await Decisions(db, room).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false));
+    {
+        // After this, no decision can commit any more.
+        var token = Guid.NewGuid();
+        await Claims(db).Where(row => row.Room == room)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.Token, token), cancellationToken).ConfigureAwait(false);
+        return await Decisions(db, room).Where(static row => row.Content != null || row.Mismatch != null).ExecuteUpdateAsync(
+            set => set.SetProperty(row => row.Content, (byte[]?)null).SetProperty(row => row.Mismatch, (string?)null), cancellationToken)
+            .ConfigureAwait(false);
+    });
+
+    private static Task<int> EraseAsync(IQueryable<StoredDecision> rows, CancellationToken cancellationToken) => rows
+        .Where(static row => row.Content != null)
+        .ExecuteUpdateAsync(set => set.SetProperty(row => row.Content, (byte[]?)null), cancellationToken);
+
+    private static IQueryable<StoredDecision> Between(DbContext db, string room, long from, long before) =>
+        Decisions(db, room).Where(row => row.Position >= from && row.Position < before);
 
     private static IQueryable<RoomClaim> Claims(DbContext db) => RoomTables.Query<RoomClaim>(db);
 
@@ -121,10 +163,10 @@ internal sealed class DecisionTables : IDecisionTables
     private static Task SaveAsync(DbContext db, CancellationToken cancellationToken) =>
         db.ChangeTracker.HasChanges() ? db.SaveChangesAsync(cancellationToken) : Task.CompletedTask;
 
-    private static async Task WriteAsync(DbContext db, StoredDecision row, bool mayExist, CancellationToken cancellationToken)
+    private static async Task WriteAsync(DbContext db, StoredDecision row, string? replaced, CancellationToken cancellationToken)
     {
-        if (mayExist)
-            await Decisions(db, row.Room).Where(each => each.Key == row.Key).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false);
+        if (replaced is not null)
+            await Decisions(db, row.Room).Where(each => each.Key == replaced).ExecuteDeleteAsync(cancellationToken).ConfigureAwait(false);
         await RoomTables.InsertAsync(db, row, cancellationToken).ConfigureAwait(false);
     }
 

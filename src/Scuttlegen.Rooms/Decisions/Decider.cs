@@ -3,6 +3,9 @@ using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
+/// <summary>An update has to wait for another build. The message has no content of the update.</summary>
+internal sealed class UndecidableException(string message) : InvalidOperationException(message);
+
 /// <summary>
 /// Decides the updates of one room with the application's database, one at a time. If a transaction has surely failed, only its update
 /// and the dependants wait. If the outcome is unknown, the room is in doubt until the <see cref="Reconciler{TState}"/> has read it.
@@ -34,20 +37,23 @@ internal sealed class Decider<TState> : IRoomWork
 
     /// <param name="lender">The room's rounds.</param>
     /// <param name="room">Its handlers and databases.</param>
+    /// <param name="missed">Set if this build has a database.</param>
     /// <param name="earlier">The backlogs of the last opening. They are reported until their work is tried again.</param>
-    public Decider(RoundLender<TState> lender, RoomDecisions<TState> room, List<Backlog> earlier)
+    public Decider(RoundLender<TState> lender, RoomDecisions<TState> room, MissedDecisions<TState>? missed, List<Backlog> earlier)
     {
         _lender = lender;
         _room = room;
         _log = lender.Log;
-        _reconciler = new Reconciler<TState>(lender, room);
+        _reconciler = new Reconciler<TState>(lender, room, missed);
+        if (missed is not null) missed.SetApart += Retry;
         _openedAt = _log.Time.GetUtcNow();
         _began = _log.Time.GetTimestamp();
         _failures = new(_log.Time, new Backoff(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1)));
         foreach (var backlog in earlier.Where(static backlog => backlog.Consumer.StartsWith(FailurePrefix, StringComparison.Ordinal)))
             _failures.Restore(backlog.Key ?? Reconciling, backlog.Since, (backlog, null));
         _earlierMismatches = earlier.FindAll(IsMismatch);
-        _mustReconcile = _earlierMismatches is not [] || _failures.Find(Reconciling) is not null;
+        if (!room.HasDatabase) _failures.Forget(Reconciling);
+        _mustReconcile = room.HasDatabase && (_earlierMismatches is not [] || _failures.Find(Reconciling) is not null);
     }
 
     /// <inheritdoc cref="RoomClaim.End"/>
@@ -81,7 +87,7 @@ internal sealed class Decider<TState> : IRoomWork
     public void Retry()
     {
         _failures.EndPauses();
-        _mustReconcile = true;
+        _mustReconcile = _room.HasDatabase;
         _log.Wake();
     }
 
@@ -91,6 +97,7 @@ internal sealed class Decider<TState> : IRoomWork
         if (FindBacklogs().FirstOrDefault(backlog => backlog.Key == key) is not { } stuck) return false;
         if (IsMismatch(stuck))
         {
+            if (!_room.HasDatabase) return false;
             await _reconciler.DismissAsync(key, cancellationToken).ConfigureAwait(false);
             _dismissed[stuck.Consumer] = true;
         }
@@ -108,10 +115,14 @@ internal sealed class Decider<TState> : IRoomWork
         [DecideAllAsync, token => _room.KeepNotingAsync(() => End, token), _room.Lost.WaitAsync], stop);
 
     /// <summary>Decides a scheduled action. A rejection writes nothing, because the schedule tries the action again.</summary>
+    /// <param name="lent">The round.</param>
+    /// <param name="update">The action.</param>
+    /// <param name="entry">The key of its entry in the schedule.</param>
+    /// <param name="stop">Ends the wait.</param>
     /// <returns>Whether it was accepted. If not, the round was needed for an earlier decision.</returns>
     /// <exception cref="EntryRefusedException">It was rejected.</exception>
-    public async Task<bool> DecideScheduledAsync(LentRound<TState> lent, HostUpdate update, CancellationToken stop) =>
-        await DecideAsync(lent, update, isScheduled: true, stop).ConfigureAwait(false) is { } trial
+    public async Task<bool> DecideScheduledAsync(LentRound<TState> lent, HostUpdate update, string entry, CancellationToken stop) =>
+        await DecideAsync(lent, update, entry, stop).ConfigureAwait(false) is { } trial
         && (trial.Refusal is { } refusal ? throw new EntryRefusedException(refusal) : true);
 
     private static bool IsMismatch(Backlog backlog) => backlog.Consumer.StartsWith(MismatchPrefix, StringComparison.Ordinal);
@@ -142,7 +153,7 @@ internal sealed class Decider<TState> : IRoomWork
         try
         {
             if (update is null) await ReconcileAsync(lent, stop).ConfigureAwait(false);
-            else await DecideAsync(lent, update, isScheduled: false, stop).ConfigureAwait(false);
+            else await DecideAsync(lent, update, entry: null, stop).ConfigureAwait(false);
             _failures.Forget(key);
             return null;
         }
@@ -182,10 +193,11 @@ internal sealed class Decider<TState> : IRoomWork
 
     /// <summary>Decides an update and writes its verdict.</summary>
     /// <returns>The verdict; <see langword="null"/> if the round was needed for an earlier decision.</returns>
-    private async Task<Trial<TState>?> DecideAsync(LentRound<TState> lent, HostUpdate update, bool isScheduled, CancellationToken stop)
+    private async Task<Trial<TState>?> DecideAsync(LentRound<TState> lent, HostUpdate update, string? entry, CancellationToken stop)
     {
         if (IsSkipped(update.Key))
             update = update.Rejected(new(UnappliedReason.Authority, update.Kind, Detail: "an operator has given it up."));
+        else if (_lender.FindObstacle(update) is { } obstacle) throw new UndecidableException(obstacle);
         var guarded = await lent.TryNewAsync(update, stop).ConfigureAwait(false);
         if (guarded.Refusal is not null)
         {
@@ -194,11 +206,15 @@ internal sealed class Decider<TState> : IRoomWork
         }
 
         if (_reconciler.Claim is null && !await ReconcileAsync(lent, stop).ConfigureAwait(false)) return null;
+        var earlier = entry is not null ? await WithTimeoutAsync(token => FindUnloggedAsync(entry, token), stop).ConfigureAwait(false)
+            : _failures.Find(update.Key) is not null || _reconciler.Apart.ContainsKey(update.Key) ? update.Key
+            : null;
+        if (entry is not null) update = update.WithKey(ScheduledKey.Of(entry, update));
         var attempt = new DecisionAttempt<TState>(_room, _log, lent, update)
         {
             Stamp = guarded.Stamp,
-            MayBeStored = _failures.Find(update.Key) is not null || _reconciler.Apart.ContainsKey(update.Key),
-            IsScheduled = isScheduled,
+            EarlierKey = earlier,
+            IsScheduled = entry is not null,
         };
         var claim = _reconciler.Claim!;
         try
@@ -221,6 +237,15 @@ internal sealed class Decider<TState> : IRoomWork
             await _room.Shared.Tables.DecideAsync(claim, attempt, cancellationToken).ConfigureAwait(false);
             return attempt.Trial!;
         }
+    }
+
+    /// <summary>Finds the key of a decision on a schedule's entry that a restore has taken out of the log, if there is one.</summary>
+    private async Task<string?> FindUnloggedAsync(string entry, CancellationToken cancellationToken)
+    {
+        var prefix = ScheduledKey.PrefixOf(entry);
+        var rows = await Task.Run(() => _room.Shared.Tables.FindAsync(_room.Id, prefix, cancellationToken), cancellationToken)
+            .WaitAsync(cancellationToken).ConfigureAwait(false);
+        return rows.Find(row => row.Position is null || !ScheduledKey.IsIn(_log, row.Key))?.Key;
     }
 
     private async Task<bool> ReconcileAsync(LentRound<TState> lent, CancellationToken stop)
@@ -276,7 +301,9 @@ internal sealed class Decider<TState> : IRoomWork
     {
         var (work, consequence) = update is not null ? ($"The decision on '{update.Kind}'", " Later updates of its author wait.")
             : ("Reading its decisions from the database", _lender.IsInDoubt ? " The room decides nothing until then." : "");
-        var problem = $"{work} fails with {exception.GetType().Name}, and is tried again.{consequence}";
+        var problem = exception is UndecidableException
+            ? exception.Message + consequence
+            : $"{work} fails with {exception.GetType().Name}, and is tried again.{consequence}";
         var backlog = new Backlog(FailurePrefix + key, Since: default, problem, HasFailed: true)
         {
             Key = update?.Key,

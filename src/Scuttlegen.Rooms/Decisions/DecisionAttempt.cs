@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -15,9 +17,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
     private readonly VerdictCodec<TState> _codec = new(log);
     private bool _isAbandoned, _hasBegunCommit;
 
-    public string Key => update.Key;
-
-    public required bool MayBeStored { get; init; }
+    public required string? EarlierKey { get; init; }
 
     public required Stamp Stamp { get; init; }
 
@@ -27,6 +27,8 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
     public string? UserId { get; set; }
 
     public long End => lent.Position + 1;
+
+    public StoredDecision? Report { get; private set; }
 
     /// <summary>The verdicts of the last run.</summary>
     public Trial<TState>? Trial { get; private set; }
@@ -42,7 +44,8 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
             ThrowIfAbandoned();
             Trial = rejected is null ? Accept(answer) : lent.Try([rejected]);
             if (IsScheduled && earlier is null && Trial.Refusal is { } refusal) throw new EntryRefusedException(refusal);
-            return new StoredDecision(room.Id, Key, End - 1, IsAccepted: Trial.Refusal is null, _codec.Write(Trial));
+            Report = earlier is { IsAccepted: true, Content: null } ? ReportLostAnswer() : null;
+            return new StoredDecision(room.Id, update.Key, End - 1, IsAccepted: Trial.Refusal is null, _codec.Write(Trial));
         }
     }
 
@@ -95,9 +98,17 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         var stored => (null, stored.Answer),
     };
 
+    private StoredDecision ReportLostAnswer()
+    {
+        var key = Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes($"answer {update.Key}")), 0, 16);
+        var text = $"The update {DecisionReport.Describe(update.Kind, Stamp, lent.ServerTime)} has come back after a restore. The database "
+            + $"had accepted it, but any answer to it was erased, and is missing in the room. {DecisionReport.WhatToDo}";
+        return new StoredDecision(room.Id, key, Position: null, IsAccepted: false, Content: null, text);
+    }
+
     private Trial<TState> Accept(EncodedAction? answer)
     {
-        var trial = lent.Try(answer is { } action ? [update, lent.Stamp(action, update)] : [update]);
+        var trial = lent.Try(answer is { } action ? [update, lent.Stamp(action, update).AsAnswer()] : [update]);
         if (trial.Refusal is { } refusal)
             throw new InvalidOperationException($"Nothing was committed, because '{refusal.Kind}' would have no effect. {refusal}");
         return trial.FitsOneConfirmation ? trial : lent.Try([update.Rejected(Cause(TooLarge))]);

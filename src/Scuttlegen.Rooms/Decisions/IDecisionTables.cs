@@ -24,29 +24,42 @@ internal interface IDecisionTables
     /// <summary>The <see cref="RoomClaim.End"/> of each room whose database answers; 0 if it has no row.</summary>
     Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken);
 
+    /// <summary>The decisions in a range of positions.</summary>
+    Task<List<StoredDecision>> FindAsync(string room, long from, long before, CancellationToken cancellationToken);
+
+    /// <summary>The decisions whose keys begin with some digits, in the order of their keys.</summary>
+    Task<List<StoredDecision>> FindAsync(string room, string prefix, CancellationToken cancellationToken);
+
+    /// <summary>Takes the position from a stored row, and stores its <see cref="StoredDecision.Mismatch"/>.</summary>
+    Task SetApartAsync(StoredDecision row, CancellationToken cancellationToken);
+
     /// <summary>Ends the report of a <see cref="StoredDecision.Mismatch"/>.</summary>
     Task DismissAsync(string room, string key, CancellationToken cancellationToken);
 
     /// <summary>Deletes the content of the decisions before a position, and of those without one.</summary>
     Task EraseAsync(string room, long before, CancellationToken cancellationToken);
 
+    /// <summary>Deletes the content of the decisions in a range of positions, and of the old ones among those without a position.</summary>
+    Task PruneAsync(string room, long from, long before, Predicate<StoredDecision> isOld, CancellationToken cancellationToken);
+
+    /// <summary>Ends all claims, and deletes all content and reports. Keys and verdicts stay: a backup may bring the room back.</summary>
     Task DeleteAsync(string room, CancellationToken cancellationToken);
 }
 
 /// <summary>The room's steps within the transaction of a decision.</summary>
 internal interface IDecisionAttempt
 {
-    /// <inheritdoc cref="StoredDecision.Key"/>
-    string Key { get; }
-
     /// <summary>The room's <see cref="RoomClaim.End"/> after this decision.</summary>
     long End { get; }
 
     /// <summary>The application's id of the update's author, if it has one.</summary>
     string? UserId { get; }
 
-    /// <summary>Whether to look for an earlier row with this key. If there is one all the same, the insert fails.</summary>
-    bool MayBeStored { get; }
+    /// <summary>The key of an earlier row to look for and replace, if any. If another row has the new key, the insert fails.</summary>
+    string? EarlierKey { get; }
+
+    /// <summary>A further row to write after the last run, if that has something to report.</summary>
+    StoredDecision? Report { get; }
 
     /// <summary>Calls the handlers, unless there is an earlier row, and returns the row to write.</summary>
     /// <param name="earlier">The earlier row, if any.</param>

@@ -7,13 +7,12 @@ namespace Scuttlegen.Rooms;
 /// Claims a room in the application's database, and makes its log agree with the decisions there. It appends those that directly follow
 /// the log. Other differences come from a restore of either side, and are reported. Only the holder of the lent round may call it.
 /// </summary>
-internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisions<TState> room)
+internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisions<TState> room, MissedDecisions<TState>? missed)
 {
-    private const int MostNamedUpdates = 50, MostPages = 100;
-    private const string WhatToDo = "Make up for that, and then call SkipAsync.";
+    // A lost cut may return after a resume, and replace the verdicts since then. This many are checked.
+    private const int MostReplaced = 10_000;
 
     private readonly FinalLog<TState> _log = lender.Log;
-    private readonly IDecisionTables _tables = room.Shared.Tables;
 
     // A room that was closed well claims only for its first decision. It may have confirmed other updates by then.
     private long? _openedAt = lender.OpenedAt;
@@ -57,29 +56,24 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
     {
         Claim = Claim! with { End = decision.End };
         End = decision.End;
-        ImmutableInterlocked.TryRemove(ref _apart, decision.Key, out _);
+        if (decision.EarlierKey is { } earlier) ImmutableInterlocked.TryRemove(ref _apart, earlier, out _);
+        if (decision.Report is { } report) ImmutableInterlocked.Update(ref _apart, apart => apart.SetItem(report.Key, report.Mismatch));
     }
 
     /// <summary>Any thread may call this.</summary>
     public async Task DismissAsync(string key, CancellationToken cancellationToken)
     {
-        await _tables.DismissAsync(room.Id, key, cancellationToken).ConfigureAwait(false);
+        await room.Shared.Tables.DismissAsync(room.Id, key, cancellationToken).ConfigureAwait(false);
         ImmutableInterlocked.Update(ref _apart, apart => apart.SetItem(key, null));
-    }
-
-    private static string Describe(string? kind, Stamp stamp, DateTimeOffset decidedAt) => $"{kind} {stamp:S} of {decidedAt:u}";
-
-    private static string DescribeUnlogged(StoredVerdict? verdict)
-    {
-        var update = verdict is null ? "its content is erased" : Describe(verdict.Kind, verdict.Stamp, verdict.DecidedAt);
-        return $"The database has accepted an update that the restored room lacks: {update}. Its device may still bring it. {WhatToDo}";
     }
 
     private async Task ClaimAsync(long position, CancellationToken cancellationToken)
     {
+        await missed!.CompareOnceAsync(cancellationToken).WaitAsync(cancellationToken).ConfigureAwait(false);
         var from = lender.IsInDoubt ? position : _openedAt ?? position;
+        var first = lender is { IsInDoubt: true, RestoredEnd: > 0 } ? from - MostReplaced : from;
         Review review = null!;
-        Claim = await Task.Run(() => _tables.ClaimAsync(room.Id, from, ReviewAsync, cancellationToken), cancellationToken)
+        Claim = await Task.Run(() => room.Shared.Tables.ClaimAsync(room.Id, first, ReviewAsync, cancellationToken), cancellationToken)
             .WaitAsync(cancellationToken).ConfigureAwait(false);
         End = Claim.End;
         _unlogged = review.Unlogged;
@@ -90,7 +84,7 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
         {
             // The row is locked. If this is still the room's last opening, any later one claims after this.
             await room.CheckOwnerAsync().ConfigureAwait(false);
-            review = Compare(stored, position);
+            review = Compare(stored, from, position);
             var known = Math.Min(End, position);
             if (stored.End < known && await DescribeGapAsync(stored.End, cancellationToken).ConfigureAwait(false) is { } gap)
                 review.Apart.Add(new(room.Id, $"{stored.End:x16}{known:x16}", Position: null, IsAccepted: false, Content: null, gap));
@@ -99,7 +93,7 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
         }
     }
 
-    private Review Compare(DecisionRows stored, long position)
+    private Review Compare(DecisionRows stored, long from, long position)
     {
         var codec = new VerdictCodec<TState>(_log);
         var unlogged = new Queue<StoredVerdict>();
@@ -112,9 +106,9 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
                 unlogged.Enqueue(verdict);
                 position += verdict.Length;
             }
-            else
+            else if (row.Position >= from || verdict is { IsNew: true })
             {
-                apart.Add(row with { Position = null, Mismatch = row.IsAccepted ? DescribeUnlogged(verdict) : null });
+                apart.Add(DecisionReport.SetApart(row, verdict));
             }
         }
 
@@ -125,26 +119,19 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
     private async Task<string?> DescribeGapAsync(long from, CancellationToken cancellationToken)
     {
         await _log.WhenShownAsync(cancellationToken).ConfigureAwait(false);
-        var position = _log.End.Updates;
-        var lost = new List<string>();
-        byte[]? bookmark = null;
-        var pages = 0;
-        do
+        var reached = _log.End.Updates;
+        var lost = new List<PlacedUpdate>();
+        await foreach (var update in _log.History.ReadBackAsync(cancellationToken).ConfigureAwait(false))
         {
-            (var page, bookmark) = await _log.History.ReadPageAsync(bookmark, cancellationToken).ConfigureAwait(false);
-            foreach (var (_, (update, decidedAt, rejection)) in RoomHistory<TState>.Decode(_log.Table, page))
-            {
-                if (--position >= from && rejection is null && update.GetParts().Any(part => lender.NeedsDecision(part.Action)))
-                    lost.Add(Describe(update.Kind, update.Stamp, decidedAt));
-            }
+            reached = update.Position;
+            if (reached < from) break;
+            if (update.AcceptedActions.Any(lender.NeedsDecision)) lost.Add(update);
         }
-        while (bookmark is not null && position > from && ++pages < MostPages);
 
-        var named = $"The restored database lacks the decisions on {lost.Count} accepted updates. "
-            + $"The first are: {string.Join(", ", Enumerable.Reverse(lost).Take(MostNamedUpdates))}. ";
-        var unread = $"After a restore, the database may lack decisions among {position - from} erased or much older updates. ";
-        var report = (lost is [] ? "" : named) + (position > from ? unread : "");
-        return report.Length == 0 ? null : report + WhatToDo;
+        return DecisionReport.Join(
+            lost is [] ? null : $"The restored database lacks the decisions on {lost.Count} accepted updates.",
+            lost,
+            reached > from ? $"The restored database may lack decisions among {reached - from} erased or much older updates." : null);
     }
 
     private sealed record Review(long End, Queue<StoredVerdict> Unlogged, List<StoredDecision> Apart);

@@ -11,7 +11,11 @@ internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom r
     private readonly ConcurrentDictionary<PeerId, string?> _users = [];
     private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public HostDecisions<TState> Shared { get; } = host.Decisions!;
+    /// <summary>Whether this build has any decisions. If not, it only holds back the updates that need those of another build.</summary>
+    public bool HasDatabase => host.Decisions is not null;
+
+    /// <summary>Needs <see cref="HasDatabase"/>.</summary>
+    public HostDecisions<TState> Shared => host.Decisions!;
 
     public string Name => room.Name;
 
@@ -34,6 +38,8 @@ internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom r
     public async Task<HashSet<PeerId>> FindAuthorsAsync(PeerId author) => await FindUserAsync(author).ConfigureAwait(false) is { } id
         ? [author, .. await host.Users.FindAuthorsAsync(id).ConfigureAwait(false)]
         : [author];
+
+    public void LogNotChecked(Exception failure) => host.Logger.DutyNotChecked(failure, Name);
 
     /// <summary>An earlier opening can never claim the room, so it closes instead of trying again.</summary>
     public async Task CheckOwnerAsync()

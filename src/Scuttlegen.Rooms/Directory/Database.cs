@@ -48,6 +48,9 @@ internal abstract class Database : IDisposable
     /// <summary>Removes the bytes of deleted rows from the files of the host's tables, if the host can do that.</summary>
     public virtual Task ScrubAsync() => Task.CompletedTask;
 
+    /// <summary>Removes the earlier versions of changed rows from the journal of the host's tables, if the host can do that.</summary>
+    public virtual Task FlushAsync() => Task.CompletedTask;
+
     /// <inheritdoc cref="Statements.ExecuteAsync"/>
     public virtual Task<int> ExecuteAsync(string sql, params object[] values) =>
         UseAsync(connection => connection.ExecuteAsync(sql, values));

@@ -25,7 +25,7 @@ internal sealed record HostTable(string Name, string Release, string? Columns = 
 /// </summary>
 internal static class HostTables
 {
-    private const string First = "0.3.0", Second = "0.4.0";
+    private const string First = "0.3.0", Second = "0.4.0", Third = "0.5.0";
 
     public static HostTable DeletedRoom { get; } = new("deleted_room", Second, """
         name text COLLATE "{0}" NOT NULL, nonce bytea NOT NULL, state integer NOT NULL, since bigint NOT NULL, epoch bigint NOT NULL,
@@ -80,6 +80,8 @@ internal static class HostTables
         key bytea PRIMARY KEY, claims bytea NOT NULL, fingerprint bytea, issued_at bigint NOT NULL, connected_at bigint NOT NULL
         """);
 
+    public static HostTable DecidedKind { get; } = new("decided_kind", Third, "kind text PRIMARY KEY, since bigint NOT NULL");
+
     /// <summary>All tables apart from <c>host</c>, whose one row differs between the databases.</summary>
     public static IReadOnlyList<HostTable> All { get; } =
     [
@@ -103,6 +105,7 @@ internal static class HostTables
         new("replaced_claims", Second, """
             person bytea PRIMARY KEY, claims bytea NOT NULL, replaced_at bigint NOT NULL, outdated bytea NOT NULL
             """),
+        DecidedKind,
     ];
 
     /// <summary>The tables of the later releases.</summary>

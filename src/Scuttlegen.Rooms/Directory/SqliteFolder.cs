@@ -134,6 +134,8 @@ internal sealed class SqliteFolder : Database
     // With secure_delete, the free pages that 0.3.0 has left would stay as they are.
     public override Task ScrubAsync() => ExecuteAsync("VACUUM; PRAGMA wal_checkpoint(TRUNCATE)");
 
+    public override Task FlushAsync() => ExecuteAsync("PRAGMA wal_checkpoint(TRUNCATE)");
+
     public override async Task DeleteLogAsync(DbConnection connection, string room)
     {
         var log = new SqliteFeedStorage(PathOf(_folder, room));
@@ -167,7 +169,9 @@ internal sealed class SqliteFolder : Database
         if (File.Exists(Path.Combine(_folder, MovedFile)))
             throw new IOException($"The rooms were moved to PostgreSQL. If no host has used them there, delete the file '{MovedFile}'.");
         _connection.Open();
-        await ExecuteAsync("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON")
+        await ExecuteAsync(
+            "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; "
+            + "PRAGMA secure_delete = ON")
             .ConfigureAwait(false);
         await InTransactionAsync([], async connection =>
         {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -31,6 +32,9 @@ internal sealed class RoomProgress<TState>(
     private List<Backlog> _stored = stored;
     private volatile List<Backlog> _found = stored;
 
+    // The causes that were known at an erasure. They may quote what it has erased.
+    private volatile ImmutableHashSet<string?> _erased = [];
+
     /// <summary>What is unfinished. If the store stays locked, that is what was last found, and the lock itself.</summary>
     public List<Backlog> Find()
     {
@@ -43,7 +47,8 @@ internal sealed class RoomProgress<TState>(
         {
             var since = before.Find(static backlog => backlog.Consumer == WholeRoom)?.Since ?? host.Time.GetUtcNow();
             var problem = findProblem() is { } text ? new Backlog(WholeRoom, since, text, HasFailed: true) : null;
-            return [.. findBacklogs().Prepend(problem).OfType<Backlog>()];
+            var backlogs = findBacklogs().Select(each => _erased.Contains(each.Cause) ? each with { Cause = null } : each);
+            return [.. backlogs.Prepend(problem).OfType<Backlog>()];
         }
     }
 
@@ -57,7 +62,9 @@ internal sealed class RoomProgress<TState>(
         await _turn.WaitAsync().ConfigureAwait(false);
         try
         {
-            var backlogs = Find().FindAll(counts);
+            var horizon = host.Options.KeepHistory;
+            var backlogs = Find().FindAll(counts)
+                .ConvertAll(each => host.Time.GetUtcNow() - each.Since >= horizon ? each with { Cause = null } : each);
             if (!backlogs.SequenceEqual(_stored)) await host.Backlogs.ReplaceAsync(room, backlogs).ConfigureAwait(false);
             _stored = backlogs;
         }
@@ -65,6 +72,14 @@ internal sealed class RoomProgress<TState>(
         {
             _turn.Release();
         }
+    }
+
+    /// <summary>Forgets the messages of all exceptions so far, also in the host's database. The reports stay.</summary>
+    public async Task EraseCausesAsync()
+    {
+        _erased = _erased.Union(Find().Select(static backlog => backlog.Cause));
+        await StoreAsync(host.IsStuck).ConfigureAwait(false);
+        await host.Database.FlushAsync().ConfigureAwait(false);
     }
 
     private Task StoreStuckAsync(CancellationToken _) => StoreAsync(host.IsStuck);

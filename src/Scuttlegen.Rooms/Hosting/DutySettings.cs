@@ -7,6 +7,9 @@ internal sealed class DutySettings<TState>
 {
     public List<(Type Action, Func<string, DecisionCall<TState>, Task<Outcome>> Handle)> Decisions { get; } = [];
 
+    /// <summary>The actions that no longer need the decisions of earlier builds.</summary>
+    public List<Type> Retired { get; } = [];
+
     /// <summary>The database of all decisions. Its <see cref="IDecisionTables"/> are a service with this key.</summary>
     public object? DecisionDatabase { get; set; }
 

@@ -25,6 +25,8 @@ internal sealed class HostParts<TState> : IDisposable
                 "Checkpoints need a state with AccessControl, and HasAuthority = true and a StateVersion in [GossipStore].");
         }
 
+        if (settings.Options is { KeepHistory: not null, Checkpoints: false })
+            throw new InvalidOperationException("KeepHistory needs Checkpoints. Switch them on, or set KeepHistory to null.");
         if (settings.Options.MaxStateBytes is not null && settings.CreateTable() is not { HasAuthority: true, StateVersion: > 0 })
             throw new InvalidOperationException("MaxStateBytes needs HasAuthority = true and a StateVersion in [GossipStore].");
         if (!settings.Duties.IsEmpty && (!settings.HasOwner || !settings.CreateTable().HasAuthority))
@@ -57,6 +59,8 @@ internal sealed class HostParts<TState> : IDisposable
         (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database, Users));
         Deletions = new DeletionList(Database, Time);
         DutyList = new DutyList(Database);
+        DecidedKinds = new DecidedKinds<TState>(settings, Database);
+        foreach (var kind in DecidedKinds.UndecidedEdits) Logger.EditNotDecided(kind);
         Backlogs = new BacklogList(Database);
         Restores = new RestoreList(Database, Users);
         Files = settings.CreateFileStorage is { } create
@@ -66,6 +70,7 @@ internal sealed class HostParts<TState> : IDisposable
         {
             CheckKeyAsync().GetAwaiter().GetResult();
             Users.IndexAllAsync().GetAwaiter().GetResult();
+            DecidedKinds.NoteBuildAsync(Time.GetUtcNow()).GetAwaiter().GetResult();
             Rooms.NoteBuildAsync().GetAwaiter().GetResult();
             Backlogs.MarkDueAsync().GetAwaiter().GetResult();
             Restores.RefreshAsync().GetAwaiter().GetResult();
@@ -97,6 +102,8 @@ internal sealed class HostParts<TState> : IDisposable
     public HostMirrors<TState>? Mirrors { get; }
 
     public DutyList DutyList { get; }
+
+    public DecidedKinds<TState> DecidedKinds { get; }
 
     public Database Database { get; }
 

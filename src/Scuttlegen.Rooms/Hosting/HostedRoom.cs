@@ -95,7 +95,9 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         if (host.Settings.HasOwner && listed.Genesis.Owner != host.Key)
             throw new InvalidOperationException($"The room '{name}' belongs to the key {listed.Genesis.Owner}. Give the host that key.");
         var earlier = await host.Backlogs.FindAsync(name).ConfigureAwait(false);
-        var watched = host.Decisions is null ? null : await host.DutyList.FindAsync(name).ConfigureAwait(false);
+        var watched = host.Decisions is null && host.DecidedKinds.Known.Lacking.IsEmpty
+            ? null
+            : await host.DutyList.FindAsync(name).ConfigureAwait(false);
         var gate = new MemberGate(host.Time, HostParts<TState>.RecheckInterval);
         var transport = new RoomTransport();
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -151,8 +153,11 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         if (cut is not null) ChangeVersion();
 
         // The application's database has copies of the decided updates.
-        if (options?.Remember == TimeSpan.Zero && _host.Decisions?.Tables is { } tables)
+        var erases = options?.Remember == TimeSpan.Zero;
+        if (erases && _host.Decisions?.Tables is { } tables)
             await tables.EraseAsync(DutyList.IdOf(Name, Genesis.Nonce.Span), _log.End.Updates, cancellationToken).ConfigureAwait(false);
+        if (_work.Pruner is { } pruner) await pruner.FollowAsync(cancellationToken).ConfigureAwait(false);
+        if (erases) await Progress.EraseCausesAsync().ConfigureAwait(false);
         return cut;
     }
 
@@ -173,7 +178,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     public async Task<UnappliedCause?> DispatchAsync(IGossipAction[] actions, byte[]? alias, CancellationToken cancellationToken)
     {
         if (!_log.HasAuthority && !Store.CanDispatch(actions, out var refusal)) return refusal;
-        var stamp = await _log.History.DispatchAsync(actions, alias, cancellationToken).ConfigureAwait(false);
+        var stamp = await _log.DispatchAsync(actions, alias, cancellationToken).ConfigureAwait(false);
         return _log.HasAuthority ? await Store.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false) : null;
     }
 

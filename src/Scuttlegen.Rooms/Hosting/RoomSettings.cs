@@ -46,8 +46,9 @@ internal sealed record RoomSettings<TState>(
     /// <summary>Lets tests have a checkpoint after so many bytes, without a pause.</summary>
     public int? CheckpointBytes { get; set; }
 
-    public CheckpointPolicy? Checkpoints =>
-        !Options.Checkpoints ? null : CheckpointBytes is { } bytes ? new() { LeastTailBytes = bytes, Pause = TimeSpan.Zero } : new();
+    public CheckpointPolicy? Checkpoints => !Options.Checkpoints ? null
+        : CheckpointBytes is { } bytes ? new() { LeastTailBytes = bytes, Pause = TimeSpan.Zero, Horizon = Options.KeepHistory }
+        : new() { Horizon = Options.KeepHistory };
 
     /// <inheritdoc cref="IRoomLimits.MaxLoadedBytes"/>
     public long MaxLoadedBytes { get; set; } = 1 << 20;
@@ -65,6 +66,10 @@ internal sealed record RoomSettings<TState>(
         // A host of 0.4.0 lists no doubts. After a rollback, each room has to be opened to list them again.
         .. Effects.Take(1).Select(static _ => "+doubts"),
         .. Duties.Build,
+        .. Checkpoints?.Horizon is { } horizon ? [$"+{horizon}"] : (string[])[],
+
+        // Nor does it wait for a handler that it lacks, so each room has to be compared with the database.
+        .. Duties.Decisions.Select(static decision => $"+{Uri.EscapeDataString($"{decision.Action}")}").Order(StringComparer.Ordinal),
     ]);
 
     /// <summary>Returns the slice of a state that says who may write. Needs <see cref="HasOwner"/>.</summary>

@@ -139,6 +139,13 @@ internal static partial class RoomsLog
     public static partial void RowSetAside(this ILogger logger, Exception exception, string schedule, string row);
 
     [LoggerMessage(
+        4174,
+        LogLevel.Warning,
+        "'{Kind}' has no decision, although another edit of its table has one. Undo and redo use all edits, so the database may miss some. "
+            + "Decide it too, or call RetireDecision for it.")]
+    public static partial void EditNotDecided(this ILogger logger, string kind);
+
+    [LoggerMessage(
         4180,
         LogLevel.Warning,
         "IHttpContextAccessor is registered, but Authorize and the rooms of '{State}' run outside of any request. "

@@ -12,18 +12,25 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private readonly string _room;
     private readonly Task _firstAttempt;
     private readonly Lock _gate = new();
+    private readonly MirrorGuard<TState> _guard;
+    private readonly UndoneEdits _undone;
+
+    // The table of each mirror after its last refresh.
+    private readonly Dictionary<Mirror<TState>, object> _refreshed = [];
 
     // The next refresh, and the one that runs or has failed.
     private Refresh _next = new();
     private Refresh? _unfinished;
 
     /// <summary>Call this before the store's first turn.</summary>
-    public MirrorConsumer(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room)
+    public MirrorConsumer(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room, UndoneEdits undone)
     {
         _lender = lender;
         _mirrors = mirrors;
         _room = room;
-        lender.GuardMirrors(mirrors.All, edited: () => Ask());
+        _undone = undone;
+        _guard = new MirrorGuard<TState>(lender, mirrors.All, edited: () => Ask());
+        lender.Log.BeforeDispatch = CatchUpAsync;
         _firstAttempt = Ask();
     }
 
@@ -78,6 +85,12 @@ internal sealed class MirrorConsumer<TState> : Consumer
         return $"{Title} fails with {failure.GetType().Name}, and is tried again.";
     }
 
+    /// <summary>
+    /// The application may have saved a change just before it dispatches the same one. After a refresh, that does no harm.
+    /// </summary>
+    private Task CatchUpAsync(ActionGroup update, CancellationToken cancellationToken) =>
+        _guard.WouldRefuse(update) && !_lender.IsInDoubt && _lender.Pause is null ? Ask().WaitAsync(cancellationToken) : Task.CompletedTask;
+
     private Task<Exception?> Ask()
     {
         lock (_gate)
@@ -130,7 +143,11 @@ internal sealed class MirrorConsumer<TState> : Consumer
         var updates = new List<HostUpdate>();
         foreach (var part in mirror.PrepareRefresh(lent.State, wanted))
             updates.Add(lent.Stamp(encoder.Encode(part), updates.LastOrDefault()));
-        if (updates is []) return;
+        if (updates is [])
+        {
+            _refreshed[mirror] = mirror.TableIn(lent.State);
+            return;
+        }
 
         // The database is the master, also of rows that break a rule for edits.
         var trial = lent.Try(updates, skipsGuards: true);
@@ -141,7 +158,10 @@ internal sealed class MirrorConsumer<TState> : Consumer
             throw new InvalidOperationException($"The rows of '{mirror.Row.Name}' would differ from the query. {why}");
         }
 
+        var undone = _refreshed.Remove(mirror, out var last) ? mirror.FindUndone(last, lent.State, wanted) : null;
         await lent.WriteAsync(trial, stop).ConfigureAwait(false);
+        _refreshed[mirror] = mirror.TableIn(trial.State);
+        if (undone is not null) _undone.Report(mirror.Row, undone);
     }
 
     private sealed class Refresh

@@ -33,7 +33,8 @@ internal sealed class ScheduleBatch<TState>(
         {
             try
             {
-                if (!await decider!.DecideScheduledAsync(lent, accepted[0].Update, stop).ConfigureAwait(false)) return outcomes;
+                var (entry, update) = accepted[0];
+                if (!await decider!.DecideScheduledAsync(lent, update, codec.KeyOf(entry), stop).ConfigureAwait(false)) return outcomes;
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {

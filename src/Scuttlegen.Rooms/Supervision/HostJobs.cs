@@ -29,7 +29,7 @@ internal static class HostJobs
             };
         }
 
-        if (parts.Settings.Duties.Schedules.Count > 0)
+        if (parts.Settings.Duties.Schedules.Count > 0 || parts.Options.KeepHistory is not null)
         {
             yield return new("Opening rooms for their schedules", Second, sweeper.WakeAlarmedAsync, logger.PollFailed)
             {
@@ -38,6 +38,8 @@ internal static class HostJobs
             };
         }
 
+        if (parts.Settings.HasOwner && parts.Settings.CreateTable().HasAuthority)
+            yield return new("Reading which actions need a decision", 5 * Second, token => ReadKindsAsync(host, token), logger.PollFailed);
         if (host.Decisions is { } decisions)
         {
             yield return new("Comparing decisions with their database", 15 * Second, decisions.CheckAsync, logger.PollFailed)
@@ -59,6 +61,13 @@ internal static class HostJobs
         }
 
         yield return new("Opening rooms with unfinished work", Second, sweeper.SweepAsync, logger.SweepFailed) { StartsAtOnce = true };
+    }
+
+    /// <summary>A room learns at its opening which handlers this build lacks. Its devices come back by themselves.</summary>
+    private static async Task ReadKindsAsync<TState>(RoomHost<TState> host, CancellationToken stop)
+    {
+        if (await host.Parts.DecidedKinds.RefreshAsync().ConfigureAwait(false))
+            await Task.WhenAll(host.Rooms.Names().Select(host.Rooms.CloseAsync)).WaitAsync(stop).ConfigureAwait(false);
     }
 
     private static async Task ReadChangesAsync<TState>(RoomHost<TState> host, CancellationToken stop)

@@ -17,19 +17,24 @@ internal sealed class RoomWork<TState>
         _host = host;
         _room = room;
         Log = log;
-        if (!host.Settings.Duties.IsEmpty)
+        var known = host.DecidedKinds.Known;
+        var undone = host.Mirrors is null ? null : new UndoneEdits(host.Time, earlier);
+        var decisions = new RoomDecisions<TState>(host, room, decidedEnd);
+        MissedDecisions<TState>? missed = null;
+        if (!host.Settings.Duties.IsEmpty || !known.Lacking.IsEmpty)
         {
-            _lender = new RoundLender<TState>(log, host.Decisions?.Routes ?? [], room.WasInterrupted);
-            _decider = host.Decisions is null
-                ? null
-                : new Decider<TState>(_lender, new RoomDecisions<TState>(host, room, decidedEnd), earlier);
-            Mirrors = host.Mirrors is { } mirrors ? new MirrorConsumer<TState>(_lender, mirrors, room.Name) : null;
+            _lender = new RoundLender<TState>(log, host.Decisions?.Routes ?? [], room.WasInterrupted) { Lacking = known.Lacking };
+            if (decisions.HasDatabase) missed = new MissedDecisions<TState>(_lender, decisions, known, host.Supervisor, earlier);
+            if (decisions.HasDatabase || !known.Lacking.IsEmpty) _decider = new Decider<TState>(_lender, decisions, missed, earlier);
+            Mirrors = host.Mirrors is { } mirrors ? new MirrorConsumer<TState>(_lender, mirrors, room.Name, undone!) : null;
             _schedules = [.. host.Settings.Duties.Schedules.Select(each =>
                 new ScheduleRunner<TState>(_lender, _decider, each.Key, each.Value(), host.Options.StuckAfter, earlier))];
         }
 
+        if (decisions.HasDatabase || host.Options.KeepHistory is not null)
+            Pruner = new Pruner<TState>(log, _lender, decisions, host.Supervisor);
         Consumers = new RoomConsumers<TState>(host, room.Name, log, Mirrors, earlier);
-        All = [.. ((IRoomWork?[])[Consumers, _decider, .. _schedules]).OfType<IRoomWork>()];
+        All = [.. ((IRoomWork?[])[Consumers, _decider, missed, undone, Pruner, .. _schedules]).OfType<IRoomWork>()];
     }
 
     public FinalLog<TState> Log { get; }
@@ -39,6 +44,8 @@ internal sealed class RoomWork<TState>
     public RoomConsumers<TState> Consumers { get; }
 
     public MirrorConsumer<TState>? Mirrors { get; }
+
+    public Pruner<TState>? Pruner { get; }
 
     /// <inheritdoc cref="RoundLender{TState}.IsInDoubt"/>
     public bool IsInDoubt => _lender?.IsInDoubt == true;
@@ -53,7 +60,8 @@ internal sealed class RoomWork<TState>
 
     /// <summary>Stores what the host needs to watch the room while it is closed.</summary>
     public Task NoteClosedAsync(Store<TState> store) =>
-        _lender is null ? Task.CompletedTask
+        _lender is null && Pruner is null ? Task.CompletedTask
         : IsInDoubt ? _host.DutyList.NoteDecidedAsync(_room, _decider!.End)
-        : _host.DutyList.NoteClosedAsync(_room, Alarm, _host.Mirrors?.ChecksumOf(store.ConfirmedState) ?? 0, _decider?.End);
+        : _host.DutyList.NoteClosedAsync(
+            _room, ((DateTimeOffset?[])[Alarm, Pruner?.Next]).Min(), _host.Mirrors?.ChecksumOf(store.ConfirmedState) ?? 0, _decider?.End);
 }

@@ -27,7 +27,7 @@ internal sealed partial class StoreDriver<TState>
     /// <exception cref="ActionRefusedException">One of the actions has to be signed asynchronously.</exception>
     private ActionGroup JoinSynchronous(IEnumerable<IGossipAction> actions)
     {
-        var group = _kinds.Join(actions);
+        var group = actions is ActionGroup { Tag.MaxSize: > 0 } tagged ? tagged : _kinds.Join(actions);
         return _kinds.FindKindSignedAsynchronously(group) is not { } kind
             ? group
             : throw new ActionRefusedException(
@@ -46,6 +46,6 @@ internal sealed partial class StoreDriver<TState>
             parts[i] = parts[i] with { Action = (IGossipAction)signed };
         }
 
-        return new ActionGroup(parts.MoveToImmutable()) { Answer = group.Answer, User = group.User };
+        return new ActionGroup(parts.MoveToImmutable()) { Tag = group.Tag };
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.Immutable;
 using Scuttlegen.Runtime;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
@@ -30,11 +31,8 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
 
     internal KindFacts Facts { get; }
 
-    /// <summary>The extension <c>answer</c> for the batch of this update, if an effect dispatches it.</summary>
-    internal byte[]? Answer { get; init; }
-
-    /// <summary>The extension <c>user</c> for the batch of this update, if a host dispatches it for a user.</summary>
-    internal byte[]? User { get; init; }
+    /// <summary>The extensions for the batch of this update, while it is being dispatched.</summary>
+    internal BatchTag Tag { get; init; }
 
     /// <summary>The action with this index, in the order in which they were given to <c>Dispatch</c>.</summary>
     /// <exception cref="IndexOutOfRangeException">There is no such action.</exception>

@@ -42,6 +42,9 @@ internal sealed class UpdateDecoder<TState>
     // Whether decoding the present batch has raised an event.
     private bool _hasRaised;
 
+    // The slices of the state that actions with skipped members have written.
+    private ulong _incompleteSlices;
+
     /// <param name="table">The store's codecs and verifiers.</param>
     /// <param name="encryption">Decrypts bodies.</param>
     /// <param name="raise">Raises events about updates that change nothing on this peer.</param>
@@ -188,6 +191,9 @@ internal sealed class UpdateDecoder<TState>
         var kind = _kinds.GetValueOrDefault(kindName, LogEntry.NoKind);
         return DecodeUpdate(kindName, kind, payload, stamp, sequence, wallClock, sourceIndex, version, isAccepted: true);
     }
+
+    /// <summary>Whether data that this build cannot read may have changed the slices that a kind writes.</summary>
+    public bool MayLackDataOf(int kind) => _unknown.Count > 0 || (_incompleteSlices & SlicesOf(kind)) != 0;
 
     /// <summary>Whether this store knows the kind.</summary>
     public bool TryGetKind(string name, out int kind) => _kinds.TryGetValue(name, out kind);
@@ -459,7 +465,13 @@ internal sealed class UpdateDecoder<TState>
         return action;
     }
 
-    private void NoteSkipped(int kind) => KindWithSkippedMembers ??= _table.Kinds[kind];
+    private void NoteSkipped(int kind)
+    {
+        KindWithSkippedMembers ??= _table.Kinds[kind];
+        _incompleteSlices |= SlicesOf(kind);
+    }
+
+    private ulong SlicesOf(int kind) => kind < _table.Facts.Length ? _table.Facts[kind].Writes : ulong.MaxValue;
 
     private void ReportVoided(string kind, in Stamp stamp, string reason, string? verifier)
     {

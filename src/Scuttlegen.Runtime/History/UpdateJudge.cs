@@ -24,15 +24,25 @@ internal sealed class UpdateJudge<TState>
         };
     }
 
+    /// <summary>If set, gets the state before each update and after each of its actions, in place of those of the last update.</summary>
+    public List<TState>? States { get; init; }
+
     /// <summary>Folds one update into the state.</summary>
     /// <param name="entry">The update.</param>
     /// <param name="state">The state before the update. Becomes the state after it.</param>
     /// <returns>Why the update changes nothing; <see langword="null"/> if it takes effect.</returns>
     public UnappliedCause? Fold(in LogEntry entry, ref TState state)
     {
+        States?.Clear();
+        States?.Add(state);
+
         // NoKind marks an update that this peer ignores, for example because a verifier has refused it. The entry holds the cause.
         if (entry.Kind == LogEntry.NoKind) return entry.Cause;
-        if (entry.Kind == LogEntry.GroupKind) return FoldAll(in entry, (ActionGroup)entry.Action!, ref state);
+        return entry.Kind == LogEntry.GroupKind ? FoldAll(in entry, (ActionGroup)entry.Action!, ref state) : FoldOne(in entry, ref state);
+    }
+
+    private UnappliedCause? FoldOne(in LogEntry entry, ref TState state)
+    {
         _cause = null;
         using var offered = RejectedEdits.Offer(_context);
         try
@@ -47,6 +57,7 @@ internal sealed class UpdateJudge<TState>
         }
 
         ReplayLog<TState>.Fold(_table, new ReadOnlySpan<LogEntry>(in entry), ref state, _context, _threw);
+        States?.Add(state);
         return _cause;
     }
 
@@ -62,7 +73,7 @@ internal sealed class UpdateJudge<TState>
             for (var i = 0; i < group.Count; i++)
             {
                 _context.BeginPart(in entry, i, group.Count);
-                if (Fold(GroupReplay.PartOf(in entry, group, i), ref current) is { } cause) return cause;
+                if (FoldOne(GroupReplay.PartOf(in entry, group, i), ref current) is { } cause) return cause;
             }
         }
         finally

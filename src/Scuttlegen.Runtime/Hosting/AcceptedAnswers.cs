@@ -13,20 +13,24 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
 
     // For each call in the index, the position after the confirmation with its first answer.
     private readonly Queue<(ulong End, string Call)> _order = [];
-    private ConfirmationChain? _chain;
+    private StoredConfirmations<TState>? _stored;
+    private int _rebuilds = -1;
     private ulong _readUntil;
 
     /// <summary>Reads some more confirmations, and forgets those that the lease has passed.</summary>
     /// <returns>The hashes of a call's accepted answers; <see langword="null"/> if there is more to read first.</returns>
     public List<string>? TryFind(string call, Replica<TState> replica)
     {
-        var chain = replica.Order!.Chain;
+        var order = replica.Order!;
+        var chain = order.Chain;
+        if (order.MustRebuild) return null;
+        var isSameChain = order.Rebuilds == _rebuilds;
         var cursor = lease.Cursor;
         var start = chain.FindShared(cursor.Hash, cursor.Position);
-        while (_order.TryPeek(out var oldest) && (chain != _chain || oldest.End <= start)) _actionsByCall.Remove(_order.Dequeue().Call);
-        _readUntil = chain == _chain ? Math.Max(_readUntil, start) : start;
-        _chain = chain;
-        foreach (var confirmation in chain.KeptAfter(_readUntil).Take(FinalUpdates<TState>.MostConfirmations))
+        while (_order.TryPeek(out var oldest) && (!isSameChain || oldest.End <= start)) _actionsByCall.Remove(_order.Dequeue().Call);
+        _readUntil = isSameChain ? Math.Max(_readUntil, start) : start;
+        _rebuilds = order.Rebuilds;
+        foreach (var confirmation in ReadSome(replica))
         {
             _readUntil = confirmation.End.Position;
             foreach (var decision in confirmation.ReadDecisions())
@@ -39,7 +43,8 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
             }
         }
 
-        return chain.KeptAfter(_readUntil).Any() ? null : [.. _actionsByCall.GetValueOrDefault(call) ?? []];
+        var hasMore = _readUntil < chain.Start.Position || chain.KeptAfter(_readUntil).Any();
+        return hasMore ? null : [.. _actionsByCall.GetValueOrDefault(call) ?? []];
     }
 
     /// <summary>Finds the batch in which an update was written first: in its feed, or among those that a fork has cut off.</summary>
@@ -48,4 +53,12 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
             ? feed[batch].Header
             : feeds.Evidence.Of(key.Source).Where(cutOff => cutOff.After.Prefix == key.Batch)
                 .Select(static cutOff => cutOff.Batch.Header).FirstOrDefault();
+
+    private IEnumerable<Confirmation> ReadSome(Replica<TState> replica)
+    {
+        var chain = replica.Order!.Chain;
+        if (_readUntil >= chain.Start.Position) return chain.KeptAfter(_readUntil).Take(FinalUpdates<TState>.MostConfirmations);
+        if (_stored is not { IsValid: true }) _stored = new(replica.Order, replica.Parts.Feeds, replica.Context.Encryption);
+        return _stored.ReadSome().Where(confirmation => confirmation.End.Position > _readUntil);
+    }
 }

@@ -90,7 +90,8 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
             return Task.FromResult<UnappliedCause?>(null);
         }
 
-        var answer = new ActionGroup(parts) { Answer = Driver.Use(replica => tag.ToBytes(replica.Context.Encryption)) };
+        var answer = new ActionGroup(parts) { Tag = new(Answer: Driver.Use(replica => tag.ToBytes(replica.Context.Encryption))) };
+        await log.BeforeDispatch(answer, call.CancellationToken).ConfigureAwait(false);
         var verdict = DispatchAsync(answer, call.CancellationToken);
         call.Answers.Add(new Answer(tag.Action, verdict, Doubt: null));
         return verdict;
@@ -134,6 +135,9 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
         {
             if (Driver.Use(replica => _accepted.TryFind(call.Key, replica)) is { } found) return found;
             await Task.Yield();
+            await Driver.WatchAsync(static replica => replica.Order!.MustRebuild ? null : replica, call.CancellationToken)
+                .ConfigureAwait(false);
+            call.CancellationToken.ThrowIfCancellationRequested();
         }
 
         bool AreDecided(Replica<TState> replica) => replica.DurableCount >= written && !replica.Order!.Pending.Has(replica.Self.Peer, time);

@@ -30,6 +30,7 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
     private readonly Lease _lease = log.Leases[route.Name];
     private readonly EffectAnswers<TState> _answers = new(log, log.Leases[route.Name]);
     private IEnumerator<Work>? _calls;
+    private StoredUpdates<TState>? _stored;
     private Work? _unfinished;
 
     public override string Id => IdPrefix + route.Name;
@@ -54,7 +55,9 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
 
             // Let go of the old history while there is nothing to do.
             _calls = null;
-            var updates = await log.ReadUpdatesAsync(_lease, stop).ConfigureAwait(false);
+            stop.ThrowIfCancellationRequested();
+            var updates = await log.ReadUpdatesAsync(_lease, Interlocked.Exchange(ref _stored, null), stop).ConfigureAwait(false);
+            _stored = updates as StoredUpdates<TState>;
             if (updates.Start.Position > _lease.Cursor.Next) await NoteGapAsync(updates.Start).ConfigureAwait(false);
             _calls = CallsFor(updates).GetEnumerator();
         }
@@ -123,10 +126,11 @@ internal sealed class EffectConsumer<TState>(FinalLog<TState> log, EffectRoute r
     }
 
     /// <summary>The lease passes an update when the caller asks for the work after it.</summary>
-    private IEnumerable<Work> CallsFor(FinalUpdates<TState> updates)
+    private IEnumerable<Work> CallsFor(IFinalUpdates<TState> updates)
     {
         foreach (var update in updates.Read())
         {
+            _lease.Reached = update.ServerTime;
             TState[]? states = null;
             foreach (var (index, part) in update.Update.GetParts().Index())
             {

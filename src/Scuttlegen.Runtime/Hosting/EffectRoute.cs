@@ -53,7 +53,12 @@ internal sealed class EffectRoute
         return routes;
     }
 
-    public bool Takes(object? action) => action is not null && _forms.ContainsKey(action.GetType());
+    /// <summary>Whether a type of action adds, patches or removes a row.</summary>
+    public static bool IsRowEdit(Type action) => action.IsAssignableTo(typeof(Tables.IRowEdit));
+
+    public bool Takes(object? action) => action is not null && TakesType(action.GetType());
+
+    public bool TakesType(Type action) => _forms.ContainsKey(action);
 
     /// <summary>Calls the upcasts of an action that the effect takes.</summary>
     public Update Convert(Update written)

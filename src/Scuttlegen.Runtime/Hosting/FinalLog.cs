@@ -25,6 +25,12 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     public Leases Leases => leases;
 
+    /// <summary>The local values of the store.</summary>
+    public Storage.IKeyValueStorage Values => leases.Storage;
+
+    /// <summary>Runs before the host dispatches an update for the application.</summary>
+    public Func<ActionGroup, CancellationToken, Task> BeforeDispatch { get; set; } = static (_, _) => Task.CompletedTask;
+
     public RoomHistory<TState> History { get; } = new(driver);
 
     public ILogger Logger => logger;
@@ -58,8 +64,18 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         ? $"It holds back updates of {update.Key.Source:S}, because it lacks their room key. Give the host that key."
         : null;
 
+    private ActionKinds<TState> Kinds => field ??= new(driver.Table);
+
     /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
     public void Wake() => _ = driver.TakeTurnAsync();
+
+    /// <summary>Dispatches one update, for the user with an alias or else for the host. Completes when it is durable.</summary>
+    public async ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken)
+    {
+        var update = new ActionGroup(Kinds.Join(actions).Parts) { Tag = new(User: alias) };
+        await BeforeDispatch(update, cancellationToken).ConfigureAwait(false);
+        return await driver.DispatchJoinedAsync(update, cancellationToken).ConfigureAwait(false);
+    }
 
     /// <summary>Calls a function that asks the store. Returns <see langword="null"/> if a reducer keeps it locked for too long.</summary>
     public T? TryAsk<T>(TimeSpan timeout, Func<T> ask)
@@ -83,16 +99,20 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     /// <summary>Waits for the updates after a lease. Also waits while the authority is paused: its verdicts may be replaced.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
-    public ValueTask<FinalUpdates<TState>> ReadUpdatesAsync(Lease lease, CancellationToken cancellationToken) => driver.WatchAsync(
-        replica => replica.Authority!.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, replica) : null,
-        cancellationToken);
+    public ValueTask<IFinalUpdates<TState>> ReadUpdatesAsync(
+        Lease lease, StoredUpdates<TState>? last, CancellationToken cancellationToken) =>
+        driver.WatchAsync(
+            replica => replica.Authority!.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, replica, last) : null,
+            cancellationToken);
 
     /// <summary>When the first update after a lease was decided; <see langword="null"/> if the lease is at the end.</summary>
     public DateTimeOffset? FindOldestAfter(Lease lease) => driver.Use<DateTimeOffset?>(replica =>
     {
         var chain = replica.Order!.Chain;
         var cursor = lease.Cursor;
-        return chain.KeptAfter(chain.FindShared(cursor.Hash, cursor.Position)).FirstOrDefault() is { } next
+        var position = chain.FindShared(cursor.Hash, cursor.Position);
+        if (position < chain.Start.Position) return lease.Reached ?? Time.GetUtcNow();
+        return chain.KeptAfter(position).FirstOrDefault() is { } next
             ? DateTimeOffset.FromUnixTimeMilliseconds(next.WallClock)
             : cursor.Next < chain.Start.Position ? Time.GetUtcNow() : null;
     });
@@ -188,7 +208,7 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     }
 
     /// <summary>Waits for two turns, because the running one may have begun before some of the updates.</summary>
-    private async Task WaitUntilStoredAsync(CancellationToken cancellationToken)
+    public async Task WaitUntilStoredAsync(CancellationToken cancellationToken)
     {
         for (var turns = 2; turns > 0; turns--)
         {

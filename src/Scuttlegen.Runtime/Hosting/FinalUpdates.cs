@@ -8,10 +8,30 @@ namespace Scuttlegen.Hosting;
 /// <param name="Key">Identifies the update, also if it is decided again.</param>
 /// <param name="After">The cursor after it.</param>
 /// <param name="ServerTime">The date of its confirmation.</param>
-internal readonly record struct FinalUpdate(Update Update, Origin Key, EffectCursor After, DateTimeOffset ServerTime);
+internal readonly record struct FinalUpdate(Update Update, Origin Key, EffectCursor After, DateTimeOffset ServerTime)
+{
+    public static FinalUpdate Of(EffectCursor start, Confirmation confirmation, ulong position, Decision decision, Update update) => new(
+        position < start.First ? default : update,
+        decision.Key,
+        start with { Position = position + 1, Hash = confirmation.End.Hash },
+        DateTimeOffset.FromUnixTimeMilliseconds(decision.ServerTime));
+}
 
-/// <summary>The next confirmations after a cursor, with a history that shows them. One thread may read it, without the lock.</summary>
+/// <summary>Some of the decided updates after a cursor. One thread may read them, without the lock.</summary>
+internal interface IFinalUpdates<TState>
+{
+    /// <summary>The place before the first update. It is beyond the reader's cursor if a cut has removed the updates between.</summary>
+    EffectCursor Start { get; }
+
+    IEnumerable<FinalUpdate> Read();
+
+    /// <summary>The state after each action of the update that was read last.</summary>
+    TState[] StatesAfter(FinalUpdate update);
+}
+
+/// <summary>The next confirmations after a cursor, with a history that shows them.</summary>
 internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, History<TState> history, EffectCursor start, ulong shown)
+    : IFinalUpdates<TState>
 {
     /// <summary>How many confirmations a reader takes at a time. That keeps its time under the lock short.</summary>
     public const int MostConfirmations = 1024;
@@ -20,11 +40,13 @@ internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, His
     private readonly ulong _first = shown - (uint)history.ConfirmedCount;
     private (int Count, TState State)? _last;
 
-    /// <summary>The place before the first update. It is beyond the reader's cursor if a cut has removed the updates between.</summary>
     public EffectCursor Start => start;
 
     /// <summary>Needs the lock. Returns <see langword="null"/> if nothing follows the cursor.</summary>
-    public static FinalUpdates<TState>? After(EffectCursor cursor, Replica<TState> replica)
+    /// <param name="cursor">The cursor.</param>
+    /// <param name="replica">The store.</param>
+    /// <param name="last">The last result for the same effect, if that was read from the storage.</param>
+    public static IFinalUpdates<TState>? After(EffectCursor cursor, Replica<TState> replica, StoredUpdates<TState>? last)
     {
         var chain = replica.Order!.Chain;
         var shown = replica.Order.Shown.End;
@@ -32,9 +54,15 @@ internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, His
         var position = chain.FindShared(cursor.Hash, cursor.Position);
         var hasGap = cursor.Next < position;
         if (position >= shown.Position && !hasGap) return null;
+        var start = cursor with { Position = position, Hash = hasGap ? chain.First.Hash : cursor.Hash };
+        if (position < chain.Start.Position)
+        {
+            if (replica.Order.MustRebuild) return null;
+            return (last?.Reaches(start) == true ? last : new StoredUpdates<TState>(replica)).Advance(start);
+        }
+
         var confirmations = chain.KeptAfter(position).TakeWhile(next => next.End.Position <= shown.Position).Take(MostConfirmations);
-        var start = cursor with { Position = position, Hash = hasGap ? chain.Start.Hash : cursor.Hash };
-        return new([.. confirmations], replica.GetHistory(), start, shown.Position);
+        return new FinalUpdates<TState>([.. confirmations], replica.GetHistory(), start, shown.Position);
     }
 
     public IEnumerable<FinalUpdate> Read()
@@ -46,13 +74,11 @@ internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, His
                 var position = confirmation.Position + (uint)index;
                 if (position < start.Position) continue;
                 var update = position < start.First ? default : history[(int)(position - _first)];
-                var after = start with { Position = position + 1, Hash = confirmation.End.Hash };
-                yield return new FinalUpdate(update, decision.Key, after, DateTimeOffset.FromUnixTimeMilliseconds(decision.ServerTime));
+                yield return FinalUpdate.Of(start, confirmation, position, decision, update);
             }
         }
     }
 
-    /// <summary>The state after each action of an update. Later calls must name later updates.</summary>
     public TState[] StatesAfter(FinalUpdate update)
     {
         var count = (int)(update.After.Position - _first);

@@ -3,7 +3,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Hosting;
 
-/// <summary>The position of one effect in the log. Neither a cut nor a saved state passes the stored one.</summary>
+/// <summary>The position of one effect in the log. No cut passes the stored one.</summary>
 internal sealed class Lease(string name)
 {
     private readonly Lock _gate = new();
@@ -27,6 +27,20 @@ internal sealed class Lease(string name)
 
     /// <summary>The cursor in the storage; <see langword="null"/> if the effect is new.</summary>
     public EffectCursor? Stored { get; set; }
+
+    /// <summary>When the update was decided that the effect has last reached, in this opening.</summary>
+    public DateTimeOffset? Reached
+    {
+        get
+        {
+            lock (_gate) return field;
+        }
+
+        set
+        {
+            lock (_gate) field = value;
+        }
+    }
 
     /// <summary>The updates that the effect has missed, until an operator accepts that.</summary>
     public EffectGap? Gap { get => _gap; set => _gap = value; }

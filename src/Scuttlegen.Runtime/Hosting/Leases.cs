@@ -27,6 +27,8 @@ internal sealed class Leases
 
     public AbsentEffects Absent { get; }
 
+    public IKeyValueStorage Storage => _storage;
+
     /// <summary>The stored positions. A new effect needs none of the stored updates.</summary>
     public ImmutableArray<(UInt128 Hash, ulong Position)> Stored =>
         [.. _leases.Select(static lease => (lease.Stored?.Hash ?? 0, lease.Stored?.Position ?? ulong.MaxValue))];

@@ -1,8 +1,16 @@
+using System.Runtime.CompilerServices;
 using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Hosting;
+
+/// <summary>A decided update, and how many were decided before it.</summary>
+internal sealed record PlacedUpdate(long Position, DecidedUpdate Decided)
+{
+    public IEnumerable<object> AcceptedActions =>
+        Decided.Rejection is null ? Decided.Update.GetParts().Select(static part => part.Action).OfType<object>() : [];
+}
 
 /// <summary>
 /// Says who has done what in a host's room. An <em>author</em> is a device's key, or the alias of a user for whom the host has dispatched.
@@ -14,11 +22,9 @@ namespace Scuttlegen.Hosting;
 /// </remarks>
 internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
 {
-    private const int PageBytes = 256 * 1024, Fields = 8, CauseFields = 4;
+    private const int PageBytes = 256 * 1024, MostPagesBack = 100, Fields = 8, CauseFields = 4;
 
     private readonly PeerId _host = driver.Self.Peer;
-
-    private ActionKinds<TState> Kinds => field ??= new(driver.Table);
 
     public static List<(PeerId Author, DecidedUpdate Update)> Decode(ReplayTable<TState> table, byte[] page)
     {
@@ -37,9 +43,18 @@ internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
         return updates;
     }
 
-    /// <summary>Dispatches one update, for the user with an alias or else for the host. Completes when it is durable.</summary>
-    public ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken) =>
-        driver.DispatchJoinedAsync(new ActionGroup(Kinds.Join(actions).Parts) { User = alias }, cancellationToken);
+    /// <summary>Reads the decided updates with their positions, the newest first. It ends after some 25 MB, or at erased ones.</summary>
+    public async IAsyncEnumerable<PlacedUpdate> ReadBackAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var end = driver.Use(replica => new AuditTrail<TState>(driver, replica).Mark());
+        var position = (long)end.Position;
+        var bookmark = end.ToBytes();
+        for (var pages = 0; pages < MostPagesBack && bookmark is not null; pages++)
+        {
+            (var page, bookmark) = await ReadPageAsync(bookmark, cancellationToken).ConfigureAwait(false);
+            foreach (var (_, update) in Decode(driver.Table, page)) yield return new PlacedUpdate(--position, update);
+        }
+    }
 
     /// <summary>The author of a durable update that no cut covers.</summary>
     public PeerId AuthorOf(Origin key) => key.Source.Peer == _host

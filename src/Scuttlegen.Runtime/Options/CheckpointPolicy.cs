@@ -1,6 +1,6 @@
 namespace Scuttlegen.Hosting;
 
-/// <summary>Says when a host makes a checkpoint. Only simulations and tests change the values.</summary>
+/// <summary>Says when a host makes a checkpoint. Only simulations and tests change the sizes and the pause.</summary>
 internal sealed record CheckpointPolicy
 {
     // Replaying an update takes as long as reading so many more bytes.
@@ -14,6 +14,9 @@ internal sealed record CheckpointPolicy
 
     /// <summary>The least time after a checkpoint, and after a request for a part of its snapshot.</summary>
     public TimeSpan Pause { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long the host keeps its history, unless the store has scheduled cuts; <see langword="null"/> for ever.</summary>
+    public TimeSpan? Horizon { get; init; }
 
     /// <summary>The length of a tail of confirmations, where 1 is the length at which a checkpoint is due.</summary>
     public double Measure(long tailBytes, ulong updates, int snapshotBytes) =>

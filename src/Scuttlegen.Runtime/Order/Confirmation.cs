@@ -43,6 +43,9 @@ internal sealed class Confirmation
     /// <summary>How many updates were decided before this confirmation.</summary>
     public ulong Position { get; }
 
+    /// <summary>The bytes of its payload.</summary>
+    public int Length => _payload.Length;
+
     /// <summary>The hash of the confirmation before this one.</summary>
     public UInt128 Previous { get; }
 

@@ -22,6 +22,9 @@ internal sealed class ConfirmationChain(ChainEnd start)
 
     public ChainEnd Start => _start;
 
+    /// <summary>The beginning of the log. It is before <see cref="Start"/> if the chain goes on from a saved state.</summary>
+    public ChainEnd First { get; init; } = start;
+
     public ChainEnd End { get; private set; } = start;
 
     /// <summary>The latest confirmations of the chain, in order; <see langword="null"/> if the chain keeps none.</summary>
@@ -105,11 +108,13 @@ internal sealed class ConfirmationChain(ChainEnd start)
         return Kept.Skip(low);
     }
 
-    /// <summary>Moves a position of any chain back to the last one that this chain shares with it, but not before the start.</summary>
+    /// <summary>Moves a position of any chain back to the last one that this chain shares with it, but not before the log.</summary>
     /// <param name="hash">The confirmation that holds the last update before the position.</param>
     /// <param name="position">The position.</param>
     public ulong FindShared(UInt128 hash, ulong position)
     {
+        // A saved state is made only while there is one chain.
+        if (position < _start.Position) return Math.Max(position, First.Position);
         var steps = Holds(hash) ? [] : Loose.ToDictionary(static loose => loose.End.Hash);
         while (!Holds(hash) && steps.Remove(hash, out var lost)) (hash, position) = (lost.Previous, lost.Position);
         return Holds(hash) ? Math.Max(position, _start.Position) : _start.Position;

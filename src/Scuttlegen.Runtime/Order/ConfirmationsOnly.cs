@@ -18,7 +18,9 @@ internal sealed class ConfirmationsOnly<TState>(ModuleContext context, Confirmed
     /// <summary>The digest for heartbeats; <see langword="null"/> unless this peer is such a host, or hears one.</summary>
     public ulong? ConfirmedDigest => IsHost ? SharedDigest : _hosts.Count > 0 ? SharedDigest ^ HashUndecided() : null;
 
-    public bool AwaitsHost => _hosts.Count > 0 && !order.Pending.IsEmpty;
+    public bool HearsHost => _hosts.Count > 0;
+
+    public bool AwaitsHost => HearsHost && !order.Pending.IsEmpty;
 
     private bool IsHost => context.Options.Hosting?.Checkpoints is not null && order.Authority == context.Self.Peer;
 

@@ -76,13 +76,22 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     } = [];
 
     /// <summary>
-    /// The first position that effects still need; <see langword="null"/> if there are no effects. Cuts and saved states end there at the
-    /// latest, and the chain keeps the later confirmations.
+    /// The first position that effects still need; <see langword="null"/> if there are no effects. Cuts end there at the latest, and
+    /// the chain keeps its later confirmations.
     /// </summary>
     public ulong? KeepFrom => Leased.IsEmpty ? null : Leased.Min(lease => Chain.FindShared(lease.Hash, lease.Position));
 
     /// <summary>Whether effects still need some of the decided updates.</summary>
     public bool AreEffectsBehind => KeepFrom < Chain.End.Position;
+
+    /// <summary>Whether effects need updates that only the storage has.</summary>
+    public bool AreEffectsFarBehind => KeepFrom < Chain.Start.Position;
+
+    /// <summary>How often a cut, a fork or a rival chain has made the order begin again.</summary>
+    public int Rebuilds { get; private set; }
+
+    /// <summary>Whether <see cref="Chain"/> has to be read again before it fits <see cref="Start"/> and the feeds.</summary>
+    public bool MustRebuild => _mustRebuild;
 
     public ConfirmationChain Chain { get; private set; }
 
@@ -152,27 +161,23 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         Rebuild();
     }
 
-    public void Rebuild() => (_mustRebuild, _saved) = (true, null);
+    public void Rebuild()
+    {
+        _mustRebuild = true;
+        _saved = null;
+        Rebuilds++;
+    }
 
     /// <summary>Lets the next change build the history again, but only from the saved state on.</summary>
     public void RebuildAfterSaved() => _mustRebuild = true;
 
-    /// <summary>Whether a saved state has to list a rejection. A hosted room needs only the verdicts of its own updates.</summary>
+    /// <summary>Whether a saved state has to list a rejection, however old it is. A hosted room needs only its own.</summary>
     public bool MustSave(Decision rejected) =>
         _context.Options.Hosting?.Limits is null || !rejected.Places.IsEmpty || rejected.Stamp.Source.Peer == _context.Self.Peer;
 
     public void KeysAdded()
     {
         if (_reader.Locked.Count > 0 || _timeline.Decoder.Locked.Count > 0) Rebuild();
-    }
-
-    /// <summary>Whether a saved state hides no update from an effect. A build without that effect may have saved it.</summary>
-    public bool MayResume(SavedState<TState> saved)
-    {
-        if (Leased.IsEmpty) return true;
-        var reader = new CborReader(saved.Order);
-        var end = CoveredOrder.Read(ref reader).End;
-        return Leased.All(lease => lease.Position >= end.Position);
     }
 
     public void Resume(SavedState<TState> saved) => _saved = new SavedOrder<TState>(saved, _start, _feeds, _timeline, IsAuthority);
@@ -304,13 +309,14 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
 
     private (ConfirmationChain, DecidedUpdates, PendingUpdates<TState>, ConfirmationReader) CreateReaders(ChainEnd start)
     {
-        var chain = new ConfirmationChain(start) { Kept = Leased.IsEmpty ? null : [] };
+        var chain = new ConfirmationChain(start) { Kept = Leased.IsEmpty ? null : [], First = _start.Covered.End };
         var decided = new DecidedUpdates(source => _feeds.TryGet(source, out var feed) ? feed.Covered : null);
         var reader = new ConfirmationReader(chain, _context.Encryption) { Malformed = ReportMalformed };
         var pending = new PendingUpdates<TState>(_feeds, _context.Encryption, _timeline.Decoder, decided, _names, Waits)
         {
             HasBegun = () => chain.End.Writer is not null,
             MayConfirm = author => MayConfirm?.Invoke(author) != false,
+            MayBeRejected = stamp => _view.Rejections.ContainsKey(stamp) || _saved?.MayOmitRejection(stamp) == true,
         };
         return (chain, decided, pending, reader);
     }

@@ -14,6 +14,9 @@ internal static class FeedlessSource
     /// <summary>The source of the authority's updates that pass a waiting one: changes of membership, or another user's work.</summary>
     public static Source ForOvertaking(Source authority) => authority with { Incarnation = (authority.Incarnation << 1) | Mark | 1 };
 
+    /// <summary>The source whose incarnation has these lower bits.</summary>
+    public static Source With(PeerId authority, uint bits) => new(authority, Mark | bits);
+
     /// <summary>Whether a source of the authority is one of these.</summary>
     public static bool Is(Source source) => source.Incarnation >= Mark;
 }

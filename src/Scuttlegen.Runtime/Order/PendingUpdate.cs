@@ -17,6 +17,9 @@ internal sealed record PendingUpdate(Origin Key, LogEntry Entry, BatchHeader Hea
     /// <summary>Set if the update is to be rejected without running its guards and reducers.</summary>
     public UnappliedCause? Rejection { get; init; }
 
+    /// <summary>Whether a decision of the host has made this update, as its answer.</summary>
+    public bool IsAnswer { get; init; }
+
     /// <summary>Whether a later build, or another room key, might give this update an effect that it does not have here.</summary>
     /// <param name="latestVersion">The latest version of the application that this build knows.</param>
     public bool IsUnreadable(int latestVersion) => Header.Version > latestVersion || Entry.Cause?.IsUnreadable == true;

@@ -36,6 +36,9 @@ internal sealed class PendingUpdates<TState>(
     /// <summary>Whether a host lets the updates of another author be decided now.</summary>
     public required Func<PeerId, bool> MayConfirm { get; init; }
 
+    /// <summary>Whether a decided update was rejected, or may have been.</summary>
+    public required Func<Stamp, bool> MayBeRejected { get; init; }
+
     /// <summary>The ready updates of each feed that has some, in feed order.</summary>
     public IReadOnlyDictionary<Feed, Queue<PendingUpdate>> Ready => _ready;
 
@@ -131,7 +134,7 @@ internal sealed class PendingUpdates<TState>(
                 if (!decided.Contains(update.Key))
                 {
                     if (MustWait(feed, cursor, update, isOwn)) return;
-                    AddReady(feed, update);
+                    AddReady(feed, UndoesRejected(feed, update) ? update with { Rejection = NothingToUndo(update) } : update);
                     becameReady(update);
                 }
 
@@ -158,6 +161,7 @@ internal sealed class PendingUpdates<TState>(
     {
         var sequence = update.Entry.Sequence;
         if (IsUnreadable(update) && WaitsForUpgrade(feed, update, isOwn)) return true;
+        if (FindUndone(update) is { } undone && _ready.GetValueOrDefault(feed)?.Peek().Entry.Time <= undone) return true;
         if (isOwn) return false;
 
         // This peer took the update while its clock was wrong. Its author has to stamp it again.
@@ -176,6 +180,15 @@ internal sealed class PendingUpdates<TState>(
     private bool WaitsForUpgrade(Feed feed, PendingUpdate update, bool isOwn) => waits is null
         ? !isOwn && HasBegun()
         : (!isOwn || HasBegun() || update.Header.Origin is not null) && !waits.HasEnded(feed, update.Entry.Sequence, Waits.ForUpgrade);
+
+    /// <summary>The authority lets an inverse wait for the verdict on the update that it reverses. Other peers predict both.</summary>
+    private ulong? FindUndone(PendingUpdate update) => waits is null ? null : BatchTag.FindUndone(update.Header);
+
+    private bool UndoesRejected(Feed feed, PendingUpdate update) =>
+        FindUndone(update) is { } undone && MayBeRejected(new Stamp(undone, feed.Source));
+
+    private static UnappliedCause NothingToUndo(PendingUpdate update) =>
+        new(UnappliedReason.Authority, update.Kind, Detail: "it undoes an update that was not accepted.");
 
     private bool IsUnreadable(PendingUpdate update) => update.IsUnreadable(decoder.LatestVersion);
 

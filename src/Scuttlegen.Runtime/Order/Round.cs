@@ -41,8 +41,8 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
 
     public StateLimit<TState>? Limit { get; init; }
 
-    /// <summary>Gets an update with the states before and after it. Says why the host rejects it, if it does.</summary>
-    public Func<PendingUpdate, TState, TState, string?>? Refuse { get; set; }
+    /// <summary>Gets an update with its <see cref="UpdateJudge{TState}.States"/>. Says why the host rejects it, if it does.</summary>
+    public Func<PendingUpdate, List<TState>, string?>? Refuse { get; set; }
 
     /// <summary>Decides updates in the given order. Stops after one that makes another peer the root owner.</summary>
     /// <exception cref="InsufficientMemoryException">The machine is short of memory.</exception>
@@ -51,7 +51,8 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         var (end, state, places) = from;
         var context = new ReplayContext(store, sources) { Places = places, Position = int.MaxValue - 1 };
         if (skipsGuards) context.ConfirmedCount = int.MaxValue;
-        var judge = new UpdateJudge<TState>(table, context);
+        var refuse = skipsGuards ? null : Refuse;
+        var judge = new UpdateJudge<TState>(table, context) { States = refuse is null ? null : [] };
         var latestVersion = table.LatestVersion;
         var decisions = new List<Decision>(updates.Count);
         Limit?.BeginRound();
@@ -62,7 +63,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
                 ?? Fold(judge, update with { Entry = entry with { ServerTime = date } }, ref state);
             if (cause is null && !canHandOver && IsHandedOver(state)) (cause, state) = (Rejects(update, CannotHandOver), before);
             var stamp = new Stamp(entry.Time, sources[entry.Source]);
-            if (cause is null && (Refuse?.Invoke(update, before, state) ?? Limit?.Refuse(update, before, state)) is { } why)
+            if (cause is null && (refuse?.Invoke(update, judge.States!) ?? Limit?.Refuse(update, before, state)) is { } why)
                 (cause, state) = (Rejects(update, why), before);
             var decision = new Decision(update.Key, stamp, entry.Sequence, entry.WallClock, update.Header.Version);
             decisions.Add(cause is null

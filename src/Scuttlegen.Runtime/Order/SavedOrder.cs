@@ -12,6 +12,9 @@ internal sealed class SavedOrder<TState>
 {
     private const int BatchesAtOnce = 64;
 
+    // A device may still undo its latest updates without knowing their verdicts.
+    private const int LatestRejections = 128;
+
     /// <param name="saved">The state. The feeds must begin with its batches.</param>
     /// <param name="start">What the log begins with.</param>
     /// <param name="feeds">The feeds.</param>
@@ -47,6 +50,10 @@ internal sealed class SavedOrder<TState>
     /// <summary>The confirmed updates that the state contains.</summary>
     public FoldedLog<TState> Folded { get; }
 
+    /// <summary>Whether an update is older than the rejections that a saved state is sure to list.</summary>
+    public bool MayOmitRejection(Stamp stamp) => Covered.Rejections.Select(static item => item.Rejection.Decision.Stamp)
+        .Count(later => later.Source == stamp.Source && later.Time > stamp.Time) >= LatestRejections;
+
     /// <summary>Encodes what a saved state keeps of an order that has no pending updates.</summary>
     /// <returns>The bytes; <see langword="null"/> if the state cannot be saved now.</returns>
     public static byte[]? Write(ConfirmedOrder<TState> order, FeedSet feeds, Timeline<TState> timeline)
@@ -64,7 +71,10 @@ internal sealed class SavedOrder<TState>
 
         // After a fork, two rejections may have one stamp. The snapshot lists both.
         var covered = order.Start.Covered;
-        var later = order.Shown.Rejections.Values.Where(item => item.Position >= covered.End.Position && order.MustSave(item.Decision));
+        var later = order.Shown.Rejections.Values.Where(item => item.Position >= covered.End.Position)
+            .GroupBy(static item => item.Decision.Stamp.Source)
+            .SelectMany(ofSource => ofSource.OrderByDescending(static item => item.Position)
+                .Where((item, newer) => newer < LatestRejections || order.MustSave(item.Decision)));
         var rejections = covered.Rejections.Select(static item => item.Rejection).Concat(later.OrderBy(static item => item.Position));
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);

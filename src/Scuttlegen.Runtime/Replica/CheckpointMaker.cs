@@ -21,10 +21,14 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
     // A busy host may never be settled. After this time, it has decided the bytes that have made a checkpoint due.
     private static readonly TimeSpan LongestSettling = TimeSpan.FromSeconds(5);
 
-    // To prune, a device has to rewrite its file. So the limit of pruning moves in steps.
-    private static readonly TimeSpan PruningStep = TimeSpan.FromDays(7);
-
     private readonly ConfirmedOrder<TState> _order = replica.Order!;
+
+    // Checkpoints take the place of scheduled cuts, so they prune what those would.
+    private readonly Horizon<TState> _horizon = new(
+        replica,
+        replica.Context.Options.Cuts is { } cuts
+            ? cuts.OlderThan.TotalMilliseconds + cuts.Remember.TotalMilliseconds
+            : (policy.Horizon ?? new CutOptions().Remember).TotalMilliseconds);
 
     // This needs no deadline, because each heartbeat interval ends with a turn.
     private TimeSpan _nextCheck;
@@ -34,6 +38,9 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
 
     /// <summary>Why the last attempt has failed; <see langword="null"/> if the log was cut since.</summary>
     public string? Problem { get; private set; }
+
+    /// <summary>The wall-clock time at which the policy's horizon needs a checkpoint; <see langword="null"/> if it needs none.</summary>
+    public long? NextPruning => policy.Horizon is null ? null : ((long?[])[_horizon.PruneAt, _horizon.CoverAt]).Min();
 
     /// <summary>Whether a checkpoint would cover all of the host's feeds, which are the measure of the tail.</summary>
     private bool IsSettled =>
@@ -58,6 +65,7 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
                 // A cut ends at a confirmation. While an effect is within the first one, a checkpoint stays due but covers nothing.
                 if (attempt.Chain is null) _nextCheck += CheckInterval;
             }
+            if (policy.Horizon is not null && _order.IsShown) _horizon.Plan();
             if (_running is not null || now < _nextCheck || replica.Context.IsClosing) return;
 
             _dueSince = IsDue(now) ? _dueSince ?? now : null;
@@ -78,7 +86,11 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
         var first = _order.Start.Covered.End.Position;
         var end = _order.Shown.End.Position;
         var last = Math.Min(end, _order.KeepFrom ?? end);
-        if (last <= first || replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return false;
+
+        // After a cut, the room would load all the updates that such effects still need.
+        if (_order.AreEffectsFarBehind || replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return false;
+        if (last <= first) return _horizon.PruneAt <= wallClock();
+        if (NextPruning <= wallClock()) return true;
 
         var feeds = replica.Parts.Feeds;
         var bytes = feeds.SourcesOf(replica.Self.Peer).Sum(source => feeds.GetOrAdd(source).Bytes);
@@ -89,19 +101,6 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
         return tail >= (now - replica.Snapshots.LastPartSent < policy.Pause ? LongestTail : 1);
     }
 
-    /// <summary>Checkpoints take the place of scheduled cuts, so they prune what those would.</summary>
-    private CutOptions CreateOptions()
-    {
-        var remember = replica.Context.Options.Cuts is { } cuts
-            ? cuts.OlderThan.TotalMilliseconds + cuts.Remember.TotalMilliseconds
-            : new CutOptions().Remember.TotalMilliseconds;
-        var step = Math.Clamp(remember / 8, 1, PruningStep.TotalMilliseconds);
-        var now = Math.Max(wallClock(), 0);
-        return new CutOptions
-        {
-            OlderThan = TimeSpan.Zero,
-            Remember = TimeSpan.FromMilliseconds(Math.Min(remember + (now % step), now + 1)),
-            IsCheckpoint = true,
-        };
-    }
+    private CutOptions CreateOptions() =>
+        new() { OlderThan = TimeSpan.Zero, Remember = _horizon.RememberAt(Math.Max(wallClock(), 0)), IsCheckpoint = true };
 }

@@ -45,7 +45,7 @@ internal sealed class CutMaker<TState>(
     private bool HasCheckpoints => context.Options.Hosting?.Checkpoints is not null;
 
     /// <summary>Whether the storage keeps the batches that checkpoints forget, until the application cuts the log.</summary>
-    private bool KeepsForgotten => HasCheckpoints && context.Options.Cuts is null;
+    private bool KeepsForgotten => context.Options is { Hosting.Checkpoints: { Horizon: null }, Cuts: null };
 
     /// <summary>
     /// The only peer that may make the next cut: the one that the last cut names or, before the first cut, the owner. It is

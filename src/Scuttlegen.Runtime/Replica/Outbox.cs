@@ -120,12 +120,12 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
         (LastTime, AddedCount) = (time, AddedCount + 1);
     }
 
-    /// <summary>Adds an update of a host in a batch of its own, with the extension <c>answer</c> or <c>user</c>.</summary>
-    public void AddTagged(string kind, ulong time, long wallClock, ReadOnlySpan<byte> payload, byte[]? answer, byte[]? user)
+    /// <summary>Adds an update in a batch of its own, whose header describes it.</summary>
+    public void AddTagged(string kind, ulong time, long wallClock, ReadOnlySpan<byte> payload, BatchTag tag)
     {
         Seal();
         Add(kind, time, wallClock, payload);
-        Seal(answer, user);
+        Seal(tag);
     }
 
     /// <summary>Adds an update that the runtime writes, in a batch of its own.</summary>
@@ -247,10 +247,10 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
     }
 
     /// <summary>Finishes the current batch, if it holds any updates.</summary>
-    private void Seal(byte[]? answer = null, byte[]? user = null)
+    private void Seal(BatchTag tag = default)
     {
         if (_builder.IsEmpty) return;
-        var batch = _builder.Seal(_lastSealed + 1, _builder.MayNameSeen ? TakeSeen!() : null, answer, user);
+        var batch = _builder.Seal(_lastSealed + 1, _builder.MayNameSeen ? TakeSeen!() : null, tag);
         _sealed.Add(batch);
         _batchBytes += batch.Length;
         _lastSealed = batch.Header.LastSequence;

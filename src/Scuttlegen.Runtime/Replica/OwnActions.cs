@@ -24,8 +24,7 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
     public Stamp Dispatch(int kind, object action, long wallClock)
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
-        var answer = (action as ActionGroup)?.Answer;
-        var user = (action as ActionGroup)?.User;
+        var tag = (action as ActionGroup)?.Tag ?? default;
         Unwrap(ref kind, ref action);
         var entry = ToEntry(kind, action, wallClock, out var payload);
 
@@ -51,8 +50,8 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
         }
         else
         {
-            if (answer is null && user is null) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
-            else own.Outbox.AddTagged(table.NameOf(kind), time, entry.WallClock, payload, answer, user);
+            if (tag.MaxSize == 0) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
+            else own.Outbox.AddTagged(table.NameOf(kind), time, entry.WallClock, payload, tag);
 
             // If verifiers read the earlier updates of a feed, keep this update for them: they need it to judge the later ones.
             if (timeline.Decoder.HasFeedReadingVerifiers) timeline.Decoder.NoteOwn(in entry, own.Source);
@@ -63,7 +62,8 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
 
     /// <summary>Finds out whether an action would take effect if it were dispatched now. Changes nothing.</summary>
     /// <returns>Why the action would have no effect; <see langword="null"/> if it would have one.</returns>
-    public UnappliedCause? FindObstacle(int kind, object action, long wallClock)
+    /// <remarks>The list, if any, gets the <see cref="UpdateJudge{TState}.States"/>.</remarks>
+    public UnappliedCause? FindObstacle(int kind, object action, long wallClock, List<TState>? states)
     {
         Unwrap(ref kind, ref action);
         var name = table.NameOf(kind);
@@ -78,7 +78,7 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
             }
 
             var state = timeline.State;
-            return new UpdateJudge<TState>(table, timeline.NewContext()).Fold(in entry, ref state);
+            return new UpdateJudge<TState>(table, timeline.NewContext()) { States = states }.Fold(in entry, ref state);
         }
         catch (ActionRefusedException refused)
         {

@@ -20,8 +20,10 @@ internal sealed partial class Replica<TState>
     private void BeginWithNextCut()
     {
         var former = Cuts.Covered;
+        var formerRecord = Cut?.Record;
         if (!Cuts.TryAdvance(out var stored)) return;
         var (cut, covered) = (Cuts.Current, Cuts.Covered);
+        var surplus = CoveredConfirmations.FindSurplus(this, formerRecord, cut.Chain.Record, covered);
 
         // Take a new source if this peer's own feed cannot go on after the snapshot, for example because the snapshot covers another branch
         // of it.
@@ -41,6 +43,8 @@ internal sealed partial class Replica<TState>
         var prunes = cut.Prunes ?? (Order is null || Snapshot.CountForgotten(covered) != Snapshot.CountForgotten(former));
         foreach (var feed in covered.Where(feed => prunes && feed.Forgotten > 0 && !Context.Options.KeepsHistory))
             Output.Forgotten[feed.Source] = feed.Forgotten;
+        foreach (var (source, sequence) in surplus.Where(feed => feed.Sequence > Output.Forgotten.GetValueOrDefault(feed.Source)))
+            Output.Forgotten[source] = sequence;
         Output.Raise(cut.Chain.ToEvent());
         if (cut.Suspicion is { } suspicion) Output.Raise(suspicion);
     }

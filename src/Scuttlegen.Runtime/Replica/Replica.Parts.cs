@@ -157,7 +157,8 @@ internal sealed partial class Replica<TState>
     private TimeSpan Now => Context.Now;
 
     /// <inheritdoc cref="OwnActions{TState}.FindObstacle"/>
-    public UnappliedCause? FindObstacle(int kind, object action, long wallClock) => _actions.FindObstacle(kind, action, wallClock);
+    public UnappliedCause? FindObstacle(int kind, object action, long wallClock, List<TState>? states = null) =>
+        _actions.FindObstacle(kind, action, wallClock, states);
 
     /// <inheritdoc cref="OwnActions{TState}.SignerContextAt"/>
     public SignerContext SignerContextAt(long wallClock) => _actions.SignerContextAt(wallClock);

@@ -6,6 +6,7 @@ namespace Scuttlegen;
 /// <summary>
 /// Keeps the memory of a hosted room from growing with its log. Whenever enough batches are new, it leaves them to the storage, and takes
 /// the state. Once the effects have passed that state, it is saved, and the confirmed order goes on from it as after an opening.
+/// Effects that are far behind are not waited for. They read from the storage.
 /// </summary>
 internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup lookup, long maxBytes) : Module
 {
@@ -16,7 +17,7 @@ internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup 
 
     private readonly StoredBatches _storage = new(lookup.Read) { MaxBytes = maxBytes };
     private ulong _checkedDigest;
-    private bool _isStateDue;
+    private bool _isStateDue, _waitsForEffects;
     private TimeSpan? _holdsUntil;
     private bool _hasHoldEnded;
     private (TakenState<TState> State, ConfirmationChain? Chain, ulong? Position)? _taken;
@@ -45,6 +46,8 @@ internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup 
         if (TryUnloadBatches())
         {
             _isStateDue = true;
+            _waitsForEffects = order is { AreEffectsFarBehind: false }
+                && order.Chain.Kept?.Sum(static kept => (long)kept.Length) <= 2 * maxBytes;
             _holdsUntil ??= now + LongestHold;
         }
 
@@ -54,7 +57,8 @@ internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup 
             _isStateDue = false;
         }
 
-        if (_taken is not var (taken, chain, position) || order?.KeepFrom < position || order is { IsShown: false }) return;
+        if (_taken is not var (taken, chain, position) || order is { IsShown: false }) return;
+        if (_waitsForEffects && order!.KeepFrom < position) return;
         _taken = null;
         _isStateDue |= order?.Chain != chain;
         if (order?.Chain == chain) GoOnFrom(taken);

@@ -95,7 +95,6 @@ internal sealed class StateSaver<TState> : Module
             var stored = await _storage.ReadStateAsync(cancellationToken).ConfigureAwait(false);
             var bytes = _replica.Context.Encryption.DecryptSaved(stored);
             if (!SavedState<TState>.TryRead(bytes.Span, _replica.Table, _build, out var saved, _replica.Cut?.Hash.Prefix)) return;
-            if (_replica.Order?.MayResume(saved) == false) return;
             Timeline.Resume(saved);
             if (_lookup is not null) _savedEnd = await _lookup.FindEndAsync(stored, cancellationToken).ConfigureAwait(false);
         }

@@ -16,6 +16,30 @@ internal sealed record RecordedUpdate<TState>(
 {
     public bool IsGroup { get; } = Actions.Count > 1;
 
+    /// <summary>Whether its actions lack their states, because a guard has refused its prediction.</summary>
+    public bool LacksStates { get; private set; }
+
+    /// <summary>Records the update that the replica has just dispatched, although it has had no effect so far.</summary>
+    public static RecordedUpdate<TState> OfRefused(Replica<TState> replica, NoteChain notes)
+    {
+        var history = replica.GetHistory();
+        var update = history[history.Count - 1];
+        var actions = update.GetParts().Select(static part => new RecordedAction<TState>((IGossipAction)part.Action!, default!, default!));
+        return new(update.Stamp, update.Sequence, [.. actions], notes, HistoryChanges: -1) { LacksStates = true };
+    }
+
+    /// <summary>Takes the states around the actions from a history, if that still holds the update.</summary>
+    public void FindStates(History<TState> history)
+    {
+        var index = history.Count - 1;
+        while (index >= 0 && history.StampOf(in history.EntryAt(index)) != Stamp) index--;
+        if (index < 0 || history.IsHalted || history[index].Action is null) return;
+        var before = history.StateAfter(index);
+        TState[] states = [before, .. IsGroup ? history.StatesInGroup(before, index) : [history.StateAfter(index + 1)]];
+        for (var part = 0; part < Actions.Count; part++) Actions[part] = new(Actions[part].Action, states[part], states[part + 1]);
+        LacksStates = false;
+    }
+
     /// <summary>Records the update that the replica has just dispatched.</summary>
     /// <returns><see langword="null"/> if the update has no effect, for example because a guard refuses it.</returns>
     public static RecordedUpdate<TState>? OfLast(Replica<TState> replica, TState before, NoteChain notes)

@@ -1,3 +1,6 @@
+using Scuttlegen.Tables;
+using Scuttlegen.Wire;
+
 namespace Scuttlegen.Undo;
 
 /// <content>Undoes and redoes steps. Both reverse the last step of one list, and put the inverses on the other.</content>
@@ -73,6 +76,7 @@ public sealed partial class UndoStack<TState>
             var history = _driver.Use(replica =>
                 step.Exists(update => update.HistoryChanges != replica.HistoryChanges) ? replica.GetHistory() : null);
             var verdicts = history is null ? [] : RecordedUpdate<TState>.Judge(history, step);
+            foreach (var update in step.Where(static update => update.LacksStates)) update.FindStates(history!);
             var isLeft = _driver.Use(replica =>
             {
                 foreach (var update in step.Where(update => !verdicts.GetValueOrDefault(update.Stamp, true) && !IsDecided(update.Stamp)))
@@ -98,7 +102,8 @@ public sealed partial class UndoStack<TState>
             try
             {
                 // The source may have changed since the step was judged.
-                if (update.Stamp.Source == _replica.Self) inversion = _inverses.Invert(update, _replica, _driver.WallClock);
+                if (update.Stamp.Source == _replica.Self && !update.LacksStates)
+                    inversion = _inverses.Invert(update, _replica, _driver.WallClock);
             }
             finally
             {
@@ -108,15 +113,23 @@ public sealed partial class UndoStack<TState>
 
             if (inversion is not { Actions.Count: > 0 }) continue;
             var group = _inverses.Kinds.Join(inversion.Actions);
-            if (_replica.FindObstacle(ActionGroup.KindIndex, group, _driver.WallClock) is { } cause)
+            if ((FindIncompleteRow(group) ?? _replica.FindObstacle(ActionGroup.KindIndex, group, _driver.WallClock)) is { } cause)
                 throw new NothingToDispatchException(cause);
             notes.AddRange(inversion.Notes);
             left = inversion.Left;
-            return group;
+            return _replica.Order is null ? group : new ActionGroup(group.Parts) { Tag = BatchTag.Undoing(update.Stamp.Time) };
         }
 
         throw new NothingToDispatchException(cause: null);
     }
+
+    /// <summary>Adding a row again would reset the members that a later version of the application has appended to it.</summary>
+    private UnappliedCause? FindIncompleteRow(ActionGroup inverses) => inverses.Parts
+        .Where(part => part.Action is IRowEdit { AddsRow: true })
+        .Where(part => _replica.Cuts.Current?.IsPartial == true || _replica.Parts.Timeline.Decoder.MayLackDataOf(part.Kind))
+        .Select(static part => new UnappliedCause(
+            UnappliedReason.NotLogged, part.KindName, Detail: "The row may have members that only a later version knows."))
+        .FirstOrDefault();
 
     /// <summary>Keeps only the first actions of a step's last update.</summary>
     private static void Shorten(Step step, int left)

@@ -84,7 +84,7 @@ public sealed partial class UndoStack<TState>
 #pragma warning disable RS0026 // The compiler never confuses an action, a list and a function.
     /// <summary>
     /// Dispatches an action as a step that can be undone, and forgets the steps to redo. An action that a guard refuses is logged as usual,
-    /// but leaves the stack as it is.
+    /// and becomes a step only if the authority accepts it.
     /// </summary>
     /// <param name="action">The action.</param>
     /// <param name="joinWithin">
@@ -220,12 +220,20 @@ public sealed partial class UndoStack<TState>
 
     private void Push(RecordedUpdate<TState>? update, TimeSpan joinWithin)
     {
-        if (update is null) return;
+        if (update is null && _replica.Order is null) return;
         var (time, isJoinable) = (_driver.Options.TimeProvider, joinWithin > TimeSpan.Zero);
         var joins = _isLatestInScope || (isJoinable && _latestJoinableSince is { } since && time.GetElapsedTime(since) <= joinWithin);
-        if (!joins || _latest is null) Push(_undo, _latest = []);
-        _latest.Add(update);
+        if (!joins || _latest is null) _latest = [];
         (_isLatestInScope, _latestJoinableSince) = (_openScopes > 0, isJoinable ? time.GetTimestamp() : null);
+        if (update is null)
+        {
+            var refused = RecordedUpdate<TState>.OfRefused(_replica, _notes);
+            AwaitVerdict(new Removal(_undo, _latest, refused, refused.Actions.Count, Actions: []));
+            return;
+        }
+
+        if (_latest.Count == 0) Push(_undo, _latest);
+        _latest.Add(update);
         FollowVerdicts();
         Discard(_redo);
     }

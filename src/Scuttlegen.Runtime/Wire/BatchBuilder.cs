@@ -120,9 +120,8 @@ internal sealed class BatchBuilder(bool isToBeEncrypted = false)
     /// <summary>Returns a batch with the collected updates, and begins an empty one.</summary>
     /// <param name="firstSequence">The sequence of the first update.</param>
     /// <param name="seen">The value of the extension <see cref="SeenUpdates"/>, if <see cref="MayNameSeen"/> is set.</param>
-    /// <param name="answer">The value of the extension <c>answer</c>. Only a batch with one update has room for it.</param>
-    /// <param name="user">The value of the extension <c>user</c>, in place of an answer.</param>
-    public Batch Seal(ulong firstSequence, byte[]? seen = null, byte[]? answer = null, byte[]? user = null)
+    /// <param name="tag">Further extensions. Only a batch with one update has room for them.</param>
+    public Batch Seal(ulong firstSequence, byte[]? seen = null, BatchTag tag = default)
     {
         var header = new BatchHeader(
             firstSequence,
@@ -138,12 +137,11 @@ internal sealed class BatchBuilder(bool isToBeEncrypted = false)
             Version: Version)
         {
             Seen = seen,
-            Answer = answer,
-            User = user,
+            Answer = tag.Answer,
+            User = tag.User,
+            Undoes = tag.Undoes,
         };
-        var size = BatchHeader.MaxSize(_kindBytes, Origin is not null, Place is not null, Cut is not null, Version);
-        if (answer is not null) size += FieldSize.Small + FieldSize.StringHead + answer.Length;
-        if (user is not null) size += FieldSize.Small + FieldSize.StringHead + user.Length;
+        var size = BatchHeader.MaxSize(_kindBytes, Origin is not null, Place is not null, Cut is not null, Version) + tag.MaxSize;
         var writer = new CborWriter(new byte[size + (seen is null ? 0 : SeenUpdates.MaxExtensionBytes)]);
         header.Write(ref writer);
         var batch = Batch.Create(header, writer.Written, _body.AsSpan(0, _length));

@@ -58,7 +58,7 @@ internal sealed record BatchHeader(
     private const int MaxCutBytes = FieldSize.Small + FieldSize.UInt64;
 
     // They are even, so peers that do not know these extensions keep and ignore them.
-    private const ulong AnswerExtensionNumber = 6, UserExtensionNumber = 8;
+    private const ulong AnswerExtensionNumber = 6, UserExtensionNumber = 8, UndoesExtensionNumber = 10;
 
     /// <summary>
     /// The latest wall-clock time that is allowed, in milliseconds since the Unix epoch: the end of the year 9999, as for
@@ -74,6 +74,9 @@ internal sealed record BatchHeader(
 
     /// <summary>The value of the extension <c>user</c>: the alias of the user for whom a host has dispatched the update, if any.</summary>
     public byte[]? User { get; init; }
+
+    /// <summary>The value of the extension <c>undoes</c>: the logical time of the update that this one reverses, if any.</summary>
+    public byte[]? Undoes { get; init; }
 
     /// <summary>The sequence of the last update.</summary>
     public ulong LastSequence => FirstSequence + (uint)Count - 1;
@@ -112,7 +115,7 @@ internal sealed record BatchHeader(
         var kinds = ReadKinds(ref reader, (int)count);
         var hasUnknownCriticalExtension = ReadExtensions(
             ref reader, count, baseTime, out var origin, out var key, out var place, out var cut, out var version, out var seen,
-            out var answer, out var user);
+            out var tag);
         reader.EnsureEnd();
         if ((kinds.Length == 0) != (key is not null))
             throw Invalid(kindsOffset, "The list of kinds must be empty if the body is encrypted, and only then");
@@ -127,8 +130,9 @@ internal sealed record BatchHeader(
             firstSequence, (int)count, baseTime, span, wallClock, kinds, hasUnknownCriticalExtension, origin, key, place, cut, version)
         {
             Seen = seen,
-            Answer = answer,
-            User = user,
+            Answer = tag.Answer,
+            User = tag.User,
+            Undoes = tag.Undoes,
         };
     }
 
@@ -222,7 +226,7 @@ internal sealed record BatchHeader(
         var hasVersion = Version != WriterVersion.Default;
         writer.WriteMapHeader(
             (Origin is null ? 0 : 1) + (hasVersion ? 1 : 0) + (Key is null ? 0 : 1) + (Seen is null ? 0 : 1) + (Cut is null ? 0 : 1)
-            + (Answer is null ? 0 : 1) + (Place is null ? 0 : 1) + (User is null ? 0 : 1));
+            + (Answer is null ? 0 : 1) + (Place is null ? 0 : 1) + (User is null ? 0 : 1) + (Undoes is null ? 0 : 1));
         Origin?.Write(ref writer);
         if (hasVersion) WriterVersion.Write(ref writer, Version);
         Key?.Write(ref writer);
@@ -250,6 +254,12 @@ internal sealed record BatchHeader(
             writer.WriteUInt64(UserExtensionNumber);
             writer.WriteBytes(User);
         }
+
+        if (Undoes is not null)
+        {
+            writer.WriteUInt64(UndoesExtensionNumber);
+            writer.WriteBytes(Undoes);
+        }
     }
 
     /// <summary>Reads the extensions. Returns whether one of them is unknown and must not be ignored.</summary>
@@ -263,11 +273,9 @@ internal sealed record BatchHeader(
         out ulong? cut,
         out int version,
         out byte[]? seen,
-        out byte[]? answer,
-        out byte[]? user)
+        out BatchTag tag)
     {
-        answer = null;
-        user = null;
+        tag = default;
         (origin, bodyKey, place, cut, version, seen) = (null, null, null, null, WriterVersion.Default, null);
         var count = reader.ReadMapHeader();
         var hasUnknownCriticalExtension = false;
@@ -286,8 +294,9 @@ internal sealed record BatchHeader(
             else if (number == CutExtensionNumber) cut = ReadCut(value, offset);
             else if (number == WriterVersion.ExtensionNumber) version = WriterVersion.Read(value);
             else if (number == SeenUpdates.ExtensionNumber) seen = value.ToArray();
-            else if (number == AnswerExtensionNumber) answer = value.ToArray();
-            else if (number == UserExtensionNumber) user = value.ToArray();
+            else if (number == AnswerExtensionNumber) tag = tag with { Answer = value.ToArray() };
+            else if (number == UserExtensionNumber) tag = tag with { User = value.ToArray() };
+            else if (number == UndoesExtensionNumber) tag = tag with { Undoes = value.ToArray() };
             else if (number == FormerPlace.ExtensionNumber) place = ReadPlace(value, updates, baseTime, origin, offset);
             else hasUnknownCriticalExtension |= (number & 1) != 0;
         }

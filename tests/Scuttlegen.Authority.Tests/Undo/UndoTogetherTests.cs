@@ -47,6 +47,48 @@ public sealed class UndoTogetherTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_undo_and_redo_of_a_pending_update_count_only_if_that_is_accepted(bool isAccepted)
+    {
+        await using var server = await OpenAsync(Room.Server, hasAuthority: true);
+        await using var ann = await OpenAsync(Ann, hasAuthority: true);
+        var undo = ann.NewStack();
+        server.Dispatch([new Paid(10)]);
+        await Eventually.Holds(() => ann.State.Balance == 10);
+
+        _room[Ann].Disconnect();
+        await server.DispatchAsync([new Paid(isAccepted ? -1 : -8)], Cancel);
+        undo.Dispatch(new Paid(-7));
+        Assert.All([undo.Undo(), undo.Redo(), undo.Undo()], Assert.Null);
+        Assert.Equal(10, ann.State.Balance);
+        _room[Ann].Reconnect();
+        await ann.StoreSync.WhenUpToDateAsync(Cancel);
+
+        Assert.Equal((isAccepted ? 9 : 2, false, isAccepted), (ann.State.Balance, undo.CanUndo, undo.CanRedo));
+        Assert.Equal(isAccepted ? 0 : 4, ann.Sync.Status.Rejected.Length);
+    }
+
+    [Theory]
+    [InlineData(100, "note", 100)]
+    [InlineData(10, "", 10)]
+    public async Task An_action_whose_prediction_is_refused_becomes_a_step_if_it_is_accepted(int funds, string text, int balance)
+    {
+        await using var server = await OpenAsync(Room.Server, hasAuthority: true);
+        await using var ann = await OpenAsync(Ann, hasAuthority: true);
+        var undo = ann.NewStack();
+        _room[Ann].Disconnect();
+        await server.StoreSync.WhenConfirmedAsync(server.Dispatch([new Paid(funds)]), Cancel);
+        undo.Type(0, 0, "note");
+        undo.Dispatch([new Painted("red"), new Paid(-50)]);
+        _room[Ann].Reconnect();
+        await ann.StoreSync.WhenUpToDateAsync(Cancel);
+
+        Assert.Null(undo.Undo());
+        Assert.Equal((text, balance, "white"), (ann.State.Shown, ann.State.Balance, ann.State.Colour));
+    }
+
+    [Theory]
     [InlineData(1)]
     [InlineData(3)]
     public async Task Steps_come_back_if_their_undo_or_redo_is_rejected(int steps)

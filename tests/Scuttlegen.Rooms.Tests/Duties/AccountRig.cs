@@ -22,6 +22,8 @@ public abstract class AccountRig(string? folder = null) : IAsyncDisposable
 
     protected TimeProvider Time { get; set; } = TimeProvider.System;
 
+    protected bool ServesDevices { get; set; } = true;
+
     protected RoomHost<Account> Host => Company.Services.GetRequiredService<RoomHost<Account>>();
 
     private protected Store<Account> HostStore => Host.Rooms.List().Single(static room => room.Name == Room).Store;
@@ -52,13 +54,19 @@ public abstract class AccountRig(string? folder = null) : IAsyncDisposable
             .AddRooms<AccountStore, Account>(AccountStore.OpenAsync, o => Company.ConfigureRooms(o).UseEd25519(PathOf("server.key")))
             .UseSqliteFolder(PathOf("accounts"))
             .Authorize(static (_, _, _) => Task.FromResult<RoomAccess?>(new RoomAccess(AccessRole.Writer, "A rep"))));
-        Company.Map = static application => application.MapRooms<Account>("/sites")
+        Company.Map = application => application.MapRooms<Account>(ServesDevices ? "/sites" : "/elsewhere")
             .RequireAuthorization(static policy => policy.AddAuthenticationSchemes("Bearer").RequireAuthenticatedUser());
         await Company.StartAsync();
         foreach (var room in (string[])[Room, Other]) await Host.CreateAsync(room, Soon);
     }
 
     protected string PathOf(string name) => Path.Combine(Company.Folder, name);
+
+    protected void Restore(string from, string to)
+    {
+        Directory.Move(PathOf(to), PathOf(to + ".lost"));
+        Company.Copy(from, to);
+    }
 
     protected async Task<AccountStore> OpenAsync(string user, string room = Room)
     {

@@ -282,7 +282,7 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         Assert.Equal(3UL, ann.History[^1].Sequence);
 
         await Host.DeleteAsync(Room, Soon);
-        Assert.Empty(await QueryAsync<string>("SELECT Room FROM RoomDecision UNION SELECT Room FROM RoomClaim"));
+        Assert.Equal([true, true, true], await QueryAsync<bool>("SELECT Content IS NULL FROM RoomDecision"));
     }
 
     [Fact]
@@ -295,10 +295,4 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
     }
 
     private static void Decide(RoomsBuilder<Account> rooms) => rooms.Decide<Account, Placed, Warehouse>(Warehouse.DecideAsync);
-
-    private void Restore(string from, string to)
-    {
-        Directory.Move(PathOf(to), PathOf(to + ".lost"));
-        Company.Copy(from, to);
-    }
 }

@@ -93,6 +93,46 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
         }
     }
 
+    /// <summary>Each night reprices 20,000 mirrored rows, and is followed by a checkpoint and by 20 decided orders.</summary>
+    [Fact]
+    public async Task A_year_of_nights()
+    {
+        var clock = new Scuttlegen.Tests.RunningClock();
+        Time = clock;
+        await DeployAsync(static rooms => rooms.UsePreset05()
+            .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, Warehouse.Articles)
+            .Decide<Account, Remarked, Warehouse>(static (remark, _) => Task.FromResult(remark.Accept()))
+            .Settings.CheckpointBytes = 200_000);
+        await RunSqlAsync("""
+            WITH n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
+            INSERT INTO Items (Name, Price, Stock) SELECT '', 0, 0 FROM n
+            """);
+        var ann = await OpenAsync("ann");
+        for (var night = 1; night <= 365; night++)
+        {
+            clock.DaysAhead++;
+            await RunSqlAsync("UPDATE Items SET Price = 100000 + abs(random()) % 90000");
+            await Host.RefreshAsync(Room, Soon);
+            await ann.Sync.WhenUpToDateAsync(Soon);
+            await Waiting.UntilAsync(() => ann.History.Count < 5);
+            await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => DecideAsync(ann, new Remarked(""))));
+            if (night is not (30 or 90 or 180 or 270 or 365)) continue;
+            var rows = await QueryAsync<string>("SELECT count(*) || ' keys, ' || count(Content) || ' with content' FROM RoomDecision");
+            output.WriteLine(
+                $"night {night}: snapshot {ann.Statistics.SnapshotBytes >> 10} KiB, device {KiB("ann")}, host {KiB("accounts")}, "
+                + $"memory {GC.GetTotalMemory(forceFullCollection: true) >> 10}; {rows[0]}");
+        }
+
+        Assert.Equal(365 * 20, (await LinesAsync()).Count());
+        await Host.DeleteAsync(Room, Soon);
+        await Company.StopAsync();
+        await RunSqlAsync("DELETE FROM Items; VACUUM; PRAGMA wal_checkpoint(TRUNCATE)");
+        output.WriteLine($"{new FileInfo(PathOf("warehouse.db")).Length / (365 * 20)} bytes for each key");
+
+        long KiB(string folder) =>
+            Directory.GetFiles(PathOf(folder), "*", SearchOption.AllDirectories).Sum(static path => new FileInfo(path).Length) >> 10;
+    }
+
     /// <summary>Counts all bytes that a connected device receives, including the next checkpoint.</summary>
     [Theory]
     [InlineData(false, 40)]

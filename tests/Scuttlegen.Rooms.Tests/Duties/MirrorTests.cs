@@ -147,8 +147,40 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
         Assert.Equal("Articles.Mirrored", (await DecideAsync(ann, new RowsMirrored<int, Article>(0, true, [], [], [new(1)])))!.DecidedBy);
         Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Stock = 99 })));
         await Waiting.UntilAsync(() => ann.State.Articles[1].Stock == 10);
+        Assert.True(await Host.SkipAsync(Room, (await WhenStuckAsync("undone an accepted change of a mirrored 'Article'")).Key!, Soon));
         Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Name = "Axe" })));
         await Waiting.UntilAsync(() => bob.State.Articles.Find(1)?.Name == "Axe");
+        await Host.RefreshAsync(Room, Soon);
+        Assert.Empty(await Host.ListStuckAsync(Soon));
+        Assert.Equal(
+            ["'article.added'", "'article.removed'"],
+            Company.Log.Warnings.Where(static text => text.Contains("has no decision", StringComparison.Ordinal))
+                .Select(static text => text[text.IndexOf("'article", StringComparison.Ordinal)..].Split(' ')[0]).Order());
+    }
+
+    [Fact]
+    public async Task Nobody_changes_a_mirrored_row_behind_the_database()
+    {
+        var verdicts = new List<UnappliedCause?>();
+        await DeployAsync(rooms => MirrorArticles(rooms.Decide<Account, Placed, Warehouse>(Warehouse.DecideAsync)
+            .Schedule("reprice", static account => account.Quotes.Select(static quote => (quote.Ends, Reprice(4))))
+            .OnConfirmed<Remarked>("reprice", async remark => verdicts.Add(await remark.DispatchAsync(Reprice(3))))));
+        var ann = await OpenAsync("ann");
+        await Host.RefreshAsync(Room, Soon);
+        verdicts.Add(await DecideAsync(ann, new Placed("a"), Reprice(1)));
+        verdicts.Add(await Host.DispatchAsync(Room, Reprice(2), Soon));
+        await Host.DispatchAsync(Room, new Remarked("answer me"), Soon);
+        await Waiting.UntilAsync(() => verdicts.Count == 3);
+        Assert.All(verdicts, static cause => Assert.Contains("has no decision", cause!.Message, StringComparison.Ordinal));
+        await Host.DispatchAsync(Room, new Quoted("due", default), Soon);
+        await WhenStuckAsync("has no decision");
+
+        // The host does not hear of this statement, so only the dispatch can make it refresh.
+        await RunSqlAsync("UPDATE Items SET Price = 5");
+        Assert.Null(await Host.DispatchAsync(Room, Reprice(5), Soon));
+        Assert.Empty(await SalesAsync());
+
+        static RowPatched<int, Article> Reprice(decimal price) => new(1, Patch<Article>.Empty.With(nameof(Article.Price), price));
     }
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed class MemoryTests(PostgreSqlServer server)
             for (var i = 0; i < 300; i++) await store.DecideAsync(new Dropped(new('x', i % 50 == 0 ? 9000 : 200)));
         }
 
-        await Waiting.UntilAsync(() => handled.Count == 300 && Measure() is { Updates: < 50, Bytes: < 20_000, Rejections: 0 });
+        await Waiting.UntilAsync(() => handled.Count == 300 && Measure() is { Updates: < 50, Bytes: < 20_000, Rejections: 1 });
         GC.Collect();
         Assert.DoesNotContain(handled.Take(250), static action => action.IsAlive);
         await ReadsAllAsync("bob-phone");

@@ -31,7 +31,7 @@ public sealed class HostSimulationTests
         string[] faults =
         [
             "a crash", "a frozen host", "a commit without an answer", "a stale claim", "an unlogged decision", "a reason",
-            "an order beside a broken one", "a skipped fee",
+            "an order beside a broken one", "a skipped fee", "a restore beside the database", "a missed decision", "an accepted undo",
         ];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }
@@ -49,6 +49,8 @@ public sealed class HostSimulationTests
     [InlineData("--decisions", 1350100140)]
     [InlineData("--decisions", 1350100527)]
     [InlineData("--decisions", 1450100266)] // A snapshot covers a rejected update that is in no feed.
+    [InlineData("--decisions", 120)] // A build without handlers takes the position of an unlogged decision.
+    [InlineData("--decisions", 142)] // A lost cut returns, and replaces the chain with a scheduled decision.
     public async Task A_seed_that_has_failed_passes(string mode, int seed) =>
         Assert.Contains("1 seeds passed", await RunAsync(mode, "--first", $"{seed}", "--seeds", "1"), StringComparison.Ordinal);
 

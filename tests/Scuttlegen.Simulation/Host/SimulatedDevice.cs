@@ -49,10 +49,12 @@ internal sealed class SimulatedDevice<TStore>(
 
     public void StopReading(Task until) => _connection.FirstOrDefault()?.Pause = until;
 
+    public void Kill() => _process?.Kill();
+
     /// <summary>Starts the application. If it is running, it crashes first.</summary>
     public async Task StartAsync()
     {
-        _process?.Kill();
+        Kill();
         _leases.Clear();
         Disconnect();
         var process = _process = new SimulatedProcess(world, name);

@@ -26,6 +26,9 @@ internal abstract class Mirror<TState>
 
     /// <summary>The actions that make the state's table equal to another. Each fits into an update.</summary>
     public abstract List<IGossipAction> PrepareRefresh(TState state, object wanted);
+
+    /// <summary>Finds the key of a row that updates have changed since the last refresh, and that the next one puts back.</summary>
+    public abstract object? FindUndone(object last, TState state, object wanted);
 }
 
 internal sealed class Mirror<TState, TKey, TRow>(
@@ -89,6 +92,22 @@ internal sealed class Mirror<TState, TKey, TRow>(
                 parts.Count, isLast, rows.DrainToImmutable(), patches.DrainToImmutable(), removed.DrainToImmutable()));
             bytes = 0;
         }
+    }
+
+    public override object? FindUndone(object last, TState state, object wanted)
+    {
+        var (earlier, next) = ((Table<TKey, TRow>)last, (Table<TKey, TRow>)wanted);
+        var edits = select(state).ChangesSince(earlier).ToList();
+        if (edits is []) return null;
+        var saved = next.ChangesSince(earlier).ToDictionary(KeyOf);
+
+        // The database may have given an added row another key.
+        var hasNewRows = saved.Values.Any(static change => change.Before is null);
+        return edits.Where(edit => !saved.ContainsKey(KeyOf(edit)) && !(edit.Before is null && hasNewRows))
+            .Select(static object (edit) => KeyOf(edit))
+            .FirstOrDefault();
+
+        static TKey KeyOf(RowChange<TRow> change) => Table<TKey, TRow>.KeyOf(change.After ?? change.Before!);
     }
 
     private static bool IsPatchable(TRow before, TRow after) =>

@@ -32,6 +32,9 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
 
     public FinalLog<TState> Log => _log;
 
+    /// <summary>The actions that need a decision too, but have no handler in this build.</summary>
+    public required IReadOnlySet<Type> Lacking { get; init; }
+
     /// <summary>The end of the log when the room was opened.</summary>
     public long OpenedAt { get; }
 
@@ -50,6 +53,19 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     bool IRoundLender<TState>.IsWanted => _requests.Exists(static request => request.IsReady());
 
     public bool NeedsDecision(object? action) => action is ActionGroup group ? group.Any(IsDecided) : IsDecided(action);
+
+    /// <summary>Says why another build has to decide an update; <see langword="null"/> if this one can.</summary>
+    public string? FindObstacle(HostUpdate update)
+    {
+        if (update.ToUpdate(stamp: default).GetParts().FirstOrDefault(part => IsLacking(part.Action)).Kind is { } lacking)
+            return $"This build lacks the decision on '{lacking}'. Deploy a build that has it, or call RetireDecision.";
+        if (_replica.Parts.Timeline.Decoder.KindWithSkippedMembers is null) return null;
+        var decoder = UpdateDecoder<TState>.Quiet(_log.Table, new RoomEncryption(default, null));
+        decoder.DecodeAccepted(update.Kind!, update.Pending.Payload, stamp: default, 0, 0, 0, update.Pending.Header.Version);
+        return decoder.KindWithSkippedMembers is { } newer
+            ? $"An action '{newer}' has members that this build does not know, so it is not decided. Deploy the later build."
+            : null;
+    }
 
     /// <summary>The updates whose decisions can begin. Call it only in the condition of <see cref="BorrowAsync"/>.</summary>
     public IEnumerable<HostUpdate> FindDecidable() => _replica.Order!.Pending.Ready.Count == 0
@@ -150,27 +166,6 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         return new MirrorRead(this);
     }
 
-    /// <summary>
-    /// Refuses a device's edit of mirrored rows that the database never hears of, because the next refresh would silently undo it. Call
-    /// this before the store's first turn.
-    /// </summary>
-    /// <param name="mirrors">The mirrors.</param>
-    /// <param name="edited">Called for each other edit. A handler may save only a part of it, so a refresh has to follow.</param>
-    public void GuardMirrors(IReadOnlyList<Mirror<TState>> mirrors, Action edited)
-    {
-        var host = _replica.Self.Peer;
-        _replica.Authority!.Confirmer.Judge.Refuse = (update, before, after) =>
-        {
-            var isOwn = update.Key.Source.Peer == host;
-            if (isOwn && FeedlessSource.Is(update.Key.Source)) return null;
-            if (mirrors.FirstOrDefault(mirror => !mirror.TableIn(before).Equals(mirror.TableIn(after))) is not { } changed) return null;
-            if (!isOwn && !NeedsDecision(update))
-                return $"it changes mirrored rows of '{changed.Row.Name}', and the host has no decision for it.";
-            edited();
-            return null;
-        };
-    }
-
     IEnumerable<PendingUpdate> IRoundLender<TState>.Filter(IEnumerable<PendingUpdate> ready) =>
         _isInDoubt ? [] : _order.Classify(ready).Where(static item => item.Turn == Turn.Ordinary).Select(static item => item.Update);
 
@@ -195,7 +190,9 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
 
     private bool NeedsDecision(PendingUpdate update) => NeedsDecision(update.Entry.Action);
 
-    private bool IsDecided(object? action) => _decided.Any(route => route.Takes(action));
+    private bool IsDecided(object? action) => IsLacking(action) || _decided.Any(route => route.Takes(action));
+
+    private bool IsLacking(object? action) => action is not null && Lacking.Contains(action.GetType());
 
     private sealed record Request(Func<bool> IsReady, TaskCompletionSource<LentRound<TState>> Round);
 

@@ -5,6 +5,8 @@ namespace Scuttlegen.Tables;
 /// <summary>An action that <see cref="EditedByAttribute"/> gives a table. Undo stacks know its inverse.</summary>
 internal interface IRowEdit
 {
+    bool AddsRow => false;
+
     /// <param name="before">The table before the action.</param>
     /// <param name="after">The table after the action, and after the application's reducers of it.</param>
     /// <param name="now">The table to which the inverse will be applied.</param>
@@ -19,6 +21,8 @@ public sealed record RowAdded<TRow>(TRow Row) : IGossipAction<RowAdded<TRow>>, I
     where TRow : class, IRow<TRow>
 {
     static string IGossipAction<RowAdded<TRow>>.Kind => TRow.Schema.Name + ".added";
+
+    bool IRowEdit.AddsRow => true;
 
     static int IGossipAction<RowAdded<TRow>>.GetMaxSize(RowAdded<TRow> action) =>
         CborWriter.Measure(action, ActionCodec.Write);

@@ -32,7 +32,11 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         using var clock = new SimulatedProcess(world, HostDisk.Owner);
         using var disk = await HostDisk.CreateAsync(clock, Rooms);
         disk.IsShared = true;
-        await new DecisionScenario(world, clock, disk).PlayAsync();
+        var scenario = new DecisionScenario(world, clock, disk);
+        await scenario.PlayAsync();
+        scenario._devices.ForEach(static device => device.Kill());
+        scenario._host.Process.Kill();
+        await OnceScenario.RunAsync(world);
     }
 
     private async Task PlayAsync()

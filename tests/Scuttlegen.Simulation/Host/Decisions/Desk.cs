@@ -12,6 +12,10 @@ public sealed partial record Level(int Id, int Stock, int Changes);
 [GossipAction]
 public sealed partial record Asked(int Order);
 
+/// <summary>The inverse of <see cref="Asked"/>.</summary>
+[GossipAction]
+public sealed partial record Withdrawn(int Order);
+
 /// <summary>Makes the guard's verdict depend on the order of the updates.</summary>
 [GossipAction]
 public sealed partial record Locked(bool IsLocked);
@@ -58,9 +62,10 @@ public sealed record Desk(
     ImmutableList<int> Shipments,
     Table<int, Fee> Fees,
     ImmutableList<int> Charges,
-    bool IsLocked)
+    bool IsLocked,
+    ImmutableList<int> Withdrawals)
 {
-    public static Desk Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], [], false);
+    public static Desk Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], [], false, []);
 
     public Desk Charge(int fee) => this with { Fees = Fees.Remove(fee), Charges = Charges.Add(fee) };
 }
@@ -86,6 +91,9 @@ public sealed partial class DeskStore
 
     [Reducer]
     public static Desk Ask(Desk desk, Asked action) => desk with { Orders = desk.Orders.Add(action.Order) };
+
+    [Reducer]
+    public static Desk Withdraw(Desk desk, Withdrawn action) => desk with { Withdrawals = desk.Withdrawals.Add(action.Order) };
 
     [Reducer]
     public static Desk Lock(Desk desk, Locked action) => desk with { IsLocked = action.IsLocked };

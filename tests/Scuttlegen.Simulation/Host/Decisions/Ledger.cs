@@ -8,6 +8,11 @@ internal sealed class Ledger(World world)
 {
     public Rows Content { get; set; } = new(new Level(1, Stock: 10, Changes: 0), [], [], [], []);
 
+    /// <summary>
+    /// Whether it looks for earlier rows. Without a restore, the claim alone must keep an update from being decided twice.
+    /// </summary>
+    public bool KnowsRestores { get; init; }
+
     public bool IsDown { get; set; }
 
     /// <summary>How often the connection ends during a commit.</summary>
@@ -101,17 +106,17 @@ internal sealed class Ledger(World world)
             await ledger.TransactAsync(process, async transaction =>
             {
                 var rows = transaction.Rows;
-                var found = rows.Decisions.FindAll(row => row.Room == room && row.Position >= from);
+                var found = rows.Decisions.FindAll(row => row.Room == room && !(row.Position < from));
                 if (!found.IsEmpty) process.World.See("an unlogged decision");
                 var reviewed = await review(new DecisionRows(rows.Claims.GetValueOrDefault(room)?.End ?? 0, [.. found]));
                 claim = claim with { End = reviewed.End };
+                process.World.Trace($"  a claim from {from} finds {found.Count} rows, and sets {reviewed.Rows.Count} apart");
                 transaction.Rows =
-                    rows with { Claims = rows.Claims.SetItem(room, claim), Decisions = rows.Decisions.AddRange(reviewed.Rows) };
+                    rows with { Claims = rows.Claims.SetItem(room, claim), Decisions = Write(rows.Decisions, reviewed.Rows) };
             });
             return claim;
         }
 
-        // It never looks for an earlier row. Without a restore, the claim alone must keep an update from being decided twice.
         public Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken) =>
             ledger.TransactAsync(process, async transaction =>
             {
@@ -122,11 +127,16 @@ internal sealed class Ledger(World world)
                     throw new IOException("The room's row has changed.");
                 }
 
-                var decided = await attempt.RunAsync(earlier: null, transaction, process.WorkAsync, cancellationToken);
+                var earlier = ledger.KnowsRestores ? before.Decisions.Find(row => row.Key == attempt.EarlierKey) : null;
+                var decided = await attempt.RunAsync(earlier, transaction, process.WorkAsync, cancellationToken);
+                if (ledger.KnowsRestores && earlier is null && before.Decisions.Exists(row => row.Key == decided.Key))
+                    throw new IOException("The key is taken.");
+                process.World.Trace($"  the decision {decided.Key} is at {decided.Position}; repeated: {earlier is not null}");
                 transaction.Rows = (decided.IsAccepted ? transaction.Rows : before) with
                 {
                     Claims = before.Claims.SetItem(claim.Room, claim with { End = attempt.End }),
-                    Decisions = before.Decisions.Add(decided),
+                    Decisions = Write(
+                        before.Decisions.RemoveAll(row => row == earlier), attempt.Report is { } report ? [decided, report] : [decided]),
                 };
                 attempt.BeginCommit();
             });
@@ -134,10 +144,36 @@ internal sealed class Ledger(World world)
         public Task<Dictionary<string, long>> FindEndsAsync(List<string> rooms, CancellationToken cancellationToken) =>
             Task.FromResult(ledger.Content.Claims.Values.ToDictionary(static claim => claim.Room, static claim => claim.End));
 
+        public Task<List<StoredDecision>> FindAsync(string room, long from, long before, CancellationToken cancellationToken) =>
+            Task.FromResult(
+                ledger.Content.Decisions.Where(row => row.Room == room && row.Position >= from && row.Position < before).ToList());
+
+        public Task<List<StoredDecision>> FindAsync(string room, string prefix, CancellationToken cancellationToken) => Task.FromResult(
+            ledger.Content.Decisions.Where(row => row.Room == room && row.Key.StartsWith(prefix, StringComparison.Ordinal)).ToList());
+
+        public Task SetApartAsync(StoredDecision row, CancellationToken cancellationToken) => ledger.TransactAsync(process, transaction =>
+        {
+            process.World.See("a decision whose position is taken");
+            return Task.FromResult(transaction.Rows = transaction.Rows with { Decisions = Write(transaction.Rows.Decisions, [row]) });
+        });
+
+        public Task PruneAsync(string room, long from, long before, Predicate<StoredDecision> isOld, CancellationToken cancellationToken) =>
+            EraseAsync(row => row.Position is null ? isOld(row) : row.Position >= from && row.Position < before);
+
         public Task DismissAsync(string room, string key, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-        public Task EraseAsync(string room, long before, CancellationToken cancellationToken) => throw new NotSupportedException();
+        public Task EraseAsync(string room, long before, CancellationToken cancellationToken) =>
+            EraseAsync(row => !(row.Position >= before));
 
         public Task DeleteAsync(string room, CancellationToken cancellationToken) => throw new NotSupportedException();
+
+        private static ImmutableList<StoredDecision> Write(ImmutableList<StoredDecision> rows, List<StoredDecision> written) =>
+            rows.RemoveAll(row => written.Exists(other => (other.Room, other.Key) == (row.Room, row.Key))).AddRange(written);
+
+        private Task EraseAsync(Predicate<StoredDecision> isErased) => ledger.TransactAsync(process, transaction =>
+        {
+            var rows = transaction.Rows.Decisions.ConvertAll(row => isErased(row) ? row with { Content = null } : row);
+            return Task.FromResult(transaction.Rows = transaction.Rows with { Decisions = rows });
+        });
     }
 }

@@ -1,0 +1,33 @@
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Words the reports on updates about which a room and the application's database disagree.</summary>
+internal static class DecisionReport
+{
+    public const string WhatToDo = "Make up for that, and then call SkipAsync.";
+
+    private const int MostNamedUpdates = 50;
+
+    public static string Describe(string? kind, Stamp stamp, DateTimeOffset decidedAt) => $"{kind} {stamp:S} of {decidedAt:u}";
+
+    /// <summary>Takes the position from a decision that the log lacks.</summary>
+    public static StoredDecision SetApart(StoredDecision row, StoredVerdict? verdict)
+    {
+        var update = verdict is null ? "its content is erased" : Describe(verdict.Kind, verdict.Stamp, verdict.DecidedAt);
+        var text = $"The database has accepted an update that the restored room lacks: {update}. Its device may still bring it. {WhatToDo}";
+        return row with { Position = null, Mismatch = row.IsAccepted ? text : null };
+    }
+
+    /// <param name="found">Says what is wrong with the updates, if there are any.</param>
+    /// <param name="updates">The updates, the newest first.</param>
+    /// <param name="unread">Says what could not be compared, if anything.</param>
+    /// <returns><see langword="null"/> if there is nothing to report.</returns>
+    public static string? Join(string? found, List<PlacedUpdate> updates, string? unread)
+    {
+        var names = Enumerable.Reverse(updates).Take(MostNamedUpdates)
+            .Select(static each => Describe(each.Decided.Update.Kind, each.Decided.Update.Stamp, each.Decided.DecidedAt));
+        string?[] sentences = [found is null ? null : $"{found} The first are: {string.Join(", ", names)}.", unread, WhatToDo];
+        return (found ?? unread) is null ? null : string.Join(' ', sentences.OfType<string>());
+    }
+}

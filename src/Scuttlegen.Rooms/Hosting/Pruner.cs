@@ -1,0 +1,63 @@
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Keeps a room open until it has made the checkpoint that its horizon needs. After any cut that prunes the log, it deletes the copies of
+/// those updates in the application's database.
+/// </summary>
+#pragma warning disable CA1001 // The semaphore never creates a wait handle.
+internal sealed class Pruner<TState>(FinalLog<TState> log, RoundLender<TState>? lender, RoomDecisions<TState> room, Supervisor supervisor)
+    : IRoomWork
+#pragma warning restore CA1001
+{
+    private readonly PrunedLog<TState> _log = new(log);
+    private readonly SemaphoreSlim _turn = new(1);
+    private ulong _followed;
+
+    /// <summary>When a closed room has to be opened. One that is late stays due instead.</summary>
+    public DateTimeOffset? Next => _log.NextCheckpoint is { } next && next > log.Time.GetUtcNow() ? next : null;
+
+    public WorkState State => WorkState.Idle;
+
+    public bool IsDone => !(_log.NextCheckpoint <= log.Time.GetUtcNow()) && IsFollowed;
+
+    private bool IsFollowed => !room.HasDatabase || Volatile.Read(ref _followed) == _log.Revision;
+
+    public IEnumerable<Backlog> FindBacklogs() => [];
+
+    public void Retry()
+    {
+    }
+
+    public Task<bool> SkipAsync(string key, CancellationToken cancellationToken) => Task.FromResult(false);
+
+    public Task RunAsync(CancellationToken stop) => !room.HasDatabase
+        ? new TaskCompletionSource().Task.WaitAsync(stop)
+        : supervisor.RunAsync(
+            [new("Pruning decisions", HostProgress<TState>.Interval, FollowAsync, room.LogNotChecked) { StartsAtOnce = true }], stop);
+
+    public async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        await _turn.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            // After a restore, a row's position may belong to another update until the room has claimed.
+            if (IsFollowed || lender!.Pause is not null || lender.IsInDoubt) return;
+            var revision = _log.Revision;
+            await _log.FollowAsync(PruneAsync, cancellationToken).ConfigureAwait(false);
+            Volatile.Write(ref _followed, revision);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+
+        Task PruneAsync(long from, long before, DateTimeOffset date)
+        {
+            var codec = new VerdictCodec<TState>(log);
+            return room.Shared.Tables
+                .PruneAsync(room.Id, from, before, row => codec.Read(row.Key, row.Content)?.DecidedAt < date, cancellationToken);
+        }
+    }
+}
