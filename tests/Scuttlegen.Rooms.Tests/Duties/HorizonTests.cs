@@ -126,9 +126,12 @@ public sealed class HorizonTests : AccountRig
 
     private async Task PassDaysAsync(int days, bool opens = true)
     {
-        var version = await Host.Rooms.FindVersionAsync(Room);
+        var before = await CountOpeningsAsync();
         _clock.DaysAhead += days;
-        if (opens) await Waiting.UntilAsync(async () => !(await Host.Rooms.FindVersionAsync(Room))!.SequenceEqual(version!));
+        if (opens) await Waiting.UntilAsync(async () => await CountOpeningsAsync() > before);
         await CloseRoomsAsync();
+
+        async Task<long> CountOpeningsAsync() =>
+            (await Host.Parts.Database.QueryAsync("SELECT epoch FROM room WHERE name = @0", static row => row.GetInt64(0), Room))[0];
     }
 }
