@@ -307,7 +307,7 @@ internal sealed class Decider<TState> : IRoomWork
         var backlog = new Backlog(FailurePrefix + key, Since: default, problem, HasFailed: true)
         {
             Key = update?.Key,
-            Cause = Backlog.Describe(exception),
+            Cause = exception is UndecidableException ? null : Backlog.Describe(exception),
         };
         _log.Logger.WorkFailed(exception, work, _failures.Note(key, (backlog, update)).Pause.TotalSeconds);
     }

@@ -102,7 +102,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
     {
         var key = Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes($"answer {update.Key}")), 0, 16);
         var text = $"The update {DecisionReport.Describe(update.Kind, Stamp, lent.ServerTime)} has come back after a restore. The database "
-            + $"had accepted it, but any answer to it was erased, and is missing in the room. {DecisionReport.WhatToDo}";
+            + $"had accepted it, but any answer to it was erased. If there was one, the room lacks it. {DecisionReport.WhatToDo}";
         return new StoredDecision(room.Id, key, Position: null, IsAccepted: false, Content: null, text);
     }
 

@@ -30,7 +30,7 @@ internal sealed class MissedDecisions<TState>(
     // A paused room may still get updates back from devices. Resuming opens it again.
     public bool IsDone => HasCompared || lender.Pause is not null;
 
-    private bool HasCompared => Volatile.Read(ref _comparedEnd) == End;
+    public bool HasCompared => Volatile.Read(ref _comparedEnd) == End;
 
     /// <summary>The end of the updates that other openings have decided.</summary>
     private long End => Math.Max(lender.OpenedAt, lender.RestoredEnd);
@@ -51,21 +51,21 @@ internal sealed class MissedDecisions<TState>(
     }
 
     /// <summary>Compares, unless this opening has. Nothing may be decided before that.</summary>
-    public Task CompareOnceAsync(CancellationToken cancellationToken) =>
-        HasCompared ? Task.CompletedTask : StoreAsync(dismissed: null, cancellationToken);
+    public Task CompareOnceAsync(CancellationToken cancellationToken) => HasCompared ? Task.CompletedTask : StoreAsync(cancellationToken);
+
+    /// <summary>Stores how far the log is right. After a cut that prunes, the next opening could not find that out.</summary>
+    public Task StoreAsync(CancellationToken cancellationToken) => StoreAsync(dismissed: null, cancellationToken);
 
     public async Task RunAsync(CancellationToken stop)
     {
-        var job = new PeriodicJob("Looking for missed decisions", HostProgress<TState>.Interval, CheckAsync, room.LogNotChecked)
+        var job = new PeriodicJob("Looking for missed decisions", HostProgress<TState>.Interval, StoreAsync, room.LogNotChecked)
         {
             StartsAtOnce = true,
         };
         var running = supervisor.RunAsync([job], stop);
         await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (HasCompared) await CheckAsync(CancellationToken.None).ConfigureAwait(false);
+        if (HasCompared) await StoreAsync(CancellationToken.None).ConfigureAwait(false);
         await running.ConfigureAwait(false);
-
-        Task CheckAsync(CancellationToken token) => StoreAsync(dismissed: null, token);
     }
 
     private async Task StoreAsync(string? dismissed, CancellationToken cancellationToken)

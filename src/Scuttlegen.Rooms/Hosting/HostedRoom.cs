@@ -151,6 +151,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     {
         var cut = await _work.Consumers.Runner.CutAsync(options ?? new CutOptions(), cancellationToken).ConfigureAwait(false);
         if (cut is not null) ChangeVersion();
+        if (cut is not null && _work.Missed is { HasCompared: true } missed)
+            await missed.StoreAsync(cancellationToken).ConfigureAwait(false);
 
         // The application's database has copies of the decided updates.
         var erases = options?.Remember == TimeSpan.Zero;

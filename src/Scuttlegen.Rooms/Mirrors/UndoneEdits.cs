@@ -23,7 +23,7 @@ internal sealed class UndoneEdits(TimeProvider time, List<Backlog> earlier) : IR
     {
         var id = Prefix + row.Name;
         var problem = $"A refresh has undone an accepted change of a mirrored '{row.Name}', because the database does not have it. "
-            + $"Let the decision save what it accepts and answers. {DecisionReport.WhatToDo}";
+            + $"Either its decision has not saved it, or another writer has changed it back at once. {DecisionReport.WhatToDo}";
         var report = new Backlog(id, time.GetUtcNow(), problem, HasFailed: true)
         {
             Key = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)), 0, 16),

@@ -99,11 +99,16 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     /// <summary>Waits for the updates after a lease. Also waits while the authority is paused: its verdicts may be replaced.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
-    public ValueTask<IFinalUpdates<TState>> ReadUpdatesAsync(
-        Lease lease, StoredUpdates<TState>? last, CancellationToken cancellationToken) =>
-        driver.WatchAsync(
-            replica => replica.Authority!.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, replica, last) : null,
-            cancellationToken);
+    public async ValueTask<IFinalUpdates<TState>> ReadUpdatesAsync(
+        Lease lease, StoredUpdates<TState>? last, CancellationToken cancellationToken)
+    {
+        // A watcher may be called twice and lose a result, so it must not advance the last reader.
+        return (last is null ? null : driver.Use(replica => Read(replica, last)))
+            ?? await driver.WatchAsync(replica => Read(replica, reader: null), cancellationToken).ConfigureAwait(false);
+
+        IFinalUpdates<TState>? Read(Replica<TState> replica, StoredUpdates<TState>? reader) =>
+            replica.Authority!.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, replica, reader) : null;
+    }
 
     /// <summary>When the first update after a lease was decided; <see langword="null"/> if the lease is at the end.</summary>
     public DateTimeOffset? FindOldestAfter(Lease lease) => driver.Use<DateTimeOffset?>(replica =>

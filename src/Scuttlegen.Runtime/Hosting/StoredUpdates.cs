@@ -18,6 +18,9 @@ internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
     private RejectedPlaces _places;
     private TState _state;
 
+    // The position of the next update to fold.
+    private ulong _position;
+
     /// <summary>Needs the lock.</summary>
     public StoredUpdates(Replica<TState> replica)
     {
@@ -27,6 +30,7 @@ internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
         _decoder = UpdateDecoder<TState>.Quiet(replica.Table, new RoomEncryption(default, null));
         _places = start.Covered.GetPlaces(first: start.Covered.End.Position);
         _state = start.State;
+        _position = start.Covered.End.Position;
     }
 
     public EffectCursor Start { get; private set; }
@@ -55,8 +59,10 @@ internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
         {
             foreach (var (index, (decision, source)) in decisions.Index())
             {
-                var update = Fold(judge, decision, source);
                 var position = confirmation.Position + (uint)index;
+                if (position != _position++)
+                    throw new InvalidOperationException($"The updates before position {position} were not folded.");
+                var update = Fold(judge, decision, source);
                 if (position >= Start.Position) yield return FinalUpdate.Of(Start, confirmation, position, decision, update);
             }
         }

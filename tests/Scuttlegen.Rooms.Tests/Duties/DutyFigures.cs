@@ -97,7 +97,7 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
     [Fact]
     public async Task A_year_of_nights()
     {
-        var clock = new Scuttlegen.Tests.RunningClock();
+        var clock = new Calendar();
         Time = clock;
         await DeployAsync(static rooms => rooms.UsePreset05()
             .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, Warehouse.Articles)
@@ -114,7 +114,7 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
             await RunSqlAsync("UPDATE Items SET Price = 100000 + abs(random()) % 90000");
             await Host.RefreshAsync(Room, Soon);
             await ann.Sync.WhenUpToDateAsync(Soon);
-            await Waiting.UntilAsync(() => ann.History.Count < 5);
+            await Waiting.UntilAsync(() => ann.Statistics.LogBytes < 200_000);
             await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => DecideAsync(ann, new Remarked(""))));
             if (night is not (30 or 90 or 180 or 270 or 365)) continue;
             var rows = await QueryAsync<string>("SELECT count(*) || ' keys, ' || count(Content) || ' with content' FROM RoomDecision");
@@ -176,5 +176,13 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
             CborCodec.Write(ref writer, table);
             return writer.Length;
         }
+    }
+
+    /// <summary>Keeps no timers, which would count as memory.</summary>
+    private sealed class Calendar : TimeProvider
+    {
+        public int DaysAhead { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddDays(DaysAhead);
     }
 }
