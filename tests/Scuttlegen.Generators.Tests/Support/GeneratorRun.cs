@@ -35,8 +35,12 @@ internal static class GeneratorRun
         IEnumerable<MetadataReference>? references = null) =>
         (references is null ? Basis : Basis.WithReferences(references))
             .WithOptions(Basis.Options.WithNullableContextOptions(nullable))
-            .AddSyntaxTrees(sources.Select(source =>
-                CSharpSyntaxTree.ParseText(source.Text, ParseOptions.WithLanguageVersion(language), source.Path, Encoding.UTF8)));
+            .AddSyntaxTrees(
+            [
+                // Roslyn may enumerate the trees twice, and must get the same ones.
+                .. sources.Select(source =>
+                    CSharpSyntaxTree.ParseText(source.Text, ParseOptions.WithLanguageVersion(language), source.Path, Encoding.UTF8)),
+            ]);
 
     public static CSharpCompilation Compile(params string[] sources) => Compile(sources.Select((s, i) => ($"Source{i}.cs", s)));
 
