@@ -110,9 +110,12 @@ internal sealed class MissedDecisions<TState>(
         }
 
         var suspects = updates.FindAll(update => update.AcceptedActions.Any(action => IsSuspect(action.GetType(), update)));
-        var decided = from < End || suspects is not [] ? await MatchAsync(updates, cancellationToken).ConfigureAwait(false) : [];
+        var reached = updates is [.., var oldest] ? oldest.Position : End;
+        var decided = from < End || suspects is not []
+            ? await MatchAsync(updates, Math.Min(from, reached), cancellationToken).ConfigureAwait(false)
+            : [];
         var missed = suspects.FindAll(update => !decided.Contains(update.Position));
-        var unread = (updates is [.., var oldest] ? oldest.Position : End) - from;
+        var unread = reached - from;
         var found = $"The database has no decision for {missed.Count} accepted updates, as after a build without the handler.";
         return DecisionReport.Join(
             missed is [] ? null : found,
@@ -126,23 +129,25 @@ internal sealed class MissedDecisions<TState>(
             : update.Position >= from && known.Since.ContainsKey(action);
     }
 
-    /// <summary>Sets apart the rows whose positions other updates have taken, because a build could not read the database.</summary>
+    /// <summary>
+    /// Sets apart the rows whose positions other updates have taken, because a build could not read the database. If such a build has
+    /// erased the update at a row's position, that row counts as taken too.
+    /// </summary>
     /// <returns>The positions of the decided updates and of their answers.</returns>
-    private async Task<HashSet<long>> MatchAsync(List<PlacedUpdate> updates, CancellationToken cancellationToken)
+    private async Task<HashSet<long>> MatchAsync(List<PlacedUpdate> updates, long from, CancellationToken cancellationToken)
     {
-        if (updates is []) return [];
         var tables = room.Shared.Tables;
         var logged = updates.ToDictionary(static update => update.Position, static update => update.Decided);
         var codec = new VerdictCodec<TState>(_log);
         var decided = new HashSet<long>();
 
         // The oldest update may be an answer.
-        foreach (var row in await tables.FindAsync(room.Id, updates[^1].Position - 1, End, cancellationToken).ConfigureAwait(false))
+        foreach (var row in await tables.FindAsync(room.Id, from - 1, End, cancellationToken).ConfigureAwait(false))
         {
             var position = row.Position!.Value;
             var verdict = codec.Read(row.Key, row.Content);
-            if (verdict is not null && logged.TryGetValue(position, out var update)
-                && (verdict.Stamp, verdict.DecidedAt) != (update.Update.Stamp, update.DecidedAt))
+            var update = logged.GetValueOrDefault(position);
+            if (verdict is not null && position >= from && (verdict.Stamp != update?.Update.Stamp || verdict.DecidedAt != update.DecidedAt))
             {
                 await tables.SetApartAsync(DecisionReport.SetApart(row, verdict), cancellationToken).ConfigureAwait(false);
                 SetApart?.Invoke();

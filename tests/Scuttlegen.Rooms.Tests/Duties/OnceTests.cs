@@ -107,14 +107,6 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
         await WhenHealthyAsync();
         await Host.DispatchAsync(Room, fee, Soon);
         await Waiting.UntilAsync(async () => (await SalesAsync()).Count == 2);
-
-        static void Charge(RoomsBuilder<Account> rooms) => rooms
-            .Schedule("fees", static account => account.Fees, static fee => fee.Due, static fee => new Charged(fee.Id))
-            .Decide(static (Proposal<Charged, Account> charge, Warehouse db) =>
-            {
-                db.Add(new Sale { Room = charge.Room, Order = "fee" });
-                return Task.FromResult(charge.Accept());
-            });
     }
 
     [Theory]
@@ -145,6 +137,32 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_fee_is_charged_once_although_a_build_without_handlers_has_taken_its_position(bool erases)
+    {
+        await DeployAsync(Charge);
+        Accidents.AfterSale = () =>
+        {
+            Accidents.IsDown = true;
+            throw new IOException("The connection is lost.");
+        };
+        await Host.DispatchAsync(Room, new Planned([new Fee(1, DateTimeOffset.UnixEpoch)]), Soon);
+        await WhenStuckAsync("decides nothing");
+        await DeployAsync(static rooms =>
+            rooms.Schedule("expiry", static account => account.Quotes.Select(static quote => (quote.Ends, new Expired(quote.Name)))));
+        await Host.DispatchAsync(Room, new Quoted("a", default), Soon);
+        await Waiting.UntilAsync(async () => (await LinesAsync()).Any());
+        if (erases) await Host.CutAsync(Room, Erasure, Soon);
+
+        Accidents.AfterSale = null;
+        Accidents.IsDown = false;
+        await DeployAsync(Charge);
+        await Waiting.UntilAsync(async () => (await LinesAsync()).Contains("1"));
+        Assert.Single(await SalesAsync());
+    }
+
+    [Theory]
     [InlineData(1, 11, false)]
     [InlineData(1, 1, true)]
     [InlineData(200, 11, false)]
@@ -172,6 +190,14 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
     }
 
     private static void Decide(RoomsBuilder<Account> rooms) => rooms.Decide<Account, Placed, Warehouse>(Warehouse.DecideAsync);
+
+    private static void Charge(RoomsBuilder<Account> rooms) => rooms
+        .Schedule("fees", static account => account.Fees, static fee => fee.Due, static fee => new Charged(fee.Id))
+        .Decide(static (Proposal<Charged, Account> charge, Warehouse db) =>
+        {
+            db.Add(new Sale { Room = charge.Room, Order = "fee" });
+            return Task.FromResult(charge.Accept());
+        });
 
     private static RoomsBuilder<Account> WithLittleMemory(RoomsBuilder<Account> rooms)
     {
