@@ -57,7 +57,12 @@ public sealed class BindingTests
         await using var store = await ShopStore.OpenAsync(null, Cancel);
         foreach (var id in new[] { 1, 2, 3 }) store.Dispatch(new Product(id, $"product {id}", []).PrepareAdd());
         using var rows = store.BindRows(static shop => shop.Products.ByName());
-        var list = new ListBox { DataContext = rows, ItemsSource = rows, [!SelectingItemsControl.SelectedItemProperty] = new Binding("Selected") };
+        var list = new ListBox
+        {
+            DataContext = rows,
+            ItemsSource = rows,
+            [!SelectingItemsControl.SelectedItemProperty] = new Binding("Selected"),
+        };
         var window = new Window { Content = list };
         window.Show();
         list.SelectedIndex = 1;

@@ -81,7 +81,8 @@ internal sealed class Findings
 
     /// <summary>Whether a reducer or guard takes all actions of a base type or interface.</summary>
     public bool IsTaken(string supertype) => _reducers.Exists(reducer => reducer.Model.ActionType == supertype)
-        || _hooks.Set.Guards.Concat(_stores.SelectMany(static store => store.Model.Brought.Guards)).Any(guard => guard.ActionType == supertype);
+        || _hooks.Set.Guards.Concat(_stores.SelectMany(static store => store.Model.Brought.Guards))
+            .Any(guard => guard.ActionType == supertype);
 
     private void Visit(INamespaceOrTypeSymbol container)
     {
@@ -159,7 +160,8 @@ internal sealed class Findings
                 return (ReportingAt(owner), owner.Locations[0]);
             });
             var attribute = Attributes.Find(symbol, Attributes.Store);
-            if (attribute.Named("GenericDispatch") is null && binding.Kinds.Count + binding.LocalKinds.Count is >= ManyActions and var count)
+            var count = binding.Kinds.Count + binding.LocalKinds.Count;
+            if (attribute.Named("GenericDispatch") is null && count >= ManyActions)
                 Add(symbol, Diagnostic.Create(Descriptors.ManyOverloads, Attributes.LocationOf(attribute), symbol.Name, count));
 
             // The binding lacks one of two reducers that overlap. That is no gap.
@@ -287,7 +289,7 @@ internal sealed class Findings
 
     private IMethodSymbol? SymbolOf(object reducer) => _reducers.Find(r => ReferenceEquals(r.Model, reducer)).Symbol;
 
-    /// <summary>What is wrong with a state or its rows is found with its store, and stands where they are declared.</summary>
+    /// <summary>Finds the type in whose declaration a diagnostic stands. For a store, that may be its state or a row.</summary>
     private INamedTypeSymbol OwnerOf(Diagnostic diagnostic, INamedTypeSymbol store) =>
         diagnostic.Location.SourceTree is { } tree && _compilation.ContainsSyntaxTree(tree)
         && tree.GetRoot().FindNode(diagnostic.Location.SourceSpan).FirstAncestorOrSelf<TypeDeclarationSyntax>() is { } declaration

@@ -139,7 +139,8 @@ internal static class StoreBinder
 
         IEnumerable<(VersionRange, bool)> VersionsOf(ActionFacts action) =>
             slots.Of(upcasts.TodayOf(action).Type).Select(static reducer => (reducer.Versions, reducer.ReadsVersion))
-                .Concat(HookBinder.GuardsOf(store, upcasts.TodayOf(action), hooks).Concat(store.Tables.SelectMany(static table => table.ResultGuards))
+                .Concat(HookBinder.GuardsOf(store, upcasts.TodayOf(action), hooks)
+                    .Concat(store.Tables.SelectMany(static table => table.ResultGuards))
                     .Select(static guard => (guard.Versions, guard.ReadsVersion)));
     }
 

@@ -123,8 +123,8 @@ internal sealed class ContractFile
         return Keeps(table.Rules) || Keeps(table.ListedRules) ? null : rules;
 
         // Corrections that begin with a later version leave the logged updates alone.
-        bool Keeps(string declared) =>
-            declared == rules || (store.AllRulesSince > 1 && declared.StartsWith(rules + Tables.TableRules.Since, StringComparison.Ordinal));
+        bool Keeps(string declared) => declared == rules
+            || (store.AllRulesSince > 1 && declared.StartsWith(rules + Tables.TableRules.Since, StringComparison.Ordinal));
     }
 
     private static string HeaderFault(string line) => line.StartsWith(HeaderStart, StringComparison.Ordinal)

@@ -119,7 +119,9 @@ internal sealed class DeclaredLayout
                 {
                     var memberType = types.First(known => known.Name == member.Name).Type;
                     var annotated = member with { Type = Annotate(member.Type, memberType, within), Default = DefaultOf(member.Type) };
-                    return encoded.FirstOrDefault(known => known.Name == member.Name) is { } found ? WithDefault(annotated, found, within) : annotated;
+                    return encoded.FirstOrDefault(known => known.Name == member.Name) is { } found
+                        ? WithDefault(annotated, found, within)
+                        : annotated;
                 }),
             ],
         };

@@ -17,7 +17,8 @@ internal static class SeenExtractor
     public static SeenModel? OfStore(INamedTypeSymbol store, Compilation compilation, Problems problems)
     {
         if (!TypeNames.IsNamed(store)) return null;
-        var itself = new SeenDeclaration(TypeNames.Metadata(store), Parts(store), HasCodec: false, Data: default, EntriesOf(store, compilation));
+        var itself = new SeenDeclaration(
+            TypeNames.Metadata(store), Parts(store), HasCodec: false, Data: default, EntriesOf(store, compilation));
         var state = StateOf(store) is { } type ? Declarations(type, compilation) : [];
         return new SeenModel(new[] { itself }.Concat(state).ToEquatableArray());
     }
@@ -27,7 +28,8 @@ internal static class SeenExtractor
         DirectCalls.IsBroken(method)
             ? null
             : new SeenModel(
-                new[] { new SeenDeclaration(NameOf(method), 1, HasCodec: false, Data: default, EntriesOf(method, compilation)) }.ToEquatableArray());
+                new[] { new SeenDeclaration(NameOf(method), 1, HasCodec: false, Data: default, EntriesOf(method, compilation)) }
+                    .ToEquatableArray());
 
     public static ITypeSymbol? StateOf(INamedTypeSymbol store) =>
         Attributes.Find(store, Attributes.Store)?.ConstructorArguments is [{ Value: ITypeSymbol { TypeKind: not TypeKind.Error } state }]

@@ -18,4 +18,5 @@ internal sealed record SeenModel(EquatableArray<SeenDeclaration> Declarations)
 /// <param name="HasCodec">Whether the type brings its own codec.</param>
 /// <param name="Data">What its instances hold, in ordinal order: see <see cref="Extraction.DataTypes.DataOf"/>.</param>
 /// <param name="Attributes">The entries of <see cref="Extraction.SeenAttributes"/>, in ordinal order.</param>
-internal sealed record SeenDeclaration(string Name, int Parts, bool HasCodec, EquatableArray<string> Data, EquatableArray<string> Attributes);
+internal sealed record SeenDeclaration(
+    string Name, int Parts, bool HasCodec, EquatableArray<string> Data, EquatableArray<string> Attributes);

@@ -54,7 +54,7 @@ internal sealed record TypeFact(string Name, string DisplayName, string ShortNam
 /// <param name="Migrations">The earlier versions that can be read, in ascending order.</param>
 /// <param name="HasAuthority">Whether one peer confirms the order of the updates.</param>
 /// <param name="OrdersByClock">Whether logical times follow the clock by milliseconds.</param>
-/// <param name="AllRulesSince">The first version with the rights and rules that Scuttlegen 0.4.0 missed; 0 if there is none.</param>
+/// <param name="AllRulesSince">The first version that enforces the rights and rules which Scuttlegen 0.4.0 missed; 0 if unset.</param>
 /// <param name="DispatchClass">The class of its generic dispatch methods; <see langword="null"/> if each action has overloads.</param>
 internal sealed record StoreModel(
     DeclarationModel Declaration,

@@ -147,7 +147,7 @@ internal static class ValidationRules
             ("StringLength", [var most]) when isText => OrNull(HasLength(type, least ?? "0", most)),
             ("MinLength", [var fewest]) => OrNull(HasLength(type, fewest, Longest)),
 
-            // A maximum of -1 means that there is none.
+            // A maximum of -1 allows any length.
             ("MaxLength", [var most]) when late is not null => OrNull(HasLength(type, "0", $"unchecked((uint){most})")),
             ("MaxLength", _) => OrNull(HasLength(type, "0", limits is [var most] && most[0] != '-' ? most : Longest)),
             ("Length", [var fewest, var most]) => OrNull(HasLength(type, fewest, most)),

@@ -71,7 +71,9 @@ public sealed class GossipStoreAttribute : Attribute
     /// misread. The build reports each of them until this is set. Set it to 1 in a store that is not released. Otherwise raise
     /// <see cref="Version"/> and set it to that, so that logged updates keep their effect.
     /// </summary>
-    /// <remarks>The default 0 means no version. In a store with an authority it means all versions, because verdicts are final there.</remarks>
+    /// <remarks>
+    /// The default 0 means no version. In a store with an authority it means all versions, because verdicts are final there.
+    /// </remarks>
     public int AllRulesSince { get; init; }
 
     /// <summary>
