@@ -53,6 +53,10 @@ internal static class ArchiveErrors
         error.ErrCode is MaximumBytes or StorageExceeded or MemoryExceeded or AccountResourcesExceeded or InsufficientResources
         && !IsFileMissing(error.Description);
 
+    /// <summary>Whether a stream may have lost its files or its subscriptions.</summary>
+    public static bool ShowsBrokenStream(NatsException failure) => failure is NatsNoRespondersException or NatsJSPublishNoResponseException
+        || (failure is NatsJSApiException api && IsFileMissing(api.Error.Description));
+
     /// <summary>Converts an exception of the client to one that says what to do.</summary>
     /// <param name="exception">The exception.</param>
     /// <param name="what">What was done to the archive: "read", "write".</param>

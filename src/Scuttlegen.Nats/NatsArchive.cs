@@ -18,7 +18,8 @@ internal sealed partial class NatsArchive : IArchive
     private const int HeaderBytes = 512;
 
     // A server reports a stream as missing before it has finished deleting it, and gives no sign when it has. If the stream is created
-    // again meanwhile, version 2.9 deletes the files or the subscriptions of the new one. That stream then never works.
+    // again meanwhile, the server deletes the files or the subscriptions of the new one. A peer that notices this replaces the stream.
+    // But a server can go on writing to a deleted file, which nobody notices before its restart. So a peer also waits.
     private static readonly TimeSpan DeletionTime = TimeSpan.FromSeconds(1);
 
     private readonly NatsTransport _transport;
@@ -32,6 +33,9 @@ internal sealed partial class NatsArchive : IArchive
     private int _maxFrameBytes;
 
     private LastLook? _lastLook;
+
+    // When the stream was created, if this peer has created it on a single server.
+    private DateTimeOffset? _created;
 
     public NatsArchive(NatsTransport transport, string prefix, StoreId store, NatsArchiveOptions options, string addresses)
     {
@@ -161,7 +165,16 @@ internal sealed partial class NatsArchive : IArchive
         {
             session = await _transport.GetSessionAsync(_options.Timeout, cancellationToken).ConfigureAwait(false);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, session.ClosedToken);
-            return await call(session, session.GetJetStream(_options.Domain, _options.Timeout), either.Token).ConfigureAwait(false);
+            var jetStream = session.GetJetStream(_options.Domain, _options.Timeout);
+            try
+            {
+                return await call(session, jetStream, either.Token).ConfigureAwait(false);
+            }
+            catch (NatsException failure) when (_created is not null && ArchiveErrors.ShowsBrokenStream(failure))
+            {
+                await DeleteIfUnusedAsync(jetStream, either.Token).ConfigureAwait(false);
+                throw;
+            }
         }
         catch (Exception exception) when (exception is not ArchiveException && !cancellationToken.IsCancellationRequested)
         {
@@ -219,13 +232,27 @@ internal sealed partial class NatsArchive : IArchive
 
         try
         {
-            return await jetStream.CreateStreamAsync(ArchiveStream.Describe(_subjects, _options), cancellationToken).ConfigureAwait(false);
+            var stream = await jetStream.CreateStreamAsync(ArchiveStream.Describe(_subjects, _options), cancellationToken)
+                .ConfigureAwait(false);
+
+            // A cluster deletes and creates streams one after the other.
+            _created = stream.Info.Cluster?.Name is null ? stream.Info.Created : null;
+            return stream;
         }
         catch (NatsJSApiException exists) when (exists.Error.ErrCode == ArchiveErrors.StreamNameInUse)
         {
             // Another peer has created it a moment ago.
             return Check(await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancellationToken).ConfigureAwait(false));
         }
+    }
+
+    /// <summary>Deletes the stream if this peer has created it, and it has never stored a message. The next look creates it again.</summary>
+    private async Task DeleteIfUnusedAsync(NatsJSContext jetStream, CancellationToken cancellationToken)
+    {
+        var info = (await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancellationToken).ConfigureAwait(false)).Info;
+        if (info.Created == _created && info.State.LastSeq == 0)
+            await jetStream.DeleteStreamAsync(_subjects.Stream, cancellationToken).ConfigureAwait(false);
+        _created = null;
     }
 
     /// <summary>Checks a stream that this peer has not created itself.</summary>

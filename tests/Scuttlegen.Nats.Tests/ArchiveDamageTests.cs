@@ -43,15 +43,26 @@ public sealed class ArchiveDamageTests
     }
 
     [Fact]
+    public async Task A_peer_replaces_its_new_stream_if_a_deletion_has_taken_the_files()
+    {
+        await using var server = await Archives.StartAsync();
+        await using var author = await Archives.OpenAsync(server.Url);
+        await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
+        await NatsServer.UntilAsync(async () => await new NatsJSContext(connection).ListStreamNamesAsync(null, Cancel).AnyAsync(Cancel));
+        await LoseFilesAsync(server);
+
+        author.Dispatch(new Noted("after the deletion"));
+
+        await Archives.ConfirmAsync(author);
+        await Archives.UntilArchivedAsync(server, author.StoreId);
+    }
+
+    [Fact]
     public async Task A_stream_without_its_files_is_not_reported_as_full()
     {
         await using var server = await Archives.StartAsync();
         await (await Archives.Client.ConnectAsync(server)).DisposeAsync();
-
-        // The server keeps the file of a new stream open. After a restart, it opens the file for the first message.
-        await server.StopAsync();
-        await server.ComeUpAsync();
-        Directory.Delete(Directory.GetDirectories(server.Folder, Archives.Stream, SearchOption.AllDirectories).Single(), recursive: true);
+        await LoseFilesAsync(server);
         await using var author = await Archives.OpenAsync(server.Url);
 
         author.Dispatch(new Noted("lost"));
@@ -178,6 +189,14 @@ public sealed class ArchiveDamageTests
 
         await using var reader = await Archives.OpenAsync(server.Url);
         await Eventually.Holds(() => reader.Statistics.UpdatesCut == 2);
+    }
+
+    private static async Task LoseFilesAsync(NatsServer server)
+    {
+        // The server keeps the file of a new stream open. After a restart, it opens the file for the first message.
+        await server.StopAsync();
+        await server.ComeUpAsync();
+        Directory.Delete(Directory.GetDirectories(server.Folder, Archives.Stream, SearchOption.AllDirectories).Single(), recursive: true);
     }
 
     /// <summary>Opens a store whose archive has a cut, and an update after it.</summary>
