@@ -23,6 +23,12 @@ public sealed record RoomHostOptions
     public TimeSpan? KeepHistory { get; init; }
 
     /// <summary>
+    /// How long <c>RoomDecision</c> keeps at least the key of a decision whose update is pruned. Set it above the age of the oldest backup
+    /// that you may restore, or that restore books orders twice. Default <see langword="null"/> (for ever).
+    /// </summary>
+    public TimeSpan? KeepDecisionKeys { get; init; }
+
+    /// <summary>
     /// The addresses at which devices reach the host, such as <c>https://sites.example</c>. Set them if a proxy changes the header
     /// <c>Host</c>: a device signs the name that it has dialled, and a page sends its origin. Paths are ignored. Default: none.
     /// </summary>
@@ -136,6 +142,7 @@ public sealed record RoomHostOptions
         }
 
         AtLeast(TimeSpan.FromDays(1), KeepHistory ?? TimeSpan.MaxValue, nameof(KeepHistory));
+        AtLeast(TimeSpan.FromDays(1), KeepDecisionKeys ?? TimeSpan.MaxValue, nameof(KeepDecisionKeys));
         AtLeast(1, MaxOpenRooms);
         AtLeast(TimeSpan.Zero, IdleTimeout);
         AtLeast(TimeSpan.FromSeconds(1), StuckAfter);

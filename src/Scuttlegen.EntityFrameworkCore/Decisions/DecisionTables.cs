@@ -137,6 +137,9 @@ internal sealed class DecisionTables : IDecisionTables
             return await EraseAsync(Between(db, room, from, before), cancellationToken).ConfigureAwait(false);
         });
 
+    public Task ForgetAsync(string room, long before, CancellationToken cancellationToken) =>
+        UseAsync(room, db => Between(db, room, from: 0, before).ExecuteDeleteAsync(cancellationToken));
+
     public Task DeleteAsync(string room, CancellationToken cancellationToken) => UseAsync(room, async db =>
     {
         // After this, no decision can commit any more.

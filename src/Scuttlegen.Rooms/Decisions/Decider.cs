@@ -117,11 +117,12 @@ internal sealed class Decider<TState> : IRoomWork
     /// <summary>Decides a scheduled action. A rejection writes nothing, because the schedule tries the action again.</summary>
     /// <param name="lent">The round.</param>
     /// <param name="update">The action.</param>
-    /// <param name="entry">The key of its entry in the schedule.</param>
+    /// <param name="entry">The key and the time of its entry in the schedule.</param>
     /// <param name="stop">Ends the wait.</param>
     /// <returns>Whether it was accepted. If not, the round was needed for an earlier decision.</returns>
     /// <exception cref="EntryRefusedException">It was rejected.</exception>
-    public async Task<bool> DecideScheduledAsync(LentRound<TState> lent, HostUpdate update, string entry, CancellationToken stop) =>
+    public async Task<bool> DecideScheduledAsync(
+        LentRound<TState> lent, HostUpdate update, (string Key, DateTimeOffset Time) entry, CancellationToken stop) =>
         await DecideAsync(lent, update, entry, stop).ConfigureAwait(false) is { } trial
         && (trial.Refusal is { } refusal ? throw new EntryRefusedException(refusal) : true);
 
@@ -193,7 +194,8 @@ internal sealed class Decider<TState> : IRoomWork
 
     /// <summary>Decides an update and writes its verdict.</summary>
     /// <returns>The verdict; <see langword="null"/> if the round was needed for an earlier decision.</returns>
-    private async Task<Trial<TState>?> DecideAsync(LentRound<TState> lent, HostUpdate update, string? entry, CancellationToken stop)
+    private async Task<Trial<TState>?> DecideAsync(
+        LentRound<TState> lent, HostUpdate update, (string Key, DateTimeOffset Time)? entry, CancellationToken stop)
     {
         if (IsSkipped(update.Key))
             update = update.Rejected(new(UnappliedReason.Authority, update.Kind, Detail: "an operator has given it up."));
@@ -206,10 +208,12 @@ internal sealed class Decider<TState> : IRoomWork
         }
 
         if (_reconciler.Claim is null && !await ReconcileAsync(lent, stop).ConfigureAwait(false)) return null;
-        var earlier = entry is not null ? await WithTimeoutAsync(token => FindUnloggedAsync(entry, token), stop).ConfigureAwait(false)
+        var earlier = entry is var (key, due)
+            ? await WithTimeoutAsync(token => FindUnloggedAsync(key, token), stop).ConfigureAwait(false)
+                ?? _reconciler.FindFormer(update, due)
             : _failures.Find(update.Key) is not null || _reconciler.Apart.ContainsKey(update.Key) ? update.Key
             : null;
-        if (entry is not null) update = update.WithKey(ScheduledKey.Of(entry, update));
+        if (entry is not null) update = update.WithKey(ScheduledKey.Of(entry.Value.Key, update));
         var attempt = new DecisionAttempt<TState>(_room, _log, lent, update)
         {
             Stamp = guarded.Stamp,

@@ -39,14 +39,9 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         var (rejected, answer) = earlier is null
             ? await AskAsync(services, save, cancellationToken).ConfigureAwait(false)
             : Repeat(earlier);
-        lock (_gate)
-        {
-            ThrowIfAbandoned();
-            Trial = rejected is null ? Accept(answer) : lent.Try([rejected]);
-            if (IsScheduled && earlier is null && Trial.Refusal is { } refusal) throw new EntryRefusedException(refusal);
-            Report = earlier is { IsAccepted: true, Content: null } ? ReportLostAnswer() : null;
-            return new StoredDecision(room.Id, update.Key, End - 1, IsAccepted: Trial.Refusal is null, _codec.Write(Trial));
-        }
+        var decided = Judge(earlier, rejected, answer);
+        if (decided.IsAccepted) await log.BeforeCommit(cancellationToken).ConfigureAwait(false);
+        return decided;
     }
 
     public void BeginCommit()
@@ -97,6 +92,18 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         { Refusal: { } cause } => (update.Rejected(cause), null),
         var stored => (null, stored.Answer),
     };
+
+    private StoredDecision Judge(StoredDecision? earlier, HostUpdate? rejected, EncodedAction? answer)
+    {
+        lock (_gate)
+        {
+            ThrowIfAbandoned();
+            Trial = rejected is null ? Accept(answer) : lent.Try([rejected]);
+            if (IsScheduled && earlier is null && Trial.Refusal is { } refusal) throw new EntryRefusedException(refusal);
+            Report = earlier is { IsAccepted: true, Content: null } ? ReportLostAnswer() : null;
+            return new StoredDecision(room.Id, update.Key, End - 1, IsAccepted: Trial.Refusal is null, _codec.Write(Trial));
+        }
+    }
 
     private StoredDecision ReportLostAnswer()
     {

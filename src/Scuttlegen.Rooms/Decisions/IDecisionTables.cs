@@ -42,6 +42,9 @@ internal interface IDecisionTables
     /// <summary>Deletes the content of the decisions in a range of positions, and of the old ones among those without a position.</summary>
     Task PruneAsync(string room, long from, long before, Predicate<StoredDecision> isOld, CancellationToken cancellationToken);
 
+    /// <summary>Deletes the rows before a position, with their keys.</summary>
+    Task ForgetAsync(string room, long before, CancellationToken cancellationToken);
+
     /// <summary>Ends all claims, and deletes all content and reports. Keys and verdicts stay: a backup may bring the room back.</summary>
     Task DeleteAsync(string room, CancellationToken cancellationToken);
 }

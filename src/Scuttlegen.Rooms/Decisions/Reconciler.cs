@@ -19,6 +19,9 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
     private Queue<StoredVerdict> _unlogged = [];
     private ImmutableDictionary<string, string?> _apart = [];
 
+    // The scheduled actions that a host of 0.4.0 has accepted and the log lacks, the earliest first.
+    private List<(string Key, StoredVerdict Verdict)> _formerEntries = [];
+
     public RoomClaim? Claim { get; private set; }
 
     /// <summary>
@@ -52,6 +55,10 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
         return agrees;
     }
 
+    /// <summary>Finds the key under which a host of 0.4.0 has accepted a schedule's entry that the log lacks, if it has.</summary>
+    public string? FindFormer(HostUpdate update, DateTimeOffset due) => _formerEntries
+        .Find(row => Apart.ContainsKey(row.Key) && row.Verdict.DecidedAt >= due && ScheduledKey.HasSameAction(row.Verdict, update)).Key;
+
     public void NoteLogged(IDecisionAttempt decision)
     {
         Claim = Claim! with { End = decision.End };
@@ -78,6 +85,15 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
         End = Claim.End;
         _unlogged = review.Unlogged;
         Volatile.Write(ref _apart, review.Apart.ToImmutableDictionary(static row => row.Key, static row => row.Mismatch));
+        var codec = new VerdictCodec<TState>(_log);
+        _formerEntries =
+        [
+            .. from row in review.Apart
+               let verdict = codec.Read(row.Key, row.Content)
+               where verdict is not null && ScheduledKey.IsFormer(row.Key, verdict)
+               orderby verdict.DecidedAt
+               select (row.Key, verdict),
+        ];
         _openedAt = null;
 
         async Task<DecisionRows> ReviewAsync(DecisionRows stored)

@@ -7,7 +7,7 @@ namespace Scuttlegen.Rooms;
 /// those updates in the application's database.
 /// </summary>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
-internal sealed class Pruner<TState>(FinalLog<TState> log, RoundLender<TState>? lender, RoomDecisions<TState> room, Supervisor supervisor)
+internal sealed class Pruner<TState>(FinalLog<TState> log, RoundLender<TState>? lender, RoomDecisions<TState> room, HostParts<TState> host)
     : IRoomWork
 #pragma warning restore CA1001
 {
@@ -34,7 +34,7 @@ internal sealed class Pruner<TState>(FinalLog<TState> log, RoundLender<TState>? 
 
     public Task RunAsync(CancellationToken stop) => !room.HasDatabase
         ? new TaskCompletionSource().Task.WaitAsync(stop)
-        : supervisor.RunAsync(
+        : host.Supervisor.RunAsync(
             [new("Pruning decisions", HostProgress<TState>.Interval, FollowAsync, room.LogNotChecked) { StartsAtOnce = true }], stop);
 
     public async Task FollowAsync(CancellationToken cancellationToken)
@@ -53,11 +53,14 @@ internal sealed class Pruner<TState>(FinalLog<TState> log, RoundLender<TState>? 
             _turn.Release();
         }
 
-        Task PruneAsync(long from, long before, DateTimeOffset date)
+        async Task PruneAsync(long from, long before, DateTimeOffset date)
         {
-            var codec = new VerdictCodec<TState>(log);
-            return room.Shared.Tables
-                .PruneAsync(room.Id, from, before, row => codec.Read(row.Key, row.Content)?.DecidedAt < date, cancellationToken);
+            var (codec, tables) = (new VerdictCodec<TState>(log), room.Shared.Tables);
+            await tables.PruneAsync(room.Id, from, before, row => codec.Read(row.Key, row.Content)?.DecidedAt < date, cancellationToken)
+                .ConfigureAwait(false);
+            if (host.Options.KeepDecisionKeys is not { } age) return;
+            await _log.ExpireAsync(before, date, age, end => tables.ForgetAsync(room.Id, end, cancellationToken), cancellationToken)
+                .ConfigureAwait(false);
         }
     }
 }

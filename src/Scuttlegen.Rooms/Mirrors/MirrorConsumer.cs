@@ -13,28 +13,29 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private readonly Task _firstAttempt;
     private readonly Lock _gate = new();
     private readonly MirrorGuard<TState> _guard;
-    private readonly UndoneEdits _undone;
-
-    // The table of each mirror after its last refresh.
-    private readonly Dictionary<Mirror<TState>, object> _refreshed = [];
+    private readonly Dictionary<Mirror<TState>, UndoneEdits> _undone;
 
     // The next refresh, and the one that runs or has failed.
     private Refresh _next = new();
     private Refresh? _unfinished;
 
     /// <summary>Call this before the store's first turn.</summary>
-    public MirrorConsumer(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room, UndoneEdits undone)
+    public MirrorConsumer(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room, List<Backlog> earlier)
     {
         _lender = lender;
         _mirrors = mirrors;
         _room = room;
-        _undone = undone;
-        _guard = new MirrorGuard<TState>(lender, mirrors.All, edited: () => Ask());
+        _undone = mirrors.All.ToDictionary(
+            static mirror => mirror, mirror => new UndoneEdits(mirror.Row, lender.Log.Values, lender.Log.Time, earlier));
+        _guard = new MirrorGuard<TState>(lender, mirrors.All, NoteEdit);
         lender.Log.BeforeDispatch = CatchUpAsync;
+        lender.Log.BeforeCommit = StoreEditsAsync;
         _firstAttempt = Ask();
     }
 
     public override string Id => "mirrors";
+
+    public IEnumerable<IRoomWork> Reports => _undone.Values;
 
     public override string Title => "A mirror";
 
@@ -91,6 +92,17 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private Task CatchUpAsync(ActionGroup update, CancellationToken cancellationToken) =>
         _guard.WouldRefuse(update) && !_lender.IsInDoubt && _lender.Pause is null ? Ask().WaitAsync(cancellationToken) : Task.CompletedTask;
 
+    private void NoteEdit(TState before, TState after)
+    {
+        foreach (var (mirror, undone) in _undone) undone.Note(mirror.HashReplaced(before, after));
+        Ask();
+    }
+
+    private async Task StoreEditsAsync(CancellationToken cancellationToken)
+    {
+        foreach (var undone in _undone.Values) await undone.StoreAsync(cancellationToken).ConfigureAwait(false);
+    }
+
     private Task<Exception?> Ask()
     {
         lock (_gate)
@@ -143,11 +155,8 @@ internal sealed class MirrorConsumer<TState> : Consumer
         var updates = new List<HostUpdate>();
         foreach (var part in mirror.PrepareRefresh(lent.State, wanted))
             updates.Add(lent.Stamp(encoder.Encode(part), updates.LastOrDefault()));
-        if (updates is [])
-        {
-            _refreshed[mirror] = mirror.TableIn(lent.State);
-            return;
-        }
+        await _undone[mirror].CheckAsync(replaced => mirror.FindUndone(replaced, lent.State, wanted), stop).ConfigureAwait(false);
+        if (updates is []) return;
 
         // The database is the master, also of rows that break a rule for edits.
         var trial = lent.Try(updates, skipsGuards: true);
@@ -158,10 +167,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
             throw new InvalidOperationException($"The rows of '{mirror.Row.Name}' would differ from the query. {why}");
         }
 
-        var undone = _refreshed.Remove(mirror, out var last) ? mirror.FindUndone(last, lent.State, wanted) : null;
         await lent.WriteAsync(trial, stop).ConfigureAwait(false);
-        _refreshed[mirror] = mirror.TableIn(trial.State);
-        if (undone is not null) _undone.Report(mirror.Row, undone);
     }
 
     private sealed class Refresh

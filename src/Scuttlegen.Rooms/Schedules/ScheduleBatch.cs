@@ -34,7 +34,8 @@ internal sealed class ScheduleBatch<TState>(
             try
             {
                 var (entry, update) = accepted[0];
-                if (!await decider!.DecideScheduledAsync(lent, update, codec.KeyOf(entry), stop).ConfigureAwait(false)) return outcomes;
+                if (!await decider!.DecideScheduledAsync(lent, update, (codec.KeyOf(entry), entry.Time), stop).ConfigureAwait(false))
+                    return outcomes;
             }
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {

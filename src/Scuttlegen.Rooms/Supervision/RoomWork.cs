@@ -18,22 +18,21 @@ internal sealed class RoomWork<TState>
         _room = room;
         Log = log;
         var known = host.DecidedKinds.Known;
-        var undone = host.Mirrors is null ? null : new UndoneEdits(host.Time, earlier);
         var decisions = new RoomDecisions<TState>(host, room, decidedEnd);
         if (!host.Settings.Duties.IsEmpty || !known.Lacking.IsEmpty)
         {
             _lender = new RoundLender<TState>(log, host.Decisions?.Routes ?? [], room.WasInterrupted) { Lacking = known.Lacking };
             if (decisions.HasDatabase) Missed = new MissedDecisions<TState>(_lender, decisions, known, host.Supervisor, earlier);
             if (decisions.HasDatabase || !known.Lacking.IsEmpty) _decider = new Decider<TState>(_lender, decisions, Missed, earlier);
-            Mirrors = host.Mirrors is { } mirrors ? new MirrorConsumer<TState>(_lender, mirrors, room.Name, undone!) : null;
+            Mirrors = host.Mirrors is { } mirrors ? new MirrorConsumer<TState>(_lender, mirrors, room.Name, earlier) : null;
             _schedules = [.. host.Settings.Duties.Schedules.Select(each =>
                 new ScheduleRunner<TState>(_lender, _decider, each.Key, each.Value(), host.Options.StuckAfter, earlier))];
         }
 
         if (decisions.HasDatabase || host.Options.KeepHistory is not null)
-            Pruner = new Pruner<TState>(log, _lender, decisions, host.Supervisor);
+            Pruner = new Pruner<TState>(log, _lender, decisions, host);
         Consumers = new RoomConsumers<TState>(host, room.Name, log, Mirrors, earlier);
-        All = [.. ((IRoomWork?[])[Consumers, _decider, Missed, undone, Pruner, .. _schedules]).OfType<IRoomWork>()];
+        All = [.. ((IRoomWork?[])[Consumers, _decider, Missed, .. Mirrors?.Reports ?? [], Pruner, .. _schedules]).OfType<IRoomWork>()];
     }
 
     public FinalLog<TState> Log { get; }

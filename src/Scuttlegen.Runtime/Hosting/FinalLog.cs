@@ -31,6 +31,9 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     /// <summary>Runs before the host dispatches an update for the application.</summary>
     public Func<ActionGroup, CancellationToken, Task> BeforeDispatch { get; set; } = static (_, _) => Task.CompletedTask;
 
+    /// <summary>Runs before the transaction of an accepted decision commits.</summary>
+    public Func<CancellationToken, Task> BeforeCommit { get; set; } = static _ => Task.CompletedTask;
+
     public RoomHistory<TState> History { get; } = new(driver);
 
     public ILogger Logger => logger;

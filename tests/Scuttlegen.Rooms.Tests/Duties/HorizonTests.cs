@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Tests;
+using ServerPeer.Tests;
 
 namespace Scuttlegen.Rooms.Tests.Duties;
 
@@ -9,8 +11,9 @@ public sealed class HorizonTests : AccountRig
     private const string Secret = "1 Main Street";
 
     private readonly RunningClock _clock = new();
+    private readonly PostgreSqlServer _server;
 
-    public HorizonTests() => Time = _clock;
+    public HorizonTests(PostgreSqlServer server) => (_server, Time) = (server, _clock);
 
     [Fact]
     public async Task A_room_that_nobody_opens_prunes_its_log_and_its_decisions_after_the_horizon()
@@ -29,6 +32,27 @@ public sealed class HorizonTests : AccountRig
         Assert.Equal([false, true], await HaveContentAsync());
         Assert.Equal(["new"], await OrdersInHistoryAsync());
         Assert.Equal(["old", "old booked", "new", "new booked"], await LinesAsync());
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_keys_of_decisions_stay_as_long_as_the_option_says(bool inPostgres)
+    {
+        if (inPostgres) Postgres = await _server.CreateDatabaseAsync();
+        await DeployAsync(static rooms => Decide(rooms.Configure(static o => o with { KeepDecisionKeys = TimeSpan.FromDays(150) })));
+        var rows = new List<int>();
+        for (var order = 0; order < 5; order++)
+        {
+            await Host.DispatchAsync(Room, new Placed($"{order}"), Soon);
+            _clock.DaysAhead += 100;
+            await Host.CutAsync(Room, new CutOptions { OlderThan = TimeSpan.FromDays(2), Remember = TimeSpan.Zero }, Soon);
+            var left = await HaveContentAsync();
+            Assert.DoesNotContain(true, left);
+            rows.Add(left.Count);
+        }
+
+        Assert.Equal([1, 2, 2, 3, 2], rows);
     }
 
     [Fact]
@@ -118,7 +142,8 @@ public sealed class HorizonTests : AccountRig
     private static RoomsBuilder<Account> Decide(RoomsBuilder<Account> rooms) =>
         rooms.Decide<Account, Placed, Warehouse>(Warehouse.DecideAsync);
 
-    private Task<List<bool>> HaveContentAsync() => QueryAsync<bool>("SELECT Content IS NOT NULL FROM RoomDecision ORDER BY Position");
+    private Task<List<bool>> HaveContentAsync() =>
+        QueryAsync<bool>("""SELECT "Content" IS NOT NULL FROM "RoomDecision" ORDER BY "Position";""");
 
     private ValueTask<List<string>> OrdersInHistoryAsync() =>
         Host.ReadHistoryAsync(Room, Soon).Select(static each => each.Update.Action).OfType<Placed>().Select(static order => order.Order)

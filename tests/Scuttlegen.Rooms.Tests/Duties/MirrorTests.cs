@@ -159,6 +159,31 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
     }
 
     [Fact]
+    public async Task An_unsaved_change_is_reported_although_the_host_stops_before_the_refresh()
+    {
+        await DeployAsync(Configure);
+        await Host.RefreshAsync(Room, Soon);
+        var saw = (await Host.ReadAsync(Room, Soon)).Articles[1];
+        await Host.DispatchAsync(Room, saw.PreparePatch(saw with { Stock = 99 }), Soon);
+        await Company.StopAsync();
+
+        Accidents.BeforeItems = null;
+        await DeployAsync(Configure);
+        await Host.RefreshAsync(Room, Soon);
+        Assert.True(await Host.SkipAsync(Room, (await WhenStuckAsync("undone an accepted change")).Key!, Soon));
+        await DeployAsync(Configure);
+        await Host.RefreshAsync(Room, Soon);
+        await WhenHealthyAsync();
+
+        void Configure(RoomsBuilder<Account> rooms) =>
+            MirrorArticles(rooms.Decide((Proposal<RowPatched<int, Article>, Account> edit, Warehouse _) =>
+            {
+                Accidents.BeforeItems = static _ => throw new IOException("The database is down.");
+                return Task.FromResult(edit.Accept());
+            }));
+    }
+
+    [Fact]
     public async Task Nobody_changes_a_mirrored_row_behind_the_database()
     {
         var verdicts = new List<UnappliedCause?>();

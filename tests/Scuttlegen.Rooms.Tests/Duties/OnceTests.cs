@@ -1,3 +1,4 @@
+using Microsoft.EntityFrameworkCore;
 using Scuttlegen.People;
 using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Sync;
@@ -89,8 +90,10 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
         Assert.Equal("an operator has given it up.", (await verdict)!.Detail);
     }
 
-    [Fact]
-    public async Task A_scheduled_fee_is_charged_once_after_a_restore_and_again_if_it_is_planned_again()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_scheduled_fee_is_charged_once_after_a_restore_and_again_if_it_is_planned_again(bool byLastRelease)
     {
         var fee = new Planned([new Fee(1, DateTimeOffset.UnixEpoch)]);
         await DeployAsync(static _ => { });
@@ -100,6 +103,11 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
         await Host.DispatchAsync(Room, new Remarked("lost"), Soon);
         await DeployAsync(Charge);
         await Waiting.UntilAsync(async () => (await LinesAsync()).Contains("1"));
+        if (byLastRelease)
+        {
+            await using var db = OpenUnwatched();
+            Assert.Equal(1, await db.Database.ExecuteSqlAsync($"UPDATE RoomDecision SET Key = {new string('a', 32)}", Soon));
+        }
 
         await RestoreAsync(Charge);
         await Waiting.UntilAsync(async () => (await LinesAsync()).SequenceEqual(["1"]));

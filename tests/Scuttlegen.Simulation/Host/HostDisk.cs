@@ -76,7 +76,7 @@ internal sealed class HostDisk : IDisposable
         public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
 
-        public override Task DeleteLogAsync(DbConnection connection, string room) => throw new NotSupportedException();
+        public override Task DeleteLogAsync(DbConnection connection, string room) => Task.FromResult(disk._logs.Remove(room));
 
         public override void Dispose()
         {

@@ -56,7 +56,7 @@ internal static class HostRuns
     private static async Task RunAsync(World world, int seed, bool decides)
     {
         using var scenario = decides ? null : new HostScenario(world, seed);
-        var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world);
+        var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world, seed);
         while (true)
         {
             for (var work = 0; ThreadPool.PendingWorkItemCount > 0; work++)

@@ -51,7 +51,7 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
         Random = new Random(world.Random.Next()),
     };
 
-    public override DateTimeOffset GetUtcNow() => Epoch + world.Now;
+    public override DateTimeOffset GetUtcNow() => Epoch + world.Now + TimeSpan.FromDays(world.SkippedDays);
 
     public override long GetTimestamp() => world.Now.Ticks;
 

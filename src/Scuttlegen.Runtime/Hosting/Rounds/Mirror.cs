@@ -27,8 +27,11 @@ internal abstract class Mirror<TState>
     /// <summary>The actions that make the state's table equal to another. Each fits into an update.</summary>
     public abstract List<IGossipAction> PrepareRefresh(TState state, object wanted);
 
-    /// <summary>Finds the key of a row that updates have changed since the last refresh, and that the next one puts back.</summary>
-    public abstract object? FindUndone(object last, TState state, object wanted);
+    /// <summary>A hash for each row that an update changes, as it was before.</summary>
+    public abstract List<long> HashReplaced(TState before, TState after);
+
+    /// <summary>Finds the key of a replaced row that a refresh would put back.</summary>
+    public abstract object? FindUndone(IReadOnlySet<long> replaced, TState state, object wanted);
 }
 
 internal sealed class Mirror<TState, TKey, TRow>(
@@ -94,20 +97,31 @@ internal sealed class Mirror<TState, TKey, TRow>(
         }
     }
 
-    public override object? FindUndone(object last, TState state, object wanted)
+    public override List<long> HashReplaced(TState before, TState after) =>
+        [.. select(after).ChangesSince(select(before)).Select(static change => HashOf(change.Before, KeyOf(change)))];
+
+    public override object? FindUndone(IReadOnlySet<long> replaced, TState state, object wanted)
     {
-        var (earlier, next) = ((Table<TKey, TRow>)last, (Table<TKey, TRow>)wanted);
-        var edits = select(state).ChangesSince(earlier).ToList();
-        if (edits is []) return null;
-        var saved = next.ChangesSince(earlier).ToDictionary(KeyOf);
+        var changes = ((Table<TKey, TRow>)wanted).ChangesSince(select(state)).ToList();
 
         // The database may have given an added row another key.
-        var hasNewRows = saved.Values.Any(static change => change.Before is null);
-        return edits.Where(edit => !saved.ContainsKey(KeyOf(edit)) && !(edit.Before is null && hasNewRows))
-            .Select(static object (edit) => KeyOf(edit))
+        var hasNewRows = changes.Exists(static change => change.Before is null);
+        return changes.Where(change => !(change.After is null && hasNewRows) && replaced.Contains(HashOf(change.After, KeyOf(change))))
+            .Select(static object (change) => KeyOf(change))
             .FirstOrDefault();
+    }
 
-        static TKey KeyOf(RowChange<TRow> change) => Table<TKey, TRow>.KeyOf(change.After ?? change.Before!);
+    private static TKey KeyOf(RowChange<TRow> change) => Table<TKey, TRow>.KeyOf(change.After ?? change.Before!);
+
+    /// <summary>The hash of a row, or of the lack of one under a key.</summary>
+    private static long HashOf(TRow? row, TKey key)
+    {
+        using var buffer = new GrowingBuffer();
+        var writer = new CborWriter(buffer) { IsState = true };
+        writer.WriteBoolean(row is null);
+        if (row is null) ActionCodec.Write(ref writer, new RowRemoved<TKey, TRow>(key));
+        else TRow.Schema.WriteRow(ref writer, row);
+        return BinaryPrimitives.ReadInt64BigEndian(SHA256.HashData(writer.Written));
     }
 
     private static bool IsPatchable(TRow before, TRow after) =>

@@ -7,13 +7,13 @@ internal sealed class MirrorGuard<TState>
 {
     private readonly RoundLender<TState> _lender;
     private readonly IReadOnlyList<Mirror<TState>> _mirrors;
-    private readonly Action _edited;
+    private readonly Action<TState, TState> _edited;
 
     /// <summary>Attaches itself to a store that has had no turn yet.</summary>
     /// <param name="lender">The room's rounds.</param>
     /// <param name="mirrors">The mirrors.</param>
-    /// <param name="edited">Called for each other change. A handler may save only a part of it, so a refresh has to follow.</param>
-    public MirrorGuard(RoundLender<TState> lender, IReadOnlyList<Mirror<TState>> mirrors, Action edited)
+    /// <param name="edited">Gets the states around each other change. A handler may save only a part of it, so a refresh follows.</param>
+    public MirrorGuard(RoundLender<TState> lender, IReadOnlyList<Mirror<TState>> mirrors, Action<TState, TState> edited)
     {
         _lender = lender;
         _mirrors = mirrors;
@@ -36,7 +36,7 @@ internal sealed class MirrorGuard<TState>
         if (FindChanged(actions, states, wanted: static _ => true) is null) return null;
         if (!update.IsAnswer && FindChanged(actions, states, NeedsNoDecision) is { } changed)
             return $"it changes mirrored rows of '{changed.Row.Name}', and the host has no decision for it.";
-        _edited();
+        _edited(states[0], states[^1]);
         return null;
     }
 

@@ -10,7 +10,7 @@ namespace Scuttlegen.Hosting;
 /// </summary>
 internal sealed class PrunedLog<TState>(FinalLog<TState> log)
 {
-    private const string ValueKey = "decisions/pruned";
+    private const string ValueKey = "decisions/pruned", ExpiryKey = "decisions/expiring";
     private const uint SequencesAtOnce = 64;
 
     /// <summary>Changes with each cut that may have pruned updates; 0 if none has.</summary>
@@ -36,6 +36,31 @@ internal sealed class PrunedLog<TState>(FinalLog<TState> log)
         var value = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64BigEndian(value, before);
         await log.Values.WriteValueAsync(ValueKey, value, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Has old keys deleted. A pruned row has no date, so the local value <c>decisions/expiring</c> keeps a position, and a time by which
+    /// all earlier decisions were made. It moves on when those keys have expired.
+    /// </summary>
+    /// <param name="pruned">The position before which the log is pruned.</param>
+    /// <param name="date">The date of the update at that position.</param>
+    /// <param name="age">How old a key must be.</param>
+    /// <param name="forget">Deletes the keys before a position.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    public async Task ExpireAsync(
+        long pruned, DateTimeOffset date, TimeSpan age, Func<long, Task> forget, CancellationToken cancellationToken)
+    {
+        if (await log.Values.ReadValueAsync(ExpiryKey, cancellationToken).ConfigureAwait(false) is { Length: 2 * sizeof(long) } stored)
+        {
+            var time = BinaryPrimitives.ReadInt64BigEndian(stored.AsSpan(sizeof(long)));
+            if (log.Time.GetUtcNow().ToUnixTimeMilliseconds() - time < age.TotalMilliseconds) return;
+            await forget(Math.Min(pruned, BinaryPrimitives.ReadInt64BigEndian(stored))).ConfigureAwait(false);
+        }
+
+        var value = new byte[2 * sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(value, pruned);
+        BinaryPrimitives.WriteInt64BigEndian(value.AsSpan(sizeof(long)), date.ToUnixTimeMilliseconds());
+        await log.Values.WriteValueAsync(ExpiryKey, value, cancellationToken).ConfigureAwait(false);
     }
 
     /// <returns><see langword="null"/> if the storage keeps updates that devices have pruned.</returns>

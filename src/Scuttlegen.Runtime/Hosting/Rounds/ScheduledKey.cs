@@ -1,5 +1,6 @@
 using System.Globalization;
 using Scuttlegen.Sync;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Hosting;
 
@@ -13,12 +14,20 @@ internal static class ScheduledKey
 
     public static string PrefixOf(string entry) => entry[..EntryDigits];
 
-    public static string Of(string entry, HostUpdate update) =>
-        $"{PrefixOf(entry)}{(uint)update.Pending.Key.Source.Incarnation:x8}{(uint)update.Pending.Key.Sequence:x8}";
+    public static string Of(string entry, HostUpdate update) => PrefixOf(entry) + SuffixOf(update.Pending.Key);
+
+    /// <summary>Whether a host of 0.4.0 has accepted a scheduled action. Its key does not name its entry.</summary>
+    public static bool IsFormer(string key, StoredVerdict verdict) => verdict is { Refusal: null, Decisions: [{ Key: var origin }, ..] }
+        && FeedlessSource.Is(origin.Source) && !key.EndsWith(SuffixOf(origin), StringComparison.Ordinal);
+
+    public static bool HasSameAction(StoredVerdict verdict, HostUpdate update) =>
+        verdict.Kind == update.Kind && verdict.Decisions[0].Payload.Span.SequenceEqual(update.Pending.Payload);
 
     public static bool IsIn<TState>(FinalLog<TState> log, string key) => log.Driver.Use(replica =>
         Read(key, EntryDigits + NumberDigits)
         <= replica.Order!.Decided.LastSequenceOf(FeedlessSource.With(replica.Self.Peer, Read(key, EntryDigits))));
+
+    private static string SuffixOf(Origin origin) => $"{(uint)origin.Source.Incarnation:x8}{(uint)origin.Sequence:x8}";
 
     private static uint Read(string key, int start) =>
         uint.Parse(key.AsSpan(start, NumberDigits), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);

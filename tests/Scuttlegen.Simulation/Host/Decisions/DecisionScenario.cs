@@ -27,7 +27,7 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
 
     private bool IsRunning => _host.Process is { IsFrozen: false, Killed.IsCompleted: false };
 
-    public static async Task RunAsync(World world)
+    public static async Task RunAsync(World world, int seed)
     {
         using var clock = new SimulatedProcess(world, HostDisk.Owner);
         using var disk = await HostDisk.CreateAsync(clock, Rooms);
@@ -36,7 +36,7 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         await scenario.PlayAsync();
         scenario._devices.ForEach(static device => device.Kill());
         scenario._host.Process.Kill();
-        await OnceScenario.RunAsync(world);
+        await OnceScenario.RunAsync(world, isOdd: int.IsOddInteger(seed));
     }
 
     private async Task PlayAsync()
@@ -46,18 +46,20 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         (int Weight, string Name, Func<Task> Run)[] steps =
         [
             (14, "an order", OrderAsync),
-            (2, "the host orders", () => Unawaited(_rooms.DispatchAsync(Any(Rooms), new Asked(++_orders)))),
-            (3, "an endpoint orders", () => Unawaited(OrderForAsync(Any(Rooms), Any(["r0", "e1", "e2"]), isBroken: world.Chance(0.25)))),
+            (2, "the host orders", () => world.Unawaited(_rooms.DispatchAsync(world.Any(Rooms), new Asked(++_orders)))),
+            (3, "an endpoint orders",
+                () => world.Unawaited(OrderForAsync(world.Any(Rooms), world.Any(["r0", "e1", "e2"]), isBroken: world.Chance(0.25)))),
             (1, "fees are planned", PlanAsync),
-            (4, "a lock changes", async () => (await Any(_devices).OpenAsync(Any(Rooms))).Dispatch(new Locked(world.Chance(0.4)))),
+            (4, "a lock changes",
+                async () => (await world.Any(_devices).OpenAsync(world.Any(Rooms))).Dispatch(new Locked(world.Chance(0.4)))),
             (2, "new stock", () => Task.FromResult(_ledger.Content = _ledger.Content.Restock(4))),
-            (3, "a refresh", () => Unawaited(_rooms.RefreshAsync())),
+            (3, "a refresh", () => world.Unawaited(_rooms.RefreshAsync())),
             (3, "the database changes", () => Task.FromResult(_ledger.IsDown = world.Chance(0.3))),
-            (2, "a network changes", () => Task.FromResult(Any(_devices).IsOnline = world.Chance(0.6))),
-            (2, "rooms close", () => Any(_devices).CloseAllAsync()),
-            (1, "a device starts", () => _devices.Count < 4 ? AddDeviceAsync() : Any(_devices).StartAsync()),
-            (1, "a cut", () => Unawaited(_rooms.CutAsync(Any(Rooms), new CutOptions { OlderThan = TimeSpan.Zero }))),
-            (1, "a room is closed", () => Unawaited(_rooms.Rooms.CloseAsync(Any(Rooms)))),
+            (2, "a network changes", () => Task.FromResult(world.Any(_devices).IsOnline = world.Chance(0.6))),
+            (2, "rooms close", () => world.Any(_devices).CloseAllAsync()),
+            (1, "a device starts", () => _devices.Count < 4 ? AddDeviceAsync() : world.Any(_devices).StartAsync()),
+            (1, "a cut", () => world.Unawaited(_rooms.CutAsync(world.Any(Rooms), new CutOptions { OlderThan = TimeSpan.Zero }))),
+            (1, "a room is closed", () => world.Unawaited(_rooms.Rooms.CloseAsync(world.Any(Rooms)))),
             (1, "time passes", () => clock.WaitAsync(70)),
         ];
         var choices = steps.SelectMany(static each => Enumerable.Repeat(each, each.Weight)).ToArray();
@@ -86,13 +88,6 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         await CheckEndAsync();
     }
 
-    /// <summary>A job's call may fail, or die with its host.</summary>
-    private Task Unawaited(Task call)
-    {
-        _ = call.ContinueWith(ended => world.Trace($"  a call has ended: {ended.Exception?.Message}"), TaskScheduler.Default);
-        return Task.CompletedTask;
-    }
-
     private Task<UnappliedCause?> OrderForAsync(string room, string user, bool isBroken)
     {
         _users[++_orders] = user;
@@ -103,7 +98,7 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
     private Task PlanAsync()
     {
         var fees = Enumerable.Range(0, 3).Select(_ => new Fee(++_fees, clock.GetUtcNow().AddSeconds(world.UpTo(2) * 10)));
-        return Unawaited(_rooms.DispatchAsync(Any(Rooms), new Planned([.. fees])));
+        return world.Unawaited(_rooms.DispatchAsync(world.Any(Rooms), new Planned([.. fees])));
     }
 
     /// <summary>Broken orders and fees hold up only what depends on them. Then the operator mends or skips them.</summary>
@@ -196,7 +191,7 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
 
     private async Task OrderAsync()
     {
-        var store = await Any(_devices).OpenAsync(Any(Rooms));
+        var store = await world.Any(_devices).OpenAsync(world.Any(Rooms));
         var orders = Enumerable.Range(0, world.Chance(0.2) ? 3 : 1).Select(_ => ++_orders).ToList();
         await store.DispatchAsync(orders.ConvertAll<IGossipAction>(static order => new Asked(order)));
         _placed.UnionWith(orders);
@@ -266,6 +261,4 @@ internal sealed class DecisionScenario(World world, SimulatedProcess clock, Host
         _host = await SimulatedHost.StartAsync<Desk>(process, provider);
         _rooms = provider.GetRequiredService<RoomHost<Desk>>();
     }
-
-    private T Any<T>(IReadOnlyList<T> items) => items[world.Random.Next(items.Count)];
 }

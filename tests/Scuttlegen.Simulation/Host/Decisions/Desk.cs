@@ -51,6 +51,9 @@ public sealed partial record Charged(int Fee);
 [GossipAction, DispatchedBy(AccessRole.Owner)]
 public sealed partial record Debited(int Fee);
 
+[Row("crate")]
+public sealed partial record Crate(int Id, int Deposit = 0);
+
 [Reason]
 public sealed partial record NotSold(int Order);
 
@@ -63,9 +66,10 @@ public sealed record Desk(
     Table<int, Fee> Fees,
     ImmutableList<int> Charges,
     bool IsLocked,
-    ImmutableList<int> Withdrawals)
+    ImmutableList<int> Withdrawals,
+    [EditedBy(AccessRole.Writer)] Table<int, Crate> Crates)
 {
-    public static Desk Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], [], false, []);
+    public static Desk Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], [], false, [], []);
 
     public Desk Charge(int fee) => this with { Fees = Fees.Remove(fee), Charges = Charges.Add(fee) };
 }

@@ -160,20 +160,27 @@ internal sealed class Ledger(World world)
         public Task PruneAsync(string room, long from, long before, Predicate<StoredDecision> isOld, CancellationToken cancellationToken) =>
             EraseAsync(row => row.Position is null ? isOld(row) : row.Position >= from && row.Position < before);
 
+        public Task ForgetAsync(string room, long before, CancellationToken cancellationToken)
+        {
+            process.World.See("expired keys");
+            return ChangeAsync(rows => rows.RemoveAll(row => row.Position < before));
+        }
+
         public Task DismissAsync(string room, string key, CancellationToken cancellationToken) => throw new NotSupportedException();
 
         public Task EraseAsync(string room, long before, CancellationToken cancellationToken) =>
             EraseAsync(row => !(row.Position >= before));
 
-        public Task DeleteAsync(string room, CancellationToken cancellationToken) => throw new NotSupportedException();
+        public Task DeleteAsync(string room, CancellationToken cancellationToken) =>
+            ChangeAsync(static rows => rows.ConvertAll(static row => row with { Content = null, Mismatch = null }));
 
         private static ImmutableList<StoredDecision> Write(ImmutableList<StoredDecision> rows, List<StoredDecision> written) =>
             rows.RemoveAll(row => written.Exists(other => (other.Room, other.Key) == (row.Room, row.Key))).AddRange(written);
 
-        private Task EraseAsync(Predicate<StoredDecision> isErased) => ledger.TransactAsync(process, transaction =>
-        {
-            var rows = transaction.Rows.Decisions.ConvertAll(row => isErased(row) ? row with { Content = null } : row);
-            return Task.FromResult(transaction.Rows = transaction.Rows with { Decisions = rows });
-        });
+        private Task EraseAsync(Predicate<StoredDecision> isErased) =>
+            ChangeAsync(rows => rows.ConvertAll(row => isErased(row) ? row with { Content = null } : row));
+
+        private Task ChangeAsync(Func<ImmutableList<StoredDecision>, ImmutableList<StoredDecision>> change) => ledger.TransactAsync(
+            process, work => Task.FromResult(work.Rows = work.Rows with { Decisions = change(work.Rows.Decisions) }));
     }
 }

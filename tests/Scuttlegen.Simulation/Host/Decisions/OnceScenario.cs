@@ -8,22 +8,25 @@ namespace Scuttlegen.Simulation.Host.Decisions;
 
 /// <summary>
 /// An operator rolls a host back, restores it and erases its history, while users order and undo. Nothing may be booked twice, and each
-/// difference between room and database must be reported.
+/// difference between room and database must be reported. Odd seeds add a device of another version, deletions and a horizon.
 /// </summary>
 internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk disk)
 {
-    private const int Steps = 40;
+    private const int Steps = 40, Deposit = 50, HorizonDays = 2, KeyDays = 8;
     private const string Room = "east";
 
     private readonly Ledger _ledger = new(world) { KnowsRestores = true };
     private readonly bool _mayRestore = world.Chance(0.7), _mayUseRelease = world.Chance(0.5);
     private readonly List<SimulatedDevice<DeskStore>> _devices = [];
     private readonly List<Task> _sessions = [];
+    private readonly List<int> _halfRead = [];
+    private SimulatedDevice<OtherDeskStore>? _other;
+    private bool _hasHorizon;
     private HostDisk _disk = disk;
     private HostDisk? _backup;
     private SimulatedHost? _host;
     private RoomHost<Desk> _rooms = null!;
-    private int _orders, _fees;
+    private int _orders, _fees, _crates, _backupDay;
 
     private enum Build
     {
@@ -34,18 +37,19 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         LastRelease,
     }
 
-    public static async Task RunAsync(World world)
+    public static async Task RunAsync(World world, bool isOdd)
     {
         using var clock = new SimulatedProcess(world, HostDisk.Owner);
         using var disk = await HostDisk.CreateAsync(clock, [Room]);
         var scenario = new OnceScenario(world, clock, disk);
-        await scenario.PlayAsync();
+        await scenario.PlayAsync(isOdd);
         scenario._disk.Dispose();
         scenario._backup?.Dispose();
     }
 
-    private async Task PlayAsync()
+    private async Task PlayAsync(bool isOdd)
     {
+        _hasHorizon = isOdd && world.Chance(0.5);
         await DeployAsync(Build.WithHandlers);
         foreach (var name in (string[])["ann", "bob"])
         {
@@ -57,15 +61,33 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         (int Weight, string Name, Func<Task> Run)[] steps =
         [
             (8, "an order", OrderAsync),
-            (2, "a lock changes", async () => (await Any(_devices).OpenAsync(Room)).Dispatch(new Locked(world.Chance(0.3)))),
+            (2, "a lock changes", async () => (await world.Any(_devices).OpenAsync(Room)).Dispatch(new Locked(world.Chance(0.3)))),
             (3, "a fee is planned", PlanAsync),
             (2, "new stock", () => Task.FromResult(_ledger.Content = _ledger.Content.Restock(4))),
-            (1, "an endpoint changes the level", () => Unawaited(_rooms.DispatchAsync(Room, new Sold(-1, new Level(1, -1, 0))))),
-            (4, "a network changes", () => Task.FromResult(Any(_devices).IsOnline = world.Chance(0.5))),
-            (3, "a deployment", () => DeployAsync(Any([Build.WithHandlers, _mayUseRelease ? Build.LastRelease : Build.WithoutHandlers]))),
+            (1, "an endpoint changes the level", () => world.Unawaited(_rooms.DispatchAsync(Room, new Sold(-1, new Level(1, -1, 0))))),
+            (4, "a network changes", () => Task.FromResult(world.Any(_devices).IsOnline = world.Chance(0.5))),
+            (3, "a deployment",
+                () => DeployAsync(world.Any([Build.WithHandlers, _mayUseRelease ? Build.LastRelease : Build.WithoutHandlers]))),
             (3, "a backup is taken or restored", BackUpOrRestoreAsync),
-            (1, "an erasure", () => Unawaited(_rooms.CutAsync(Room, new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }))),
+            (1, "an erasure", () => world.Unawaited(_rooms.CutAsync(Room, new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }))),
         ];
+        if (isOdd)
+        {
+            _other = new(world, "cy", () => _host, _sessions.Add, OtherDeskStore.OpenAsync, static _ => []);
+            await _other.StartAsync();
+            await _other.OpenAsync(Room);
+            steps =
+            [
+                .. steps,
+                (1, "an order with an unknown member", OrderDozensAsync),
+                (2, "an operator gives up such orders", () => world.Unawaited(GiveUpAsync())),
+                (2, "a crate", () => world.Unawaited(_rooms.DispatchAsync(Room, new Crate(++_crates, Deposit).PrepareAdd()))),
+                (2, "an older device removes a crate and undoes that", RemoveAndUndoAsync),
+                (2, "the room is deleted and restored", DeleteAndRestoreAsync),
+                (_hasHorizon ? 4 : 0, "days pass", () => Task.FromResult(world.SkippedDays += HorizonDays)),
+            ];
+        }
+
         var choices = steps.SelectMany(static each => Enumerable.Repeat(each, each.Weight)).ToArray();
         foreach (var (_, name, step) in world.Random.GetItems(choices, Steps))
         {
@@ -82,10 +104,26 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
             // A lost cut that returns late pauses the room again.
             await clock.WaitAsync(20);
             await _rooms.ResumeAsync();
+            if (isOdd) await GiveUpAsync();
         }
 
         await clock.WaitAsync(10);
         await CheckEndAsync();
+        if (_hasHorizon) await CheckHorizonAsync();
+    }
+
+    private async Task CheckHorizonAsync()
+    {
+        // A checkpoint would lose the unknown member of an order that the last release has accepted.
+        if ((await _rooms.ReadAsync(Room)).Orders.Exists(_halfRead.Contains)) return;
+        for (var round = 0; round < 3; round++)
+        {
+            world.SkippedDays += 2 * HorizonDays;
+            await clock.WaitAsync(90);
+        }
+
+        world.See("a horizon");
+        Assert.Empty(_ledger.Content.Decisions.FindAll(static row => row.Content is not null).Select(static row => row.Position));
     }
 
     private async Task CheckEndAsync()
@@ -98,6 +136,8 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         Assert.Distinct(sold);
         Assert.Distinct(debits);
         Assert.Empty(desk.Fees);
+        Assert.Empty(sold.Intersect(_halfRead));
+        Assert.All(desk.Crates, static crate => Assert.Equal(Deposit, crate.Deposit));
         Assert.DoesNotContain(desk.Sales, static sale => sale.Order < 0);
         Assert.Empty(desk.Withdrawals.Except(desk.Orders));
         if (desk.Withdrawals is not []) world.See("an accepted undo");
@@ -122,22 +162,72 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
 
     private async Task OrderAsync()
     {
-        var undo = new UndoStack<Desk>(await Any(_devices).OpenAsync(Room)).For<Asked>(static (asked, _) => new Withdrawn(asked.Order));
+        var undo = new UndoStack<Desk>(await world.Any(_devices).OpenAsync(Room))
+            .For<Asked>(static (asked, _) => new Withdrawn(asked.Order));
         undo.Dispatch(new Asked(++_orders));
         if (world.Chance(0.4)) undo.Undo();
     }
 
+    private async Task OrderDozensAsync()
+    {
+        _halfRead.Add(++_orders);
+        (await _other!.OpenAsync(Room)).Dispatch(new AskedInDozens(_orders, Dozens: 1));
+    }
+
+    private async Task GiveUpAsync()
+    {
+        while ((await _host!.ListStuckAsync()).FirstOrDefault(IsHalfRead) is { Key: { } key } && await _rooms.SkipAsync(Room, key))
+        {
+            world.See("a half-read order");
+            await clock.WaitAsync(8);
+        }
+
+        static bool IsHalfRead(StuckWork work) => work.Problem.Contains("members that this build does not know", StringComparison.Ordinal);
+    }
+
+    private async Task RemoveAndUndoAsync()
+    {
+        var store = await _other!.OpenAsync(Room);
+        if (store.State.Crates.FirstOrDefault() is not { } crate) return;
+        world.See("an undo on an older device");
+        var undo = new UndoStack<OtherDesk>(store);
+        undo.Dispatch(crate.PrepareRemove());
+        undo.Undo();
+    }
+
+    /// <summary>No device hears of the deletion.</summary>
+    private async Task DeleteAndRestoreAsync()
+    {
+        if (!HasBackup()) return;
+        world.See("a deleted room is restored");
+        _devices.ForEach(static device => device.IsOnline = false);
+        _other!.IsOnline = false;
+        await _rooms.DeleteAsync(Room);
+        await BackUpOrRestoreAsync();
+        _other.IsOnline = true;
+    }
+
+    /// <summary>The operator throws away a backup that is older than the keys of decisions.</summary>
+    private bool HasBackup()
+    {
+        if (_backup is not null && world.SkippedDays - _backupDay < KeyDays) return true;
+        _backup?.Dispose();
+        _backup = null;
+        return false;
+    }
+
     /// <summary>The database decides a fee with such an id, and accepts it.</summary>
     private Task PlanAsync() =>
-        Unawaited(_rooms.DispatchAsync(Room, new Planned([new Fee((7 * ++_fees) + 3, clock.GetUtcNow().AddSeconds(world.UpTo(15)))])));
+        world.Unawaited(
+            _rooms.DispatchAsync(Room, new Planned([new Fee((7 * ++_fees) + 3, clock.GetUtcNow().AddSeconds(world.UpTo(15)))])));
 
     /// <summary>The operator does not wait for the devices.</summary>
     private async Task BackUpOrRestoreAsync()
     {
         if (!_mayRestore) return;
-        if (_backup is null)
+        if (!HasBackup())
         {
-            _backup = await _disk.BackUpAsync();
+            (_backup, _backupDay) = (await _disk.BackUpAsync(), world.SkippedDays);
             return;
         }
 
@@ -154,6 +244,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         _host?.Process.Kill();
         _host = null;
         _devices.ForEach(static device => device.Disconnect());
+        _other?.Disconnect();
         if (backup is not null) _disk.Dispose();
         var present = _disk = backup ?? _disk;
         var process = new SimulatedProcess(world, HostDisk.Owner);
@@ -162,6 +253,12 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
             .AddRooms<DeskStore, Desk>(DeskStore.OpenAsync, process.Configure)
             .Authorize(static (_, _, _) => Task.FromResult<RoomAccess?>(new RoomAccess(AccessRole.Writer, "A rep")))
             .Schedule("fees", static desk => desk.Fees, static fee => fee.Due, static fee => new Debited(fee.Id))
+            .Configure(options => !_hasHorizon ? options : options with
+            {
+                Checkpoints = true,
+                KeepHistory = TimeSpan.FromDays(HorizonDays),
+                KeepDecisionKeys = TimeSpan.FromDays(KeyDays),
+            })
             .Settings;
         var database = present.OpenIn(process);
         if (build == Build.LastRelease) database.MissingReleases.Add(HostTables.DecidedKind.Release);
@@ -178,13 +275,4 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         _host = await SimulatedHost.StartAsync<Desk>(process, provider);
         _rooms = provider.GetRequiredService<RoomHost<Desk>>();
     }
-
-    /// <summary>A job's call may fail, or die with its host.</summary>
-    private Task Unawaited(Task call)
-    {
-        _ = call.ContinueWith(ended => world.Trace($"  a call has ended: {ended.Exception?.Message}"), TaskScheduler.Default);
-        return Task.CompletedTask;
-    }
-
-    private T Any<T>(List<T> items) => items[world.Random.Next(items.Count)];
 }
