@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
+using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -18,6 +20,9 @@ internal sealed class ConfirmedCut(
     /// <summary>Says what the confirmed state lacks; <see langword="null"/> if nothing.</summary>
     public string? Loss { get; init; }
 
+    /// <summary>Whether any action had members that this build does not know. It may be pending or rejected, and then loses none.</summary>
+    public bool MayHaveSkippedMembers { get; init; }
+
     /// <summary>The first position that effects still need, if there are any.</summary>
     public ulong? KeepFrom { get; init; }
 
@@ -29,6 +34,16 @@ internal sealed class ConfirmedCut(
 
     /// <summary>The position of the history's first update.</summary>
     public ulong FirstPosition => before.End.Position;
+
+    /// <summary>Says which accepted action has members that a snapshot would lose; <see langword="null"/> if none has.</summary>
+    public string? FindSkippedMembers<TState>(ReplayTable<TState> table, ImmutableArray<FeedCopy> feeds, RoomEncryption encryption)
+    {
+        if (!MayHaveSkippedMembers) return null;
+        var decoder = UpdateDecoder<TState>.Quiet(table, encryption);
+        foreach (var decision in ReadChain(feeds, encryption).SelectMany(static next => next.ReadDecisions()))
+            decision.ToEntry(decoder, source: 0);
+        return decoder.KindWithSkippedMembers is { } kind ? UnreadData<TState>.DescribeSkippedMembers(kind) : null;
+    }
 
     /// <summary>Chooses the last confirmation to cover, and returns the covered parts of the feeds.</summary>
     /// <param name="store">The store and room.</param>

@@ -241,7 +241,7 @@ internal sealed record CutDraft<TState>(
     /// <summary>Says what a snapshot of the updates up to a logical time would lose; <see langword="null"/> if nothing.</summary>
     private string? FindLoss(ulong time)
     {
-        if (Confirmed is not null) return MissingState ?? Confirmed.Loss;
+        if (Confirmed is not null) return MissingState ?? Confirmed.Loss ?? Confirmed.FindSkippedMembers(Table, Feeds, Encryption);
         var batches = Feeds.SelectMany(static (feed, index) => feed.Batches.Select(batch => (feed.Source, index, batch)));
         return MissingState ?? new UnreadData<TState>(Table, History.InitialState, batches, Encryption).Find(time);
     }

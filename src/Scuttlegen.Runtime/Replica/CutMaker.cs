@@ -223,9 +223,8 @@ internal sealed class CutMaker<TState>(
             KeepFrom = confirmed.KeepFrom,
             MayHoldForgotten = KeepsForgotten && Current?.Record.Forgotten > 0,
             PresentCut = confirmed.Start.Cut?.Hash.Prefix,
-            Loss = confirmed.Unreadable is { } unreadable ? $"this peer cannot read an accepted update. {unreadable.Reason}"
-                : _timeline.Decoder.KindWithSkippedMembers is { } kind ? UnreadData<TState>.DescribeSkippedMembers(kind)
-                : null,
+            Loss = confirmed.Unreadable is { } unreadable ? $"this peer cannot read an accepted update. {unreadable.Reason}" : null,
+            MayHaveSkippedMembers = _timeline.Decoder.KindWithSkippedMembers is not null,
         };
     }
 

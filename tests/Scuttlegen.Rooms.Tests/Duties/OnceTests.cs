@@ -88,6 +88,7 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
         Assert.False(verdict.IsCompleted);
         Assert.True(await Host.SkipAsync(Room, stuck.Key!, Soon));
         Assert.Equal("an operator has given it up.", (await verdict)!.Detail);
+        Assert.NotNull(await Host.CutAsync(Room, Erasure, Soon));
     }
 
     [Theory]
