@@ -1,9 +1,11 @@
+using System.Security.Cryptography;
 using NSec.Cryptography;
+using Scuttlegen.People;
 
 namespace Scuttlegen.Ed25519;
 
 /// <summary>Ed25519 of libsodium, under the protocol's strict rule (<see cref="StrictSignature"/>), so that every peer says the same of the same bytes.</summary>
-internal sealed class Ed25519Signer : ISigner, IHighWaterMarks
+internal sealed class Ed25519Signer : IRenewableSigner, IHighWaterMarks
 {
     private readonly Ed25519Key _key;
     private readonly bool _ownsKey;
@@ -36,6 +38,17 @@ internal sealed class Ed25519Signer : ISigner, IHighWaterMarks
             && StrictSignature.IsWellFormed(bytes, signature)
             && PublicKey.TryImport(SignatureAlgorithm.Ed25519, bytes, KeyBlobFormat.RawPublicKey, out var publicKey)
             && SignatureAlgorithm.Ed25519.Verify(publicKey!, message, signature);
+    }
+
+    public ISigner Renew(ReadOnlySpan<byte> salt)
+    {
+        byte[] input = [.. new byte[Ed25519Key.Size], .. salt];
+        _key.Export(input);
+        var seed = SHA256.HashData(input);
+        var renewed = Ed25519Key.Import(seed);
+        CryptographicOperations.ZeroMemory(input);
+        CryptographicOperations.ZeroMemory(seed);
+        return new Ed25519Signer(renewed, ownsKey: true, _marks);
     }
 
     public ValueTask<ulong> ReadMarkAsync(Source source, CancellationToken cancellationToken) =>

@@ -57,6 +57,9 @@ internal interface IInstance : IGrainService
     [ResponseTimeout(Patient)]
     Task FetchAllAsync(string room, byte[] device, CancellationToken cancellationToken);
 
+    [Alias("FindVerdicts")]
+    Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, string[] stamps, CancellationToken cancellationToken);
+
     [Alias("Refresh")]
     [ResponseTimeout(Patient)]
     Task RefreshAsync(string room, CancellationToken cancellationToken);

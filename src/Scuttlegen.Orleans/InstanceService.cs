@@ -97,6 +97,11 @@ internal sealed class InstanceService<TState>(
     public Task FetchAllAsync(string room, byte[] device, CancellationToken cancellationToken) =>
         RunAsync(() => local.FetchAllAsync(room, new Source(device), cancellationToken), cancellationToken);
 
+    public Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, string[] stamps, CancellationToken cancellationToken) =>
+        RunAsync(
+            () => local.FindVerdictsAsync(room, [.. stamps.Select(static stamp => Stamp.Parse(stamp, null))], cancellationToken),
+            cancellationToken);
+
     public Task RefreshAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(() => local.RefreshAsync(room, cancellationToken), cancellationToken);
 

@@ -104,6 +104,13 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         holder => DoneAsync(_cluster[holder].FetchAllAsync(room, device.ToBytes(), cancellationToken)),
         cancellationToken);
 
+    public Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, Stamp[] stamps, CancellationToken cancellationToken) =>
+        AskAsync(
+            room,
+            () => _local.FindVerdictsAsync(room, stamps, cancellationToken),
+            holder => _cluster[holder].FindVerdictsAsync(room, [.. stamps.Select(static stamp => $"{stamp}")], cancellationToken),
+            cancellationToken);
+
     public Task RefreshAsync(string room, CancellationToken cancellationToken) => AskAsync(
         room,
         () => DoneAsync(_local.RefreshAsync(room, cancellationToken)),

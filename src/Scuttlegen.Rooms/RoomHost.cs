@@ -140,8 +140,19 @@ public sealed partial class RoomHost<TState>
     /// </summary>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="IOException">The database fails.</exception>
-    public async Task<ImmutableArray<DeviceReturn>> ListReturnsAsync(CancellationToken cancellationToken = default) =>
-        [.. await Task.Run(Parts.Restores.ListAsync, cancellationToken).ConfigureAwait(false)];
+    public async Task<ImmutableArray<DeviceReturn>> ListReturnsAsync(CancellationToken cancellationToken = default)
+    {
+        var devices = await Task.Run(Parts.Restores.ListAsync, cancellationToken).ConfigureAwait(false);
+
+        // Another device may have brought the updates since. After a resume, new ones would hide the gap.
+        foreach (var (device, room) in devices.SelectMany(static device => device.Lost, static (device, room) => (device, room)))
+        {
+            if (Parts.Restores.AwaitsDevices && !await room.IsLostAsync(Router, cancellationToken).ConfigureAwait(false))
+                device.Lost = device.Lost.Remove(room);
+        }
+
+        return [.. devices];
+    }
 
     /// <summary>
     /// Lets all rooms go on that are paused after a restore or by changed reducers: the open ones now, the others in the background.

@@ -77,6 +77,18 @@ public sealed class RoomsBuilder<TState>
     }
 
     /// <summary>
+    /// Lets a signed-in user who has lost a room hand in the unsent updates, up to 1 MiB for each room and 16 MiB in an hour. The device
+    /// needs <see cref="RoomSet{TStore}.ForgetsLostRooms"/>, and deletes the room afterwards. A removed device hands in nothing.
+    /// </summary>
+    /// <param name="take">Stores the work. If it throws, the device keeps it, and tries again within five minutes.</param>
+    public RoomsBuilder<TState> OnHandedIn(Func<HandedInWork, Task> take)
+    {
+        ArgumentNullException.ThrowIfNull(take);
+        Settings.TakeWork = take;
+        return this;
+    }
+
+    /// <summary>
     /// Serves these rooms at the endpoint of other rooms, under its authorization policy, so that a device needs one WebSocket for both.
     /// The device calls <see cref="RoomSet{TStore}.AddKind"/>. Each host keeps its own rooms, users and devices.
     /// </summary>

@@ -58,7 +58,7 @@ public sealed class PeopleTests
         // The key writes under a new incarnation too. Only a teammate hears these updates, and relays them.
         _room[Phone].Reconnect();
         await using var bob = await SiteStore.OpenAsync(_room.Join(Bob), Cancel);
-        await bob.Sync.WhenUpToDateAsync(Cancel);
+        await Eventually.Holds(() => bob.State.Texts == "stolen");
         _room[Phone].Disconnect();
         var phoneLink = _room[Phone];
         var thief = _room.Join(Phone, isOffline: true);

@@ -18,9 +18,12 @@ public sealed class ReasonTests
         await ann.Sync.WhenFirstSyncedAsync(Cancel);
 
         // More than one message holds.
+        var wasWithheld = false;
+        using var watch = ann.Sync.Subscribe(status => wasWithheld |= status.Rejected.Any(static each => each.Cause.IsReasonWithheld));
         var texts = Enumerable.Range(1000, 40).Select(static number => $"{number}").ToList();
         var causes = await Task.WhenAll(texts.Select(text => ann.Sync.WhenConfirmedAsync(ann.Dispatch(new Lettered(text)), Cancel)));
         Assert.Equal(texts, causes.Select(static cause => cause!.As<DoesNotFit>()?.Text));
+        Assert.False(wasWithheld);
     }
 
     [Fact]

@@ -27,8 +27,7 @@ public sealed class SyncStatusTests
         ann.Dispatch(new Searched("local"));
         Assert.Equal([first, second], ann.Sync.Status.Pending.Select(static update => update.Stamp));
         Task<UnappliedCause?>[] verdicts = [VerdictAsync(ann, first), VerdictAsync(ann, second), VerdictAsync(bob, second)];
-        await bob.Sync.WhenUpToDateAsync(Cancel);
-        await ann.Sync.WhenFirstSyncedAsync(Cancel);
+        await Eventually.Holds(() => bob.History.Count == 2);
         Assert.Equal((2, 0, 0), (ann.Sync.Status.PendingCount, ann.Sync.Status.Rejected.Length, bob.Sync.Status.PendingCount));
         Assert.DoesNotContain(verdicts, static verdict => verdict.IsCompleted);
 
@@ -86,7 +85,7 @@ public sealed class SyncStatusTests
         {
             ann.Dispatch(new Closed());
             ann.Dispatch(new Booked(1, "a day's work"));
-            await bob.Sync.WhenUpToDateAsync(Cancel);
+            await Eventually.Holds(() => bob.History.Count == 2);
         }
 
         await using var server = await OpenAsync(Room.Server);
@@ -164,7 +163,7 @@ public sealed class SyncStatusTests
         await using var bob = await NextStore.OpenAsync(_room.Join(Bob), Cancel);
         await bob.DispatchAsync(new Cancelled(1), Cancel);
         await Eventually.Holds(() => ann.Statistics.LogBytes > 0);
-        await ann.Sync.WhenUpToDateAsync(Cancel).WaitAsync(Patience, Cancel);
+        Assert.Equal(SyncPhase.Offline, ann.Sync.Status.Phase);
 
         await using var server = await NextStore.OpenAsync(_room.Join(Room.Server), Cancel);
         await ShowsAsync(ann, SyncPhase.UpgradeRequired);
@@ -176,8 +175,8 @@ public sealed class SyncStatusTests
         await using var ann = await OpenAsync(Ann);
         await using var owner = await TheatreStore.OpenAsync(_room.Join(Room.Server, isAuthority: false), Cancel);
         owner.Dispatch(new AccessRevoked(Room.Peer(Ann)));
-        await ann.Sync.WhenUpToDateAsync(Cancel).WaitAsync(Patience, Cancel);
-        Assert.False(ann.State.Access.MayWrite(Room.Peer(Ann)));
+        await Eventually.Holds(() => !ann.State.Access.MayWrite(Room.Peer(Ann)));
+        Assert.NotEqual(SyncPhase.LockedOut, ann.Sync.Status.Phase);
 
         await using var server = await OpenAsync(Room.Server);
         await ShowsAsync(ann, SyncPhase.LockedOut);
@@ -194,15 +193,19 @@ public sealed class SyncStatusTests
 
         // Time without contact does not count.
         clock.Advance(TimeSpan.FromDays(60));
-        await using var bob = await OpenAsync(Bob);
+        var mayConfirm = false;
+        var hosting = new Hosting.StoreHosting { MayConfirm = _ => Volatile.Read(ref mayConfirm) };
+        await using var server =
+            await TheatreStore.OpenAsync(o => _room.Join(Room.Server)(o) with { TimeProvider = clock, Hosting = hosting }, Cancel);
         var contact = clock.GetUtcNow();
         await AdvanceUntilAsync(SyncPhase.Stalled);
         Assert.True(clock.GetUtcNow() - contact >= TimeSpan.FromSeconds(30));
+        Assert.StartsWith("The authority answers", ann.Sync.Status.Detail, StringComparison.Ordinal);
 
-        await using var server = await OpenAsync(Room.Server);
+        Volatile.Write(ref mayConfirm, true);
         await AdvanceUntilAsync(SyncPhase.UpToDate);
 
-        // The clock goes on only after Ann has heard something, so that Bob never times out.
+        // The clock goes on only after Ann has heard something, so that the server never times out.
         Task AdvanceUntilAsync(SyncPhase phase)
         {
             return Eventually.Holds(

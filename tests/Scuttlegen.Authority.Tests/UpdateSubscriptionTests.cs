@@ -66,13 +66,14 @@ public sealed class UpdateSubscriptionTests
         await using var ann = await OpenConfirmedAsync(Ann);
         await using var bob = await OpenConfirmedAsync(Bob);
         await using var cy = await OpenConfirmedAsync(Cy, isOffline: true);
-        await ann.Sync.WhenFirstSyncedAsync(Cancel);
+        var disk = new InMemoryFeedStorage(Room.Peer(Room.Server));
+        await using (await OpenConfirmedAsync(Room.Server, disk)) await ann.Sync.WhenFirstSyncedAsync(Cancel);
         using var subscription = ann.SubscribeToUpdates(Tell);
         bob.Dispatch(new NoteWritten(1, "pending"));
         cy.Dispatch(new NoteWritten(1, "rejected"));
         await ToldAsync("pending");
 
-        await using var server = await OpenConfirmedAsync(Room.Server);
+        await using var server = await OpenConfirmedAsync(Room.Server, disk);
         await Room.ConfirmedAsync(1, ann, server);
         _room[Cy].Reconnect();
         await Room.ConfirmedAsync(2, ann, server);
@@ -175,8 +176,8 @@ public sealed class UpdateSubscriptionTests
     private ValueTask<UnconfirmedSiteStore> OpenAsync(byte number, IFeedStorage? storage = null, bool isOffline = false) =>
         UnconfirmedSiteStore.OpenAsync(_room.Join(number, storage, isAuthority: false, isOffline), Cancel);
 
-    private ValueTask<SiteStore> OpenConfirmedAsync(byte number, bool isOffline = false) =>
-        SiteStore.OpenAsync(_room.Join(number, isOffline: isOffline), Cancel);
+    private ValueTask<SiteStore> OpenConfirmedAsync(byte number, IFeedStorage? storage = null, bool isOffline = false) =>
+        SiteStore.OpenAsync(_room.Join(number, storage, isOffline: isOffline), Cancel);
 
     private sealed class HeldContext : SynchronizationContext
     {

@@ -73,6 +73,7 @@ internal static class Corpora
             case MessageType.Differences: DifferencesMessage.Read(ref reader); break;
             case MessageType.StateProbe: StateProbeMessage.Read(ref reader); break;
             case MessageType.Farewell: FarewellMessage.Read(ref reader); break;
+            case MessageType.Position: PositionMessage.Read(ref reader); break;
             case MessageType.Presence: PresenceMessage.Read(ref reader); break;
             case MessageType.Suspicion: Suspicion.Read(ref reader); break;
             default: reader.SkipValue(); break;

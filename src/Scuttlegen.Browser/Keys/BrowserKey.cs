@@ -109,6 +109,15 @@ public sealed class BrowserKey : IDisposable
     /// <summary>The peer's id; nothing of the key.</summary>
     public override string ToString() => Peer.ToString();
 
+    /// <inheritdoc cref="People.IRenewableSigner.Renew"/>
+    internal BrowserKey Renew(ReadOnlySpan<byte> salt)
+    {
+        byte[] input = [.. Secret[..KeyFile.SeedSize], .. salt];
+        var seed = SHA256.HashData(input);
+        CryptographicOperations.ZeroMemory(input);
+        return Create(seed);
+    }
+
     private static PlatformNotSupportedException NotInBrowser() =>
         new("BrowserKey works only in a page in a browser. Elsewhere, use UseEd25519 of the package Scuttlegen.Ed25519.");
 

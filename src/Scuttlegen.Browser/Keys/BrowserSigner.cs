@@ -1,12 +1,13 @@
 using System.Security.Cryptography;
 using Scuttlegen.Encryption;
+using Scuttlegen.People;
 
 namespace Scuttlegen.Browser;
 
 /// <summary>
 /// Ed25519 of libsodium. The package contains one fixed build of it, which accepts exactly the signatures that other peers accept.
 /// </summary>
-internal sealed class BrowserSigner(BrowserKey key) : ISigner, IAsyncHasher
+internal sealed class BrowserSigner(BrowserKey key, bool ownsKey = false) : IRenewableSigner, IAsyncHasher
 {
     private const int Size = 64;
 
@@ -27,8 +28,11 @@ internal sealed class BrowserSigner(BrowserKey key) : ISigner, IAsyncHasher
     public async Task<byte[]> Sha256Async(byte[] bytes) =>
         await Sodium.Sha256Async(bytes).ConfigureAwait(false) is { } hash ? Convert.FromBase64String(hash) : SHA256.HashData(bytes);
 
-    // The key belongs to the caller, and other stores may use it.
+    public ISigner Renew(ReadOnlySpan<byte> salt) => new BrowserSigner(key.Renew(salt), ownsKey: true);
+
+    // Other stores may use the caller's key.
     public void Dispose()
     {
+        if (ownsKey) key.Dispose();
     }
 }

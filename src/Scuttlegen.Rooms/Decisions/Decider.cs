@@ -66,6 +66,8 @@ internal sealed class Decider<TState> : IRoomWork
     /// <summary>Whether the whole room waits for a database that does not answer.</summary>
     public bool IsStalled => _lender.IsInDoubt && _failures.Find(Reconciling) is not null;
 
+    public bool IsFailing => !_failures.IsEmpty;
+
     private TimeSpan Now => _log.Time.GetElapsedTime(_began);
 
     public IEnumerable<Backlog> FindBacklogs()

@@ -95,6 +95,10 @@ internal sealed class DeletionList(Database database, TimeProvider time)
         static row => new Deletion(row.GetString(0), (byte[])row[1], (DeletionState)row.GetInt32(2)),
         [.. rooms]);
 
+    public async Task<bool> HasAsync(byte[] nonce) =>
+        await database.QueryAsync(HostTables.DeletedRoom, "SELECT 1 FROM deleted_room WHERE nonce = @0", static _ => true, nonce)
+            .ConfigureAwait(false) is not [];
+
     public Task<List<string>> FindBegunAsync() =>
         database.QueryAsync(HostTables.DeletedRoom, "SELECT name FROM deleted_room WHERE state = 0", static row => row.GetString(0));
 

@@ -36,7 +36,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
     private ITransportLink _link = null!;
-    private volatile bool _isAccepted, _mayBeRemoved;
+    private volatile bool _isAccepted, _mayBeRemoved, _isRetired;
 
     public Session(RoomHost<TState> rooms, SignedInUser user, string remote, StreamTransport? shared = null)
     {
@@ -194,7 +194,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         if (await FindRefusalAsync(hostName).ConfigureAwait(false) is var (type, reason))
         {
             _host.Logger.DeviceRefused(_remote, reason);
-            Send(type, "", Encoding.UTF8.GetBytes(reason));
+            Send(new RoomMessage(type, "", Encoding.UTF8.GetBytes(reason)) { Number = _isRetired ? 1 : null });
             return;
         }
 
@@ -232,7 +232,7 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         {
             await _joined.Task.WaitAsync(_ownsTransport ? ProofTimeout : Timeout.InfiniteTimeSpan, _host.Time, _stop.Token)
                 .ConfigureAwait(false);
-            Send(RoomMessageType.Challenge, "", _challenge);
+            Send(new RoomMessage(RoomMessageType.Challenge, "", _challenge) { Number = (ulong)_host.Restores.LastId });
             proof = await _proof.Task.WaitAsync(ProofTimeout, _host.Time, _stop.Token).ConfigureAwait(false);
         }
         catch (TimeoutException)
@@ -249,11 +249,12 @@ internal sealed class Session<TState> : ITransportReceiver, IAsyncDisposable
         // A removal that comes after the next line finds this session by its key.
         Key = key;
         var refusal = await _host.Devices.ConnectAsync(key, _user, _host.Time.GetUtcNow()).ConfigureAwait(false);
-        if (refusal == DeviceRefusal.Removed) Send(RoomMessageType.Denied, "", default);
+        _isRetired = refusal == DeviceRefusal.Retired;
+        if (refusal is DeviceRefusal.Removed or DeviceRefusal.Retired) Send(RoomMessageType.Denied, "", default);
         return refusal switch
         {
             null => null,
-            DeviceRefusal.Removed => (RoomMessageType.Forbidden, "This device was removed."),
+            DeviceRefusal.Removed or DeviceRefusal.Retired => (RoomMessageType.Forbidden, "This device was removed."),
             DeviceRefusal.OfAnotherUser => (RoomMessageType.Forbidden, "This key belongs to another user. Keep one key for each user."),
             DeviceRefusal.UserChanged => (RoomMessageType.Unavailable, "The user has changed while the device connected."),
             DeviceRefusal.TooMany => (RoomMessageType.Forbidden, $"The user has {DeviceList.MaxDevices} devices. Remove some."),

@@ -18,6 +18,7 @@ internal sealed class SessionRooms<TState>(
 
     private readonly Dictionary<string, ISeat> _open = [];
     private readonly HashSet<string> _refused = [];
+    private readonly SessionHandIn<TState> _handIn = new(host, router, session, user, stop);
     private SessionReturn<TState>? _return;
 
     public bool IsReturning => _return is not null;
@@ -33,6 +34,7 @@ internal sealed class SessionRooms<TState>(
     public Task HandleAsync(RoomMessage message) => message switch
     {
         { Type: RoomMessageType.Returned } => Interlocked.Exchange(ref _return, null)?.FinishAsync() ?? Task.CompletedTask,
+        { Type: RoomMessageType.Dropped } => _return?.CompareAsync(message.Content, stop) ?? Task.CompletedTask,
         { Type: RoomMessageType.Hello } => SayHello(),
         { Room: "" } => Task.CompletedTask,
         { Type: RoomMessageType.Open } => EnterAsync(message.Room),
@@ -40,6 +42,7 @@ internal sealed class SessionRooms<TState>(
         { Type: RoomMessageType.Close } => LeaveAsync(message.Room),
         { Type: RoomMessageType.Deleted } when _return is not null && DeletionProof.Verify(host, message) is { } nonce =>
             host.Deletions.NoteReturnedAsync(message.Room, nonce),
+        { Type: RoomMessageType.HandIn } => _handIn.HandleAsync(message),
         { Type: RoomMessageType.ErasedFile } => SendErasedFilesAsync(message.Room),
         _ => Task.CompletedTask,
     };

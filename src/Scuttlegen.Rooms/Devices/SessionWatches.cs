@@ -228,7 +228,8 @@ internal sealed class SessionWatches<TState>(
         else if (mayEnter == false)
         {
             entry.HasEnded = _wantsDenials && !session.MayHaveToReturn;
-            if (entry.HasEnded) session.Send(RoomMessageType.Denied, room, nonce);
+            if (entry.HasEnded)
+                session.Send(new(RoomMessageType.Denied, room, nonce) { Number = host.Settings.TakeWork is null ? null : 1 });
         }
         else if (news!.Erasure is { } erasure && !erasure.AsSpan().SequenceEqual(entry.Erasure))
         {

@@ -63,6 +63,7 @@ internal sealed class HostParts<TState> : IDisposable
         foreach (var kind in DecidedKinds.UndecidedEdits) Logger.EditNotDecided(kind);
         Backlogs = new BacklogList(Database);
         Restores = new RestoreList(Database, Users);
+        HandIns = new HandInQuota(Time);
         Files = settings.CreateFileStorage is { } create
             ? new HostFiles(new FileList(Database), create(), Options, Time)
             : null;
@@ -120,6 +121,8 @@ internal sealed class HostParts<TState> : IDisposable
     public BacklogList Backlogs { get; }
 
     public RestoreList Restores { get; }
+
+    public HandInQuota HandIns { get; }
 
     public WriteRates Rates { get; }
 

@@ -136,7 +136,9 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
             {
                 Limits = limits,
                 OpenedFor = cause,
-                FindCause = () => work?.IsStalled == true ? SyncCause.ServerFailure : limits.FindCause(),
+                FindCause = () => work?.FindStall() ?? limits.FindCause(),
+                FindTroubles = () => work?.Troubles ?? HostTroubles.None,
+                IsFilled = () => work?.Mirrors?.IsFilled != false,
                 MayConfirm = gate.MayConfirm,
                 Checkpoints = host.Settings.Checkpoints,
                 WasInterrupted = listed.WasInterrupted,
@@ -186,6 +188,13 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
     public async Task<TState> ReadAsync(CancellationToken cancellationToken) =>
         (await _log.PeekStateAsync(known: -1, cancellationToken).ConfigureAwait(false)).State;
+
+    /// <inheritdoc cref="DeviceWork.FindVerdicts"/>
+    public async Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(Stamp[] stamps, CancellationToken cancellationToken)
+    {
+        await ReadAsync(cancellationToken).ConfigureAwait(false);
+        return DeviceWork.FindVerdicts(_log, stamps);
+    }
 
     /// <inheritdoc cref="RoomHistory{TState}.ReadPageAsync"/>
     public async Task<(byte[] Page, byte[]? Next)> ReadHistoryAsync(byte[]? bookmark, CancellationToken cancellationToken)

@@ -45,6 +45,9 @@ internal interface IRoomRouter<TState>
     /// <inheritdoc cref="HostedRoom{TState}.FetchAllAsync"/>
     Task FetchAllAsync(string room, Source device, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="Hosting.DeviceWork.FindVerdicts"/>
+    Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, Stamp[] stamps, CancellationToken cancellationToken);
+
     /// <summary>Refreshes the mirrors of a room, and waits for that.</summary>
     Task RefreshAsync(string room, CancellationToken cancellationToken);
 

@@ -65,6 +65,9 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         await use.Room.FetchAllAsync(device, cancellationToken).ConfigureAwait(false);
     }
 
+    public Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, Stamp[] stamps, CancellationToken cancellationToken) =>
+        VisitAsync(room, open => open.FindVerdictsAsync(stamps, cancellationToken), cancellationToken);
+
     public async Task RefreshAsync(string room, CancellationToken cancellationToken)
     {
         using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);

@@ -27,6 +27,8 @@ internal sealed record RoomSettings<TState>(
 
     public Func<ClaimsPrincipal, IServiceProvider, Task<IEnumerable<string>>>? ListRooms { get; set; }
 
+    public Func<HandedInWork, Task>? TakeWork { get; set; }
+
     public Func<RoomScope, Func<Task>, Task>? PrepareScope { get; set; }
 
     public List<(string Name, Type Action, Func<string, EffectCall<TState>, IServiceProvider, Task> Handle)> Effects { get; } = [];

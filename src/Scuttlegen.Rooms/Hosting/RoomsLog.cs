@@ -138,6 +138,9 @@ internal static partial class RoomsLog
     [LoggerMessage(4173, LogLevel.Error, "The schedule '{Schedule}' leaves out the {Row} until that row changes.")]
     public static partial void RowSetAside(this ILogger logger, Exception exception, string schedule, string row);
 
+    [LoggerMessage(4190, LogLevel.Error, "The unsent work of {Remote} in the room '{Room}' was not handed in. The device tries again.")]
+    public static partial void WorkNotHandedIn(this ILogger logger, Exception exception, string room, string remote);
+
     [LoggerMessage(
         4174,
         LogLevel.Warning,

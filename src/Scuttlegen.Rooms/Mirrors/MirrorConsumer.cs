@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -15,6 +16,10 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private readonly MirrorGuard<TState> _guard;
     private readonly Dictionary<Mirror<TState>, UndoneEdits> _undone;
 
+    // The mirrors that this opening has not refreshed yet, and whose tables may be empty.
+    private ImmutableHashSet<Mirror<TState>> _unfilled;
+    private volatile bool _isFailing;
+
     // The next refresh, and the one that runs or has failed.
     private Refresh _next = new();
     private Refresh? _unfinished;
@@ -25,6 +30,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
         _lender = lender;
         _mirrors = mirrors;
         _room = room;
+        _unfilled = [.. mirrors.All];
         _undone = mirrors.All.ToDictionary(
             static mirror => mirror, mirror => new UndoneEdits(mirror.Row, lender.Log.Values, lender.Log.Time, earlier));
         _guard = new MirrorGuard<TState>(lender, mirrors.All, NoteEdit);
@@ -36,6 +42,11 @@ internal sealed class MirrorConsumer<TState> : Consumer
     public override string Id => "mirrors";
 
     public IEnumerable<IRoomWork> Reports => _undone.Values;
+
+    /// <inheritdoc cref="StoreHosting.IsFilled"/>
+    public bool IsFilled => Volatile.Read(ref _unfilled).IsEmpty;
+
+    public bool IsFailing => _isFailing;
 
     public override string Title => "A mirror";
 
@@ -62,8 +73,8 @@ internal sealed class MirrorConsumer<TState> : Consumer
     /// <summary>Waits a little for the first rows of a new room, so that a device's first sync does not show empty tables.</summary>
     public async Task WhenFilledAsync(TState state, CancellationToken cancellationToken)
     {
-        if (_firstAttempt.IsCompleted || _lender.IsInDoubt || _lender.Pause is not null) return;
-        if (!_mirrors.All.Any(mirror => mirror.IsEmptyIn(state))) return;
+        ImmutableInterlocked.Update(ref _unfilled, all => all.Except(all.Where(mirror => !mirror.IsEmptyIn(state))));
+        if (IsFilled || _firstAttempt.IsCompleted || _lender.IsInDoubt || _lender.Pause is not null) return;
         await _firstAttempt.WaitAsync(LongestFilling, _lender.Log.Time, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -124,11 +135,13 @@ internal sealed class MirrorConsumer<TState> : Consumer
         }
 
         Exception? first = null;
+        var hasNews = false;
         foreach (var mirror in _mirrors.All)
         {
             try
             {
                 await RefreshAsync(mirror, stop).ConfigureAwait(false);
+                hasNews |= ImmutableInterlocked.Update(ref _unfilled, all => all.Remove(mirror));
             }
             catch (Exception failure)
             {
@@ -138,6 +151,9 @@ internal sealed class MirrorConsumer<TState> : Consumer
         }
 
         lock (_gate) _unfinished = first is null ? null : refresh;
+        hasNews |= _isFailing != first is not null;
+        _isFailing = first is not null;
+        if (hasNews) _lender.Log.Wake();
         refresh.Ended.SetResult(first);
         if (first is not null) System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(first);
     }

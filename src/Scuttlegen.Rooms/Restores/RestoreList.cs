@@ -10,6 +10,9 @@ internal sealed class RestoreList(Database database, UserList users)
     /// <summary>Whether the host was restored and not resumed since, at the last <see cref="RefreshAsync"/>.</summary>
     public bool AwaitsDevices => _last is { IsResumed: false };
 
+    /// <summary>The id of the last restore at that time; 0 if there was none.</summary>
+    public long LastId => _last?.Id ?? 0;
+
     /// <summary>Lets each room pause, as one does that has lost updates. The host opens them, so that its health says so.</summary>
     public static async Task<int> NoteRestoredAsync(DbConnection connection, bool hasTable)
     {
@@ -61,8 +64,11 @@ internal sealed class RestoreList(Database database, UserList users)
             User = users.IdOf((byte[])row[1]) ?? "",
             LastConnected = DateTimeOffset.FromUnixTimeSeconds(row.GetInt64(2)),
             HasReturned = !row.IsDBNull(3),
-            RefusedRooms = [.. (row[3] as string ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)],
+            RefusedRooms = [.. ItemsOf(row[3]).Where(static item => DroppedRoom.TryParse(item) is null)],
+            Lost = [.. ItemsOf(row[3]).Select(DroppedRoom.TryParse).OfType<DroppedRoom>()],
         });
+
+    private static string[] ItemsOf(object list) => (list as string ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     private sealed record Restore(long Id, bool IsResumed);
 }

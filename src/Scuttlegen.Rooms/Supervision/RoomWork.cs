@@ -1,4 +1,5 @@
 using Scuttlegen.Hosting;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen.Rooms;
 
@@ -53,10 +54,17 @@ internal sealed class RoomWork<TState>
     /// <inheritdoc cref="Decider{TState}.IsStalled"/>
     public bool IsStalled => _decider?.IsStalled == true;
 
+    public HostTroubles Troubles =>
+        (Mirrors?.IsFailing == true ? HostTroubles.MirrorFails : 0) | (_decider?.IsFailing == true ? HostTroubles.DecisionFails : 0);
+
     /// <summary>Without its table the host cannot set an alarm, so such a room has to stay due.</summary>
     public bool LacksAlarm => Alarm is not null && !_host.Database.Has(HostTables.Duty);
 
     private DateTimeOffset? Alarm => _schedules.Min(static schedule => schedule.Next);
+
+    /// <summary>Says why the work stalls all devices, if it does.</summary>
+    public SyncCause? FindStall() =>
+        IsStalled ? SyncCause.ServerFailure : Mirrors is { IsFailing: true, IsFilled: false } ? SyncCause.MirrorFailure : null;
 
     /// <summary>Stores what the host needs to watch the room while it is closed.</summary>
     public Task NoteClosedAsync(Store<TState> store) =>

@@ -7,6 +7,9 @@ namespace Scuttlegen.Rooms;
 internal enum DeviceRefusal
 {
     Removed,
+
+    /// <summary>The key was removed with its user, who has signed in again since.</summary>
+    Retired,
     OfAnotherUser,
     TooMany,
     NeedsFreshSignIn,
@@ -30,7 +33,7 @@ internal sealed class DeviceList(Database database, UserList users)
                 return DeviceRefusal.UserChanged;
 
             var bound = await FindAsync(connection, key).ConfigureAwait(false);
-            if (await FindRefusalAsync(connection, bound, user).ConfigureAwait(false) is { } refusal) return refusal;
+            if (await FindRefusalAsync(connection, key, bound, user).ConfigureAwait(false) is { } refusal) return refusal;
             var person = bound?.Person ?? user.Person;
             if (database.Has(HostTables.SignIn)) await SignInList.StoreAsync(connection, person, key, user, now).ConfigureAwait(false);
             await users.StoreAsync(connection, person, user.Presented).ConfigureAwait(false);
@@ -72,6 +75,12 @@ internal sealed class DeviceList(Database database, UserList users)
     public Task<List<string>> RoomsOfAsync(PeerId person) =>
         database.QueryAsync("SELECT room FROM member WHERE person = @0", static row => row.GetString(0), person);
 
+    /// <summary>The rooms that the user of a key has entered.</summary>
+    public Task<List<(string Room, Genesis Genesis)>> GenesesOfAsync(PeerId key) => database.QueryAsync(
+        "SELECT name, genesis FROM device JOIN member USING (person) JOIN room ON name = member.room WHERE key = @0",
+        static row => (row.GetString(0), Genesis.FromBytes((byte[])row[1])),
+        key);
+
     /// <summary>The removed keys of all who have entered a room, and whether the user of each was deleted.</summary>
     public Task<List<(PeerId Key, PeerId Person, bool IsDeleted)>> RemovedInAsync(string room) => database.QueryAsync(
         "SELECT key, id, length(claims) FROM member JOIN device USING (person) JOIN person ON id = device.person "
@@ -108,10 +117,20 @@ internal sealed class DeviceList(Database database, UserList users)
         return false;
     }
 
-    private static async Task<DeviceRefusal?> FindRefusalAsync(DbConnection connection, (PeerId, bool)? bound, SignedInUser user)
+    private static async Task<DeviceRefusal?> FindRefusalAsync(
+        DbConnection connection, PeerId key, (PeerId, bool)? bound, SignedInUser user)
     {
-        if (bound is var (person, isRemoved))
-            return isRemoved ? DeviceRefusal.Removed : user.Persons.Contains(person) ? null : DeviceRefusal.OfAnotherUser;
+        if (bound is (var owner, false)) return user.Persons.Contains(owner) ? null : DeviceRefusal.OfAnotherUser;
+        if (bound is (var former, true))
+        {
+            // Only the deletion of a user clears this time.
+            const string OfDeletedUser = "SELECT 1 FROM device WHERE key = @0 AND connected_at = 0";
+            var isRetired = user.Persons.Contains(former)
+                && await connection.QueryAsync(OfDeletedUser, static _ => true, key).ConfigureAwait(false) is [_]
+                && !await NeedsFreshSignInAsync(connection, user).ConfigureAwait(false);
+            return isRetired ? DeviceRefusal.Retired : DeviceRefusal.Removed;
+        }
+
         if ((await DevicesOfAsync(connection, user.Person).ConfigureAwait(false)).Length >= MaxDevices) return DeviceRefusal.TooMany;
         return await NeedsFreshSignInAsync(connection, user).ConfigureAwait(false) ? DeviceRefusal.NeedsFreshSignIn : null;
     }

@@ -17,6 +17,9 @@ internal sealed class AnswerWindow(ModuleContext context)
     private int _bytes = FewestBytes;
     private TimeSpan _expected;
 
+    // A link may break after each so many bytes, and an unfinished answer is lost whole. So each loss halves this, and it grows slowly.
+    private int _ceiling = int.MaxValue;
+
     // The first request that has timed out since the last answer.
     private (uint Request, TimeSpan SentAt)? _missed;
 
@@ -24,7 +27,7 @@ internal sealed class AnswerWindow(ModuleContext context)
     private Source? _checked;
 
     /// <summary>How many bytes to ask for.</summary>
-    public int Bytes => Math.Min(_bytes, context.Requests.Budget);
+    public int Bytes => Math.Min(Math.Min(_bytes, _ceiling), context.Requests.Budget);
 
     /// <summary>How long to wait for them.</summary>
     public TimeSpan Timeout => Margin * _expected > Target ? Margin * _expected : Target;
@@ -38,6 +41,7 @@ internal sealed class AnswerWindow(ModuleContext context)
         var timeouts = Math.Min(time / Target, LongestAnswer);
         var carried = Math.Max(Bytes, 1);
         _bytes = Math.Max((int)(carried / Math.Max(timeouts, 1.0 / MostGrowth)), FewestBytes);
+        _ceiling += Math.Min(_ceiling / 16, int.MaxValue - _ceiling);
         _expected = Target * (timeouts * Bytes / carried);
         _missed = null;
         _checked = null;
@@ -65,8 +69,16 @@ internal sealed class AnswerWindow(ModuleContext context)
     public void NoteMissed(uint request, TimeSpan sentAt)
     {
         var first = _missed ?? (request, sentAt);
-        Reset();
+        NoteLost();
         _missed = first;
+    }
+
+    /// <summary>Notes that an answer has not come. A small one more likely went unanswered than broke off, so it lowers nothing.</summary>
+    public void NoteLost()
+    {
+        var ceiling = Bytes > FewestBytes ? Bytes / 2 : _ceiling;
+        Reset();
+        _ceiling = ceiling;
     }
 
     /// <summary>Learns from a full answer if its request had timed out. On a very slow link, none would come in time otherwise.</summary>
@@ -79,6 +91,7 @@ internal sealed class AnswerWindow(ModuleContext context)
     public void Reset()
     {
         _bytes = FewestBytes;
+        _ceiling = int.MaxValue;
         _expected = TimeSpan.Zero;
         _missed = null;
         _checked = null;

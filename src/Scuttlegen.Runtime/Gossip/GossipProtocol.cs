@@ -94,7 +94,7 @@ internal sealed partial class GossipProtocol : Module
         (_heartbeatDue, _isHeartbeatWanted) = (now, true);
         _reconcileDue = now + _context.Jitter(_options.PullJitter);
         (_pull, Missing) = (null, 0);
-        _window.Reset();
+        _window.NoteLost();
         _planner.Connected();
     }
 

@@ -15,6 +15,12 @@ internal record StoreHosting
     /// <summary>Says why the devices of an open room are stalled. It is called under the store's lock, in each turn.</summary>
     public Func<SyncCause> FindCause { get; init; } = static () => SyncCause.None;
 
+    /// <summary>Says what fails, although the room goes on. It is called under the store's lock, in each turn.</summary>
+    public Func<HostTroubles> FindTroubles { get; init; } = static () => HostTroubles.None;
+
+    /// <summary>Whether an empty table means that there are no rows. It is called under the store's lock.</summary>
+    public Func<bool> IsFilled { get; init; } = static () => true;
+
     /// <summary>The trace of the caller that needs the room. The trace of the opening links to it.</summary>
     public System.Diagnostics.ActivityContext? OpenedFor { get; init; }
 

@@ -37,4 +37,13 @@ public enum SyncCause
 
     /// <summary>This device or its user has written faster than the server allows. Pending updates wait for their turn.</summary>
     Throttled = 10,
+
+    /// <summary>The server cannot read some rows from its database. They may be old, or in a stalled store missing.</summary>
+    MirrorFailure = 11,
+
+    /// <summary>Pending updates wait for a decision that fails on the server. Its operator can see why.</summary>
+    DecisionFailure = 12,
+
+    /// <summary>The host takes no pending updates, because this user may now only read.</summary>
+    ReadOnly = 13,
 }

@@ -1,4 +1,5 @@
 using Scuttlegen.Gossip;
+using Scuttlegen.Hosting;
 using Scuttlegen.Sync;
 using Scuttlegen.Wire;
 
@@ -10,7 +11,7 @@ internal sealed class Conditions<TState> : Module
     private readonly Replica<TState> _replica;
     private readonly ModuleContext _context;
     private Source _server;
-    private SyncCause _announced;
+    private (SyncCause, HostTroubles) _announced;
 
     // The authority's last heartbeat, if this peer is a server too.
     private (Source Sender, ulong? TimeLimit)? _ofAuthority;
@@ -47,11 +48,13 @@ internal sealed class Conditions<TState> : Module
         : _replica.Order is not null && Exhaustion.IsCauseOf(_replica.Parts.Timeline.Halt) ? SyncCause.Halted
         : SyncCause.None;
 
+    private HostTroubles Troubles => _context.Options.Hosting?.FindTroubles() ?? HostTroubles.None;
+
     public override void TurnStored(TimeSpan now)
     {
-        var cause = Cause;
-        if (cause != _announced) _replica.Parts.Gossip.SendHeartbeatSoon(now);
-        _announced = cause;
+        var present = (Cause, Troubles);
+        if (present != _announced) _replica.Parts.Gossip.SendHeartbeatSoon(now);
+        _announced = present;
     }
 
     public override HeartbeatMessage AddTo(HeartbeatMessage heartbeat)
@@ -61,8 +64,10 @@ internal sealed class Conditions<TState> : Module
         var condition = new PeerCondition(IsServer, Cause, authority?.Confirmer.Probation?.IsOn == true, limit)
         {
             Throttled = IsServer ? _replica.Parts.Intake.Throttled.List(_context.Now) : [],
+            Troubles = Troubles,
         };
-        return condition is (_, SyncCause.None, false, null) { Throttled: [] } ? heartbeat : heartbeat with { Condition = condition };
+        var isPlain = condition is (_, SyncCause.None, false, null) { Throttled: [], Troubles: HostTroubles.None };
+        return isPlain ? heartbeat : heartbeat with { Condition = condition };
     }
 
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)

@@ -70,7 +70,7 @@ internal sealed class SnapshotTransfer : Module
     {
         if (now < Deadline) return;
         _fetch!.From = null;
-        _window.Reset();
+        _window.NoteLost();
         _gossip.PlanPull(null, now);
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Scuttlegen.Gossip;
 
 namespace Scuttlegen.Sync;
@@ -8,7 +9,7 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
     public const string OverdueDetail =
         "This peer's updates have had no verdict for 30 seconds. The authority is away or paused, or cannot read them.";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30), UsualWait = TimeSpan.FromSeconds(2);
 
     private readonly Replica<TState> _replica;
     private readonly ConfirmedOrder<TState> _order;
@@ -31,6 +32,9 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
     private (int Count, ulong Written, long Verdicts, Source Self, long? Changes) _listed;
     private long _verdicts;
 
+    // The last result of ListForUser that has held rejections back, with the lists from which it was made.
+    private ((PendingList, ImmutableArray<RejectedUpdate>) From, (PendingList, ImmutableArray<RejectedUpdate>) Lists)? _heldBack;
+
     // Since when updates have waited for the next verdict while the other side answered.
     private TimeSpan? _waitingSince;
 
@@ -45,6 +49,9 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
     public ReasonClient<TState> Reasons { get; }
 
     public bool IsOverdue => _replica.Context.Now - _waitingSince >= Patience;
+
+    /// <summary>Whether updates have waited longer than a working authority needs.</summary>
+    public bool IsLate => _replica.Context.Now - _waitingSince >= UsualWait;
 
     private OwnFeed Own => _replica.Parts.Own;
 
@@ -65,6 +72,18 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
         var unconfirmed = Enumerable.Range(history.ConfirmedCount, history.Count - history.ConfirmedCount).Select(index => history[index]);
         return _pending = new PendingList(
             now.Count, () => [.. unconfirmed.Where(update => update.Source.Peer == now.Self.Peer && update.Sequence > 0)]);
+    }
+
+    /// <summary>The pending and the rejected updates. A rejected one counts as pending while its reason is on the way.</summary>
+    public (PendingList Pending, ImmutableArray<RejectedUpdate> Rejected) ListForUser()
+    {
+        var (pending, rejected) = (GetPending(), _rejections.Listed);
+        if (!Reasons.IsFetching) return (pending, rejected);
+        if (_heldBack is { } last && last.From == (pending, rejected)) return last.Lists;
+        var waiting = rejected.Where(static each => each.Cause.IsReasonWithheld).Select(static each => each.Update).ToList();
+        var all = new PendingList(pending.Count + waiting.Count, () => [.. waiting.Concat(pending.Updates).OrderBy(static u => u.Stamp)]);
+        _heldBack = ((pending, rejected), (all, rejected.RemoveAll(static each => each.Cause.IsReasonWithheld)));
+        return _heldBack.Value.Lists;
     }
 
     /// <summary>Brings the rejections and <see cref="IsOverdue"/> up to date.</summary>

@@ -43,6 +43,14 @@ internal sealed class Contact<TState> : Module
     /// <summary>Whether a peer that <see cref="Counts"/> or an archive answers.</summary>
     public bool IsReached => _heard.Count > 0 || _archiveAnswers;
 
+    /// <summary>Set in a store with an authority. Peers that are cut off from it are then not the other side.</summary>
+    public AuthorityProof<TState>? Proof { get; set; }
+
+    public bool ArchiveAnswers => _archiveAnswers;
+
+    /// <summary>Whether this peer has caught up since it last reached the other side.</summary>
+    public bool HasCaughtUpOnce { get; private set; }
+
     /// <summary>Whether an archive answers, and this peer has all that it holds.</summary>
     public bool IsArchiveRead => _isArchiveRead;
 
@@ -69,8 +77,14 @@ internal sealed class Contact<TState> : Module
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {
         if (!Counts(member.Source)) return;
-        _heard.Add(member.Source);
         LastContact = _context.Options.TimeProvider.GetUtcNow();
+        if (Proof?.IsCutOff(member.Source) == true)
+        {
+            if (_heard.Contains(member.Source)) PeerLeft(member, now);
+            return;
+        }
+
+        if (_heard.Add(member.Source) && Proof?.IsEarlierAuthority(member.Source) == true) NeedsAnswer = IsCatchingUp = true;
         if (!_gossip.HasNews(heartbeat.DigestHash, now)) NoteCompared(member.Source);
         else if (_news is not { } news) _news = (member.Source, heartbeat.DigestHash, now);
         else if (news.From == member.Source) _news = news with { Digest = heartbeat.DigestHash };
@@ -94,11 +108,12 @@ internal sealed class Contact<TState> : Module
     /// <summary>Whether a pull has brought all that a peer had, and was not among the first <paramref name="started"/> pulls.</summary>
     public bool HasPulledAfter(long started) => _lastPull > started || (_heard.Count == 0 && _isArchiveRead);
 
-    /// <summary>Plans a pull from the member that was heard last, unless such a pull may still be under way.</summary>
+    /// <summary>Plans a pull from the authority or the member heard last, unless such a pull may still be under way.</summary>
     public bool TryPlanPull()
     {
         if (_heard.Count == 0 || _context.Now - _plannedAt < _context.Options.Gossip.PullTimeout) return false;
-        var member = _context.Members.All.Where(member => _heard.Contains(member.Source)).MaxBy(static member => member.LastHeard)!;
+        var member = _context.Members.All.Where(member => _heard.Contains(member.Source))
+            .MaxBy(member => (Proof?.IsAuthorityItself(member.Source), member.LastHeard))!;
         _gossip.PlanPull(member.Source, _context.Now);
         _plannedAt = _context.Now;
         return true;
@@ -130,12 +145,21 @@ internal sealed class Contact<TState> : Module
         var isLate = now - _news?.Since > _context.Options.Gossip.PeerTimeout || now - _replay?.Since > LongReplay;
         IsCatchingUp = !IsReached || isFetching || isLate || (IsCatchingUp && !hasCaughtUp);
         if (!IsReached && IsApplied) _hasCompared = false;
+        HasCaughtUpOnce = IsReached && (HasCaughtUpOnce || !IsCatchingUp);
         return hasCaughtUp;
     }
 
     private void NoteCaughtUp(Source peer)
     {
-        if (!Counts(peer)) return;
+        if (!Counts(peer) || Proof?.IsCutOff(peer) == true) return;
+
+        // The answers of others do not count while the authority itself is heard.
+        if (Proof is { } proof && !proof.IsAuthorityItself(peer) && _heard.Any(proof.IsAuthorityItself))
+        {
+            NoteCompared(peer);
+            return;
+        }
+
         (_lastPull, _plannedAt, NeedsAnswer) = (_gossip.PullsStarted, null, false);
         NoteCompared(peer);
     }

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Scuttlegen.Sync;
 
 /// <summary>The sync status of a store, which is <c>store.Sync</c>. Every member may be called from any thread.</summary>
@@ -9,6 +11,15 @@ public abstract class StoreSync
 
     /// <summary>The status now. It includes every action that this peer has dispatched before. Reading it scans no history.</summary>
     public abstract SyncStatus Status { get; }
+
+    /// <summary>How many of the authority's verdicts this peer has had, also before a cut; 0 without an authority.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public abstract long DecidedCount { get; }
+
+    /// <summary>Encodes the pending updates, for a host that takes the work of former members.</summary>
+    /// <exception cref="InvalidOperationException">This build cannot read one of them.</exception>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public abstract byte[] EncodePending();
 
     /// <summary>
     /// Calls <paramref name="subscriber"/> soon with the status, and again after each change, until the result is disposed. Several changes
@@ -37,7 +48,8 @@ public abstract class StoreSync
     /// then includes all that the other peer had dispatched or received before this call.
     /// </summary>
     /// <remarks>
-    /// One peer is asked, not all. If only an archive answers, the store has what the archive held when the store last looked at it.
+    /// If the store has an authority, that has to answer, unless a keeper or an archive does. Otherwise one peer is asked, not all.
+    /// If only an archive answers, the store has what the archive held when the store last looked at it.
     /// The authority asks no peer. It reads its archive, if it has one, and decides all updates that it can.
     /// After a crash of the authority, devices do not predict the updates of others. The call then waits until these are decided.
     /// With a host for attachments, the call also waits for pending files, unless the host refuses one.
@@ -45,6 +57,15 @@ public abstract class StoreSync
     /// <param name="cancellationToken">Ends the wait, which otherwise lasts for as long as the store is in another phase.</param>
     /// <inheritdoc cref="WhenFirstSyncedAsync" path="/exception"/>
     public abstract Task WhenUpToDateAsync(CancellationToken cancellationToken = default);
+
+    /// <summary>
+    /// Waits as <see cref="WhenUpToDateAsync"/> does, unless the store is locked out, signed out, too old, or stalled by anything but a
+    /// rate limit. It goes on waiting while the store is offline.
+    /// </summary>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <returns>The status that says why the store cannot catch up; <see langword="null"/> if it is up to date.</returns>
+    /// <inheritdoc cref="WhenFirstSyncedAsync" path="/exception"/>
+    public abstract Task<SyncStatus?> TryCatchUpAsync(CancellationToken cancellationToken = default);
 
     /// <summary>Completes when the authority has accepted or rejected an update, and the states of the store show that.</summary>
     /// <remarks>

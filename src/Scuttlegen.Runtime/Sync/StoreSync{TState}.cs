@@ -27,6 +27,10 @@ internal sealed class StoreSync<TState> : StoreSync
 
     public override SyncStatus Status => _driver.Use(_ => ReadStatus());
 
+    public override long DecidedCount => _driver.Use(static replica => (long)(replica.Order?.Chain.End.Position ?? 0));
+
+    public override byte[] EncodePending() => UnsentUpdates.Write(_driver.Table, Status.Pending);
+
     /// <summary>Notes that the application uses the status.</summary>
     public StoreSync Activate()
     {
@@ -83,6 +87,9 @@ internal sealed class StoreSync<TState> : StoreSync
     {
         ThrowIfCannotSync();
 
+        var proof = _tracker.IsAuthority ? null : _tracker.Contact.Proof;
+        var question = _driver.Use(_ => proof?.Ask() ?? 0);
+
         // Ask twice. A peer answers before it stores what was dispatched since its last turn, so only the second answer is sure to have it.
         for (var round = 0; round < 2 && !_tracker.IsAuthority; round++)
         {
@@ -94,7 +101,8 @@ internal sealed class StoreSync<TState> : StoreSync
             await WaitUntilAsync(() => _tracker.Contact.IsArchiveRead, cancellationToken).ConfigureAwait(false);
 
         HashSet<(int Source, ulong Sequence)>? unpredicted = null;
-        await WaitUntilAsync(() => IsDone(ReadStatus()) && AreUnpredictedApplied(), cancellationToken).ConfigureAwait(false);
+        await WaitUntilAsync(() => IsDone(ReadStatus()) && proof?.Covers(question) != false && AreUnpredictedApplied(), cancellationToken)
+            .ConfigureAwait(false);
 
         // Wait only for the updates that are left out at first. In a busy room, later ones could prolong the wait for ever.
         bool AreUnpredictedApplied()
@@ -105,6 +113,22 @@ internal sealed class StoreSync<TState> : StoreSync
 
         bool IsDone(SyncStatus status) => status is { Phase: SyncPhase.UpToDate, PendingCount: 0 } && _tracker.IsApplied
             && (status is { PendingFiles: 0 } or { FileRefusal: not null } || _driver.Options.AttachmentServer is null);
+    }
+
+    public override async Task<SyncStatus?> TryCatchUpAsync(CancellationToken cancellationToken = default)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        SyncStatus? obstacle = null;
+        Task[] waits = [WhenUpToDateAsync(end.Token), WaitUntilAsync(() => IsBlocked(obstacle = ReadStatus()), end.Token)];
+        var first = await Task.WhenAny(waits).ConfigureAwait(false);
+        await end.CancelAsync().ConfigureAwait(false);
+        await Task.WhenAll(waits).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        cancellationToken.ThrowIfCancellationRequested();
+        await first.ConfigureAwait(false);
+        return first == waits[0] ? null : obstacle;
+
+        static bool IsBlocked(SyncStatus status) =>
+            status is { Phase: not (SyncPhase.Offline or SyncPhase.CatchingUp or SyncPhase.UpToDate), Cause: not SyncCause.Throttled };
     }
 
     public override async Task<UnappliedCause?> WhenConfirmedAsync(Stamp stamp, CancellationToken cancellationToken = default)

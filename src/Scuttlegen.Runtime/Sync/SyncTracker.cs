@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Gossip;
+using Scuttlegen.Hosting;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Sync;
@@ -10,6 +11,8 @@ internal sealed class SyncTracker<TState> : Module
     // The least times between two writes of the record. The short one applies if the application uses the status, and more than the last
     // contact has changed. If it does not use the status, the last contact alone is written only at closing.
     private static readonly TimeSpan ShortPause = TimeSpan.FromSeconds(1), LongPause = TimeSpan.FromMinutes(1);
+
+    private const string UndecidedDetail = "The authority answers, but has not decided this peer's updates for 30 seconds.";
 
     private readonly Replica<TState> _replica;
     private readonly IKeyValueStorage? _storage;
@@ -45,7 +48,8 @@ internal sealed class SyncTracker<TState> : Module
         {
             Verdicts = new AwaitedVerdicts<TState>(replica, order, Rejections);
             _pending = Verdicts;
-            modules.AddRange([Verdicts, Verdicts.Reasons]);
+            Contact.Proof = new AuthorityProof<TState>(replica, order, Contact);
+            modules.AddRange([Verdicts, Verdicts.Reasons, Contact.Proof]);
             if (replica.Authority is { } authority) ServeReasons(authority.Confirmer, Verdicts.Reasons);
             else Contact.NeedsAnswer = true;
         }
@@ -94,6 +98,8 @@ internal sealed class SyncTracker<TState> : Module
         }
     }
 
+    private bool IsProved => IsAuthority || Contact.Proof?.IsProved != false;
+
     // A prediction must not set a phase.
     private TState State => Verdicts is null ? _replica.State : _replica.ConfirmedState;
 
@@ -118,6 +124,9 @@ internal sealed class SyncTracker<TState> : Module
         }
 
         _written = Unwritten with { Source = stored };
+
+        // Through keepers, only the first sync has to rest on an answer.
+        Contact.NeedsAnswer &= !_hasSynced;
 
         async Task ResumeFromOtherTabAsync(string prefix)
         {
@@ -203,7 +212,8 @@ internal sealed class SyncTracker<TState> : Module
         var stall = FindObstacle() ?? FindDelay(health);
         var (phase, detail) = ChoosePhase(health, isOpen, stall);
         var (files, refusal) = CountFiles?.Invoke() ?? default;
-        var status = new SyncStatus(phase, detail, _hasSynced, Contact.LastContact, _pending.GetPending(), Rejections.Listed)
+        var (pending, rejected) = isOpen && Verdicts is not null ? Verdicts.ListForUser() : (_pending.GetPending(), Rejections.Listed);
+        var status = new SyncStatus(phase, detail, _hasSynced, Contact.LastContact, pending, rejected)
         {
             Cause = (phase, health.Disconnection?.Refusal) switch
             {
@@ -211,6 +221,7 @@ internal sealed class SyncTracker<TState> : Module
                 (SyncPhase.Offline, ConnectionRefusal.ServerFull) => SyncCause.ServerFull,
                 (SyncPhase.Offline, ConnectionRefusal.ServerFailure) => SyncCause.ServerFailure,
                 (SyncPhase.CatchingUp, _) when stall?.Cause == SyncCause.Throttled => SyncCause.Throttled,
+                (SyncPhase.UpToDate, _) when HasTrouble(HostTroubles.MirrorFails) => SyncCause.MirrorFailure,
                 (SyncPhase.UpToDate, _) => _replica.Conditions.OfServer?.Cause ?? SyncCause.None,
                 _ => SyncCause.None,
             },
@@ -241,9 +252,10 @@ internal sealed class SyncTracker<TState> : Module
 
     private void Update()
     {
-        // Only the first sync has to rest on an answer.
-        Contact.NeedsAnswer &= !_hasSynced;
+        if (Contact.Proof?.IsAnswered == true) Contact.NeedsAnswer = false;
         var hasCaughtUp = Contact.Update();
+        Contact.Proof?.Update();
+        hasCaughtUp &= Contact.Proof?.WasProved != false;
         Verdicts?.Update(Contact.IsReached || IsAuthority);
         if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))
             _hasSynced = FindNeedOfUpgrade(_replica) is null
@@ -260,13 +272,15 @@ internal sealed class SyncTracker<TState> : Module
         if (FindNeedOfUpgrade(_replica) is { } need) return (SyncPhase.UpgradeRequired, need);
         if (!isOpen) return (SyncPhase.Offline, health.Fault?.Message ?? "The store is closed.");
         if (!CanSync) return (SyncPhase.Offline, "The store has no transport that reaches other devices.");
-        if (!Contact.IsReached && !IsAuthority) return (SyncPhase.Offline, disconnection?.Reason ?? "No peer with another key answers.");
+        var silence = Verdicts is null ? "No peer with another key answers." : "Neither the authority nor a peer that hears it answers.";
+        if (!Contact.IsReached && !IsAuthority) return (SyncPhase.Offline, disconnection?.Reason ?? silence);
 
         // Behind a snapshot that this peer cannot read, catching up would never end.
         if (Contact.IsCatchingUp && !IsAuthority && _replica.Cuts is { Unreadable: null, IsLocked: false })
             return (SyncPhase.CatchingUp, "This peer is fetching or applying the updates of others.");
         if (Verdicts?.Reasons.IsFetching == true) return (SyncPhase.CatchingUp, "This peer is fetching the reasons for rejections.");
         if (stall is not null) return (SyncPhase.Stalled, stall.Detail);
+        if (!IsProved) return (SyncPhase.CatchingUp, "This peer is waiting for the authority's answer, or for the updates that it names.");
         return (SyncPhase.UpToDate, IsAuthority ? "This peer is the authority." : "This peer has all that the other side last reported.");
     }
 
@@ -324,12 +338,29 @@ internal sealed class SyncTracker<TState> : Module
     private Stall? FindDelay(StoreHealth health) =>
         health.AuthorityPause is { } pause ? new(SyncCause.ServerPaused, pause.Message)
         : _replica.Conditions.OfServer?.Cause is { } cause and not (SyncCause.None or SyncCause.RoomFull)
-            ? new(cause, cause == SyncCause.ServerPaused ? "The server is paused, and may lack updates." : "The server cannot decide now.")
+            ? new(cause, Describe(cause))
+        : IsReadOnly() ? new(SyncCause.ReadOnly, "This user may now only read, so the host does not take the pending updates.")
         : AreStampsAhead() ? new(SyncCause.Clock, "Pending updates are dated far ahead of the other side's clock. Check the date.")
         : _replica.Conditions.OfServer?.Throttled.Contains(_replica.Self.Peer) == true && _pending.GetPending().Count > 0
             ? new(SyncCause.Throttled, "This device or its user has written faster than the server allows. Updates wait for their turn.")
-        : Verdicts?.IsOverdue == true ? new(SyncCause.NoVerdict, AwaitedVerdicts<TState>.OverdueDetail)
+        : Verdicts?.IsLate == true && HasTrouble(HostTroubles.DecisionFails)
+            ? new(SyncCause.DecisionFailure, "A decision fails on the server, and pending updates wait for it.")
+        : Verdicts?.IsOverdue == true
+            ? new(SyncCause.NoVerdict, Contact.Proof!.IsAnswered ? UndecidedDetail : AwaitedVerdicts<TState>.OverdueDetail)
         : null;
+
+    private static string Describe(SyncCause ofServer) => ofServer switch
+    {
+        SyncCause.ServerPaused => "The server is paused, and may lack updates.",
+        SyncCause.MirrorFailure => "The server cannot read the rows of a table from its database.",
+        _ => "The server cannot decide now.",
+    };
+
+    private bool HasTrouble(HostTroubles trouble) => (_replica.Conditions.OfServer?.Troubles & trouble) == trouble;
+
+    /// <summary>Whether updates wait in vain, because a host takes none from a reader.</summary>
+    private bool IsReadOnly() => _pending.GetPending().Count > 0 && IsProved && !MayWrite(_replica.Self)
+        && _replica.Context.Members.All.Any(static member => member.Asks is not null);
 
     private bool MayWrite(Source source) => _replica.Table.MayWriteIn(State, source.Peer);
 

@@ -10,6 +10,9 @@ internal sealed class UpdateCodec<TState>(ReplayTable<TState> table)
     // It is given no batches, so it needs no room key.
     private readonly UpdateDecoder<TState> _decoder = UpdateDecoder<TState>.Quiet(table, new RoomEncryption(default, null));
 
+    /// <summary>Whether any decoded action had members that this build does not know.</summary>
+    public bool HasSkippedMembers => _decoder.KindWithSkippedMembers is not null;
+
     /// <summary>The payload of an update; empty if the update has no action.</summary>
     public byte[] Encode(Update update) => update switch
     {

@@ -19,7 +19,7 @@ public static class GossipFrame
             {
                 MessageType.Pull or MessageType.ChunkRequest or MessageType.Compare or MessageType.PageRequest
                     or MessageType.ReasonRequest => GossipFrameUse.Asks,
-                MessageType.Greeting or MessageType.Presence or MessageType.Suspicion => GossipFrameUse.Greets,
+                MessageType.Greeting or MessageType.Presence or MessageType.Suspicion or MessageType.Position => GossipFrameUse.Greets,
                 _ => GossipFrameUse.Tells,
             };
         }

@@ -73,4 +73,7 @@ internal static class MessageType
 
     /// <summary>Carries such reasons.</summary>
     public const uint Reasons = 56;
+
+    /// <summary>A <see cref="PositionMessage"/>. Peers up to 0.4.0 ignore it.</summary>
+    public const uint Position = 58;
 }

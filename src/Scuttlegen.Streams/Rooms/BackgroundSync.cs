@@ -167,6 +167,7 @@ internal sealed class BackgroundSync<TStore>
                 {
                     SyncPhase.CatchingUp or SyncPhase.UpToDate => Timeout.InfiniteTimeSpan,
                     SyncPhase.Stalled when status.Cause == SyncCause.Throttled => Timeout.InfiniteTimeSpan,
+                    SyncPhase.Stalled when status.Cause is SyncCause.ReadOnly or SyncCause.DecisionFailure => TimeSpan.Zero,
 
                     // The room has caught up, and waits for something else, such as the end of a pause.
                     SyncPhase.Stalled => Patience / 10,

@@ -98,7 +98,8 @@ internal sealed partial class DeviceRoom<TStore>(
     /// <param name="mayDelete">Gets an offline store if the room may have unsent or rejected work. Without it, no store opens.</param>
     /// <param name="deleteStorage">Deletes the log.</param>
     /// <param name="cancellationToken">Cancels opening that store.</param>
-    public Task ForgetAsync(Func<TStore, Task<bool>>? mayDelete, Func<ValueTask> deleteStorage, CancellationToken cancellationToken) =>
+    public Task ForgetAsync(
+        Func<TStore, Task<bool>>? mayDelete, Func<RoomRecord, ValueTask> deleteStorage, CancellationToken cancellationToken) =>
         InTurnAsync(async () =>
         {
             await CloseAsync().ConfigureAwait(false);
@@ -110,6 +111,7 @@ internal sealed partial class DeviceRoom<TStore>(
                 try
                 {
                     _isForgetting = true;
+                    record = record with { Decided = store.Sync.DecidedCount };
                     if (!await mayDelete(store).ConfigureAwait(false)) return;
                 }
                 finally
@@ -120,7 +122,7 @@ internal sealed partial class DeviceRoom<TStore>(
             }
 
             // The record goes last, so a crash leaves no data that the device does not know of.
-            await deleteStorage().ConfigureAwait(false);
+            await deleteStorage(record).ConfigureAwait(false);
             await index.DeleteAsync(name).ConfigureAwait(false);
             NoteForgotten();
         });
@@ -180,7 +182,8 @@ internal sealed partial class DeviceRoom<TStore>(
             if (_record is null || !index.IsShared)
             {
                 var pending = index.IsShared ? 0 : RoomRecord.Unknown;
-                await WriteAsync(new RoomRecord(genesis, _record?.Version ?? [], pending, Rejected: 0)).ConfigureAwait(false);
+                var opened = new RoomRecord(genesis, _record?.Version ?? [], pending, Rejected: 0) { Decided = _record?.Decided ?? 0 };
+                await WriteAsync(opened).ConfigureAwait(false);
             }
 
             _seen = _record?.Summary;
@@ -217,8 +220,10 @@ internal sealed partial class DeviceRoom<TStore>(
             var status = sync.Status;
             var pending = status.PendingCount + status.PendingFiles;
             var version = _hasCaughtUp ? _openedAt : null;
-            await UpdateRecordAsync(store, record => new(record.Genesis, version ?? record.Version, pending, status.Rejected.Length))
-                .ConfigureAwait(false);
+            await UpdateRecordAsync(store, record => new(record.Genesis, version ?? record.Version, pending, status.Rejected.Length)
+            {
+                Decided = sync.DecidedCount,
+            }).ConfigureAwait(false);
             if (_isMarked && pending == 0)
             {
                 await index.UnmarkAsync(name).ConfigureAwait(false);

@@ -1,4 +1,5 @@
 using System.Text;
+using Scuttlegen.People;
 using Scuttlegen.Streams;
 using Scuttlegen.Sync;
 
@@ -22,6 +23,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     private ITransportLink? _link;
     private byte[]? _challenge;
     private string? _ticket;
+    private byte[] _provedSalt = [];
 
     // The further kinds of rooms that the host has named last. Only the owner of the socket learns them.
     private readonly HostConnection _owner;
@@ -30,7 +32,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     // The transport reports a refusal only once, however often the host repeats it.
     private (ConnectionRefusal Refusal, string Reason)? _refused;
     private string? _whyOffline;
-    private bool _isDisposed;
+    private bool _isDisposed, _hasFailed;
 
     /// <param name="options">Says which host to dial.</param>
     /// <param name="host">The name of that host.</param>
@@ -71,7 +73,25 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     /// <summary>Raised under the lock with each message of the host, after the connection has handled it.</summary>
     public event Action<RoomMessage>? Heard;
 
+    /// <summary>Raised under the lock with the <see cref="Salt"/> of a key that the host would let the device replace.</summary>
+    public event Action<byte[]>? KeyRetired;
+
     public WatchedRooms Watched { get; }
+
+    /// <summary>Turns the configured key into the present one; empty if that was never renewed.</summary>
+    public byte[] Salt { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); } = [];
+
+    /// <summary>The id of the host's last restore, or 0, as its last challenge has named it.</summary>
+    public ulong? Restore { get; private set; }
+
+    /// <summary>Whether the last attempt to connect has failed. A connection that has just ended does not count.</summary>
+    public bool IsUnreachable
+    {
+        get
+        {
+            lock (_gate) return !IsConnected && (_hasFailed || _refused is not null);
+        }
+    }
 
     /// <summary>Whether the host is to say when the user has lost a room.</summary>
     public bool WantsDenials
@@ -130,6 +150,12 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         }
     }
 
+    /// <inheritdoc cref="HostProbe.AskAsync"/>
+    public Task<ulong?> ProbeAsync() => CleanContext.RunAsync(() => HostProbe.AskAsync(_options, _kind, _signer.Peer));
+
+    /// <summary>Locks all rooms out, after a <see cref="KeyRetired"/> that has not led to a new key.</summary>
+    public void RefuseKey(string reason) => Handle(new RoomMessage(RoomMessageType.Forbidden, Content: Encoding.UTF8.GetBytes(reason)));
+
     /// <summary>Sends a message, unless the connection with this <see cref="Ticket"/> has ended.</summary>
     public void Send(RoomMessage message, string ticket)
     {
@@ -156,7 +182,8 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     /// <summary>If the host refuses the owner of the socket, it may close that before it has answered this kind.</summary>
     private void ShareRefusal(RoomMessage message)
     {
-        if (message is { Room: "", Type: RoomMessageType.Forbidden or RoomMessageType.SignIn or RoomMessageType.Denied }) Handle(message);
+        if (message is { Room: "", Type: RoomMessageType.Forbidden or RoomMessageType.SignIn or RoomMessageType.Denied })
+            Handle(message with { Number = null });
     }
 
     private void Handle(RoomMessage message)
@@ -169,7 +196,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             switch (type)
             {
                 case RoomMessageType.Challenge when content.Length == RoomMessage.ChallengeSize:
-                    _challenge = content.ToArray();
+                    (_challenge, Restore) = (content.ToArray(), message.Number);
                     Prove();
                     break;
                 case RoomMessageType.Opened:
@@ -185,6 +212,10 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                 case RoomMessageType.Deleted:
                     seat?.Deleted(content.Span);
                     break;
+                case RoomMessageType.Forbidden when room.Length == 0 && message.Number == 1 && _signer is IRenewableSigner:
+                    IsConnected = false;
+                    KeyRetired?.Invoke(_provedSalt);
+                    return;
                 case RoomMessageType.Forbidden or RoomMessageType.SignIn when room.Length == 0:
                     var refusal = type == RoomMessageType.SignIn ? ConnectionRefusal.Unauthenticated : ConnectionRefusal.Forbidden;
                     IsConnected = false;
@@ -218,7 +249,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     {
         lock (_gate)
         {
-            (IsConnected, _whyOffline) = (false, reason);
+            (_hasFailed, IsConnected, _whyOffline) = (!IsConnected, false, reason);
             Delayed?.Invoke(null, SyncCause.None, reason);
         }
     }
@@ -241,9 +272,12 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     private void Prove()
     {
         if (_link is null || Interlocked.Exchange(ref _challenge, null) is not { } challenge) return;
-        var proof = new byte[PeerId.Size + _signer.SignatureSize];
-        _signer.Peer.CopyTo(proof);
-        _signer.Sign(RoomMessage.ToSign(challenge, _host), proof.AsSpan(PeerId.Size));
+        _provedSalt = Salt;
+        using var renewed = _provedSalt is [] ? null : (_signer as IRenewableSigner)?.Renew(_provedSalt);
+        var signer = renewed ?? _signer;
+        var proof = new byte[PeerId.Size + signer.SignatureSize];
+        signer.Peer.CopyTo(proof);
+        signer.Sign(RoomMessage.ToSign(challenge, _host), proof.AsSpan(PeerId.Size));
         (IsConnected, _refused, _ticket) = (true, null, Convert.ToHexStringLower(challenge));
         Send(new RoomMessage(RoomMessageType.Proof, Content: proof));
         SayHello();

@@ -3,6 +3,8 @@ namespace Scuttlegen.Rooms;
 /// <summary>What the room sets that share a connection ask of each other, whatever their stores.</summary>
 internal interface IRoomSet : IAsyncDisposable
 {
+    bool KeepsRoomsOffline { get; }
+
     /// <summary>Opens the index, and connects if asked to.</summary>
     Task StartAsync(bool connects);
 

@@ -20,22 +20,17 @@ internal static class LeaseWaiting
         await Task.WhenAny(found.Task, lease.Ended).WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Waits for some work, unless the store closes or the host stops serving it first.</summary>
-    /// <returns>Whether the work is done.</returns>
-    public static async Task<bool> TryAsync<TStore>(
-        this RoomLease<TStore> lease, Func<CancellationToken, Task> work, CancellationToken cancellationToken)
+    /// <returns>Whether the store is up to date. If not, it has closed, or the host does not serve it.</returns>
+    public static async Task<bool> TryCatchUpAsync<TStore>(this RoomLease<TStore> lease, CancellationToken cancellationToken)
         where TStore : IGossipStore
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var working = work(end.Token);
-        var blocked = lease.WaitUntilAsync(
-            static status => status.Phase is not (SyncPhase.Offline or SyncPhase.CatchingUp or SyncPhase.UpToDate)
-                && status.Cause != SyncCause.Throttled,
-            end.Token);
-        var first = await Task.WhenAny(working, blocked).ConfigureAwait(false);
-        await end.CancelAsync().ConfigureAwait(false);
-        await Task.WhenAll(working, blocked).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!lease.Ended.IsCompleted) await first.ConfigureAwait(false);
-        return working.IsCompletedSuccessfully;
+        try
+        {
+            return await lease.Store.Sync.TryCatchUpAsync(cancellationToken).ConfigureAwait(false) is null;
+        }
+        catch (Exception) when (lease.Ended.IsCompleted)
+        {
+            return false;
+        }
     }
 }

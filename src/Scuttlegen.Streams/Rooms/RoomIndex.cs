@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Scuttlegen.Storage;
 using Scuttlegen.Wire;
@@ -15,6 +16,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public const string Name = "_rooms";
 
     private const string Records = "rooms/", Marks = "unsent/", Erasures = "erased/", Deletions = "deleted/", Owed = "owed";
+    private const string Restore = "restore", Dropped = "dropped", Salt = "salt";
 
     // Only a restore needs them, and it undoes the latest deletions.
     private const int MostDeletions = 1024;
@@ -100,6 +102,39 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
         if (isOwed) await values.WriteValueAsync(Owed, (byte[])[1]).ConfigureAwait(false);
         else if (await ReadOwedAsync().ConfigureAwait(false)) await values.DeleteValueAsync(Owed).ConfigureAwait(false);
     }
+
+    /// <summary>The id of the last restore after which the host has needed nothing more from this device; 0 if there was none.</summary>
+    public async Task<ulong> ReadRestoreAsync() =>
+        await values.ReadValueAsync(Restore).ConfigureAwait(false) is { Length: sizeof(ulong) } id ? BitConverter.ToUInt64(id) : 0;
+
+    public async Task WriteRestoreAsync(ulong id)
+    {
+        if (id != 0 && id != await ReadRestoreAsync().ConfigureAwait(false))
+            await values.WriteValueAsync(Restore, BitConverter.GetBytes(id)).ConfigureAwait(false);
+    }
+
+    /// <summary>The rooms that the device has deleted last.</summary>
+    public async Task<byte[]> ReadDroppedAsync() => await values.ReadValueAsync(Dropped).ConfigureAwait(false) ?? [];
+
+    /// <summary>Remembers how much of some rooms the device had. That names no room, because it outlasts a sign-out.</summary>
+    public async Task AddDroppedAsync(IEnumerable<RoomRecord> records)
+    {
+        var stored = await ReadDroppedAsync().ConfigureAwait(false);
+        var added = records.Where(static record => record.Decided > 0).Select(static record =>
+        {
+            byte[] item = [.. record.Genesis.Nonce.Span, .. new byte[sizeof(long)]];
+            BinaryPrimitives.WriteInt64BigEndian(item.AsSpan(Genesis.NonceSize), record.Decided);
+            return item;
+        }).Where(item => stored.AsSpan().IndexOf(item) < 0);
+        byte[] all = [.. stored, .. added.SelectMany(static item => item)];
+        var kept = all.AsMemory(Math.Max(0, all.Length - (MostDeletions * RoomMessage.DroppedSize)));
+        if (all.Length > stored.Length) await values.WriteValueAsync(Dropped, kept).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="HostConnection.Salt"/>
+    public async Task<byte[]> ReadSaltAsync() => await values.ReadValueAsync(Salt).ConfigureAwait(false) ?? [];
+
+    public ValueTask WriteSaltAsync(byte[] salt) => values.WriteValueAsync(Salt, salt);
 
     /// <summary>The rooms may share their file with the index.</summary>
     public ValueTask RemoveRemainsAsync() => (values as IErasableStorage)?.RemoveRemainsAsync() ?? default;

@@ -5,7 +5,7 @@ namespace Scuttlegen.Rooms;
 /// <summary>The types of <see cref="RoomMessage"/>. Both ends ignore types that they do not know.</summary>
 internal enum RoomMessageType : uint
 {
-    /// <summary>The host's first message. The content is 32 random bytes.</summary>
+    /// <summary>The host's first message. The content is 32 random bytes. The number is the id of its last restore, or 0.</summary>
     Challenge = 1,
 
     /// <summary>The device's first message. The content is its key, and its signature of <see cref="RoomMessage.ToSign"/>.</summary>
@@ -29,7 +29,10 @@ internal enum RoomMessageType : uint
     /// <summary>The content is 16 bytes that change with each write to the room; nothing once the room is out of reach.</summary>
     Version = 8,
 
-    /// <summary>The user may not enter the room, or it does not exist. Without a room, the host refuses the device.</summary>
+    /// <summary>
+    /// The user may not enter the room, or it does not exist. Without a room, the host refuses the device. The number 1 then says that its
+    /// user was deleted and has signed in again, so the host would take a new key.
+    /// </summary>
     Forbidden = 9,
 
     /// <summary>The host wants a fresh sign-in.</summary>
@@ -53,7 +56,10 @@ internal enum RoomMessageType : uint
     /// <summary>The content is a deleted room's nonce, then the host's signature. After a restore, the device sends it back.</summary>
     Deleted = 15,
 
-    /// <summary>The application keeps the user out of the held room with this nonce. Without a room, the device was removed.</summary>
+    /// <summary>
+    /// The application keeps the user out of the held room with this nonce. The number 1 says that it takes the unsent work. Without a
+    /// room, the device was removed.
+    /// </summary>
     Denied = 16,
 
     /// <summary>The content is 16 bytes that change with each erasure in a held room.</summary>
@@ -73,6 +79,15 @@ internal enum RoomMessageType : uint
 
     /// <summary>The host has stored all of a room, or cannot take it. Without a room, the device has returned all its rooms.</summary>
     Returned = 22,
+
+    /// <summary>A returning device names the rooms that it has deleted: see <see cref="RoomMessage.DroppedSize"/>.</summary>
+    Dropped = 23,
+
+    /// <summary>
+    /// The device sends the nonce and the pending updates of a lost room in parts, and then no content. The host answers with the byte 1 if
+    /// the application has them, or 0.
+    /// </summary>
+    HandIn = 24,
 }
 
 /// <summary>Why a host cannot open a room. An unknown number counts as a failure.</summary>
@@ -103,7 +118,10 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>Ends the sentence of <see cref="UnavailableCode.HostIsFull"/>. Devices before 0.5.0 look for it.</summary>
     public const string HostIsFull = "It has too many rooms in use.";
 
-    public const int ChallengeSize = 32;
+    public const int ChallengeSize = 32, MaxHandInBytes = 1 << 20;
+
+    /// <summary>The size of a dropped room: its nonce, and then how many updates were decided.</summary>
+    public const int DroppedSize = Genesis.NonceSize + sizeof(long);
 
     private const int MaxBytes = 2048, MaxNameLength = 64, HeldPerMessage = 24;
 
@@ -113,8 +131,11 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>The store whose frames are these messages.</summary>
     public static StoreId Store { get; } = StoreOf("");
 
-    /// <summary>Follows the array of <see cref="RoomMessageType.Unavailable"/>. Hosts before 0.5.0 send none.</summary>
-    public UnavailableCode? Code { get; init; }
+    /// <summary>Follows the array in some messages of the host. Hosts before 0.5.0 send none.</summary>
+    public ulong? Number { get; init; }
+
+    /// <summary>The number of <see cref="RoomMessageType.Unavailable"/>.</summary>
+    public UnavailableCode? Code { get => (UnavailableCode?)Number; init => Number = (ulong?)value; }
 
     /// <summary>Whether a refusal says that the host has too many open rooms.</summary>
     public bool SaysHostIsFull =>
@@ -180,8 +201,9 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
             var reader = new CborReader(frame);
             reader.ReadArrayHeader(3);
             var message = new RoomMessage((RoomMessageType)reader.ReadUInt32(), reader.ReadString(), reader.ReadBytes().ToArray());
-            if (message.Type == RoomMessageType.Unavailable && !reader.IsAtEnd)
-                message = message with { Code = (UnavailableCode)reader.ReadUInt32() };
+            var mayHaveNumber = message.Type
+                is RoomMessageType.Challenge or RoomMessageType.Forbidden or RoomMessageType.Unavailable or RoomMessageType.Denied;
+            if (mayHaveNumber && !reader.IsAtEnd) message = message with { Number = reader.ReadUInt64() };
             return message.Room.Length == 0 || IsName(message.Room) ? message : null;
         }
         catch (WireFormatException)
@@ -214,7 +236,7 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
         writer.WriteUInt32((uint)Type);
         writer.WriteString(Room);
         writer.WriteBytes(Content.Span);
-        if (Code is { } code) writer.WriteUInt32((uint)code);
+        if (Number is { } number) writer.WriteUInt64(number);
 
         // A link of a StreamTransport never waits.
         _ = link.BroadcastAsync(writer.Written.ToArray()).AsTask();

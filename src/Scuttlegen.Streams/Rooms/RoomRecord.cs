@@ -11,8 +11,14 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
 {
     public const int Unknown = -1;
 
+    // Stands for no summary before a later field. To 0.4.0, it is a summary of another version.
+    private static readonly StoredSummary NoSummary = new("\0", "");
+
     /// <summary>Follows the array, as two texts. 0.3.0 ignores it, and drops it when it opens the room, so it leaves none stale.</summary>
     public StoredSummary? Summary { get; init; }
+
+    /// <summary>How many verdicts the room had at closing. It follows the summary, unless it is 0.</summary>
+    public long Decided { get; init; }
 
     /// <exception cref="WireFormatException">The bytes are malformed.</exception>
     public static RoomRecord Read(ReadOnlySpan<byte> bytes)
@@ -21,7 +27,10 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
         reader.ReadArrayHeader(4);
         return new RoomRecord(Genesis.FromBytes(reader.ReadBytes()), reader.ReadBytes().ToArray(), reader.ReadInt32(), reader.ReadInt32())
         {
-            Summary = reader.Position < bytes.Length ? new StoredSummary(reader.ReadString(), reader.ReadString()) : null,
+            Summary = !reader.IsAtEnd && new StoredSummary(reader.ReadString(), reader.ReadString()) is var read && read != NoSummary
+                ? read
+                : null,
+            Decided = reader.IsAtEnd ? 0 : reader.ReadInt64(),
         };
     }
 
@@ -58,19 +67,21 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
 
     public byte[] ToBytes()
     {
-        var summaryBytes = Summary is null ? 0 : CborSize.OfText(Summary.Version) + CborSize.OfText(Summary.Json);
-        var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + summaryBytes + 32]);
+        var summary = Summary ?? (Decided == 0 ? null : NoSummary);
+        var summaryBytes = summary is null ? 0 : CborSize.OfText(summary.Version) + CborSize.OfText(summary.Json);
+        var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + summaryBytes + 48]);
         writer.WriteArrayHeader(4);
         writer.WriteBytes(Genesis.Bytes.Span);
         writer.WriteBytes(Version);
         writer.WriteInt32(Pending);
         writer.WriteInt32(Rejected);
-        if (Summary is not null)
+        if (summary is not null)
         {
-            writer.WriteString(Summary.Version);
-            writer.WriteString(Summary.Json);
+            writer.WriteString(summary.Version);
+            writer.WriteString(summary.Json);
         }
 
+        if (Decided != 0) writer.WriteInt64(Decided);
         return writer.Written.ToArray();
     }
 }

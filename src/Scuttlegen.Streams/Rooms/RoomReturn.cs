@@ -26,8 +26,8 @@ internal sealed class RoomReturn<TStore>
     private readonly ConcurrentDictionary<string, TaskCompletionSource<bool>> _answers = [];
 
     // The host's last greeting.
-    private readonly Channel<(string Ticket, bool IsAsked)> _greetings =
-        Channel.CreateBounded<(string, bool)>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+    private readonly Channel<(string Ticket, bool IsAsked, ulong Restore)> _greetings =
+        Channel.CreateBounded<(string, bool, ulong)>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
 
     private volatile TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -65,7 +65,16 @@ internal sealed class RoomReturn<TStore>
     private bool IsGreeted => _connection.Ticket is { } ticket && ticket == _greetedOn;
 
     /// <summary>Whether the host waits for the rooms. This device may have the last copy of some updates.</summary>
-    public async Task<bool> IsOwedAsync() => (!IsGreeted && await _rooms.Index.ReadOwedAsync().ConfigureAwait(false)) || IsAsked;
+    /// <returns><see langword="null"/> if the host does not say.</returns>
+    public async Task<bool?> IsOwedAsync()
+    {
+        if (IsGreeted || IsAsked) return IsAsked;
+        if (await _rooms.Index.ReadOwedAsync().ConfigureAwait(false)) return true;
+        if (await _rooms.Index.ListNoncesAsync().ConfigureAwait(false) is []) return false;
+        return await _connection.ProbeAsync().ConfigureAwait(false) is { } restore
+            ? restore != 0 && restore != await _rooms.Index.ReadRestoreAsync().ConfigureAwait(false)
+            : IsGreeted || IsAsked ? IsAsked : null;
+    }
 
     /// <summary>Waits until the host needs nothing from this device, or cannot be reached.</summary>
     public async Task WaitAsync(CancellationToken cancellationToken)
@@ -84,12 +93,13 @@ internal sealed class RoomReturn<TStore>
     public async Task RunAsync(CancellationToken stop)
     {
         using var stopping = stop.Register(() => _greetings.Writer.TryComplete());
-        await foreach (var (ticket, isAsked) in _greetings.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
+        await foreach (var (ticket, isAsked, restore) in _greetings.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
             try
             {
                 await StoreOwedAsync(isAsked).ConfigureAwait(false);
-                if (isAsked) await ReturnAllAsync(ticket, stop).ConfigureAwait(false);
+                if (!isAsked || await TryReturnAllAsync(ticket, stop).ConfigureAwait(false))
+                    await _rooms.Index.WriteRestoreAsync(restore).ConfigureAwait(false);
             }
             catch (Exception failure)
             {
@@ -99,18 +109,21 @@ internal sealed class RoomReturn<TStore>
         }
     }
 
-    private async Task ReturnAllAsync(string ticket, CancellationToken stop)
+    private async Task<bool> TryReturnAllAsync(string ticket, CancellationToken stop)
     {
         await _rooms.LoadAsync(all: true).ConfigureAwait(false);
         foreach (var deleted in await _rooms.Index.ListDeletionsAsync().ConfigureAwait(false)) _connection.Send(deleted, ticket);
         var left = new ConcurrentQueue<DeviceRoom<TStore>>(
             _rooms.Loaded.Where(static room => room.Record is not null).OrderBy(static room => room.Name, StringComparer.Ordinal));
         await Task.WhenAll(Enumerable.Range(0, MostRoomsAtOnce).Select(_ => ReturnAsync(left, ticket, stop))).ConfigureAwait(false);
-        if (!left.IsEmpty) return;
+        if (!left.IsEmpty) return false;
+        foreach (var some in (await _rooms.Index.ReadDroppedAsync().ConfigureAwait(false)).Chunk(64 * RoomMessage.DroppedSize))
+            _connection.Send(new RoomMessage(RoomMessageType.Dropped, Content: some), ticket);
         _connection.Send(new RoomMessage(RoomMessageType.Returned), ticket);
         await StoreOwedAsync(isOwed: false).ConfigureAwait(false);
         Interlocked.CompareExchange(ref _owedOn, null, ticket);
         Signal();
+        return true;
     }
 
     private async Task StoreOwedAsync(bool isOwed)
@@ -130,7 +143,7 @@ internal sealed class RoomReturn<TStore>
     {
         Volatile.Write(ref _owedOn, isAsked ? ticket : null);
         _greetedOn = ticket;
-        _greetings.Writer.TryWrite((ticket, isAsked));
+        _greetings.Writer.TryWrite((ticket, isAsked, _connection.Restore ?? 0));
         Signal();
     }
 

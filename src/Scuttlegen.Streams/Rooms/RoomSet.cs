@@ -23,6 +23,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     private readonly RoomReturn<TStore> _return;
     private readonly RoomForgetter<TStore> _forgetter;
     private readonly RoomEraser<TStore> _eraser;
+    private readonly KeyRenewer<TStore> _key;
     private readonly DeviceRooms<TStore> _rooms;
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
@@ -87,6 +88,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         _return = new RoomReturn<TStore>(_connection, _rooms, time, _logger);
         _eraser = new RoomEraser<TStore>(_connection, _rooms, time, _logger);
         _forgetter = new RoomForgetter<TStore>(_connection, _rooms, room => _configure(room, new() { Room = room }), time, _logger);
+        _key = new KeyRenewer<TStore>(_connection, _rooms, _forgetter, _logger);
     }
 
     /// <summary>Raised on any thread after a room has closed or was forgotten, also after a sync in the background.</summary>
@@ -173,14 +175,20 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         var isNew = found.Record is null;
         var reporter = new DelayReporter(delays, _logger);
         RoomLease<TStore>? lease = null;
-        if (isNew) _connection.Delayed += Report;
+        using var offline = CancellationTokenSource.CreateLinkedTokenSource(either.Token);
+        _connection.Delayed += Report;
         try
         {
             lease = await found.LeaseAsync(either.Token).ConfigureAwait(false);
 
             // Until then the state does not say that this device may write.
-            if (isNew || _connection.IsConnected)
-                await WaitForFirstSyncAsync(lease, progress, reporter, either.Token).ConfigureAwait(false);
+            if (isNew || !_connection.IsUnreachable)
+                await WaitForFirstSyncAsync(lease, progress, reporter, offline.Token).ConfigureAwait(false);
+            return lease;
+        }
+        catch (OperationCanceledException) when (lease is not null && !either.IsCancellationRequested)
+        {
+            // An earlier opening was interrupted, and the host is away. The status says that the room has not synced.
             return lease;
         }
         catch when (lease is not null)
@@ -196,6 +204,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         void Report(string? delayed, SyncCause cause, string detail)
         {
             if ((delayed ?? room) == room) reporter.Report(cause, detail);
+            if (!isNew && _connection.IsUnreachable) _ = offline.CancelAsync();
         }
     }
 
@@ -346,6 +355,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         try
         {
             await _rooms.LoadMarksAsync(alsoOfOpenTabs: false).ConfigureAwait(false);
+            await _key.LoadAsync().ConfigureAwait(false);
         }
         catch
         {
@@ -363,7 +373,8 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         if (_owner is not null) await _owner.StartAsync(connects: true).ConfigureAwait(false);
         await _connection.StartAsync().ConfigureAwait(false);
         var stop = _stop.Token;
-        _syncing = Task.WhenAll(_background.RunAsync(stop), _return.RunAsync(stop), _forgetter.RunAsync(stop), _eraser.RunAsync(stop));
+        _syncing = Task.WhenAll(
+            _background.RunAsync(stop), _return.RunAsync(stop), _forgetter.RunAsync(stop), _eraser.RunAsync(stop), _key.RunAsync(stop));
     }
 
     private DeviceRoom<TStore> Create(string name, RoomIndex index)
@@ -380,14 +391,18 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         room.Closed += () => Task.Run(() => _roomClosed.Raise(this, _logger));
         return room;
 
-        ValueTask<TStore> Open(Genesis genesis, HostConnection.Seat? seat, CancellationToken cancellationToken) => _open(
-            o => Add(_configure(name, o with { Room = name }), seat) with
+        async ValueTask<TStore> Open(Genesis genesis, HostConnection.Seat? seat, CancellationToken cancellationToken)
+        {
+            var sign = await _key.FindSignerAsync().ConfigureAwait(false);
+            return await _open(Configure, cancellationToken).ConfigureAwait(false);
+
+            StoreOptions Configure(StoreOptions options) => Add(sign(_configure(name, options with { Room = name })), seat) with
             {
                 Room = name,
                 Genesis = genesis,
                 AttachmentServer = new SeatFiles(_files.ForRoom(_owner is null ? name : $"_{_kind}/{name}"), seat),
-            },
-            cancellationToken);
+            };
+        }
     }
 
     /// <summary>Adds the host to the transport that the application has set, if any. Without the host, the store is offline.</summary>

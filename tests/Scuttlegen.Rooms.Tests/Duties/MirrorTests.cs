@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Sync;
 using Scuttlegen.Tables;
 using Scuttlegen.Wire;
 using ServerPeer.Tests;
@@ -127,6 +128,26 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
         await Host.RefreshAsync(Room, Soon);
         Assert.Equal("", (await OpenAsync("ann")).State.Articles[1].Name);
         await WhenHealthyAsync();
+    }
+
+    [Fact]
+    public async Task A_failing_mirror_gives_no_first_sync_and_later_says_that_its_rows_may_be_old()
+    {
+        Func<CancellationToken, Task> fail = static _ => throw new IOException("The database is down.");
+        await DeployAsync(static _ => { });
+        Accidents.BeforeItems = fail;
+        await DeployAsync(static rooms => MirrorArticles(rooms));
+        await using var device = Company.Device<AccountStore>(AccountStore.OpenAsync, "ann");
+        var sync = (await device.OpenAsync(Room, Soon)).Store.Sync;
+        await Waiting.UntilAsync(() => sync.Status is { Phase: SyncPhase.Stalled, Cause: SyncCause.MirrorFailure, HasSynced: false });
+
+        Accidents.BeforeItems = null;
+        await Host.RefreshAsync(Room, Soon);
+        await Waiting.UntilAsync(() => sync.Status is { Phase: SyncPhase.UpToDate, Cause: SyncCause.None, HasSynced: true });
+
+        Accidents.BeforeItems = fail;
+        await Assert.ThrowsAsync<IOException>(() => Host.RefreshAsync(Room, Soon));
+        await Waiting.UntilAsync(() => sync.Status is { Phase: SyncPhase.UpToDate, Cause: SyncCause.MirrorFailure });
     }
 
     [Fact]

@@ -21,6 +21,7 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
         var order = DecideAsync(ann, new Placed("a"));
         await WhenStuckAsync("lacks the decision on 'Placed'");
         Assert.Empty(await LinesAsync());
+        Assert.Equal(SyncCause.DecisionFailure, (await ann.Sync.TryCatchUpAsync(Soon))?.Cause);
 
         await DeployAsync(Decide);
         Assert.Null(await order);

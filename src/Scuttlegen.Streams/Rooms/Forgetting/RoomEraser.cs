@@ -56,7 +56,7 @@ internal sealed class RoomEraser<TStore>
             using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
             if (await ListFilesAsync(notice.Room, either.Token).ConfigureAwait(false) is not { } files || lease.Ended.IsCompleted) return;
             if (files.Count > 0) await lease.Store.Attachments.EraseAsync(files, stop).ConfigureAwait(false);
-            if (!await lease.TryAsync(lease.Store.Sync.WhenUpToDateAsync, either.Token).ConfigureAwait(false)) return;
+            if (!await lease.TryCatchUpAsync(either.Token).ConfigureAwait(false)) return;
         }
 
         // Earlier summaries may have held the erased data.

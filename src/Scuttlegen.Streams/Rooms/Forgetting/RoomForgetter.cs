@@ -15,6 +15,7 @@ internal sealed class RoomForgetter<TStore>
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly RoomNotices _notices;
+    private readonly WorkSender _sender;
     private CallbackContext _saveContext;
     private bool _hasRemains;
 
@@ -27,6 +28,7 @@ internal sealed class RoomForgetter<TStore>
         _time = time;
         _logger = logger;
         _notices = new RoomNotices(logger);
+        _sender = new WorkSender(connection, time);
         connection.Heard += message =>
         {
             if (message is { Type: RoomMessageType.Deleted, Room: not "" }) _notices.Add(message);
@@ -57,8 +59,7 @@ internal sealed class RoomForgetter<TStore>
         {
             if (await room.TryLeaseHeldAsync(cancellationToken).ConfigureAwait(false) is not { } lease) continue;
             await using var closing = lease.ConfigureAwait(false);
-            if (lease.Store.Sync.Status.HasUnsentWork())
-                await lease.TryAsync(lease.Store.Sync.WhenUpToDateAsync, cancellationToken).ConfigureAwait(false);
+            if (lease.Store.Sync.Status.HasUnsentWork()) await lease.TryCatchUpAsync(cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -78,6 +79,7 @@ internal sealed class RoomForgetter<TStore>
     public async Task<bool> ForgetAllAsync(UnsentWork unsent, List<Exception> failures, CancellationToken cancellationToken)
     {
         var rooms = await LoadAsync(OtherTabs.AllRooms).ConfigureAwait(false);
+        await _rooms.Index.AddDroppedAsync(rooms.Select(static room => room.Record!)).ConfigureAwait(false);
         foreach (var room in rooms)
         {
             try
@@ -96,6 +98,19 @@ internal sealed class RoomForgetter<TStore>
         return rooms.TrueForAll(static room => room.Record is null);
     }
 
+    /// <summary>Deletes all rooms, as if the user had lost them.</summary>
+    /// <returns>Whether no room is left.</returns>
+    public async Task<bool> ForgetLostAsync(CancellationToken stop)
+    {
+        var isEmpty = true;
+        foreach (var (room, nonce) in await _rooms.Index.ListNoncesAsync().ConfigureAwait(false))
+            isEmpty &= await ForgetAsync(new RoomMessage(RoomMessageType.Denied, room, nonce), stop).ConfigureAwait(false);
+        await RemoveRemainsAsync().ConfigureAwait(false);
+        return isEmpty;
+    }
+
+    private static bool TakesWork(RoomMessage? notice) => notice is { Type: RoomMessageType.Denied, Number: 1 };
+
     private static bool HasWork(SyncStatus status) => status.HasUnsentWork() || !status.Rejected.IsEmpty;
 
     private static Predicate<SyncStatus>? KeepsFor(UnsentWork unsent) => unsent == UnsentWork.Discard ? null : HasWork;
@@ -107,13 +122,20 @@ internal sealed class RoomForgetter<TStore>
             foreach (var (room, nonce) in await _rooms.Index.ListNoncesAsync().ConfigureAwait(false))
                 _notices.Add(new RoomMessage(RoomMessageType.Denied, room, nonce));
         }
-        else if (!await ForgetAsync(notice.Room, notice, Save is null ? LeaseWaiting.HasUnsentWork : null, stop).ConfigureAwait(false))
+        else if (!await ForgetAsync(notice, stop).ConfigureAwait(false))
         {
             _logger.RoomKept(notice.Room);
         }
 
         if (_notices.IsEmpty) await RemoveRemainsAsync().ConfigureAwait(false);
     }
+
+    /// <summary>Files cannot be handed in, so only the application can save them.</summary>
+    private Task<bool> ForgetAsync(RoomMessage notice, CancellationToken stop) => ForgetAsync(
+        notice.Room,
+        notice,
+        Save is not null ? null : TakesWork(notice) ? static status => status.PendingFiles > 0 : LeaseWaiting.HasUnsentWork,
+        stop);
 
     private async Task<bool> ForgetAsync(string name, RoomMessage? notice, Predicate<SyncStatus>? keeps, CancellationToken stop)
     {
@@ -159,6 +181,8 @@ internal sealed class RoomForgetter<TStore>
         {
             var status = store.Sync.Status;
             isKept = keeps?.Invoke(status) == true;
+            if (!isKept && TakesWork(notice) && status.PendingCount > 0)
+                isKept = !await _sender.TryHandInAsync(notice!.Value, store.Sync, stop).ConfigureAwait(false) && save is null;
             if (isKept || save is null || !HasWork(status)) return !isKept;
 
             // A notice of the host has no caller whose ambient values the function could use.
@@ -168,8 +192,10 @@ internal sealed class RoomForgetter<TStore>
             return true;
         }
 
-        async ValueTask DeleteStorageAsync()
+        async ValueTask DeleteStorageAsync(RoomRecord record)
         {
+            if (notice?.Type != RoomMessageType.Deleted) await _rooms.Index.AddDroppedAsync([record]).ConfigureAwait(false);
+
             // Stop following only now, so that a room which stays is kept up to date.
             if (notice is null) _watched.Drop(room.Name);
             await storage.DeleteAsync(CancellationToken.None).ConfigureAwait(false);

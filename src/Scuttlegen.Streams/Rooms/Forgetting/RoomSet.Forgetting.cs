@@ -20,6 +20,12 @@ public sealed partial class RoomSet<TStore>
     public bool ForgetsLostRooms { get => _connection.WantsDenials; set => _connection.WantsDenials = value; }
 
     /// <summary>
+    /// Whether <see cref="UnsentWork.Keep"/> and <see cref="UnsentWork.Send"/> keep all rooms if the host does not answer within five
+    /// seconds. It may have been restored, and then lacks accepted work that only this device has. Default <see langword="false"/>.
+    /// </summary>
+    public bool KeepsRoomsOffline { get => _owner?.KeepsRoomsOffline == true || field; set; }
+
+    /// <summary>
     /// Deletes a room from this device, and stops following it. Its leases end in all tabs. A room in the host's list comes back when it
     /// changes, or with the next connection. Works offline.
     /// </summary>
@@ -91,7 +97,7 @@ public sealed partial class RoomSet<TStore>
         ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)unsent, (uint)UnsentWork.Discard, nameof(unsent));
 
     private async Task<bool> MayForgetAsync(UnsentWork unsent) =>
-        unsent == UnsentWork.Discard || !await _return.IsOwedAsync().ConfigureAwait(false);
+        unsent == UnsentWork.Discard || !(await _return.IsOwedAsync().ConfigureAwait(false) ?? KeepsRoomsOffline);
 
     private async Task SendAsync(string room, CancellationToken cancellationToken)
     {

@@ -17,8 +17,8 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
 
     private readonly Ledger _ledger = new(world) { KnowsRestores = true };
     private readonly bool _mayRestore = world.Chance(0.7), _mayUseRelease = world.Chance(0.5);
-    private readonly List<SimulatedDevice<DeskStore>> _devices = [];
-    private readonly List<Task> _sessions = [];
+    private readonly List<SimulatedDevice<DeskStore>> _devices = [], _guests = [];
+    private readonly List<Task> _sessions = [], _guestChecks = [];
     private readonly List<int> _halfRead = [];
     private SimulatedDevice<OtherDeskStore>? _other;
     private bool _hasHorizon;
@@ -81,6 +81,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
                 .. steps,
                 (1, "an order with an unknown member", OrderDozensAsync),
                 (2, "an operator gives up such orders", () => world.Unawaited(GiveUpAsync())),
+                (4, "a new device", AddDeviceAsync),
                 (2, "a crate", () => world.Unawaited(_rooms.DispatchAsync(Room, new Crate(++_crates, Deposit).PrepareAdd()))),
                 (2, "an older device removes a crate and undoes that", RemoveAndUndoAsync),
                 (2, "the room is deleted and restored", DeleteAndRestoreAsync),
@@ -109,6 +110,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
 
         await clock.WaitAsync(10);
         await CheckEndAsync();
+        await Task.WhenAll(_guestChecks);
         if (_hasHorizon) await CheckHorizonAsync();
     }
 
@@ -168,6 +170,27 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         if (world.Chance(0.4)) undo.Undo();
     }
 
+    /// <summary>A device that says that it has synced has all that the host had confirmed before, unless that was restored since.</summary>
+    private async Task AddDeviceAsync()
+    {
+        var (disk, confirmed) = (_disk, (await _rooms.ReadAsync(Room)).Orders);
+        var device = new SimulatedDevice<DeskStore>(
+            world, $"guest{_guests.Count}", () => _host, _sessions.Add, DeskStore.OpenAsync, static _ => []);
+        _guests.Add(device);
+        await device.StartAsync();
+        _guestChecks.Add(CheckAsync());
+
+        async Task CheckAsync()
+        {
+            var store = await device.OpenAsync(Room);
+            await store.Sync.WhenFirstSyncedAsync();
+            world.See("a first sync");
+            if (disk == _disk) Assert.Empty(confirmed.Except(store.ConfirmedState.Orders));
+            device.Kill();
+            device.Disconnect();
+        }
+    }
+
     private async Task OrderDozensAsync()
     {
         _halfRead.Add(++_orders);
@@ -202,9 +225,11 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         world.See("a deleted room is restored");
         _devices.ForEach(static device => device.IsOnline = false);
         _other!.IsOnline = false;
+        _guests.ForEach(static guest => guest.IsOnline = false);
         await _rooms.DeleteAsync(Room);
         await BackUpOrRestoreAsync();
         _other.IsOnline = true;
+        _guests.ForEach(static guest => guest.IsOnline = true);
     }
 
     /// <summary>The operator throws away a backup that is older than the keys of decisions.</summary>
@@ -245,6 +270,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         _host = null;
         _devices.ForEach(static device => device.Disconnect());
         _other?.Disconnect();
+        _guests.ForEach(static guest => guest.Disconnect());
         if (backup is not null) _disk.Dispose();
         var present = _disk = backup ?? _disk;
         var process = new SimulatedProcess(world, HostDisk.Owner);
