@@ -42,6 +42,7 @@ public sealed class PackageContentTests(Packages packages)
         "staticwebassets/libsodium.license.txt",
         "staticwebassets/libsodium.wasm",
         "staticwebassets/moving.js",
+        "staticwebassets/pageCache.js",
         "staticwebassets/records.js",
         "staticwebassets/sodium.js",
         "staticwebassets/storedLog.js",

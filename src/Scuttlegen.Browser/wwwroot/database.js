@@ -1,13 +1,21 @@
 // Connections to IndexedDB databases, and their transactions. Errors reach .NET as "name: message".
 
+import { abortIfCached, openLogs, resumed } from './pageCache.js';
+
 export const VERSION = 2;
 export const DATA = 'data';     // the logs of stores, since format 2
 export const LOG = 'log';       // the log of one tab in format 1
 export const VALUES = 'values'; // the values of format 1, a signing key, and the id
 export const ID = 'database';   // tells a database from an earlier one of its name; missing if version 0.2.0 or older created it
 
+// Nearly all requests to open a database are answered sooner.
+const SLOW_MILLISECONDS = 1000;
+
 // A tab that makes way for a new format first completes its transactions.
-const BLOCKED_MILLISECONDS = 5000;
+const BLOCKED_MILLISECONDS = 4000;
+
+// No database has this name, because UseIndexedDb refuses it.
+const NO_DATABASE = '#tab-none';
 
 export const completed = request => new Promise((resolve, reject) => {
   request.onsuccess = () => resolve(request.result);
@@ -20,7 +28,16 @@ const committed = transaction => new Promise((resolve, reject) => {
   transaction.onabort = () => reject(transaction.error ?? new DOMException('The browser aborted the transaction.', 'AbortError'));
 });
 
-const blockedError = () => new DOMException('Another tab keeps the database open.', 'BlockedError');
+// Completes a request to open or delete a database, or fails if another tab does not close it. Only the first such request gets the event
+// 'blocked'; later ones, of any tab, wait behind it in silence. So a request counts as blocked if the browser answers others, but not it.
+export const unlessBlocked = request => new Promise((resolve, reject) => {
+  const giveUp = () => request.readyState === 'pending' && reject(new DOMException('Another tab keeps the database open.', 'BlockedError'));
+  const timer = setTimeout(() => {
+    const probe = indexedDB.deleteDatabase(NO_DATABASE);
+    probe.onsuccess = probe.onerror = () => setTimeout(giveUp, BLOCKED_MILLISECONDS);
+  }, SLOW_MILLISECONDS);
+  completed(request).finally(() => clearTimeout(timer)).then(resolve, reject);
+});
 
 // Milliseconds before each further attempt, if the connection to a database is lost.
 const retryDelays = [0, 250, 1000];
@@ -36,7 +53,9 @@ export async function transact(connection, stores, mode, durability, work) {
     if (connection.ended) throw new DOMException('The database was closed.', connection.ended);
     const connecting = connection.connecting ??= connect(connection);
     try {
-      const transaction = (await connecting).transaction(stores, mode, { durability });
+      const database = await connecting;
+      await resumed;
+      const transaction = abortIfCached(database.transaction(stores, mode, { durability }));
       const [result] = await Promise.all([run(work, transaction), committed(transaction)]);
       return result;
     } catch (error) {
@@ -68,7 +87,7 @@ async function run(work, transaction) {
 async function connect(connection) {
   const database = await openDatabase(connection);
   try {
-    const id = await completed(database.transaction(VALUES).objectStore(VALUES).get(ID)) ?? '';
+    const id = await completed(abortIfCached(database.transaction(VALUES)).objectStore(VALUES).get(ID)) ?? '';
     if ((connection.id ??= id) !== id) throw new DOMException('The database was deleted.', connection.ended = 'RemovedError');
     return database;
   } catch (error) {
@@ -77,35 +96,28 @@ async function connect(connection) {
   }
 }
 
-function openDatabase(connection) {
-  return new Promise((resolve, reject) => {
-    const request = indexedDB.open(connection.name, connection.version);
-    request.onupgradeneeded = ({ oldVersion, newVersion }) => {
-      if (newVersion === VERSION) request.result.createObjectStore(DATA);
-      if (oldVersion > 0) return;
-      request.result.createObjectStore(LOG, { autoIncrement: true });
-      request.result.createObjectStore(VALUES).add(crypto.getRandomValues(new Uint32Array(4)).join('-'), ID);
-    };
-    request.onerror = () => reject(request.error);
-
-    // Another tab does not close its connection. The request stays open, so close the database if it succeeds after all.
-    let isGivenUp = false;
-    request.onblocked = () => setTimeout(() => {
-      isGivenUp = true;
-      reject(blockedError());
-    }, BLOCKED_MILLISECONDS);
-    request.onsuccess = () => {
-      const database = request.result;
-      if (isGivenUp) return database.close();
-
-      // A newer version of this library, or somebody who deletes the database, waits for this.
-      database.onversionchange = ({ newVersion }) => {
-        connection.ended = newVersion === null ? 'RemovedError' : 'ReplacedError';
-        database.close();
-      };
-      resolve(database);
-    };
+async function openDatabase(connection) {
+  const request = indexedDB.open(connection.name, connection.version);
+  request.onupgradeneeded = ({ newVersion }) => {
+    abortIfCached(request.transaction);
+    const isNew = request.result.objectStoreNames.length === 0;
+    if (newVersion === VERSION) request.result.createObjectStore(DATA);
+    if (!isNew) return;
+    request.result.createObjectStore(LOG, { autoIncrement: true });
+    request.result.createObjectStore(VALUES).add(crypto.getRandomValues(new Uint32Array(4)).join('-'), ID);
+  };
+  const database = await unlessBlocked(request).catch(error => {
+    // A blocked request stays open, so close the database if it succeeds after all.
+    request.onsuccess = () => request.result.close();
+    throw error;
   });
+
+  // A newer version of this library, or somebody who deletes the database, waits for this.
+  database.onversionchange = ({ newVersion }) => {
+    connection.ended = newVersion === null ? 'RemovedError' : 'ReplacedError';
+    database.close();
+  };
+  return database;
 }
 
 function disconnect(connection) {
@@ -133,6 +145,9 @@ async function drain(connection) {
     await runTogether(connection, group);
     connection.queue = connection.queue.filter(call => !group.includes(call));
   }
+
+  // If connecting has failed, all calls that waited for it have failed too. The next call tries again.
+  connection.connecting?.catch(() => connection.connecting = null);
 }
 
 async function runTogether(connection, calls) {
@@ -171,11 +186,13 @@ export function attach(name, log) {
     shared.set(name, connection);
   }
   connection.logs.add(log);
+  openLogs.add(log);
   return connection;
 }
 
 export function detach(connection, log) {
   connection.logs.delete(log);
+  openLogs.delete(log);
   if (connection.logs.size > 0) return;
   connection.ended = 'ClosedError';
   connection.channel.close();

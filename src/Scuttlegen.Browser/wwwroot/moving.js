@@ -2,7 +2,7 @@
 // In format 2 it is the log without a name in NAME. Their writers are stopped first, and data is deleted only after its copy is durable.
 // So the next opening completes a move that was interrupted.
 
-import { DATA, ID, LOG, VALUES, VERSION, announce, completed, transact, using } from './database.js';
+import { DATA, ID, LOG, VALUES, VERSION, announce, completed, transact, unlessBlocked, using } from './database.js';
 import { BatchSet, covers, hash, peerOf, readCovered, readIdentity, split } from './records.js';
 import { add, inLog, isBetterCut, putCut, putHead, readHead, readRecords, valueKey, valueRange, wholeRange } from './storedLog.js';
 
@@ -119,5 +119,5 @@ async function deleteIfEmpty(name) {
   if (await findStore(name)) return;
   const isEmpty = await change(name, async open =>
     await completed(open(DATA).count()) === 0 && (await completed(open(VALUES).getAllKeys(null, 2))).every(key => key === ID));
-  if (isEmpty) await completed(indexedDB.deleteDatabase(name));
+  if (isEmpty) await unlessBlocked(indexedDB.deleteDatabase(name));
 }
