@@ -21,6 +21,11 @@ missing_packages() {
       if grep -qsx ID=debian /etc/os-release; then echo chromium-headless-shell; fi
       ;;
     firefox) has firefox-esr || has firefox || echo firefox-esr ;;
+    # It has no headless mode, and so needs an X server.
+    webkit)
+      has WebKitWebDriver || echo webkit2gtk-driver
+      has Xvfb || echo xvfb
+      ;;
     # The build of Scuttlegen.Browser fetches libsodium with it.
     npm) has npm || echo npm ;;
     seaweedfs) ;; # Debian lacks it: see install_seaweedfs.
