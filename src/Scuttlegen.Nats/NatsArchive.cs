@@ -246,7 +246,7 @@ internal sealed partial class NatsArchive : IArchive
         }
     }
 
-    /// <summary>Deletes the stream if this peer has created it, and it has never stored a message. The next look creates it again.</summary>
+    /// <summary>Deletes the stream if this peer has created it, and it never stored a message. The next look creates another.</summary>
     private async Task DeleteIfUnusedAsync(NatsJSContext jetStream, CancellationToken cancellationToken)
     {
         var info = (await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancellationToken).ConfigureAwait(false)).Info;

@@ -60,6 +60,9 @@ internal interface IInstance : IGrainService
     [Alias("FindVerdicts")]
     Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, string[] stamps, CancellationToken cancellationToken);
 
+    [Alias("Copy")]
+    Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, byte[] key, CancellationToken cancellationToken);
+
     [Alias("Refresh")]
     [ResponseTimeout(Patient)]
     Task RefreshAsync(string room, CancellationToken cancellationToken);

@@ -102,6 +102,9 @@ internal sealed class InstanceService<TState>(
             () => local.FindVerdictsAsync(room, [.. stamps.Select(static stamp => Stamp.Parse(stamp, null))], cancellationToken),
             cancellationToken);
 
+    public Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, byte[] key, CancellationToken cancellationToken) =>
+        RunAsync(() => local.CopyAsync(room, new PeerId(key), cancellationToken), cancellationToken);
+
     public Task RefreshAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(() => local.RefreshAsync(room, cancellationToken), cancellationToken);
 

@@ -111,6 +111,12 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
             holder => _cluster[holder].FindVerdictsAsync(room, [.. stamps.Select(static stamp => $"{stamp}")], cancellationToken),
             cancellationToken);
 
+    public Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, PeerId key, CancellationToken cancellationToken) => AskAsync(
+        room,
+        () => _local.CopyAsync(room, key, cancellationToken),
+        holder => _cluster[holder].CopyAsync(room, key.ToBytes(), cancellationToken),
+        cancellationToken);
+
     public Task RefreshAsync(string room, CancellationToken cancellationToken) => AskAsync(
         room,
         () => DoneAsync(_local.RefreshAsync(room, cancellationToken)),

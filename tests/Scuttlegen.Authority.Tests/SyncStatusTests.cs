@@ -194,7 +194,7 @@ public sealed class SyncStatusTests
         // Time without contact does not count.
         clock.Advance(TimeSpan.FromDays(60));
         var mayConfirm = false;
-        var hosting = new Hosting.StoreHosting { MayConfirm = _ => Volatile.Read(ref mayConfirm) };
+        var hosting = new Hosting.StoreHosting<Theatre>(static _ => { }) { MayConfirm = _ => Volatile.Read(ref mayConfirm) };
         await using var server =
             await TheatreStore.OpenAsync(o => _room.Join(Room.Server)(o) with { TimeProvider = clock, Hosting = hosting }, Cancel);
         var contact = clock.GetUtcNow();

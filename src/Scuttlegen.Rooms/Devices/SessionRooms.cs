@@ -19,6 +19,7 @@ internal sealed class SessionRooms<TState>(
     private readonly Dictionary<string, ISeat> _open = [];
     private readonly HashSet<string> _refused = [];
     private readonly SessionHandIn<TState> _handIn = new(host, router, session, user, stop);
+    private readonly SessionCopies<TState> _copies = new(host, router, session, user, stop);
     private SessionReturn<TState>? _return;
 
     public bool IsReturning => _return is not null;
@@ -36,6 +37,7 @@ internal sealed class SessionRooms<TState>(
         { Type: RoomMessageType.Returned } => Interlocked.Exchange(ref _return, null)?.FinishAsync() ?? Task.CompletedTask,
         { Type: RoomMessageType.Dropped } => _return?.CompareAsync(message.Content, stop) ?? Task.CompletedTask,
         { Type: RoomMessageType.Hello } => SayHello(),
+        { Type: RoomMessageType.Copies } => _copies.SendAsync(message),
         { Room: "" } => Task.CompletedTask,
         { Type: RoomMessageType.Open } => EnterAsync(message.Room),
         { Type: RoomMessageType.Return } when _return is not null => ReturnAsync(_return, message),
@@ -134,7 +136,7 @@ internal sealed class SessionRooms<TState>(
 
     private Task SayHello()
     {
-        session.Send(RoomMessageType.Hello, "", Encoding.ASCII.GetBytes(string.Join(' ', session.Kinds)));
+        session.Send(new RoomMessage(RoomMessageType.Hello, "", Encoding.ASCII.GetBytes(string.Join(' ', session.Kinds))) { Number = 1 });
         return Task.CompletedTask;
     }
 

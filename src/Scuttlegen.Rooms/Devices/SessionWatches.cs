@@ -87,6 +87,12 @@ internal sealed class SessionWatches<TState>(
         NoteChanged(room);
     }
 
+    /// <summary>Whether the device follows a room, and knows that it exists.</summary>
+    public bool HasSentVersion(string room)
+    {
+        lock (_gate) return _entries.GetValueOrDefault(room)?.Version is [_, ..];
+    }
+
     /// <summary>Looks a room up again.</summary>
     public void Review(string room)
     {

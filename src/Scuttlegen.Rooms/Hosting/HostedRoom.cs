@@ -189,6 +189,17 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     public async Task<TState> ReadAsync(CancellationToken cancellationToken) =>
         (await _log.PeekStateAsync(known: -1, cancellationToken).ConfigureAwait(false)).State;
 
+    /// <summary>
+    /// Copies the log for a device that has entered the room, unless it needs gossip. The copy has at least that version.
+    /// </summary>
+    public async Task<(byte[] Version, byte[]? Log)> CopyAsync(PeerId key, CancellationToken cancellationToken)
+    {
+        var version = Version;
+        if (_log.HasAuthority && !_host.Settings.AccessIn(await ReadAsync(cancellationToken).ConfigureAwait(false)).IsDevice(key))
+            return (version, null);
+        return (version, await DeviceWork.CopyAsync(_log, key, RoomCopy.MaxLogBytes, cancellationToken).ConfigureAwait(false));
+    }
+
     /// <inheritdoc cref="DeviceWork.FindVerdicts"/>
     public async Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(Stamp[] stamps, CancellationToken cancellationToken)
     {

@@ -48,6 +48,9 @@ internal interface IRoomRouter<TState>
     /// <inheritdoc cref="Hosting.DeviceWork.FindVerdicts"/>
     Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, Stamp[] stamps, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="HostedRoom{TState}.CopyAsync"/>
+    Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, PeerId key, CancellationToken cancellationToken);
+
     /// <summary>Refreshes the mirrors of a room, and waits for that.</summary>
     Task RefreshAsync(string room, CancellationToken cancellationToken);
 

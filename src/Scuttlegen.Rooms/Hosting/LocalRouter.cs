@@ -68,6 +68,9 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     public Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, Stamp[] stamps, CancellationToken cancellationToken) =>
         VisitAsync(room, open => open.FindVerdictsAsync(stamps, cancellationToken), cancellationToken);
 
+    public Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, PeerId key, CancellationToken cancellationToken) =>
+        VisitAsync(room, open => open.CopyAsync(key, cancellationToken), cancellationToken);
+
     public async Task RefreshAsync(string room, CancellationToken cancellationToken)
     {
         using var use = await rooms.UseAsync(room, isVisit: false, cancellationToken).ConfigureAwait(false);

@@ -169,6 +169,10 @@ public sealed record StoreOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public Attachments.IAttachmentServer? AttachmentServer { get; init; }
 
+    /// <summary>A host's copy of the whole log, with which an empty storage begins. A <c>RoomSet</c> sets it. Default: none.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ReadOnlyMemory<byte> FirstLog { get; init; }
+
     /// <summary>
     /// Whether to check that reducers commute if they declare it (<see cref="ReducerAttribute.Commutes"/>). The store can apply late
     /// updates of such reducers to the newest state, without a replay of the updates that follow them. With this option it also replays,

@@ -76,6 +76,9 @@ public sealed class OpenStore<TState>
             isStorageOpen = true;
             signer = options.SignerFactory?.Invoke(options);
             if (signer is not null) self = await IdentifyAsync(storage, self, signer.Peer, cancellationToken).ConfigureAwait(false);
+            var copied = options.FirstLog.IsEmpty
+                ? null
+                : await LogCopy.StoreAsync(options.FirstLog, storage, cancellationToken).ConfigureAwait(false);
             cipher = options.RoomCipherFactory?.Invoke(options) is { } room ? new SharedCipher(room) : null;
             var replica = CreateReplica(table, store, self, options, signer, cipher);
             var hosting = IHostedOpening<TState>.Of(options);
@@ -103,7 +106,7 @@ public sealed class OpenStore<TState>
             var pauses = new BrowserPauses(options.TimeProvider);
             transport = options.TransportFactory?.Invoke(options);
             var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger);
-            await tracker.LoadAsync(self, cancellationToken).ConfigureAwait(false);
+            await tracker.LoadAsync(self, copied, cancellationToken).ConfigureAwait(false);
 
             // Loops, timers and the transport outlive this call, so they must not inherit the caller's ambient values.
             return await CleanContext.RunAsync(StartAsync).ConfigureAwait(false);

@@ -108,8 +108,9 @@ internal sealed class SyncTracker<TState> : Module
 
     /// <summary>Reads what earlier sessions have stored. What cannot be read is logged and left out.</summary>
     /// <param name="stored">The source that the storage named when it was opened.</param>
+    /// <param name="copied">The position of a <see cref="LogCopy"/> with which the storage has begun, if any. It counts as a sync.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    public async ValueTask LoadAsync(Source stored, CancellationToken cancellationToken)
+    public async ValueTask LoadAsync(Source stored, ulong? copied, CancellationToken cancellationToken)
     {
         if (_storage is not null)
         {
@@ -124,6 +125,7 @@ internal sealed class SyncTracker<TState> : Module
         }
 
         _written = Unwritten with { Source = stored };
+        _hasSynced |= (_replica.Order?.Shown.End.Position ?? 0) >= copied && FindObstacle() is null && FindNeedOfUpgrade(_replica) is null;
 
         // Through keepers, only the first sync has to rest on an answer.
         Contact.NeedsAnswer &= !_hasSynced;

@@ -20,6 +20,7 @@ internal sealed class BackgroundSync<TStore>
 
     private readonly HostConnection _connection;
     private readonly DeviceRooms<TStore> _rooms;
+    private readonly CopyFetcher<TStore> _copies;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<string, (long At, TimeSpan Pause)> _failures = [];
@@ -29,11 +30,12 @@ internal sealed class BackgroundSync<TStore>
 
     // The rooms that may have become due. Looking at all rooms after each event would take quadratic time.
     private readonly ConcurrentQueue<string> _changed = [];
-    private bool _hasConnected, _hasTicked, _mustLoad, _hasLoadedAll;
+    private bool _hasConnected, _hasTicked, _mustLoad, _hasLoadedAll, _hasFetched;
 
     public BackgroundSync(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
         (_connection, _rooms, _time, _logger) = (connection, rooms, time, logger);
+        _copies = new CopyFetcher<TStore>(connection, rooms, time, logger);
         connection.Connected += () =>
         {
             _failures.Clear();
@@ -65,15 +67,44 @@ internal sealed class BackgroundSync<TStore>
 
         // Unsent work goes first, and rooms that have failed go last.
         SortedSet<string>[] waiting = [new(StringComparer.Ordinal), new(StringComparer.Ordinal), new(StringComparer.Ordinal)];
+
+        // New rooms come as copies if there are many. Two requests keep the host busy while the device stores.
+        var fetchable = new SortedSet<string>(StringComparer.Ordinal);
+        var fetching = new List<(Task Task, List<string> Names)>();
         using var stopping = stop.Register(() => _news.Writer.TryComplete());
         await foreach (var news in _news.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
             await FindWorkAsync(retries: waiting[2].Count == 0).ConfigureAwait(false);
-            if (!_hasLoadedAll && _changed.Count + waiting[1].Count > MostSingleReads) await LoadAllAsync().ConfigureAwait(false);
+            if (!_hasLoadedAll && _changed.Count + waiting[1].Count + fetchable.Count > MostSingleReads)
+                await LoadAllAsync().ConfigureAwait(false);
+            foreach (var ended in fetching.FindAll(static fetch => fetch.Task.IsCompleted))
+            {
+                fetching.Remove(ended);
+                ended.Names.ForEach(_changed.Enqueue);
+            }
+
             while (_changed.TryDequeue(out var name))
             {
                 if (running.TryGetValue(name, out var sync) && sync.IsCompleted) running.Remove(name);
-                if (IsDue(_rooms[name])) waiting[_failures.ContainsKey(name) ? 2 : _rooms[name].MayHaveUnsentWork ? 0 : 1].Add(name);
+                if (!IsDue(_rooms[name]) || fetching.Exists(fetch => fetch.Names.Contains(name))) continue;
+                if (_failures.ContainsKey(name)) waiting[2].Add(name);
+                else if (!running.ContainsKey(name) && await LacksCopyAsync(_rooms[name]).ConfigureAwait(false)) fetchable.Add(name);
+                else waiting[_rooms[name].MayHaveUnsentWork ? 0 : 1].Add(name);
+            }
+
+            if (fetching.Count == 0 && fetchable.Count + running.Count <= MostRoomsAtOnce && !_hasFetched)
+            {
+                waiting[1].UnionWith(fetchable);
+                fetchable.Clear();
+            }
+
+            while (!stop.IsCancellationRequested && fetching.Count < 2 && fetchable.Count > 0)
+            {
+                List<string> names = [.. fetchable.Take(RoomCopy.MaxNames)];
+                fetchable.ExceptWith(names);
+                fetching.Add((_copies.FetchAsync(names, stop), names));
+                fetching[^1].Task.ConfigureAwait(false).GetAwaiter().OnCompleted(Wake);
+                _hasFetched = true;
             }
 
             foreach (var names in waiting)
@@ -88,7 +119,7 @@ internal sealed class BackgroundSync<TStore>
             }
         }
 
-        await Task.WhenAll(running.Values).ConfigureAwait(false);
+        await Task.WhenAll(running.Values.Concat(fetching.Select(static fetch => fetch.Task))).ConfigureAwait(false);
     }
 
     private void Wake() => _news.Writer.TryWrite(true);
@@ -137,8 +168,17 @@ internal sealed class BackgroundSync<TStore>
     {
         if (!_connection.IsConnected || room.Store is not null) return false;
         if (_failures.TryGetValue(room.Name, out var failed) && _time.GetElapsedTime(failed.At) < failed.Pause) return false;
-        return room.MayHaveUnsentWork
-            || (_connection.Watched.VersionOf(room.Name) is { } version && !version.AsSpan().SequenceEqual(room.Record?.Version));
+        return room.MayHaveUnsentWork || HasNewVersion(room) || (_rooms.Summarizer is not null && room.Record?.CopyVersion is not null);
+    }
+
+    private bool HasNewVersion(DeviceRoom<TStore> room) => _connection.Watched.VersionOf(room.Name) is { } version
+        && !version.AsSpan().SequenceEqual(room.Record?.CopyVersion ?? room.Record?.Version);
+
+    /// <summary>Never fails. A record that cannot be read is reported when its room is opened.</summary>
+    private async ValueTask<bool> LacksCopyAsync(DeviceRoom<TStore> room)
+    {
+        if (!_hasLoadedAll) await room.LoadAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return _copies.CanFetch(room) && HasNewVersion(room);
     }
 
     private async Task SyncAsync(DeviceRoom<TStore> room, CancellationToken stop)

@@ -6,13 +6,13 @@ namespace Scuttlegen.Rooms;
 /// <param name="name">The room's name.</param>
 /// <param name="connection">The connection to the host.</param>
 /// <param name="index">Where the device keeps its records.</param>
-/// <param name="open">Opens the store with a genesis, and with a seat unless it is to stay offline.</param>
+/// <param name="open">Opens the store with a genesis, a seat unless it is to stay offline, and the copy of a log if there is one.</param>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
 internal sealed partial class DeviceRoom<TStore>(
     string name,
     HostConnection connection,
     RoomIndex index,
-    Func<Genesis, HostConnection.Seat?, CancellationToken, ValueTask<TStore>> open)
+    Func<Genesis, HostConnection.Seat?, byte[], CancellationToken, ValueTask<TStore>> open)
 #pragma warning restore CA1001
     where TStore : class, IGossipStore
 {
@@ -107,7 +107,7 @@ internal sealed partial class DeviceRoom<TStore>(
             if (_record is not { } record) return;
             if (mayDelete is not null && (MayHaveUnsentWork || record.Rejected > 0))
             {
-                var store = await open(record.Genesis, null, cancellationToken).ConfigureAwait(false);
+                var store = await OpenStoreAsync(record.Genesis, seat: null, cancellationToken).ConfigureAwait(false);
                 try
                 {
                     _isForgetting = true;
@@ -182,8 +182,8 @@ internal sealed partial class DeviceRoom<TStore>(
             if (_record is null || !index.IsShared)
             {
                 var pending = index.IsShared ? 0 : RoomRecord.Unknown;
-                var opened = new RoomRecord(genesis, _record?.Version ?? [], pending, Rejected: 0) { Decided = _record?.Decided ?? 0 };
-                await WriteAsync(opened).ConfigureAwait(false);
+                var known = _record ?? new RoomRecord(genesis, Version: [], Pending: 0, Rejected: 0);
+                await WriteAsync(known with { Pending = pending, Rejected = 0, Summary = null }).ConfigureAwait(false);
             }
 
             _seen = _record?.Summary;
@@ -191,7 +191,7 @@ internal sealed partial class DeviceRoom<TStore>(
             _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
             _openedAt = connection.Watched.VersionOf(name);
             _hasCaughtUp = false;
-            return await open(genesis, seat, cancellationToken).ConfigureAwait(false);
+            return await OpenStoreAsync(genesis, seat, cancellationToken).ConfigureAwait(false);
         }
         catch
         {

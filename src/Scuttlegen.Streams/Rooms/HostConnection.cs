@@ -176,7 +176,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
 
     void ITransportReceiver.OnFrame(ReadOnlySpan<byte> frame)
     {
-        if (RoomMessage.TryRead(frame) is { } message) Handle(message);
+        if (RoomMessage.TryRead(frame, mostBytes: int.MaxValue) is { } message) Handle(message);
     }
 
     /// <summary>If the host refuses the owner of the socket, it may close that before it has answered this kind.</summary>

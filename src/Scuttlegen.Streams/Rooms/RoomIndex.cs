@@ -16,7 +16,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public const string Name = "_rooms";
 
     private const string Records = "rooms/", Marks = "unsent/", Erasures = "erased/", Deletions = "deleted/", Owed = "owed";
-    private const string Restore = "restore", Dropped = "dropped", Salt = "salt";
+    private const string Restore = "restore", Dropped = "dropped", Salt = "salt", Copies = "copy/";
 
     // Only a restore needs them, and it undoes the latest deletions.
     private const int MostDeletions = 1024;
@@ -70,7 +70,24 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public async Task DeleteAsync(string room)
     {
         var marks = (await values.ListKeysAsync(Marks).ConfigureAwait(false)).Where(key => RoomOf(key) == room);
-        foreach (var key in marks.Concat([Erasures + room, Records + room])) await values.DeleteValueAsync(key).ConfigureAwait(false);
+        foreach (var key in marks.Concat([Copies + room, Erasures + room, Records + room]))
+            await values.DeleteValueAsync(key).ConfigureAwait(false);
+    }
+
+    public async Task<byte[]> ReadCopyAsync(string room) => await values.ReadValueAsync(Copies + room).ConfigureAwait(false) ?? [];
+
+    public ValueTask WriteCopyAsync(string room, byte[] log) => values.WriteValueAsync(Copies + room, log);
+
+    public ValueTask DeleteCopyAsync(string room) => values.DeleteValueAsync(Copies + room);
+
+    /// <summary>Deletes the copies that a crash or a release before 0.5.0 has left behind.</summary>
+    public async Task DeleteStrayCopiesAsync()
+    {
+        foreach (var key in await values.ListKeysAsync(Copies).ConfigureAwait(false))
+        {
+            if ((await ReadAsync(RoomOf(key)).ConfigureAwait(false))?.CopyVersion is null)
+                await values.DeleteValueAsync(key).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Reads the content of the last <see cref="RoomMessageType.Erased"/> that the device has carried out.</summary>

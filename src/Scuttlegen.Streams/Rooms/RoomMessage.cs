@@ -43,7 +43,7 @@ internal enum RoomMessageType : uint
 
     /// <summary>
     /// The sender knows the types from here to <see cref="ErasedFile"/>. The device's content is 1 if it wants <see cref="Denied"/>. The
-    /// host answers with the other kinds of rooms on this connection, separated by spaces.
+    /// host answers with the other kinds of rooms on this connection, separated by spaces. Its number 1 offers <see cref="Copies"/>.
     /// </summary>
     Hello = 12,
 
@@ -88,6 +88,12 @@ internal enum RoomMessageType : uint
     /// the application has them, or 0.
     /// </summary>
     HandIn = 24,
+
+    /// <summary>
+    /// The device names followed rooms that it has never opened, separated by spaces. The host answers for each, in one message or
+    /// several: see <c>RoomCopy</c>.
+    /// </summary>
+    Copies = 25,
 }
 
 /// <summary>Why a host cannot open a room. An unknown number counts as a failure.</summary>
@@ -193,16 +199,16 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     }
 
     /// <returns>The message; <see langword="null"/> if the bytes are malformed.</returns>
-    public static RoomMessage? TryRead(ReadOnlySpan<byte> frame)
+    public static RoomMessage? TryRead(ReadOnlySpan<byte> frame, int mostBytes = MaxBytes)
     {
-        if (frame.Length > MaxBytes) return null;
+        if (frame.Length > mostBytes) return null;
         try
         {
             var reader = new CborReader(frame);
             reader.ReadArrayHeader(3);
             var message = new RoomMessage((RoomMessageType)reader.ReadUInt32(), reader.ReadString(), reader.ReadBytes().ToArray());
-            var mayHaveNumber = message.Type
-                is RoomMessageType.Challenge or RoomMessageType.Forbidden or RoomMessageType.Unavailable or RoomMessageType.Denied;
+            var mayHaveNumber = message.Type is RoomMessageType.Hello
+                or RoomMessageType.Challenge or RoomMessageType.Forbidden or RoomMessageType.Unavailable or RoomMessageType.Denied;
             if (mayHaveNumber && !reader.IsAtEnd) message = message with { Number = reader.ReadUInt64() };
             return message.Room.Length == 0 || IsName(message.Room) ? message : null;
         }
@@ -231,7 +237,7 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>Hands the message to a connection. It is dropped if there is none.</summary>
     public void SendOver(ITransportLink link)
     {
-        var writer = new CborWriter(stackalloc byte[MaxBytes]);
+        var writer = new CborWriter(Type == RoomMessageType.Copies ? new byte[MaxBytes + Content.Length] : stackalloc byte[MaxBytes]);
         writer.WriteArrayHeader(3);
         writer.WriteUInt32((uint)Type);
         writer.WriteString(Room);

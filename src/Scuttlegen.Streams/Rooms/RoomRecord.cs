@@ -20,6 +20,11 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
     /// <summary>How many verdicts the room had at closing. It follows the summary, unless it is 0.</summary>
     public long Decided { get; init; }
 
+    /// <summary>
+    /// Set while the room's log is only a copy in the index; it then follows <see cref="Decided"/>. 0.4.0 sees no version, and syncs.
+    /// </summary>
+    public byte[]? CopyVersion { get; init; }
+
     /// <exception cref="WireFormatException">The bytes are malformed.</exception>
     public static RoomRecord Read(ReadOnlySpan<byte> bytes)
     {
@@ -31,6 +36,7 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
                 ? read
                 : null,
             Decided = reader.IsAtEnd ? 0 : reader.ReadInt64(),
+            CopyVersion = reader.IsAtEnd ? null : reader.ReadBytes().ToArray(),
         };
     }
 
@@ -67,9 +73,10 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
 
     public byte[] ToBytes()
     {
-        var summary = Summary ?? (Decided == 0 ? null : NoSummary);
+        var hasMore = Decided != 0 || CopyVersion is not null;
+        var summary = Summary ?? (hasMore ? NoSummary : null);
         var summaryBytes = summary is null ? 0 : CborSize.OfText(summary.Version) + CborSize.OfText(summary.Json);
-        var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + summaryBytes + 48]);
+        var writer = new CborWriter(new byte[Genesis.Bytes.Length + Version.Length + (CopyVersion?.Length ?? 0) + summaryBytes + 64]);
         writer.WriteArrayHeader(4);
         writer.WriteBytes(Genesis.Bytes.Span);
         writer.WriteBytes(Version);
@@ -81,7 +88,8 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
             writer.WriteString(summary.Json);
         }
 
-        if (Decided != 0) writer.WriteInt64(Decided);
+        if (hasMore) writer.WriteInt64(Decided);
+        if (CopyVersion is not null) writer.WriteBytes(CopyVersion);
         return writer.Written.ToArray();
     }
 }

@@ -391,7 +391,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         room.Closed += () => Task.Run(() => _roomClosed.Raise(this, _logger));
         return room;
 
-        async ValueTask<TStore> Open(Genesis genesis, HostConnection.Seat? seat, CancellationToken cancellationToken)
+        async ValueTask<TStore> Open(Genesis genesis, HostConnection.Seat? seat, byte[] copy, CancellationToken cancellationToken)
         {
             var sign = await _key.FindSignerAsync().ConfigureAwait(false);
             return await _open(Configure, cancellationToken).ConfigureAwait(false);
@@ -400,6 +400,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
             {
                 Room = name,
                 Genesis = genesis,
+                FirstLog = copy,
                 AttachmentServer = new SeatFiles(_files.ForRoom(_owner is null ? name : $"_{_kind}/{name}"), seat),
             };
         }

@@ -44,20 +44,13 @@ public static class Tab
     [JSInvokable]
     public static async Task<int> Follow(int count)
     {
-        HashSet<string> names = [];
-        var configure = _configure;
-        _configure = (room, o) =>
-        {
-            names.Add(room);
-            return configure(room, o);
-        };
         await using var rooms = CreateSet();
         var done = new TaskCompletionSource();
         var closed = 0;
-        rooms.RoomClosed += (_, _) =>
+        rooms.RoomClosed += async (_, _) =>
         {
             // A room may close several times.
-            if (++closed >= count && names.Count > count) done.TrySetResult();
+            if (++closed >= count && !done.Task.IsCompleted && (await rooms.ListAsync()).Length == count) done.TrySetResult();
         };
         await rooms.FollowAsync(Enumerable.Range(0, count).Select(static i => $"r{i}"));
         await done.Task;

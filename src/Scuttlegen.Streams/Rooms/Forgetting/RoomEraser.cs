@@ -59,8 +59,9 @@ internal sealed class RoomEraser<TStore>
             if (!await lease.TryCatchUpAsync(either.Token).ConfigureAwait(false)) return;
         }
 
-        // Earlier summaries may have held the erased data.
-        if (_rooms.Summarizer is not null) await _rooms.Index.RemoveRemainsAsync().ConfigureAwait(false);
+        // Earlier summaries and copies may have held the erased data.
+        await _rooms.Index.DeleteCopyAsync(notice.Room).ConfigureAwait(false);
+        await _rooms.Index.RemoveRemainsAsync().ConfigureAwait(false);
         if (lease.Store.Health.Fault is null) await _rooms.Index.WriteErasureAsync(notice).ConfigureAwait(false);
     }
 

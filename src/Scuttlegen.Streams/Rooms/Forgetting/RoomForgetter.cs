@@ -92,6 +92,7 @@ internal sealed class RoomForgetter<TStore>
             }
         }
 
+        await _rooms.Index.DeleteStrayCopiesAsync().ConfigureAwait(false);
         await _rooms.Index.TrimDeletionsAsync(kept: 0).ConfigureAwait(false);
         await _rooms.Index.WriteOwedAsync(isOwed: false).ConfigureAwait(false);
         await _rooms.Index.RemoveRemainsAsync().ConfigureAwait(false);

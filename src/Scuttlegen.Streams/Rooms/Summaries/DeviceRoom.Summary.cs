@@ -12,11 +12,11 @@ internal sealed partial class DeviceRoom<TStore>
     public Summarizer? Summarizer { get; init; }
 
     /// <summary>Opens the room only if its stored summary cannot be trusted.</summary>
-    /// <returns><see langword="null"/> if the device does not hold the room.</returns>
+    /// <returns><see langword="null"/> if the device does not hold the room, or has only its copy.</returns>
     public async ValueTask<StoredSummary?> ReadSummaryAsync(CancellationToken cancellationToken)
     {
         if (_store is { } store) return Summarizer!.Compute(name, store);
-        if (_record is not { } record) return null;
+        if (_record is not { CopyVersion: null } record) return null;
         if (!IsUncounted && record.Summary?.Version == Summarizer!.Version) return record.Summary;
         if (await TryLeaseHeldAsync(cancellationToken).ConfigureAwait(false) is not { } lease) return null;
         await using (lease.ConfigureAwait(false)) return Summarizer!.Compute(name, lease.Store);

@@ -33,7 +33,10 @@ public sealed partial class RoomSet<TStore>
             if (_loading is not null || _rooms.Summarizer is not null)
                 throw new InvalidOperationException("Call Summarize once, before the set or one of its kinds is first used.");
             _rooms.Summarizer = new Summarizer(ToJson, version, _indexOptions.TimeProvider, _logger);
-            return new RoomSummaries<TSummary>(_rooms.Summarizer, ReadSummariesAsync, json, _stop.Token);
+            return new RoomSummaries<TSummary>(_rooms.Summarizer, ReadSummariesAsync, json, _stop.Token)
+            {
+                LacksRooms = () => _rooms.Loaded.Any(static room => room is { Store: null, Record.CopyVersion: not null }),
+            };
         }
 
         string ToJson(IGossipStore store) => JsonSerializer.Serialize(summarize((TStore)store), json);

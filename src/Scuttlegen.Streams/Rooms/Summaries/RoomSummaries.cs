@@ -37,6 +37,14 @@ public sealed class RoomSummaries<TSummary>
     }
 
     /// <summary>
+    /// Whether the last list had all rooms that the device held. If many arrive at once, their summaries follow later, while the host is
+    /// connected. These rooms can be opened already.
+    /// </summary>
+    public bool IsComplete { get; private set; }
+
+    internal Func<bool> LacksRooms { get; init; } = null!;
+
+    /// <summary>
     /// Lists the summaries by the names of their rooms. It opens only rooms whose summaries may be stale: after a crash or an upgrade.
     /// </summary>
     /// <param name="cancellationToken">Cancels the call.</param>
@@ -45,9 +53,11 @@ public sealed class RoomSummaries<TSummary>
     /// <exception cref="IOException">A storage cannot be opened.</exception>
     public async Task<ImmutableSortedDictionary<string, TSummary>> ListAsync(CancellationToken cancellationToken = default)
     {
+        var lacked = LacksRooms();
         var texts = await _read(cancellationToken).ConfigureAwait(false);
         lock (_gate)
         {
+            IsComplete = !lacked && !LacksRooms();
             var listed = _listed.RemoveRange(_texts.Keys.Where(room => _texts[room] != texts.GetValueOrDefault(room)));
             foreach (var (room, text) in texts)
             {
@@ -85,8 +95,9 @@ public sealed class RoomSummaries<TSummary>
 
                 // While thousands of rooms arrive, listing must leave most of the time to them.
                 var pause = TimeSpan.FromSeconds(Math.Min(1, 4 * time.GetElapsedTime(start).TotalSeconds));
-                if (list != last) yield return list;
-                last = list;
+                var present = (list, IsComplete);
+                if (!present.Equals(last)) yield return list;
+                last = present;
                 await Task.Delay(pause, time, cancellationToken).ConfigureAwait(false);
             }
         }

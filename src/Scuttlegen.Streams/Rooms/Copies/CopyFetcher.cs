@@ -1,0 +1,81 @@
+using System.Collections.Concurrent;
+using System.Text;
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Streams;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>
+/// Fetches small rooms that the device follows and has never opened, many at a time. Each log stays in the index, unread, until the room
+/// is first opened.
+/// </summary>
+internal sealed class CopyFetcher<TStore>
+    where TStore : class, IGossipStore
+{
+    private readonly HostConnection _connection;
+    private readonly DeviceRooms<TStore> _rooms;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+
+    // The rooms that the host would not copy on the present connection.
+    private readonly ConcurrentDictionary<string, bool> _declined = [];
+    private volatile bool _isOffered;
+
+    public CopyFetcher(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
+    {
+        _connection = connection;
+        _rooms = rooms;
+        _time = time;
+        _logger = logger;
+        connection.Heard += message =>
+        {
+            if (message.Type is not (RoomMessageType.Challenge or RoomMessageType.Hello)) return;
+            _isOffered = message is { Type: RoomMessageType.Hello, Number: 1 };
+            _declined.Clear();
+        };
+    }
+
+    public bool CanFetch(DeviceRoom<TStore> room) => _isOffered && room.TakesCopy && !_declined.ContainsKey(room.Name);
+
+    /// <summary>Never fails. A room that does not arrive has to be opened.</summary>
+    public async Task FetchAsync(List<string> names, CancellationToken stop)
+    {
+        var missing = names.ToHashSet();
+        var answers = Channel.CreateUnbounded<RoomMessage>();
+        _connection.Heard += Hear;
+        try
+        {
+            if (_connection.Ticket is not { } ticket) return;
+            _connection.Send(new RoomMessage(RoomMessageType.Copies, Content: Encoding.ASCII.GetBytes(string.Join(' ', names))), ticket);
+            while (missing.Count > 0)
+            {
+                var answer = await answers.Reader.ReadAsync(stop).AsTask().WaitAsync(RoomMessage.ReturnTimeout, _time, stop)
+                    .ConfigureAwait(false);
+                if (answer.Type == RoomMessageType.Challenge) return;
+                var copies = RoomCopy.Read(answer.Content.Span).FindAll(copy => missing.Remove(copy.Room));
+                await Task.WhenAll(copies.Select(StoreAsync)).ConfigureAwait(false);
+            }
+        }
+        catch (Exception failure)
+        {
+            // Opening these rooms reports a failure of the storage again, and pauses.
+            if (!stop.IsCancellationRequested) _logger.RoomNotSynced(failure, RoomIndex.Name);
+            names.ForEach(name => _declined[name] = true);
+        }
+        finally
+        {
+            _connection.Heard -= Hear;
+        }
+
+        void Hear(RoomMessage message)
+        {
+            if (message.Type is RoomMessageType.Copies or RoomMessageType.Challenge) answers.Writer.TryWrite(message);
+        }
+    }
+
+    private async Task StoreAsync(RoomCopy copy)
+    {
+        if (copy.Log is [] || !await _rooms[copy.Room].TryStoreCopyAsync(copy).ConfigureAwait(false)) _declined[copy.Room] = true;
+    }
+}

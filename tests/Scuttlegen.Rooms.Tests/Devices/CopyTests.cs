@@ -1,0 +1,110 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Serialization;
+using Scuttlegen.Rooms.Tests.Deleting;
+
+namespace Scuttlegen.Rooms.Tests;
+
+/// <summary>A device gets many small rooms without opening them.</summary>
+public sealed partial class CopyTests : DeletionRig
+{
+    private static readonly CutOptions Erasure = new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero };
+    private static readonly string[] Rooms = [.. Enumerable.Range(10, 30).Select(static number => $"r{number}")];
+
+    private readonly ConcurrentDictionary<string, bool> _opened = [];
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_copied_room_opens_offline_with_its_updates_and_takes_new_ones(bool hasCheckpoints)
+    {
+        await FillAsync(hasCheckpoints);
+        await using (var bob = Company.Device("bob-phone")) await VisitAsync(bob, "r39", "of bob");
+        await Host.CutAsync("r38", Erasure, Soon);
+        for (var i = 0; i < 3; i++) await Host.DispatchAsync("r37", new Found(new string('x', 20_000)), Soon);
+        await using (var online = await FollowAsync(Device()))
+            await Waiting.UntilAsync(() => _opened.ContainsKey("r37"));
+        Assert.DoesNotContain("r38", _opened.Keys);
+        Assert.DoesNotContain("r39", _opened.Keys);
+
+        await Company.StopAsync();
+        await using (var offline = Device())
+        {
+            foreach (var (room, findings) in new[] { ("r38", 1), ("r39", 2) })
+            {
+                var store = (await offline.OpenAsync(room, Soon)).Store;
+                await store.DispatchAsync(new Found("offline"), Soon);
+                Assert.Equal((findings + 1, true), (store.State.Findings.Count, store.Sync.Status.HasSynced));
+            }
+        }
+
+        await Company.StartAsync();
+        await using var back = await FollowAsync(Device());
+        await Waiting.UntilAsync(async () => (await Host.ReadAsync("r39", Soon)).Findings.Count == 3);
+        await Waiting.UntilAsync(async () => (await Host.ReadAsync("r38", Soon)).Findings.Count == 2);
+    }
+
+    [Fact]
+    public async Task A_copy_follows_changes_erasures_deletions_and_a_sign_out()
+    {
+        await FillAsync(hasCheckpoints: false);
+        var device = await FollowAsync(Device());
+
+        await Host.DispatchAsync("r39", new Found("A later finding"), Soon);
+        await Waiting.UntilAsync(() => FilesWith("A later finding", "ann-laptop") is not []);
+        Assert.DoesNotContain("r39", _opened.Keys);
+
+        await Host.DispatchAsync("r38", new Dropped("FOUND r38"), Soon);
+        await Host.CutAsync("r38", Erasure, Soon);
+        await IsGoneAsync("FOUND r38", "ann-laptop");
+        await Host.DeleteAsync("r37", Soon);
+        await IsGoneAsync("FOUND r37", "ann-laptop");
+
+        Assert.True(await device.SignOutAsync(UnsentWork.Keep, Soon));
+        Assert.Empty(FilesWith("FOUND", "ann-laptop"));
+    }
+
+    [Fact]
+    public async Task Summaries_follow_the_copies_and_say_so()
+    {
+        await FillAsync(hasCheckpoints: false);
+        await (await FollowAsync(Device())).DisposeAsync();
+        await Company.StopAsync();
+        await using var device = Device();
+        var counts = device.Summarize(static store => store.State.Findings.Count, CountJson.Default.Int32);
+        Assert.True((await counts.ListAsync(Soon)).Count < Rooms.Length && !counts.IsComplete);
+
+        await Company.StartAsync();
+        var all = await counts.WatchAsync(Soon).FirstAsync(_ => counts.IsComplete, Soon);
+
+        Assert.Equal(Rooms, all.Keys);
+    }
+
+    private static async Task<RoomSet<SiteStore>> FollowAsync(RoomSet<SiteStore> device)
+    {
+        await device.FollowAsync(Rooms, Soon);
+        await HoldsAsync(device, Rooms);
+        return device;
+    }
+
+    private RoomSet<SiteStore> Device() => Company.Device<SiteStore>(
+        (configure, token) => SiteStore.OpenAsync(options => Note(configure(options)), token), "ann-laptop");
+
+    private StoreOptions Note(StoreOptions options)
+    {
+        _opened[options.Room] = true;
+        return options;
+    }
+
+    private async Task FillAsync(bool hasCheckpoints)
+    {
+        await StartAsync(rooms => rooms.Configure(o => o with { Checkpoints = hasCheckpoints }));
+        await Task.WhenAll(Rooms.Select(async room =>
+        {
+            await Host.CreateAsync(room, Soon);
+            await Host.DispatchAsync(room, new Found($"FOUND {room}"), Soon);
+        }));
+    }
+
+    [JsonSerializable(typeof(int))]
+    private sealed partial class CountJson : JsonSerializerContext;
+}
