@@ -11,8 +11,8 @@ internal static class DeviceWork
 
     /// <summary>Copies the log for a key, once all of the copy is durable.</summary>
     /// <inheritdoc cref="LogCopy.TryWrite" path="/returns"/>
-    public static async Task<byte[]?> CopyAsync<TState>(FinalLog<TState> log, PeerId key, int mostBytes,
-        CancellationToken cancellationToken)
+    public static async Task<byte[]?> CopyAsync<TState>(
+        FinalLog<TState> log, PeerId key, int mostBytes, CancellationToken cancellationToken)
     {
         var copy = log.Driver.Use(replica => LogCopy.TryWrite(replica, key, mostBytes));
         if (copy is not null) await log.WaitUntilStoredAsync(cancellationToken).ConfigureAwait(false);

@@ -133,8 +133,8 @@ public sealed class LastCopyTests : DeletionRig
         await using (var killed = Company.Device<SiteStore>(static (_, _) => throw new IOException("Killed."), "ann-laptop"))
             await Assert.ThrowsAsync<IOException>(() => killed.OpenAsync("mill", Soon));
         await Company.StopAsync();
-        await using (var offline = Company.Device("ann-laptop")) Assert.False(
-            (await offline.OpenAsync("mill", Soon)).Store.Sync.Status.HasSynced);
+        await using (var offline = Company.Device("ann-laptop"))
+            Assert.False((await offline.OpenAsync("mill", Soon)).Store.Sync.Status.HasSynced);
 
         await Company.StartAsync();
         await using var device = Company.Device("ann-laptop");

@@ -52,6 +52,7 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
     [InlineData("dispatch", 0)]
     [InlineData("table", 0)]
     [InlineData("function", 0)]
+    [InlineData("function", 10_000)]
     [InlineData("dispatch", 100_000)]
     [InlineData("table", 100_000)]
     public async Task Cost_of_due_entries(string way, int notDue)
