@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 
 namespace Scuttlegen.Rooms;
 
@@ -7,13 +8,12 @@ namespace Scuttlegen.Rooms;
 /// <param name="connection">The connection to the host.</param>
 /// <param name="index">Where the device keeps its records.</param>
 /// <param name="open">Opens the store with a genesis, a seat unless it is to stay offline, and the copy of a log if there is one.</param>
-#pragma warning disable CA1001 // The semaphore never creates a wait handle.
+[SuppressMessage("Design", "CA1001", Justification = "The semaphore never creates a wait handle.")]
 internal sealed partial class DeviceRoom<TStore>(
     string name,
     HostConnection connection,
     RoomIndex index,
     Func<Genesis, HostConnection.Seat?, byte[], CancellationToken, ValueTask<TStore>> open)
-#pragma warning restore CA1001
     where TStore : class, IGossipStore
 {
     // Opening and closing take turns.
