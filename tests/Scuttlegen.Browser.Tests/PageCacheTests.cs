@@ -13,17 +13,16 @@ public sealed class PageCacheTests(Chromium chromium)
     {
         await using var tab = await WebKit.StartAsync();
         await using var server = await PageServer.StartAsync(chromium.Page);
-        await tab.OpenAsync($"{server.Address}?tabs");
+        await tab.OpenAsync($"{server.Address}?tabs&dial={server.Gossip}");
         await AddAsync(tab, "milk");
         await tab.RunAsync(NoteReturn);
-        await tab.OpenAsync($"{server.Address}?tabs&next");
+        await tab.OpenAsync($"{server.Address}?tabs");
         await AddAsync(tab, "bread");
 
         await tab.LeaveAsync("history.back()");
         await tab.ShowsAsync("bread");
         Assert.Equal("true", await tab.RunAsync("return sessionStorage.wasCached;"));
         await AddAsync(tab, "eggs");
-        await tab.OpenAsync($"{server.Address}?dial={server.Gossip}");
         await Eventually.Holds(() => server.Store.State.Cards.Count == 3);
         Assert.Equal(["milk", "bread", "eggs"], server.Store.State.Cards);
     }

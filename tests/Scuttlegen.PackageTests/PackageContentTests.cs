@@ -42,7 +42,6 @@ public sealed class PackageContentTests(Packages packages)
         "staticwebassets/libsodium.license.txt",
         "staticwebassets/libsodium.wasm",
         "staticwebassets/moving.js",
-        "staticwebassets/pageCache.js",
         "staticwebassets/records.js",
         "staticwebassets/sodium.js",
         "staticwebassets/storedLog.js",
