@@ -33,8 +33,9 @@ internal sealed class AuthorityProof<TState> : Module
     // The end of this peer's chain when it first sent the wanted question. An authority that has less was restored, and has to catch up.
     private (ulong Term, ulong Position) _least;
 
-    // The last answer, and the last one whose position this peer shows.
-    private Answer? _answer, _proof;
+    // The last answer, and the last one whose position this peer shows. In a busy room, a slow peer might never show the position of the
+    // last one. So it also keeps the first that it does not show yet.
+    private Answer? _answer, _proof, _awaited;
     private AuthorityLink _announced;
     private bool _hasPlainPeer, _hasStored;
 
@@ -91,7 +92,8 @@ internal sealed class AuthorityProof<TState> : Module
     /// <summary>Call this before reading the properties.</summary>
     public void Update()
     {
-        if (_answer is { } answer && _order.Shown.End.Rank.CompareTo(answer.Rank) >= 0) _proof = answer;
+        if (IsShown(_answer)) (_proof, _awaited) = (_answer, null);
+        else if (IsShown(_awaited)) (_proof, _awaited) = (_awaited, _answer);
         if (!_context.IsConnected)
         {
             _askers.Clear();
@@ -188,11 +190,11 @@ internal sealed class AuthorityProof<TState> : Module
         var number = message.Id - _firstId;
         if (number > _sent || number <= _answer?.Number || !Answers(_peers.GetValueOrDefault(from).Link)) return;
         if (number >= _wanted && rank.CompareTo(_least) < 0) return;
-
-        // In a busy room, a slow peer would never show the position of the newest answer.
-        var isAwaited = _answer is { } last && last != _proof && last.Number >= _firstOfContact && last.Rank.CompareTo(rank) <= 0;
-        if (!isAwaited) _answer = new Answer((uint)number, rank, from);
+        _answer = new Answer((uint)number, rank, from);
+        if (!(_awaited?.Number >= _firstOfContact)) _awaited = _answer;
     }
+
+    private bool IsShown(Answer? answer) => answer is not null && _order.Shown.End.Rank.CompareTo(answer.Rank) >= 0;
 
     private void Forget(Source peer)
     {

@@ -25,6 +25,32 @@ public sealed class SlowLinkTests
     }
 
     [Theory]
+    [InlineData(false, 450_000)]
+    [InlineData(true, 450_000)]
+    [InlineData(true, 200_000)]
+    public void A_first_sync_over_a_link_that_keeps_breaking_needs_less_than_twice_the_bytes(bool isCut, int breaksAfter)
+    {
+        var lab = new Lab(seed: 1);
+        var server = lab.Add(1, table: new LedgerTable { HashesStates = true });
+        server.WriteAt(0, [.. Enumerable.Range(0, Notes).Select(static _ => new Noted(new string('x', NoteBytes)))]);
+        server.Turn();
+        if (isCut) Assert.NotNull(server.CutLog());
+        var device = lab.Add(2, table: new LedgerTable { HashesStates = true });
+        var carried = 0;
+        lab.Loses = frame =>
+        {
+            var left = breaksAfter - (carried % breaksAfter);
+            carried += Math.Min(frame.Length, left);
+            return frame.Length > left;
+        };
+
+        lab.Run(seconds: 120);
+
+        Assert.Equal(server.Replica.Parts.Feeds.DigestHash, device.Replica.Parts.Feeds.DigestHash);
+        Assert.InRange(carried, AllBytes, 2 * AllBytes);
+    }
+
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void A_lost_answer_after_a_slow_one_is_soon_asked_for_again(bool isCut)

@@ -46,7 +46,7 @@ internal sealed class CopyFetcher<TStore>
         _connection.Heard += Hear;
         try
         {
-            if (_connection.Ticket is not { } ticket) return;
+            if (_connection.Ticket is not { } ticket || !_isOffered) return;
             _connection.Send(new RoomMessage(RoomMessageType.Copies, Content: Encoding.ASCII.GetBytes(string.Join(' ', names))), ticket);
             while (missing.Count > 0)
             {
@@ -60,7 +60,7 @@ internal sealed class CopyFetcher<TStore>
         catch (Exception failure)
         {
             // Opening these rooms reports a failure of the storage again, and pauses.
-            if (!stop.IsCancellationRequested) _logger.RoomNotSynced(failure, RoomIndex.Name);
+            if (!stop.IsCancellationRequested && _connection.IsConnected) _logger.RoomNotSynced(failure, RoomIndex.Name);
             names.ForEach(name => _declined[name] = true);
         }
         finally
