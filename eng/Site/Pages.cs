@@ -6,8 +6,6 @@ namespace Scuttlegen.Site;
 /// <summary>The pages of the repository, with links that fit the site.</summary>
 internal sealed partial class Pages(Repository repository, ApiNames names, Redirects redirects)
 {
-    private const string Sources = "https://github.com/scuttlegen/scuttlegen/blob/main/";
-
     public IEnumerable<(string Path, string Text)> ReadAll() =>
         from page in repository.Find(
             "*.md",
@@ -42,7 +40,7 @@ internal sealed partial class Pages(Repository repository, ApiNames names, Redir
             if (part.Groups["target"] is { Success: true, Value: var target })
             {
                 var file = Path.GetRelativePath(".", Path.Combine(Path.GetDirectoryName(page)!, target)).Replace('\\', '/');
-                return IsOnSite(target) ? part.Value : $"{part.Groups["text"].Value}({Sources}{file})";
+                return IsOnSite(target) ? part.Value : $"{part.Groups["text"].Value}({Sources.Files}{file})";
             }
 
             return names.Find(part.Groups["code"].Value) is { } id && linked.Add(id)

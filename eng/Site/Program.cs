@@ -20,6 +20,8 @@ if (Directory.Exists(work) && Directory.EnumerateFileSystemEntries(work).Any())
 // Docfx reads only what lies in the folder of its configuration, so everything is put there.
 foreach (var file in repository.Find("eng/Site/docfx.json", "eng/Site/filter.yml", "eng/Site/template/**"))
     Copy(repository.PathOf(file), Path.GetRelativePath("eng/Site", file));
+const string Script = "template/public/main.js";
+Write(Script, repository.Read($"eng/Site/{Script}").Replace("SOURCES", Sources.Address, StringComparison.Ordinal));
 foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory).Where(static file => Path.GetExtension(file) is ".dll" or ".xml"))
     Copy(file, Path.Combine("assemblies", Path.GetFileName(file)));
 if (Fails("metadata")) return 1;
@@ -33,6 +35,10 @@ Write("toc.yml", TableOfContents.OfSite);
 Write("docs/toc.yml", TableOfContents.OfDocumentation(repository));
 if (Fails("build")) return 1;
 foreach (var (path, text) in redirects.ToHtml()) Write(Path.Combine("html", path), text);
+
+// Language models read the pages as Markdown.
+Write("html/llms.txt", LlmsText.Create(repository));
+foreach (var (path, _) in pages.ReadAll()) Copy(repository.PathOf(path), Path.Combine("html", path));
 
 // Web servers show index.html where an address names a folder.
 var html = Path.Combine(work, "html");

@@ -30,6 +30,10 @@ public sealed class SiteTests : IDisposable
         Assert.True(File.Exists(Path.Combine(_folder, "html", "api", "Scuttlegen.StoreOptions.html")));
         Assert.True(File.Exists(Path.Combine(_folder, "html", "api", "Scuttlegen.IFeedStorage.html")), "A hidden port is missing.");
 
+        var index = await File.ReadAllTextAsync(Path.Combine(_folder, "html", "llms.txt"), TestContext.Current.CancellationToken);
+        Assert.Contains("- [Your first application](docs/tutorials/first-application.md): from an", index, StringComparison.Ordinal);
+        Assert.True(File.Exists(Path.Combine(_folder, "html", "docs/tutorials/first-application.md")));
+
         var moved = await File.ReadAllTextAsync(Path.Combine(_folder, "html/docs/security.html"), TestContext.Current.CancellationToken);
         Assert.Contains("\"#quotas\":\"how-to/protect.html#quotas\"", moved, StringComparison.Ordinal);
         var search = await File.ReadAllTextAsync(Path.Combine(_folder, "html", "index.json"), TestContext.Current.CancellationToken);

@@ -101,6 +101,7 @@ public sealed class PackageContentTests(Packages packages)
                 "build/Scuttlegen.Analyzers.targets",
                 "build/Scuttlegen.Relaxed.globalconfig",
                 "build/Scuttlegen.Strict.globalconfig",
+                "icon.png",
             ],
             packages.Files("Scuttlegen.Analyzers"));
     }
@@ -129,7 +130,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Testing")]
     public void A_package_holds_its_library_its_documentation_and_the_readme(string package)
     {
-        string[] expected = ["README.md", $"{package}.nuspec", $"lib/net10.0/{package}.dll", $"lib/net10.0/{package}.xml"];
+        string[] expected = ["README.md", "icon.png", $"{package}.nuspec", $"lib/net10.0/{package}.dll", $"lib/net10.0/{package}.xml"];
         if (package == "Scuttlegen.Runtime") expected = [.. expected, .. Roslyn, .. Build];
         if (package == "Scuttlegen.Browser") expected = [.. expected, .. BrowserAssets, .. PropsOfAssets()];
         if (package == "Scuttlegen.Editors") expected = [.. expected, .. EditorAssets, .. PropsOfAssets()];
@@ -230,7 +231,9 @@ public sealed class PackageContentTests(Packages packages)
         Assert.Equal("expression", metadata["license"].Single().Attribute("type")!.Value);
         Assert.Equal("README.md", metadata["readme"].Single().Value);
         Assert.NotEqual("Package Description", metadata["description"].Single().Value);
-        Assert.NotEmpty(metadata["tags"].Single().Value);
+        Assert.StartsWith("offline sync nats ", metadata["tags"].Single().Value, StringComparison.Ordinal);
+        Assert.Equal("icon.png", metadata["icon"].Single().Value);
+        Assert.Contains("CHANGELOG.md", metadata["releaseNotes"].Single().Value, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -27,16 +27,7 @@ internal static class Compiler
     public static async Task<(Assembly Program, ImmutableArray<string> Findings)> CompileAsync(
         IEnumerable<KeyValuePair<string, string>> files, bool runAnalyzers, CancellationToken cancellationToken)
     {
-        var options = new CSharpParseOptions(LanguageVersion.Latest);
-        var compilation = CSharpCompilation.Create(
-            "Program",
-            files.Append(KeyValuePair.Create("ImplicitUsings.cs", Platform.ImplicitUsings))
-                .Select(file => CSharpSyntaxTree.ParseText(file.Value, options, file.Key, System.Text.Encoding.UTF8, cancellationToken)),
-            Platform.References,
-            new CSharpCompilationOptions(OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable)
-                .WithSpecificDiagnosticOptions([new("CS1701", ReportDiagnostic.Suppress), new("CS1702", ReportDiagnostic.Suppress)]));
-        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: options)
-            .RunGeneratorsAndUpdateCompilation(compilation, out var program, out var generated, cancellationToken);
+        var (program, generated) = Generate(files, cancellationToken);
         var analyzed = runAnalyzers ? await program.WithAnalyzers(Analyzers).GetAnalyzerDiagnosticsAsync(cancellationToken) : [];
 
         using var image = new MemoryStream();
@@ -48,5 +39,22 @@ internal static class Compiler
             .ThenBy(static found => found.Location.SourceSpan.Start)
             .Select(static found => $"{found.Severity.ToString().ToLowerInvariant()} {found.Id}: {found.GetMessage(null)}");
         return (Assembly.Load(image.ToArray()), [.. findings]);
+    }
+
+    /// <returns>The files, one with the implicit usings, and then the generated ones; and what the generator reports.</returns>
+    public static (Compilation Program, ImmutableArray<Diagnostic> Findings) Generate(
+        IEnumerable<KeyValuePair<string, string>> files, CancellationToken cancellationToken)
+    {
+        var options = new CSharpParseOptions(LanguageVersion.Latest);
+        var compilation = CSharpCompilation.Create(
+            "Program",
+            files.Append(KeyValuePair.Create("ImplicitUsings.cs", Platform.ImplicitUsings))
+                .Select(file => CSharpSyntaxTree.ParseText(file.Value, options, file.Key, System.Text.Encoding.UTF8, cancellationToken)),
+            Platform.References,
+            new CSharpCompilationOptions(OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable)
+                .WithSpecificDiagnosticOptions([new("CS1701", ReportDiagnostic.Suppress), new("CS1702", ReportDiagnostic.Suppress)]));
+        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: options)
+            .RunGeneratorsAndUpdateCompilation(compilation, out var program, out var generated, cancellationToken);
+        return (program, generated);
     }
 }

@@ -1,6 +1,4 @@
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
+using Scuttlegen.Tests.Shared;
 using Xunit;
 
 namespace Scuttlegen.Docs.Tests.Tutorials;
@@ -33,7 +31,9 @@ public sealed class TutorialTests : IDisposable
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         timeout.CancelAfter(Patience);
         var text = Repository.Read($"docs/tutorials/{page}");
-        var steps = Step.Read(text.Replace("127.0.0.1:7400", $"127.0.0.1:{FindFreePort()}", StringComparison.Ordinal)).ToList();
+        await using var nats = NatsServer.Reserve();
+        var steps = Step.Read(text.Replace("nats://127.0.0.1:4222", nats.Url, StringComparison.Ordinal)).ToList();
+        var firstWithNats = steps.Find(step => step.Files["Program.cs"].Contains(nats.Url, StringComparison.Ordinal));
         Assert.NotEmpty(steps);
         var analyzed = "";
         foreach (var step in steps)
@@ -49,6 +49,7 @@ public sealed class TutorialTests : IDisposable
             }
 
             Assert.True(findings.IsEmpty, $"{page}, {step.Title}: {string.Join('\n', findings)}");
+            if (step == firstWithNats) await nats.ComeUpAsync();
             await RunAsync(program, step, timeout.Token);
         }
     }
@@ -90,12 +91,5 @@ public sealed class TutorialTests : IDisposable
     {
         var main = program.EntryPoint!;
         if (main.Invoke(null, main.GetParameters().Length == 0 ? null : [arguments]) is Task running) await running;
-    }
-
-    private static string FindFreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port.ToString(CultureInfo.InvariantCulture);
     }
 }

@@ -1,3 +1,3 @@
 export default {
-  iconLinks: [{ icon: 'github', href: 'https://github.com/scuttlegen/scuttlegen', title: 'Sources' }]
+  iconLinks: [{ icon: 'github', href: 'SOURCES', title: 'Sources' }]
 }

@@ -1,8 +1,9 @@
 using Scuttlegen;
 using Shopping;
 
-// The first one waits for others:   dotnet run -- alice
-// The others connect to it:         dotnet run -- bob 127.0.0.1:7400
+// All meet at a NATS server:           dotnet run -- alice nats://127.0.0.1:4222
+// Or the first one waits for others:   dotnet run -- alice
+// and the others connect to it:        dotnet run -- bob 127.0.0.1:7400
 if (args is not [var name, .. var others])
 {
     Console.Error.WriteLine("Say who you are, and whom to connect to: dotnet run -- NAME [ADDRESS]");
@@ -10,7 +11,7 @@ if (args is not [var name, .. var others])
 }
 
 Directory.CreateDirectory("data");
-await using var store = await ShoppingStore.OpenAsync(o => (others is [var address, ..] ? o.UseTcp(dial: [address]) : o.UseTcp(listen: "127.0.0.1:7400"))
+await using var store = await ShoppingStore.OpenAsync(o => Connect(o)
     .UseSqlite($"data/{name}.db")                                    // keeps the log in a file
     .UseEd25519($"data/{name}.key"));                                // signs what you write
 
@@ -24,5 +25,12 @@ while (Console.ReadLine() is { Length: > 0 } line)
 }
 
 return 0;
+
+StoreOptions Connect(StoreOptions options) => others switch
+{
+    [] => options.UseTcp(listen: "127.0.0.1:7400"),
+    [var address, ..] when address.StartsWith("nats://", StringComparison.Ordinal) => options.UseNats(address),
+    [var address, ..] => options.UseTcp(dial: [address]),
+};
 
 static void Show(ShoppingList list) => Console.WriteLine($"To buy: {string.Join(", ", list.Items)}");

@@ -1,0 +1,44 @@
+using System.Text.RegularExpressions;
+using Xunit;
+
+namespace Scuttlegen.Docs.Tests.Tutorials;
+
+/// <summary>Pages show what the generator and the analyzers really write.</summary>
+public sealed partial class ShownCodeTests
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task The_example_of_the_readme_compiles_and_gives_its_warning_with_a_clock()
+    {
+        var blocks = BlocksOf("README.md");
+        var faulty = blocks[0].Replace("context.Timestamp", "DateTimeOffset.UtcNow", StringComparison.Ordinal);
+
+        Assert.Empty((await Compiler.CompileAsync([new("Program.cs", blocks[0])], runAnalyzers: true, Cancel)).Findings);
+        var (_, findings) = await Compiler.CompileAsync([new("Program.cs", faulty)], runAnalyzers: true, Cancel);
+        Assert.Equal(blocks[1].ReplaceLineEndings(" ").TrimEnd(), Assert.Single(findings));
+    }
+
+    [Fact]
+    public void The_excerpts_of_generated_code_are_in_the_output_of_the_generator()
+    {
+        var blocks = BlocksOf("docs/explanation/generated-code.md");
+        var (program, _) = Compiler.Generate([new("Counter.cs", blocks[0])], Cancel);
+        var generated = Flatten(Namespace().Replace(string.Join('\n', program.SyntaxTrees.Skip(2)), ""));
+
+        Assert.Equal(5, blocks.Count);
+        Assert.All(blocks.Skip(1), excerpt => Assert.Contains(Flatten(excerpt), generated, StringComparison.Ordinal));
+    }
+
+    private static List<string> BlocksOf(string page) =>
+        [.. Block().Matches(Repository.Read(page)).Select(static block => block.Groups[1].Value)];
+
+    private static string Flatten(string code) =>
+        string.Join('\n', code.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
+
+    [GeneratedRegex(@"^```\w+\n(.*?)^```$", RegexOptions.Multiline | RegexOptions.Singleline)]
+    private static partial Regex Block();
+
+    [GeneratedRegex(@"global::(Scuttlegen\.(Wire\.)?|System\.Runtime\.CompilerServices\.)?")]
+    private static partial Regex Namespace();
+}
