@@ -1,6 +1,6 @@
 namespace Scuttlegen.Browser.Tests;
 
-/// <summary>Only WebKit keeps a page with an open log in its back/forward cache.</summary>
+/// <summary>Pages in the back/forward cache. Playwright turns Chromium's cache off, so most of these tests use WebKit.</summary>
 public sealed class PageCacheTests(Chromium chromium)
 {
     // The marker outlives a reload. Without it, a test would also pass if the page had never been cached.
@@ -76,6 +76,17 @@ public sealed class PageCacheTests(Chromium chromium)
 
         await tab.LeaveAsync("history.back()");
         Assert.Equal("written", await tab.RunAsync("return writing;"));
+    }
+
+    [Fact]
+    public async Task In_Chromium_a_page_that_is_being_cached_no_longer_counts_as_an_open_tab()
+    {
+        await using var user = await chromium.NewUserAsync();
+        await using var server = await PageServer.StartAsync(chromium.Page);
+        var leaving = await BoardTab.OpenAsync(user, server);
+        await leaving.Page.EvaluateAsync("() => dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }))");
+        var freed = leaving.Page.EvaluateAsync("async () => { while ((await navigator.locks.query()).held.length > 0); }");
+        await freed.WaitAsync(Eventually.Patience, TestContext.Current.CancellationToken);
     }
 
     private static async Task AddAsync(WebKit tab, string card)

@@ -209,8 +209,8 @@ function notify(connection, name, message, sender) {
   }
 }
 
-// WebKit keeps a page in its back/forward cache although it has a log open. The page loses its locks and misses all messages. Meanwhile
-// another page may write under its source, delete its rooms or sign out. So such a page never uses its logs again: it is reloaded.
+// A browser may keep a page with open logs in its back/forward cache. WebKit then drops its locks and its messages. Meanwhile another
+// page may write under its source, delete its rooms or sign out. So such a page never uses its logs again: it is reloaded.
 const openLogs = new Set(), transactions = new Set();
 let mustReload = false;
 
@@ -227,6 +227,9 @@ function abortIfCached(transaction) {
 addEventListener('pagehide', ({ persisted }) => {
   if (!persisted) return;
   resumed = new Promise(resolve => resume = resolve);
+
+  // Chromium keeps the locks, so a tab that signs out would wait for this page to answer.
+  for (const log of openLogs) log.unlock?.();
   for (const transaction of transactions) {
     try {
       transaction.abort();
