@@ -27,7 +27,7 @@ internal sealed class SessionReturn<TState>(HostParts<TState> host, IRoomRouter<
     public void Refuse(string room)
     {
         if (_refused.Count < MostRefused) _refused.Add(room);
-        session.Send(RoomMessageType.Returned, room, default);
+        session.Send(RoomMessageType.Returned, room, new byte[1]);
     }
 
     /// <summary>Notes the rooms of which the device has deleted more than the host has.</summary>

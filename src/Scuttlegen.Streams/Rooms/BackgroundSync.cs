@@ -62,6 +62,7 @@ internal sealed class BackgroundSync<TStore>
     /// <summary>Runs until it is stopped. Never fails.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
+        await _copies.CleanUpAsync().ConfigureAwait(false);
         using var timer = _time.CreateTimer(Tick, null, Patience, Patience);
         var running = new Dictionary<string, Task>();
 
@@ -166,10 +167,12 @@ internal sealed class BackgroundSync<TStore>
 
     private bool IsDue(DeviceRoom<TStore> room)
     {
-        if (!_connection.IsConnected || room.Store is not null) return false;
+        if (room.Store is not null) return false;
         if (_failures.TryGetValue(room.Name, out var failed) && _time.GetElapsedTime(failed.At) < failed.Pause) return false;
-        return room.MayHaveUnsentWork || HasNewVersion(room) || (_rooms.Summarizer is not null && room.Record?.CopyVersion is not null);
+        return NeedsHost(room) || (_rooms.Summarizer is not null && room.Record?.CopyVersion is not null);
     }
+
+    private bool NeedsHost(DeviceRoom<TStore> room) => _connection.IsConnected && (room.MayHaveUnsentWork || HasNewVersion(room));
 
     private bool HasNewVersion(DeviceRoom<TStore> room) => _connection.Watched.VersionOf(room.Name) is { } version
         && !version.AsSpan().SequenceEqual(room.Record?.CopyVersion ?? room.Record?.Version);
@@ -178,7 +181,7 @@ internal sealed class BackgroundSync<TStore>
     private async ValueTask<bool> LacksCopyAsync(DeviceRoom<TStore> room)
     {
         if (!_hasLoadedAll) await room.LoadAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return _copies.CanFetch(room) && HasNewVersion(room);
+        return _copies.CanFetch(room) && NeedsHost(room);
     }
 
     private async Task SyncAsync(DeviceRoom<TStore> room, CancellationToken stop)
@@ -200,6 +203,12 @@ internal sealed class BackgroundSync<TStore>
             // Another tab may have caught up already.
             await room.LoadAsync().ConfigureAwait(false);
             if (!IsDue(room)) return;
+            if (!NeedsHost(room))
+            {
+                await room.SummarizeCopyAsync(stop).ConfigureAwait(false);
+                return;
+            }
+
             if (await room.TryLeaseForSyncAsync(either.Token).ConfigureAwait(false) is not { } lease) return;
             await using (lease.ConfigureAwait(false))
             {

@@ -153,6 +153,11 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     /// <inheritdoc cref="HostProbe.AskAsync"/>
     public Task<ulong?> ProbeAsync() => CleanContext.RunAsync(() => HostProbe.AskAsync(_options, _kind, _signer.Peer));
 
+    public void Reconnect()
+    {
+        foreach (var connection in _transport.Connections) _ = connection.DisposeAsync().AsTask();
+    }
+
     /// <summary>Locks all rooms out, after a <see cref="KeyRetired"/> that has not led to a new key.</summary>
     public void RefuseKey(string reason) => Handle(new RoomMessage(RoomMessageType.Forbidden, Content: Encoding.UTF8.GetBytes(reason)));
 
@@ -264,10 +269,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     }
 
     // A lost message is not repeated, so begin again.
-    void ITransportReceiver.OnFramesLost(string reason)
-    {
-        foreach (var connection in _transport.Connections) _ = connection.DisposeAsync().AsTask();
-    }
+    void ITransportReceiver.OnFramesLost(string reason) => Reconnect();
 
     private void Prove()
     {

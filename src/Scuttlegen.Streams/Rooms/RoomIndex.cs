@@ -16,7 +16,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public const string Name = "_rooms";
 
     private const string Records = "rooms/", Marks = "unsent/", Erasures = "erased/", Deletions = "deleted/", Owed = "owed";
-    private const string Restore = "restore", Dropped = "dropped", Salt = "salt", Copies = "copy/";
+    private const string Restore = "restore", Dropped = "dropped", Salt = "salt", Copies = "copy/", Refused = "refused/";
 
     // Only a restore needs them, and it undoes the latest deletions.
     private const int MostDeletions = 1024;
@@ -70,7 +70,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public async Task DeleteAsync(string room)
     {
         var marks = (await values.ListKeysAsync(Marks).ConfigureAwait(false)).Where(key => RoomOf(key) == room);
-        foreach (var key in marks.Concat([Copies + room, Erasures + room, Records + room]))
+        foreach (var key in marks.Concat([Copies + room, Refused + room, Erasures + room, Records + room]))
             await values.DeleteValueAsync(key).ConfigureAwait(false);
     }
 
@@ -83,12 +83,22 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     /// <summary>Deletes the copies that a crash or a release before 0.5.0 has left behind.</summary>
     public async Task DeleteStrayCopiesAsync()
     {
-        foreach (var key in await values.ListKeysAsync(Copies).ConfigureAwait(false))
-        {
-            if ((await ReadAsync(RoomOf(key)).ConfigureAwait(false))?.CopyVersion is null)
-                await values.DeleteValueAsync(key).ConfigureAwait(false);
-        }
+        var keys = await values.ListKeysAsync(Copies).ConfigureAwait(false);
+        if (keys.Count == 0) return;
+        var records = await ReadAllAsync(Records).ConfigureAwait(false);
+        var stray = keys.Select(RoomOf)
+            .Where(room => records.GetValueOrDefault(Records + room) is not { } bytes || !RoomRecord.MayHaveCopy(bytes))
+            .ToList();
+        foreach (var room in stray) await DeleteCopyAsync(room).ConfigureAwait(false);
+        if (stray is not []) await RemoveRemainsAsync().ConfigureAwait(false);
     }
+
+    /// <summary>The rooms that a restored host could not take. This device may have their last copies.</summary>
+    public async Task<HashSet<string>> ListRefusedAsync() =>
+        [.. (await values.ListKeysAsync(Refused).ConfigureAwait(false)).Select(RoomOf)];
+
+    public ValueTask WriteRefusedAsync(string room, bool isRefused) =>
+        isRefused ? values.WriteValueAsync(Refused + room, default) : values.DeleteValueAsync(Refused + room);
 
     /// <summary>Reads the content of the last <see cref="RoomMessageType.Erased"/> that the device has carried out.</summary>
     public ValueTask<byte[]?> ReadErasureAsync(string room) => values.ReadValueAsync(Erasures + room);

@@ -77,7 +77,9 @@ internal enum RoomMessageType : uint
     /// <summary>The device asks the host to fetch all that it holds of an open room. The content is its source, then the genesis.</summary>
     Return = 21,
 
-    /// <summary>The host has stored all of a room, or cannot take it. Without a room, the device has returned all its rooms.</summary>
+    /// <summary>
+    /// The host has stored all of a room. With a zero byte, it cannot take the room. Without a room, the device has returned all its rooms.
+    /// </summary>
     Returned = 22,
 
     /// <summary>A returning device names the rooms that it has deleted: see <see cref="RoomMessage.DroppedSize"/>.</summary>

@@ -58,6 +58,22 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
         }
     }
 
+    /// <summary>Whether a record has a <see cref="CopyVersion"/>, or is damaged. This is much cheaper than reading it.</summary>
+    public static bool MayHaveCopy(ReadOnlySpan<byte> bytes)
+    {
+        try
+        {
+            // The array, the two texts of the summary, and the number of verdicts.
+            var reader = new CborReader(bytes);
+            for (var items = 0; items < 4 && !reader.IsAtEnd; items++) reader.SkipValues(1);
+            return !reader.IsAtEnd;
+        }
+        catch (WireFormatException)
+        {
+            return true;
+        }
+    }
+
     /// <summary>Reads only the nonce of the genesis, which is its third field.</summary>
     /// <exception cref="WireFormatException">The bytes are malformed.</exception>
     public static byte[] ReadNonce(ReadOnlySpan<byte> bytes)

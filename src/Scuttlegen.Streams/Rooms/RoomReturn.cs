@@ -25,6 +25,10 @@ internal sealed class RoomReturn<TStore>
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<string, TaskCompletionSource<bool>> _answers = [];
 
+    // The rooms that the host could not take, and its messages that let the device into one of them after all.
+    private readonly ConcurrentDictionary<string, bool> _refused = [];
+    private readonly RoomNotices _entered;
+
     // The host's last greeting.
     private readonly Channel<(string Ticket, bool IsAsked, ulong Restore)> _greetings =
         Channel.CreateBounded<(string, bool, ulong)>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
@@ -41,6 +45,7 @@ internal sealed class RoomReturn<TStore>
         _rooms = rooms;
         _time = time;
         _logger = logger;
+        _entered = new RoomNotices(logger);
         connection.Connected += () =>
         {
             foreach (var room in _answers.Keys.Order(StringComparer.Ordinal)) Answer(room, isReturned: false);
@@ -51,7 +56,9 @@ internal sealed class RoomReturn<TStore>
         };
         connection.Heard += message =>
         {
+            if (message is { Type: RoomMessageType.Returned, Content.IsEmpty: false }) _refused[message.Room] = true;
             if (message.Type == RoomMessageType.Returned) Answer(message.Room, isReturned: true);
+            if (message.Type == RoomMessageType.Opened && _refused.ContainsKey(message.Room)) _entered.Add(message);
             if (connection.Ticket is not { } ticket || ticket == _greetedOn) return;
 
             // A host that wants the rooms says so first.
@@ -90,7 +97,16 @@ internal sealed class RoomReturn<TStore>
     }
 
     /// <summary>Runs until it is stopped. Never fails.</summary>
-    public async Task RunAsync(CancellationToken stop)
+    public Task RunAsync(CancellationToken stop) => Task.WhenAll(AnswerGreetingsAsync(stop), _entered.RunAsync(EndRefusalAsync, stop));
+
+    private async Task EndRefusalAsync(RoomMessage opened, CancellationToken stop)
+    {
+        if (_rooms[opened.Room].Record?.Genesis.Bytes.Span.SequenceEqual(opened.Content.Span) != true) return;
+        _refused.TryRemove(opened.Room, out _);
+        await _rooms.Index.WriteRefusedAsync(opened.Room, isRefused: false).ConfigureAwait(false);
+    }
+
+    private async Task AnswerGreetingsAsync(CancellationToken stop)
     {
         using var stopping = stop.Register(() => _greetings.Writer.TryComplete());
         await foreach (var (ticket, isAsked, restore) in _greetings.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
@@ -98,6 +114,7 @@ internal sealed class RoomReturn<TStore>
             try
             {
                 await StoreOwedAsync(isAsked).ConfigureAwait(false);
+                foreach (var room in await _rooms.Index.ListRefusedAsync().ConfigureAwait(false)) _refused[room] = true;
                 if (!isAsked || await TryReturnAllAsync(ticket, stop).ConfigureAwait(false))
                     await _rooms.Index.WriteRestoreAsync(restore).ConfigureAwait(false);
             }
@@ -172,7 +189,9 @@ internal sealed class RoomReturn<TStore>
             byte[] content = [.. new byte[Source.Size], .. room.Record!.Genesis.Bytes.Span];
             lease.Store.Source.CopyTo(content);
             _connection.Send(new RoomMessage(RoomMessageType.Return, room.Name, content), ticket);
-            return await answer.Task.WaitAsync(RoomMessage.ReturnTimeout, _time, stop).ConfigureAwait(false);
+            if (!await answer.Task.WaitAsync(RoomMessage.ReturnTimeout, _time, stop).ConfigureAwait(false)) return false;
+            if (_refused.ContainsKey(room.Name)) await _rooms.Index.WriteRefusedAsync(room.Name, isRefused: true).ConfigureAwait(false);
+            return true;
         }
         catch (Exception failure)
         {

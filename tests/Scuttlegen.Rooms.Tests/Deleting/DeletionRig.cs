@@ -65,6 +65,22 @@ public abstract class DeletionRig : IAsyncDisposable
         await WriteAsync((await offline.OpenAsync(room, Soon)).Store, "UNSENT");
     }
 
+    protected async Task BackUpAsync()
+    {
+        await Company.StopAsync();
+        Company.Copy("sites", "backup");
+        await Company.StartAsync();
+    }
+
+    protected async Task RestoreAsync()
+    {
+        await Company.StopAsync();
+        Directory.Delete(Path.Combine(Company.Folder, "sites"), recursive: true);
+        Company.Copy("backup", "sites");
+        await File.WriteAllTextAsync(Path.Combine(Company.Folder, "sites", "restored"), "", Soon);
+        await Company.StartAsync();
+    }
+
     protected string[] FilesWith(string text, string folder = "")
     {
         while (true)

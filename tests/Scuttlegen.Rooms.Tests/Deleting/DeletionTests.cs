@@ -169,22 +169,6 @@ public sealed class DeletionTests(PostgreSqlServer server) : DeletionRig
     private async Task<long> CountAsync(string rows) =>
         (await Host.Parts.Database.QueryAsync($"SELECT count(*) FROM {rows}", static row => row.GetInt64(0)))[0];
 
-    private async Task BackUpAsync()
-    {
-        await Company.StopAsync();
-        Company.Copy("sites", "backup");
-        await Company.StartAsync();
-    }
-
-    private async Task RestoreAsync()
-    {
-        await Company.StopAsync();
-        Directory.Delete(Path.Combine(Company.Folder, "sites"), recursive: true);
-        Company.Copy("backup", "sites");
-        await File.WriteAllTextAsync(Path.Combine(Company.Folder, "sites", "restored"), "", Soon);
-        await Company.StartAsync();
-    }
-
     private sealed class Mirror : IRoomProjection<Site>
     {
         public bool Fails { get; set; }

@@ -63,8 +63,31 @@ public sealed partial class CopyTests : DeletionRig
         Assert.Empty(FilesWith("FOUND", "ann-laptop"));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_restored_host_gets_a_copy_back_or_lists_it_as_lost(bool isDiscarded)
+    {
+        await FillAsync(hasCheckpoints: false);
+        await (await FollowAsync(Company.Device("ann-phone"))).DisposeAsync();
+        await BackUpAsync();
+        await Task.WhenAll(Rooms.Select(room => Host.DispatchAsync(room, new Found("later"), Soon)));
+        await (await FollowAsync(Device())).DisposeAsync();
+        await RestoreAsync();
+        if (isDiscarded) await Device().SignOutAsync(UnsentWork.Discard, Soon);
+        else await Host.ResumeAsync(Soon);
+
+        await using var device = Device();
+        await device.FollowAsync(isDiscarded ? [] : Rooms, Soon);
+
+        await Waiting.UntilAsync(async () => (await Host.ListReturnsAsync(Soon))
+            .Any(each => isDiscarded ? each.LostRooms.Length == Rooms.Length : each.HasReturned));
+        foreach (var room in isDiscarded ? [] : Rooms)
+            await Waiting.UntilAsync(async () => (await Host.ReadAsync(room, Soon)).Findings.Count == 2);
+    }
+
     [Fact]
-    public async Task Summaries_follow_the_copies_and_say_so()
+    public async Task Summaries_follow_the_copies_offline_and_say_so()
     {
         await FillAsync(hasCheckpoints: false);
         await (await FollowAsync(Device())).DisposeAsync();
@@ -73,7 +96,6 @@ public sealed partial class CopyTests : DeletionRig
         var counts = device.Summarize(static store => store.State.Findings.Count, CountJson.Default.Int32);
         Assert.True((await counts.ListAsync(Soon)).Count < Rooms.Length && !counts.IsComplete);
 
-        await Company.StartAsync();
         var all = await counts.WatchAsync(Soon).FirstAsync(_ => counts.IsComplete, Soon);
 
         Assert.Equal(Rooms, all.Keys);

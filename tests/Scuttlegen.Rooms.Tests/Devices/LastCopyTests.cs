@@ -23,6 +23,22 @@ public sealed class LastCopyTests : DeletionRig
     }
 
     [Fact]
+    public async Task A_room_that_the_backup_lacks_stays_at_a_sign_out()
+    {
+        await StartAsync();
+        await BackUpAsync();
+        await Host.CreateAsync("new", Soon);
+        await using (var ann = Company.Device("ann-laptop")) await Task.WhenAll(VisitAsync(ann, "new", "rust"), VisitAsync(ann, "mill"));
+        await RestoreAsync();
+
+        Assert.False(await Company.Device("ann-laptop").SignOutAsync(UnsentWork.Send, Soon));
+
+        await using var again = Company.Device("ann-laptop");
+        await HoldsAsync(again, "new");
+        Assert.True(await again.ForgetAsync("new", UnsentWork.Discard, Soon));
+    }
+
+    [Fact]
     public async Task The_application_can_keep_the_rooms_while_the_host_is_away()
     {
         await LoseAcceptedWorkAsync();
@@ -163,9 +179,7 @@ public sealed class LastCopyTests : DeletionRig
         await StartAsync();
         await using (var bob = Company.Device("bob-phone")) await VisitAsync(bob, "mill");
         await using (var ann = Company.Device("ann-laptop")) await Task.WhenAll(VisitAsync(ann, "mill"), VisitAsync(ann, "harbour"));
-        await Company.StopAsync();
-        Company.Copy("sites", "backup");
-        await Company.StartAsync();
+        await BackUpAsync();
         await using (var ann = Company.Device("ann-laptop"))
         {
             var store = (await ann.OpenAsync("mill", Soon)).Store;
@@ -173,11 +187,7 @@ public sealed class LastCopyTests : DeletionRig
         }
 
         await using (var bob = Company.Device("bob-phone")) await VisitAsync(bob, "mill");
-        await Company.StopAsync();
-        Directory.Delete(Path.Combine(Company.Folder, "sites"), recursive: true);
-        Company.Copy("backup", "sites");
-        await File.WriteAllTextAsync(Path.Combine(Company.Folder, "sites", "restored"), "", Soon);
-        await Company.StartAsync();
+        await RestoreAsync();
     }
 
     private async Task<DeviceReturn> ReturnAsync(string name)

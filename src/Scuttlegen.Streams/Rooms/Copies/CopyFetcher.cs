@@ -20,7 +20,7 @@ internal sealed class CopyFetcher<TStore>
 
     // The rooms that the host would not copy on the present connection.
     private readonly ConcurrentDictionary<string, bool> _declined = [];
-    private volatile bool _isOffered;
+    private volatile bool _isOffered, _isRestored;
 
     public CopyFetcher(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
@@ -30,13 +30,30 @@ internal sealed class CopyFetcher<TStore>
         _logger = logger;
         connection.Heard += message =>
         {
+            if (message.Type is RoomMessageType.Challenge or RoomMessageType.Restored)
+                _isRestored = message.Type == RoomMessageType.Restored;
             if (message.Type is not (RoomMessageType.Challenge or RoomMessageType.Hello)) return;
             _isOffered = message is { Type: RoomMessageType.Hello, Number: 1 };
             _declined.Clear();
         };
     }
 
-    public bool CanFetch(DeviceRoom<TStore> room) => _isOffered && room.TakesCopy && !_declined.ContainsKey(room.Name);
+    /// <summary>A restored host replaces no copy, because it may lack updates of that.</summary>
+    public bool CanFetch(DeviceRoom<TStore> room) =>
+        _isOffered && room.TakesCopy && !_declined.ContainsKey(room.Name) && (!_isRestored || room.Record is null);
+
+    /// <summary>Call this before the first fetch. Never fails.</summary>
+    public async Task CleanUpAsync()
+    {
+        try
+        {
+            await _rooms.Index.DeleteStrayCopiesAsync().ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            _logger.RoomNotErased(failure, RoomIndex.Name);
+        }
+    }
 
     /// <summary>Never fails. A room that does not arrive has to be opened.</summary>
     public async Task FetchAsync(List<string> names, CancellationToken stop)
@@ -76,6 +93,7 @@ internal sealed class CopyFetcher<TStore>
 
     private async Task StoreAsync(RoomCopy copy)
     {
-        if (copy.Log is [] || !await _rooms[copy.Room].TryStoreCopyAsync(copy).ConfigureAwait(false)) _declined[copy.Room] = true;
+        var room = _rooms[copy.Room];
+        if (copy.Log is [] || !CanFetch(room) || !await room.TryStoreCopyAsync(copy).ConfigureAwait(false)) _declined[copy.Room] = true;
     }
 }

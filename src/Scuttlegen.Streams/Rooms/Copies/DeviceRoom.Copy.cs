@@ -17,12 +17,14 @@ internal sealed partial class DeviceRoom<TStore>
             await LoadAsync().ConfigureAwait(false);
             var genesis = Genesis.FromBytes(copy.Genesis);
             if (_isDisposed || !TakesCopy || connection.Watched.VersionOf(name) is null) return false;
-            if (_record?.Genesis.Equals(genesis) == false) return false;
 
-            // The record goes last, so it never claims a copy that a crash has lost. A sign-out deletes copies without records.
+            // If the host has less than the last copy, that may be the only one.
+            if (_record?.Genesis.Equals(genesis) == false || copy.Decided < _record?.Decided) return false;
+
+            // The record goes last, so it never claims a copy that a crash has lost. The next start deletes copies without records.
             await index.WriteCopyAsync(name, copy.Log).ConfigureAwait(false);
-            await WriteAsync(new RoomRecord(genesis, Version: [], Pending: 0, Rejected: 0) { CopyVersion = copy.Version })
-                .ConfigureAwait(false);
+            var record = new RoomRecord(genesis, Version: [], Pending: 0, Rejected: 0);
+            await WriteAsync(record with { CopyVersion = copy.Version, Decided = copy.Decided }).ConfigureAwait(false);
         }
         finally
         {
@@ -33,6 +35,21 @@ internal sealed partial class DeviceRoom<TStore>
         return true;
     }
 
+    /// <summary>Opens a copy offline, and stores its summary.</summary>
+    public async Task SummarizeCopyAsync(CancellationToken cancellationToken)
+    {
+        await InTurnAsync(async () =>
+        {
+            await LoadAsync().ConfigureAwait(false);
+            if (_isDisposed || _store is not null || _record is not { CopyVersion: not null } record) return;
+            var store = await OpenStoreAsync(record.Genesis, seat: null, cancellationToken).ConfigureAwait(false);
+            await store.DisposeAsync().ConfigureAwait(false);
+            _seen = null;
+            await UpdateRecordAsync(store, static same => same).ConfigureAwait(false);
+        }).ConfigureAwait(false);
+        Closed?.Invoke();
+    }
+
     private async Task<TStore> OpenStoreAsync(Genesis genesis, HostConnection.Seat? seat, CancellationToken cancellationToken)
     {
         if (_record?.CopyVersion is null) return await open(genesis, seat, [], cancellationToken).ConfigureAwait(false);
@@ -40,8 +57,10 @@ internal sealed partial class DeviceRoom<TStore>
             .ConfigureAwait(false);
         try
         {
+            // After a crash, the storage may have begun with an earlier copy.
+            var isWhole = _record.Decided > 0 && store.Sync.DecidedCount >= _record.Decided;
+            await WriteAsync(_record with { Version = isWhole ? _record.CopyVersion : [], CopyVersion = null }).ConfigureAwait(false);
             await index.DeleteCopyAsync(name).ConfigureAwait(false);
-            await WriteAsync(_record with { CopyVersion = null }).ConfigureAwait(false);
             return store;
         }
         catch

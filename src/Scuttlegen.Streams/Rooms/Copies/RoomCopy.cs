@@ -16,6 +16,18 @@ internal sealed record RoomCopy(string Room, byte[] Genesis, byte[] Version, byt
 
     private const int Fields = 4, MostOtherBytes = 1024;
 
+    /// <summary>How many updates the log has decided. That is its first field.</summary>
+    /// <exception cref="WireFormatException">The log is malformed.</exception>
+    public long Decided
+    {
+        get
+        {
+            var reader = new CborReader(Log);
+            reader.ReadArrayHeader();
+            return reader.ReadInt64();
+        }
+    }
+
     public static RoomCopy None(string room) => new(room, [], [], []);
 
     /// <summary>Writes a CBOR array with the four fields of each room.</summary>

@@ -59,6 +59,8 @@ internal sealed class KeyRenewer<TStore>
                 await LoadAsync().ConfigureAwait(false);
             }
 
+            // The host leaves a shared socket open after it has refused a further kind.
+            if (!_connection.IsConnected) _connection.Reconnect();
             isRenewed = true;
         }
         finally

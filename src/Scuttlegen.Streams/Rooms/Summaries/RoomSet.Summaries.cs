@@ -50,6 +50,7 @@ public sealed partial class RoomSet<TStore>
         var all = new Dictionary<string, string>();
         foreach (var room in _rooms.Loaded)
         {
+            if (room.Record?.CopyVersion is not null) _background.Check(room.Name);
             if (await room.ReadSummaryAsync(cancellationToken).ConfigureAwait(false) is { Json: not "" and var json })
                 all[room.Name] = json;
         }

@@ -37,8 +37,8 @@ public sealed class RoomSummaries<TSummary>
     }
 
     /// <summary>
-    /// Whether the last list had all rooms that the device held. If many arrive at once, their summaries follow later, while the host is
-    /// connected. These rooms can be opened already.
+    /// Whether the last list had all rooms that the device held. If many arrive at once, their summaries follow later, also offline. These
+    /// rooms can be opened already.
     /// </summary>
     public bool IsComplete { get; private set; }
 
