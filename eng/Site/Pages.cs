@@ -40,7 +40,7 @@ internal sealed partial class Pages(Repository repository, ApiNames names, Redir
             if (part.Groups["target"] is { Success: true, Value: var target })
             {
                 var file = Path.GetRelativePath(".", Path.Combine(Path.GetDirectoryName(page)!, target)).Replace('\\', '/');
-                return IsOnSite(target) ? part.Value : $"{part.Groups["text"].Value}({Sources.Files}{file})";
+                return IsOnSite(target) ? part.Value : $"{part.Groups["text"].Value}({SourceLinks.Files}{file})";
             }
 
             return names.Find(part.Groups["code"].Value) is { } id && linked.Add(id)

@@ -21,7 +21,7 @@ if (Directory.Exists(work) && Directory.EnumerateFileSystemEntries(work).Any())
 foreach (var file in repository.Find("eng/Site/docfx.json", "eng/Site/filter.yml", "eng/Site/template/**"))
     Copy(repository.PathOf(file), Path.GetRelativePath("eng/Site", file));
 const string Script = "template/public/main.js";
-Write(Script, repository.Read($"eng/Site/{Script}").Replace("SOURCES", Sources.Address, StringComparison.Ordinal));
+Write(Script, repository.Read($"eng/Site/{Script}").Replace("SOURCES", SourceLinks.Address, StringComparison.Ordinal));
 foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory).Where(static file => Path.GetExtension(file) is ".dll" or ".xml"))
     Copy(file, Path.Combine("assemblies", Path.GetFileName(file)));
 if (Fails("metadata")) return 1;

@@ -12,5 +12,5 @@ internal static class RuleDescriptor
     public const string State = "Scuttlegen.State";
     public const string Commutation = "Scuttlegen.Commutation";
 
-    public static string HelpLink(string id) => $"{Sources.Files}docs/rules/{id}.md";
+    public static string HelpLink(string id) => $"{SourceLinks.Files}docs/rules/{id}.md";
 }

@@ -58,5 +58,5 @@ internal static class ContractDescriptors
 
     private static DiagnosticDescriptor Create(string id, DiagnosticSeverity severity, string title, string message, string description) =>
         new(id, title, message, Wire, severity, isEnabledByDefault: true, description,
-            $"{Sources.Files}docs/rules/{id}.md");
+            $"{SourceLinks.Files}docs/rules/{id}.md");
 }

@@ -21,5 +21,5 @@ internal static partial class Descriptors
     // These take the finished compilation: editors show them after a build.
     private static DiagnosticDescriptor AtEnd(string id, string title, string message, string description) => new(
         id, title, message, Wire, DiagnosticSeverity.Error, isEnabledByDefault: true, description,
-        $"{Sources.Files}docs/rules/{id}.md", WellKnownDiagnosticTags.CompilationEnd);
+        $"{SourceLinks.Files}docs/rules/{id}.md", WellKnownDiagnosticTags.CompilationEnd);
 }

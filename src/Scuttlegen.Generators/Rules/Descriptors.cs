@@ -169,5 +169,5 @@ internal static partial class Descriptors
     private static DiagnosticDescriptor Create(
         string id, string category, DiagnosticSeverity severity, string title, string message, string description) =>
         new(id, title, message, category, severity, isEnabledByDefault: true, description,
-            $"{Sources.Files}docs/rules/{id}.md");
+            $"{SourceLinks.Files}docs/rules/{id}.md");
 }
