@@ -34,6 +34,9 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
     private string? _whyOffline;
     private bool _isDisposed, _hasFailed;
 
+    // Whether the host has accepted the key since the user was last signed out.
+    private bool _wasAccepted;
+
     /// <param name="options">Says which host to dial.</param>
     /// <param name="host">The name of that host.</param>
     /// <param name="signer">The device's key. The connection owns it.</param>
@@ -118,6 +121,9 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             lock (_gate) return IsConnected ? _ticket : null;
         }
     }
+
+    /// <summary>A device that is running when its user is deleted must not bring the user back, even if its tokens look fresh.</summary>
+    private bool MayRenewKey => _signer is IRenewableSigner && !_wasAccepted;
 
     public async Task StartAsync()
     {
@@ -209,6 +215,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                     break;
                 case RoomMessageType.Hello:
                     _kinds = Encoding.ASCII.GetString(content.Span).Split(' ');
+                    _wasAccepted = true;
                     Watched.NoteHello();
                     break;
                 case RoomMessageType.Version when room.Length > 0:
@@ -217,7 +224,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                 case RoomMessageType.Deleted:
                     seat?.Deleted(content.Span);
                     break;
-                case RoomMessageType.Forbidden when room.Length == 0 && message.Number == 1 && _signer is IRenewableSigner:
+                case RoomMessageType.Forbidden when room.Length == 0 && message.Number == 1 && MayRenewKey:
                     IsConnected = false;
                     KeyRetired?.Invoke(_provedSalt);
                     return;
@@ -264,6 +271,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
         lock (_gate)
         {
             (IsConnected, _refused) = (false, (refusal, reason));
+            _wasAccepted &= refusal != ConnectionRefusal.Unauthenticated;
             foreach (var seat in _seats.Values) seat.Refused(refusal, reason);
         }
     }

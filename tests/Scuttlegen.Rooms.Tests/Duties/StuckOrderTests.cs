@@ -122,10 +122,11 @@ public sealed class StuckOrderTests : AccountRig
             .Schedule<Expired>("expiry", static _ => throw new IOException())
             .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, static (_, _) => throw new IOException())));
         await Host.DispatchAsync(Room, new Remarked("a"), Soon);
-        (await OpenAsync("ann")).Dispatch(new Placed("bad"));
+        await using var device = Company.Device<AccountStore>(AccountStore.OpenAsync, "ann");
+        (await device.OpenAsync(Room, Soon)).Store.Dispatch(new Placed("bad"));
         var key = (await WhenStuckAsync("No such item")).Key;
         await Waiting.UntilAsync(async () => (await Host.ListStuckAsync(Soon)).Count(static work => work.Room == Room) == 5);
-        await CloseDevicesAsync();
+        await device.DisposeAsync();
         await Host.Rooms.CloseAsync(Room);
 
         const string Sql = "SELECT consumer FROM backlog WHERE room = @0 ORDER BY consumer";
