@@ -188,6 +188,16 @@ public sealed class SyncStatusTests
         var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
         _clock = clock;
         await using var ann = await OpenAsync(Ann);
+
+        // An authority that has confirmed nothing yet takes all updates without asking its host.
+        var storage = new InMemoryFeedStorage(Room.Peer(Room.Server));
+        await using (await OpenAsync(Room.Server, storage))
+        {
+            await ann.DispatchAsync(new Booked(1, "first"), Cancel);
+            await AdvanceUntilAsync(SyncPhase.UpToDate);
+        }
+
+        await Eventually.Holds(() => ann.Sync.Status.Phase == SyncPhase.Offline);
         ann.Dispatch(new Closed());
         await ann.FlushAsync(Cancel);
 
@@ -195,9 +205,10 @@ public sealed class SyncStatusTests
         clock.Advance(TimeSpan.FromDays(60));
         var mayConfirm = false;
         var hosting = new Hosting.StoreHosting<Theatre>(static _ => { }) { MayConfirm = _ => Volatile.Read(ref mayConfirm) };
-        await using var server =
-            await TheatreStore.OpenAsync(o => _room.Join(Room.Server)(o) with { TimeProvider = clock, Hosting = hosting }, Cancel);
+        var join = _room.Join(Room.Server, storage);
+        await using var server = await TheatreStore.OpenAsync(o => join(o) with { TimeProvider = clock, Hosting = hosting }, Cancel);
         var contact = clock.GetUtcNow();
+        await Eventually.Holds(() => ann.Sync.Status.LastContact >= contact);
         await AdvanceUntilAsync(SyncPhase.Stalled);
         Assert.True(clock.GetUtcNow() - contact >= TimeSpan.FromSeconds(30));
         Assert.StartsWith("The authority answers", ann.Sync.Status.Detail, StringComparison.Ordinal);
