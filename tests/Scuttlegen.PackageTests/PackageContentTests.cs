@@ -227,11 +227,12 @@ public sealed class PackageContentTests(Packages packages)
             "Scuttlegen.Editors" => "MIT AND BSD-3-Clause AND Apache-2.0",
             _ => "MIT",
         };
+        var firstTags = package == "Scuttlegen.Analyzers" ? "analyzer " : "offline sync nats ";
         Assert.Equal(license, metadata["license"].Single().Value);
         Assert.Equal("expression", metadata["license"].Single().Attribute("type")!.Value);
         Assert.Equal("README.md", metadata["readme"].Single().Value);
         Assert.NotEqual("Package Description", metadata["description"].Single().Value);
-        Assert.StartsWith("offline sync nats ", metadata["tags"].Single().Value, StringComparison.Ordinal);
+        Assert.StartsWith(firstTags, metadata["tags"].Single().Value, StringComparison.Ordinal);
         Assert.Equal("icon.png", metadata["icon"].Single().Value);
         Assert.Contains("CHANGELOG.md", metadata["releaseNotes"].Single().Value, StringComparison.Ordinal);
     }

@@ -66,7 +66,6 @@ internal sealed class RoomForgetter<TStore>
     /// <returns>Whether the device no longer holds the room.</returns>
     public async Task<bool> ForgetAsync(string name, UnsentWork unsent, CancellationToken cancellationToken)
     {
-        if ((await ListKeptAsync(unsent).ConfigureAwait(false)).Contains(name)) return false;
         var isGone = await ForgetAsync(name, notice: null, KeepsFor(unsent), cancellationToken).ConfigureAwait(false);
 
         // The device may follow a room that it does not hold yet.
@@ -81,7 +80,9 @@ internal sealed class RoomForgetter<TStore>
     {
         var rooms = await LoadAsync(OtherTabs.AllRooms).ConfigureAwait(false);
         await _rooms.Index.AddDroppedAsync(rooms.Select(static room => room.Record!)).ConfigureAwait(false);
-        var kept = await ListKeptAsync(unsent).ConfigureAwait(false);
+
+        // A room that a restored host has refused goes only if the caller names it, as to enter a new room with that name.
+        var kept = unsent == UnsentWork.Discard ? [] : await _rooms.Index.ListRefusedAsync().ConfigureAwait(false);
         foreach (var room in rooms.Where(room => !kept.Contains(room.Name)))
         {
             try
@@ -117,9 +118,6 @@ internal sealed class RoomForgetter<TStore>
     private static bool HasWork(SyncStatus status) => status.HasUnsentWork() || !status.Rejected.IsEmpty;
 
     private static Predicate<SyncStatus>? KeepsFor(UnsentWork unsent) => unsent == UnsentWork.Discard ? null : HasWork;
-
-    private async Task<HashSet<string>> ListKeptAsync(UnsentWork unsent) =>
-        unsent == UnsentWork.Discard ? [] : await _rooms.Index.ListRefusedAsync().ConfigureAwait(false);
 
     private async Task HandleAsync(RoomMessage notice, CancellationToken stop)
     {
