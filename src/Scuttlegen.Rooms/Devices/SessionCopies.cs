@@ -41,7 +41,7 @@ internal sealed class SessionCopies<TState>(
             var decision = await host.AuthorizeAsync(user, room, stop).ConfigureAwait(false);
             if (decision.Access is null) return RoomCopy.None(room);
 
-            // Nobody listens on this network, so the room and the device do not gossip.
+            // This network has no other peer, so entering the room starts no gossip with the device.
             var nowhere = new InMemoryNetwork().Connect();
             await using var closing = nowhere.ConfigureAwait(false);
             var seat = await router.EnterAsync(room, session.Key, decision, nowhere, static () => { }, stop).ConfigureAwait(false);
