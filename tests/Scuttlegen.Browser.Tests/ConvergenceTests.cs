@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using BrowserPage;
 using Scuttlegen.Ed25519;
 
@@ -39,7 +37,7 @@ public sealed class ConvergenceTests(Chromium chromium) : IDisposable
     [Fact]
     public async Task Tabs_a_server_and_a_desktop_peer_converge_over_the_websocket_port_of_nats()
     {
-        var address = $"127.0.0.1:{FindPort()}";
+        var address = $"127.0.0.1:{Ports.Reserve()}";
         await using var nats = await NatsServer.StartAsync($$"""websocket { listen: "{{address}}", no_tls: true }""");
         await using var server = await PageServer.StartAsync(chromium.Page, key: _serverKey, nats: nats);
         await using var desktop = await BoardStore.OpenAsync(o => o.UseEd25519(_desktopKey).UseNats(nats.Url));
@@ -111,12 +109,5 @@ public sealed class ConvergenceTests(Chromium chromium) : IDisposable
         Assert.Equal(server.State.Cards, desktop.State.Cards);
         Assert.Equal(server.State.Cards, await first.CardsAsync());
         Assert.Equal(server.State.Cards, await second.CardsAsync());
-    }
-
-    private static int FindPort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }

@@ -4,8 +4,9 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Rooms.Tests.Instances;
-using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.Sync;
+using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests.Shared;
 using Scuttlegen.Tests;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
@@ -113,7 +114,7 @@ public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposabl
     public async Task Peers_of_two_instances_share_a_room()
     {
         var database = await server.CreateDatabaseAsync();
-        _configure = rooms => rooms.UsePostgres(database).JoinCluster(OwnServer.FindFreePort());
+        _configure = rooms => rooms.UsePostgres(database).JoinCluster(Ports.Reserve());
         await StartAsync();
         await using var first = _application!;
         await using var ann = await ConnectAsync("ann", "hall");

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using System.Text.RegularExpressions;
 
 namespace Scuttlegen.Samples.Tests;
@@ -84,7 +81,7 @@ public partial class CounterTests
     [Fact]
     public async Task Peers_in_a_line_agree_without_a_server()
     {
-        var (first, second) = (FreePort(), FreePort());
+        var (first, second) = ($"{Ports.Reserve()}", $"{Ports.Reserve()}");
         await using var alice = SampleProcess.StartCounter("--listen", first, "--name", "alice");
         await using var bob = SampleProcess.StartCounter("--listen", second, "--dial", $"127.0.0.1:{first}", "--name", "bob");
         await using var carol = SampleProcess.StartCounter("--dial", $"127.0.0.1:{second}", "--name", "carol");
@@ -173,13 +170,6 @@ public partial class CounterTests
         await using var sample = SampleProcess.StartCounter(arguments);
         Assert.Equal(1, await sample.ExitAsync());
         Assert.Contains(sample.Errors, line => line.Contains(named.TrimStart('-'), StringComparison.OrdinalIgnoreCase));
-    }
-
-    private static string FreePort()
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port.ToString(CultureInfo.InvariantCulture);
     }
 
     private static SampleProcess Start(string name, NatsServer server) => SampleProcess.StartCounter("--nats", server.Url, "--name", name);

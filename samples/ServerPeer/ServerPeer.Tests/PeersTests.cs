@@ -1,6 +1,4 @@
-using System.Net;
 using System.Net.Http.Json;
-using System.Net.Sockets;
 using System.Text.Json;
 using Scuttlegen;
 
@@ -10,19 +8,12 @@ public sealed class PeersTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
-
     [Fact]
     public async Task Peers_on_three_media_see_one_another_and_the_bot_answers_them()
     {
         using var folder = new TemporaryFolder();
         await using var nats = await NatsServer.StartAsync();
-        var tcp = $"127.0.0.1:{FreePort()}";
+        var tcp = $"127.0.0.1:{Ports.Reserve()}";
         await using var server = await RunningServer.StartAsync(folder.Path, "--Peer:Listen", tcp, "--Peer:Nats", nats.Url);
         await using var alice = await OpenAsync("alice", o => o.UseWebSocket(server.Gossip));
         await using var bob = await OpenAsync("bob", o => o.UseTcp(dial: [tcp]));
@@ -47,7 +38,7 @@ public sealed class PeersTests
     public async Task Without_its_database_the_server_runs_and_says_what_is_missing()
     {
         using var folder = new TemporaryFolder();
-        var nowhere = $"Host=127.0.0.1;Port={FreePort()};Username=tests";
+        var nowhere = $"Host=127.0.0.1;Port={Ports.Reserve()};Username=tests";
         await using var server = await RunningServer.StartAsync(folder.Path, "--ConnectionStrings:PostgreSql", nowhere);
         using var http = new HttpClient { BaseAddress = server.Address };
         var report = default(JsonElement);

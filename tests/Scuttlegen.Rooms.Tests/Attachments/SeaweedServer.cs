@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Amazon.Runtime;
 using Amazon.S3;
 using Amazon.S3.Model;
+using Scuttlegen.Tests.Shared;
 
 namespace Scuttlegen.Rooms.Tests.Attachments;
 
@@ -49,14 +48,16 @@ public sealed class SeaweedServer : IAsyncLifetime
             """);
 
         string[] services = ["s3.port", "master.port", "volume.port", "filer.port"];
-        var ports = services.SelectMany(static service => new[] { service, service + ".grpc" }).Zip(FreePorts()).ToList();
-        _port = ports[0].Second;
+        var ports = services.SelectMany(static service => new[] { service, service + ".grpc" })
+            .Select(static service => (Option: service, Port: Ports.Reserve()))
+            .ToList();
+        _port = ports[0].Port;
         string[] arguments =
         [
             "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.peers=none",
             "-master.volumeSizeLimitMB=64", "-volume.max=32", "-volume.minFreeSpace=0", "-filer", "-filer.localSocket=filer.sock",
             "-s3", "-s3.config=s3.json", "-s3.localSocket=s3.sock", "-s3.port.iceberg=0",
-            .. ports.Select(static port => $"-{port.First}={port.Second}"),
+            .. ports.Select(static each => $"-{each.Option}={each.Port}"),
         ];
         _process = Process.Start(
             new ProcessStartInfo(program, arguments) { WorkingDirectory = _folder.FullName, RedirectStandardError = true })!;
@@ -97,13 +98,6 @@ public sealed class SeaweedServer : IAsyncLifetime
             .Select(static folder => Path.Combine(folder, OperatingSystem.IsWindows() ? "weed.exe" : "weed"))
             .FirstOrDefault(File.Exists);
     }
-
-    // Below the ports that the system and other tests hand out, so that none is taken before the server listens.
-    private static IEnumerable<int> FreePorts() => Enumerable.Range(10_000, 5_000).Shuffle().Where(static port =>
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, port);
-        return Record.Exception(listener.Start) is null;
-    });
 
     private string Log() => string.Join('\n', _log);
 

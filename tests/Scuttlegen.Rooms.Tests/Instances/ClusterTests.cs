@@ -10,6 +10,7 @@ using Scuttlegen.Rooms.Tests.Postgres;
 using Scuttlegen.S3;
 using Scuttlegen.Storage;
 using Scuttlegen.Sync;
+using Scuttlegen.Tests.Shared;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -300,9 +301,36 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_device_gets_copies_of_rooms_from_another_instance_and_can_write_in_them_offline()
+    {
+        await StartAsync();
+        var rooms = Enumerable.Range(10, 12).Select(static number => $"r{number}").ToArray();
+        foreach (var room in rooms) await _holder.Host.CreateAsync(room, Soon);
+        await Task.WhenAll(rooms.Select(room => _holder.Host.DispatchAsync(room, new Found(room), Soon)));
+        var openings = 0;
+        await using (var online = _other.Device<SiteStore>(CountAsync, "bob-phone"))
+        {
+            await online.FollowAsync(rooms, Soon);
+            await Waiting.UntilAsync(async () => (await online.ListAsync(Soon)).Length == rooms.Length);
+        }
+
+        Assert.True(openings < rooms.Length);
+        await using var offline = _other.Device("bob-phone", token: static () => null);
+        var store = (await offline.OpenAsync("r21", Soon)).Store;
+        await store.DispatchAsync(new Found("leak"), Soon);
+        Assert.Equal("r21 by , leak by bob", store.State.ToString());
+
+        ValueTask<SiteStore> CountAsync(Func<StoreOptions, StoreOptions> configure, CancellationToken token)
+        {
+            Interlocked.Increment(ref openings);
+            return SiteStore.OpenAsync(configure, token);
+        }
+    }
+
+    [Fact]
     public async Task Orleans_without_PostgreSQL_is_refused()
     {
-        _holder.Configure = static (rooms, _) => rooms.JoinCluster(OwnServer.FindFreePort());
+        _holder.Configure = static (rooms, _) => rooms.JoinCluster(Ports.Reserve());
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => _holder.StartAsync());
         Assert.Contains("call UsePostgres", refusal.Message, StringComparison.Ordinal);
     }
@@ -312,7 +340,7 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         _holder.Database = await server.CreateDatabaseAsync();
         _holder.Configure = (rooms, services) =>
         {
-            rooms.JoinCluster(OwnServer.FindFreePort()).UseAttachments(_files).OnConfirmed<Found>("mail", Mail);
+            rooms.JoinCluster(Ports.Reserve()).UseAttachments(_files).OnConfirmed<Found>("mail", Mail);
             rooms.Configure(options => options with { Checkpoints = hasCheckpoints });
             services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(new StopObserver(() => _siloStops?.Invoke()));
         };

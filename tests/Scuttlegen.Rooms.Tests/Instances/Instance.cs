@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests.Shared;
 
 namespace Scuttlegen.Rooms.Tests.Instances;
 
@@ -24,7 +24,7 @@ internal sealed class Instance(Company company, string office, bool isPatient) :
     /// <summary>The first argument, which chooses the application that the process runs.</summary>
     public string Role { get; init; } = Argument;
 
-    public int SiloPort { get; } = OwnServer.FindFreePort();
+    public int SiloPort { get; } = Ports.Reserve();
 
     public int Port { get; private set; }
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Runtime;
 using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests.Shared;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -17,7 +18,7 @@ public sealed class RelayFigures(PostgreSqlServer server, ITestOutputHelper outp
     public async Task Throughput()
     {
         await using var first = new Company { Database = await server.CreateDatabaseAsync() };
-        first.Configure = static (rooms, _) => rooms.JoinCluster(OwnServer.FindFreePort());
+        first.Configure = static (rooms, _) => rooms.JoinCluster(Ports.Reserve());
         await using var second = new Company(first.Folder) { Database = first.Database, Configure = first.Configure };
         await first.StartAsync();
         await second.StartAsync();

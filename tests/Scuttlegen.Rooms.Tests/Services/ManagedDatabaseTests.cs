@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 using Npgsql;
 using Scuttlegen.Rooms.Tests.Instances;
 using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests.Shared;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -66,7 +67,7 @@ public sealed class ManagedDatabaseTests(PostgreSqlServer server) : IAsyncLifeti
     {
         await WriteAsync();
         await SqlAsync($"{DropKeys}; CREATE PUBLICATION changes FOR ALL TABLES");
-        _company.Configure = static (rooms, _) => rooms.JoinCluster(OwnServer.FindFreePort());
+        _company.Configure = static (rooms, _) => rooms.JoinCluster(Ports.Reserve());
         Assert.Equal(2, await WriteAsync());
         Assert.Empty(await SqlAsync("""
             SELECT relname FROM pg_class WHERE relnamespace = 'scuttlegen'::regnamespace AND relkind = 'r'

@@ -6,6 +6,7 @@ using Orleans.Configuration;
 using Orleans.Hosting;
 using Scuttlegen.Rooms.Tests.Instances;
 using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests.Shared;
 using ServerPeer.Tests;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -16,13 +17,13 @@ public sealed class OwnSiloTests(PostgreSqlServer server)
     [Fact]
     public async Task Hosts_join_the_cluster_of_the_application_beside_a_silo_without_rooms()
     {
-        var primary = new IPEndPoint(IPAddress.Loopback, OwnServer.FindFreePort());
+        var primary = new IPEndPoint(IPAddress.Loopback, Ports.Reserve());
         using var worker = new HostBuilder().ConfigureServices(services => AddSilo(services, primary.Port)).Build();
         await worker.StartAsync(Soon);
         await using (var first = new Company { Database = await server.CreateDatabaseAsync() })
         {
             await using var second = new Company(first.Folder) { Database = first.Database };
-            Action<RoomsBuilder<Site>, IServiceCollection> own = (_, services) => AddSilo(services, OwnServer.FindFreePort());
+            Action<RoomsBuilder<Site>, IServiceCollection> own = (_, services) => AddSilo(services, Ports.Reserve());
             Action<RoomsBuilder<Site>, IServiceCollection> ours = static (rooms, _) => rooms.UseOrleans();
             first.Configure = own + ours;
             second.Configure = ours + own;
@@ -45,7 +46,7 @@ public sealed class OwnSiloTests(PostgreSqlServer server)
         await worker.StopAsync(Soon);
 
         void AddSilo(IServiceCollection services, int port) => services.AddOrleans(silo => silo
-            .UseLocalhostClustering(port, OwnServer.FindFreePort(), primary, clusterId: "shop")
+            .UseLocalhostClustering(port, Ports.Reserve(), primary, clusterId: "shop")
             .Configure<ClusterMembershipOptions>(static membership => membership.NumMissedProbesLimit = 1000));
     }
 
@@ -70,7 +71,7 @@ public sealed class OwnSiloTests(PostgreSqlServer server)
         static Action<RoomsBuilder<Site>, IServiceCollection> Join(string cluster) => (rooms, services) =>
         {
             services.Configure<ClusterOptions>(options => options.ClusterId = cluster);
-            rooms.JoinCluster(OwnServer.FindFreePort());
+            rooms.JoinCluster(Ports.Reserve());
         };
     }
 }

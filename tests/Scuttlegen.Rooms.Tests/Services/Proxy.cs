@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net.NetworkInformation;
 using Npgsql;
-using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests.Shared;
 using Scuttlegen.Tests;
 
 namespace Scuttlegen.Rooms.Tests.Services;
@@ -12,7 +12,7 @@ internal sealed class Proxy : IAsyncDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("proxy-").FullName;
     private Process? _process;
 
-    public int Port { get; } = OwnServer.FindFreePort();
+    public int Port { get; } = Ports.Reserve();
 
     /// <summary>Each transaction gets a session without any settings.</summary>
     public Task StartPgBouncerAsync(string database) => StartAsync("pgbouncer", ["-q", "settings"], $"""

@@ -52,23 +52,7 @@ public sealed class NatsServer : IAsyncDisposable
     public static NatsServer Reserve(string configuration = "")
     {
         var server = Create(configuration);
-
-        // Below the ports that systems hand out by themselves, so that nobody takes it while the server is down.
-        for (var attempt = 0; server.Port == 0; attempt++)
-        {
-            var port = Random.Shared.Next(15_000, 32_000);
-            using var listener = new TcpListener(IPAddress.Loopback, port);
-            try
-            {
-                listener.Start();
-                server.Port = port;
-            }
-            catch (SocketException) when (attempt < 100)
-            {
-                // Taken: try another.
-            }
-        }
-
+        server.Port = Ports.Reserve();
         return server;
     }
 

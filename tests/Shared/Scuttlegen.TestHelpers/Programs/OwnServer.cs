@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using Npgsql;
 using Scuttlegen.Tests;
+using Scuttlegen.Tests.Shared;
 
 namespace Scuttlegen.Rooms.Tests.Postgres;
 
@@ -13,7 +12,7 @@ internal sealed class OwnServer(bool flushes = false) : IAsyncDisposable
     private const string Debian = "/usr/lib/postgresql";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("postgresql-");
-    private readonly int _port = FindFreePort();
+    private readonly int _port = Ports.Reserve();
     private string _data = "data";
 
     public string Database => $"Host=127.0.0.1;Port={_port};Username=tests;Database=postgres;Timeout=120;Command Timeout=120";
@@ -24,25 +23,6 @@ internal sealed class OwnServer(bool flushes = false) : IAsyncDisposable
     private string PidFile => Path.Combine(_folder.FullName, _data, "postmaster.pid");
 
     private string[] Login => ["-h", "127.0.0.1", "-p", $"{_port}", "-U", "tests"];
-
-    /// <summary>A port that is free now. It lies below those that the system hands out, so it stays free during a restart.</summary>
-    public static int FindFreePort()
-    {
-        while (true)
-        {
-            var port = System.Security.Cryptography.RandomNumberGenerator.GetInt32(20_000, 32_000);
-            try
-            {
-                using var listener = new TcpListener(IPAddress.Loopback, port);
-                listener.Start();
-                return port;
-            }
-            catch (SocketException taken) when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse)
-            {
-                // Try another one.
-            }
-        }
-    }
 
     /// <summary>Runs SQL, and returns the first column of its rows.</summary>
     public static async Task<List<object>> RunSqlAsync(string database, string sql)

@@ -3,7 +3,6 @@ using System.Net.NetworkInformation;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Scuttlegen.Rooms.Tests.Postgres;
 
 namespace Scuttlegen.Tests.Shared;
 
@@ -92,7 +91,7 @@ internal sealed class WebKit : IAsyncDisposable
         var display = await screen.StandardOutput.ReadLineAsync().WaitAsync(Eventually.Patience);
         Assert.False(display is null, "Xvfb has ended before it was ready.");
 
-        var port = OwnServer.FindFreePort();
+        var port = Ports.Reserve();
         var driver = Start(new("WebKitWebDriver", ["--host=127.0.0.1", $"--port={port}"])
         {
             Environment = { ["DISPLAY"] = $":{display}", ["GDK_BACKEND"] = "x11", ["HOME"] = _home.FullName, ["TMPDIR"] = _home.FullName },
