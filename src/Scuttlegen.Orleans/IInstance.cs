@@ -61,7 +61,8 @@ internal interface IInstance : IGrainService
     Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, string[] stamps, CancellationToken cancellationToken);
 
     [Alias("Copy")]
-    Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, byte[] key, CancellationToken cancellationToken);
+    Task<(byte[] Genesis, byte[] Version, byte[] Log)> CopyAsync(
+        string room, byte[] key, byte[] person, byte[] claims, CancellationToken cancellationToken);
 
     [Alias("Refresh")]
     [ResponseTimeout(Patient)]

@@ -102,8 +102,15 @@ internal sealed class InstanceService<TState>(
             () => local.FindVerdictsAsync(room, [.. stamps.Select(static stamp => Stamp.Parse(stamp, null))], cancellationToken),
             cancellationToken);
 
-    public Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, byte[] key, CancellationToken cancellationToken) =>
-        RunAsync(() => local.CopyAsync(room, new PeerId(key), cancellationToken), cancellationToken);
+    public Task<(byte[] Genesis, byte[] Version, byte[] Log)> CopyAsync(
+        string room, byte[] key, byte[] person, byte[] claims, CancellationToken cancellationToken) => RunAsync(
+        async () =>
+        {
+            var decision = await host.AuthorizeAsync(SignedInUser.FromBytes(new PeerId(person), claims), room, cancellationToken);
+            var copy = await local.CopyAsync(room, new PeerId(key), decision, cancellationToken);
+            return (copy.Genesis, copy.Version, copy.Log);
+        },
+        cancellationToken);
 
     public Task RefreshAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(() => local.RefreshAsync(room, cancellationToken), cancellationToken);

@@ -111,10 +111,16 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
             holder => _cluster[holder].FindVerdictsAsync(room, [.. stamps.Select(static stamp => $"{stamp}")], cancellationToken),
             cancellationToken);
 
-    public Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, PeerId key, CancellationToken cancellationToken) => AskAsync(
+    public Task<RoomCopy> CopyAsync(string room, PeerId key, Decision decision, CancellationToken cancellationToken) => AskAsync(
         room,
-        () => _local.CopyAsync(room, key, cancellationToken),
-        holder => _cluster[holder].CopyAsync(room, key.ToBytes(), cancellationToken),
+        () => _local.CopyAsync(room, key, decision, cancellationToken),
+        async holder =>
+        {
+            var (genesis, version, log) = await _cluster[holder]
+                .CopyAsync(room, key.ToBytes(), decision.User.Person.ToBytes(), decision.User.ClaimsToBytes(), cancellationToken)
+                .ConfigureAwait(false);
+            return new RoomCopy(room, genesis, version, log);
+        },
         cancellationToken);
 
     public Task RefreshAsync(string room, CancellationToken cancellationToken) => AskAsync(

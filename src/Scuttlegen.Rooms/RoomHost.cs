@@ -144,11 +144,10 @@ public sealed partial class RoomHost<TState>
     {
         var devices = await Task.Run(Parts.Restores.ListAsync, cancellationToken).ConfigureAwait(false);
 
-        // Another device may have brought the updates since. After a resume, new ones would hide the gap.
+        // Another device may have brought the updates since.
         foreach (var (device, room) in devices.SelectMany(static device => device.Lost, static (device, room) => (device, room)))
         {
-            if (Parts.Restores.AwaitsDevices && !await room.IsLostAsync(Router, cancellationToken).ConfigureAwait(false))
-                device.Lost = device.Lost.Remove(room);
+            if (!await room.IsLostAsync(Router, cancellationToken).ConfigureAwait(false)) device.Lost = device.Lost.Remove(room);
         }
 
         return [.. devices];

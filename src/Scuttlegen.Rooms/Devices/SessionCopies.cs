@@ -31,7 +31,6 @@ internal sealed class SessionCopies<TState>(
         }
     }
 
-    /// <summary>The device enters the room for a moment, so that the state lets it write offline.</summary>
     private async Task<RoomCopy> CopyAsync(string room)
     {
         try
@@ -40,17 +39,9 @@ internal sealed class SessionCopies<TState>(
             if (!session.Watches.HasSentVersion(room)) return RoomCopy.None(room);
             var decision = await host.AuthorizeAsync(user, room, stop).ConfigureAwait(false);
             if (decision.Access is null) return RoomCopy.None(room);
-
-            // This network has no other peer, so entering the room starts no gossip with the device.
-            var nowhere = new InMemoryNetwork().Connect();
-            await using var closing = nowhere.ConfigureAwait(false);
-            var seat = await router.EnterAsync(room, session.Key, decision, nowhere, static () => { }, stop).ConfigureAwait(false);
-            if (seat is null) return RoomCopy.None(room);
-            await using var leaving = seat.ConfigureAwait(false);
-            if (await router.CopyAsync(room, session.Key, stop).ConfigureAwait(false) is not (var version, { } log))
-                return RoomCopy.None(room);
-            await session.Watches.NoteEnteredAsync(room, seat.Genesis).ConfigureAwait(false);
-            return new RoomCopy(room, seat.Genesis.Bytes.ToArray(), version, log);
+            var copy = await router.CopyAsync(room, session.Key, decision, stop).ConfigureAwait(false);
+            if (copy.Log is not []) await session.Watches.NoteEnteredAsync(room, Genesis.FromBytes(copy.Genesis)).ConfigureAwait(false);
+            return copy;
         }
         catch (Exception failure) when (!stop.IsCancellationRequested)
         {

@@ -189,22 +189,24 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     public async Task<TState> ReadAsync(CancellationToken cancellationToken) =>
         (await _log.PeekStateAsync(known: -1, cancellationToken).ConfigureAwait(false)).State;
 
-    /// <summary>
-    /// Copies the log for a device that has entered the room, unless it needs gossip. The copy has at least that version.
-    /// </summary>
-    public async Task<(byte[] Version, byte[]? Log)> CopyAsync(PeerId key, CancellationToken cancellationToken)
+    /// <summary>Copies the log for a device that the room has admitted, unless it needs gossip.</summary>
+    public async Task<RoomCopy> CopyAsync(PeerId key, CancellationToken cancellationToken)
     {
         var version = Version;
         if (_log.HasAuthority && !_host.Settings.AccessIn(await ReadAsync(cancellationToken).ConfigureAwait(false)).IsDevice(key))
-            return (version, null);
-        return (version, await DeviceWork.CopyAsync(_log, key, RoomCopy.MaxLogBytes, cancellationToken).ConfigureAwait(false));
+            return RoomCopy.None(Name);
+        return await DeviceWork.CopyAsync(_log, key, RoomCopy.MaxLogBytes, cancellationToken).ConfigureAwait(false) is { } log
+            ? new RoomCopy(Name, Genesis.Bytes.ToArray(), version, log)
+            : RoomCopy.None(Name);
     }
 
-    /// <inheritdoc cref="DeviceWork.FindVerdicts"/>
+    /// <summary>Says how many of its verdicts from before the last restore the room has, and which of some updates it accepted.</summary>
     public async Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(Stamp[] stamps, CancellationToken cancellationToken)
     {
         await ReadAsync(cancellationToken).ConfigureAwait(false);
-        return DeviceWork.FindVerdicts(_log, stamps);
+        var (decided, areAccepted) = DeviceWork.FindVerdicts(_log, stamps);
+        var resumedAt = await ResumePoint.FindAsync(_log.Values, _host.Restores.LastId, cancellationToken).ConfigureAwait(false);
+        return (resumedAt ?? decided, areAccepted);
     }
 
     /// <inheritdoc cref="RoomHistory{TState}.ReadPageAsync"/>
@@ -229,6 +231,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     {
         try
         {
+            var restore = Store.Health.AuthorityPause is null ? 0 : _host.Restores.LastId;
+            await ResumePoint.NoteAsync(_log.Values, restore, Store.Sync.DecidedCount, cancellationToken).ConfigureAwait(false);
             await Members.RecoverDeletionsAsync().ConfigureAwait(false);
             await Members.ApplyRemovalsAsync(cancellationToken).ConfigureAwait(false);
             if (_log.HasAuthority) await Store.Sync.ResumeAsync(cancellationToken).ConfigureAwait(false);

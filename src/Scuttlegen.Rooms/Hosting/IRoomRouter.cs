@@ -45,11 +45,11 @@ internal interface IRoomRouter<TState>
     /// <inheritdoc cref="HostedRoom{TState}.FetchAllAsync"/>
     Task FetchAllAsync(string room, Source device, CancellationToken cancellationToken);
 
-    /// <inheritdoc cref="Hosting.DeviceWork.FindVerdicts"/>
+    /// <inheritdoc cref="HostedRoom{TState}.FindVerdictsAsync"/>
     Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, Stamp[] stamps, CancellationToken cancellationToken);
 
-    /// <inheritdoc cref="HostedRoom{TState}.CopyAsync"/>
-    Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, PeerId key, CancellationToken cancellationToken);
+    /// <summary>Admits a device, so that it can write offline, and copies the log for it.</summary>
+    Task<RoomCopy> CopyAsync(string room, PeerId key, Decision decision, CancellationToken cancellationToken);
 
     /// <summary>Refreshes the mirrors of a room, and waits for that.</summary>
     Task RefreshAsync(string room, CancellationToken cancellationToken);

@@ -19,11 +19,7 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
         try
         {
             if (key is not null) use.Room.Members.AddSeat(use, key.Value, decision.User, dropped);
-            if (await FindRoleAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
-            await use.Room.WhenFilledAsync(cancellationToken).ConfigureAwait(false);
-
-            // A new member changes the room. The device is about to get that, and need not sync again for it.
-            await use.Room.RenewVersionAsync(known: -1, cancellationToken).ConfigureAwait(false);
+            if (await AdmitAsync(use.Room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
             var visitor = await use.Room.Transport.AddAsync(connection, key, role == AccessRole.Writer, dropped).ConfigureAwait(false);
             if (key is { } device) visitor.IsReturning = () => use.Room.IsReturning(device);
             return seat = new Seat(use, visitor, key);
@@ -68,8 +64,25 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     public Task<(long Decided, bool[] AreAccepted)> FindVerdictsAsync(string room, Stamp[] stamps, CancellationToken cancellationToken) =>
         VisitAsync(room, open => open.FindVerdictsAsync(stamps, cancellationToken), cancellationToken);
 
-    public Task<(byte[] Version, byte[]? Log)> CopyAsync(string room, PeerId key, CancellationToken cancellationToken) =>
-        VisitAsync(room, open => open.CopyAsync(key, cancellationToken), cancellationToken);
+    public Task<RoomCopy> CopyAsync(string room, PeerId key, Decision decision, CancellationToken cancellationToken) => VisitAsync(
+        room,
+        async open =>
+        {
+            // This sign-in has to count as the person's newest, although the state may not know its key yet.
+            var seat = new object();
+            open.Members.AddSeat(seat, key, decision.User, drop: static () => { });
+            try
+            {
+                return await AdmitAsync(open, key, decision, cancellationToken).ConfigureAwait(false) is null
+                    ? RoomCopy.None(room)
+                    : await open.CopyAsync(key, cancellationToken).ConfigureAwait(false);
+            }
+            finally
+            {
+                open.Members.RemoveSeat(seat);
+            }
+        },
+        cancellationToken);
 
     public async Task RefreshAsync(string room, CancellationToken cancellationToken)
     {
@@ -130,6 +143,18 @@ internal sealed class LocalRouter<TState>(HostParts<TState> host, OpenRooms<TSta
     {
         if (isDeleted) await rooms.DropAsync(room).ConfigureAwait(false);
         foreach (var session in sessions.List()) session.Watches.Review(room);
+    }
+
+    /// <summary>Makes the room ready for a device's sync. Returns its role; <see langword="null"/> if it may not enter.</summary>
+    private static async Task<AccessRole?> AdmitAsync(
+        HostedRoom<TState> room, PeerId? key, Decision decision, CancellationToken cancellationToken)
+    {
+        if (await FindRoleAsync(room, key, decision, cancellationToken).ConfigureAwait(false) is not { } role) return null;
+        await room.WhenFilledAsync(cancellationToken).ConfigureAwait(false);
+
+        // A new member changes the room. The device is about to get that, and need not sync again for it.
+        await room.RenewVersionAsync(known: -1, cancellationToken).ConfigureAwait(false);
+        return role;
     }
 
     private static async Task<AccessRole?> FindRoleAsync(

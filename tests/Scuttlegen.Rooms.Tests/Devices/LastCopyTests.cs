@@ -62,6 +62,21 @@ public sealed class LastCopyTests : DeletionRig
 
         await ReturnAsync("bob-phone");
         Assert.All(await Host.ListReturnsAsync(Soon), static device => Assert.True(device.HasReturned));
+        await Host.ResumeAsync(Soon);
+        Assert.All(await Host.ListReturnsAsync(Soon), static device => Assert.True(device.HasReturned));
+    }
+
+    [Fact]
+    public async Task New_updates_after_a_resume_do_not_hide_a_lost_room()
+    {
+        await LoseAcceptedWorkAsync();
+        Assert.True(await Company.Device("ann-laptop").SignOutAsync(UnsentWork.Discard, Soon));
+        await Host.ResumeAsync(Soon);
+        for (var i = 0; i < 5; i++) await Host.DispatchAsync("mill", new Found($"new {i}"), Soon);
+        await Company.StopAsync();
+        await Company.StartAsync();
+
+        Assert.Equal(["mill"], (await ReturnAsync("ann-laptop")).LostRooms);
     }
 
     [Fact]
