@@ -1,5 +1,6 @@
 using System.Data;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -60,8 +61,9 @@ public static class DatabaseExtensions
     }
 
     /// <summary>
-    /// Keeps a table in each room equal to a query. Devices get only the differences, and see a whole refresh at once. The query runs when
-    /// the context has changed an entity that it reads, on <see cref="RoomHost{TState}.RefreshAsync"/>, and on a timer.
+    /// Keeps a table in each room equal to a query. Devices get only the differences, and see a refresh of all tables at once. The query
+    /// runs when a context with <see cref="AddRoomTables"/> may have changed its rows, on <see cref="RoomHost{TState}.RefreshAsync"/>, and
+    /// on a timer.
     /// </summary>
     /// <param name="rooms">The host.</param>
     /// <param name="table">Chooses a table with <see cref="MirroredAttribute"/>.</param>
@@ -73,15 +75,16 @@ public static class DatabaseExtensions
         this RoomsBuilder<TState> rooms, Func<TState, Table<TKey, TRow>> table, Func<TContext, string, IQueryable<TRow>> query)
         where TContext : DbContext
         where TKey : notnull
-        where TRow : class, IRow<TRow> => AddMirror(rooms, table, query, located: null, roomOf: null);
+        where TRow : class, IRow<TRow> => AddMirror(rooms, table, query);
 
     /// <summary>Keeps a table in each room equal to a query, and runs it only for the rooms of the changed entities.</summary>
     /// <param name="rooms">The host.</param>
     /// <param name="table">Chooses a table with <see cref="MirroredAttribute"/>.</param>
     /// <param name="query">Gets a context whose model calls <see cref="AddRoomTables"/>, and the room's name.</param>
     /// <param name="roomOf">
-    /// Returns the room of an entity from its own columns, or <see langword="null"/> if it has none. That is also the room of its children.
-    /// A change of any other entity in the query concerns all rooms.
+    /// Returns the room of an entity, or <see langword="null"/> if it has none. It may follow references to the entities that the query
+    /// reads. That is also the room of the entity's children. A change of any other entity in the query concerns all rooms, unless
+    /// <see cref="RoomOf"/> names its room.
     /// </param>
     /// <exception cref="ArgumentException">The table has a mirror already.</exception>
     public static RoomsBuilder<TState> Mirror<TState, TContext, TKey, TRow, TEntity>(
@@ -95,15 +98,31 @@ public static class DatabaseExtensions
         where TEntity : class
     {
         ArgumentNullException.ThrowIfNull(roomOf);
-        return AddMirror(rooms, table, query, typeof(TEntity), entity => roomOf((TEntity)entity));
+        return AddMirror(rooms, table, query).RoomOf(table, roomOf);
+    }
+
+    /// <summary>Names the rooms of a further entity that a mirror reads. A change of it then refreshes only these rooms.</summary>
+    /// <param name="rooms">The host.</param>
+    /// <param name="table">Chooses a table that has a mirror already.</param>
+    /// <param name="roomOf">Returns the only room in which an entity can change that table, as for <c>Mirror</c>.</param>
+    /// <exception cref="ArgumentException">The table has no mirror.</exception>
+    public static RoomsBuilder<TState> RoomOf<TState, TKey, TRow, TEntity>(
+        this RoomsBuilder<TState> rooms, Func<TState, Table<TKey, TRow>> table, Func<TEntity, string?> roomOf)
+        where TKey : notnull
+        where TRow : class, IRow<TRow>
+        where TEntity : class
+    {
+        ArgumentNullException.ThrowIfNull(rooms);
+        ArgumentNullException.ThrowIfNull(table);
+        ArgumentNullException.ThrowIfNull(roomOf);
+        var source = FindNotes(rooms)?.Sources.Find(static source => source.Row == typeof(TRow))
+            ?? throw new ArgumentException($"The table of '{typeof(TRow).Name}' has no mirror. Call Mirror first.", nameof(table));
+        source.Locators.Add(new Locator(typeof(TEntity), entity => roomOf((TEntity)entity)));
+        return rooms;
     }
 
     private static RoomsBuilder<TState> AddMirror<TState, TContext, TKey, TRow>(
-        RoomsBuilder<TState> rooms,
-        Func<TState, Table<TKey, TRow>> table,
-        Func<TContext, string, IQueryable<TRow>> query,
-        Type? located,
-        Func<object, string?>? roomOf)
+        RoomsBuilder<TState> rooms, Func<TState, Table<TKey, TRow>> table, Func<TContext, string, IQueryable<TRow>> query)
         where TContext : DbContext
         where TKey : notnull
         where TRow : class, IRow<TRow>
@@ -114,27 +133,32 @@ public static class DatabaseExtensions
         var duties = rooms.Settings.Duties;
         if (duties.Mirrors.Exists(static mirror => mirror.Row == typeof(TRow)))
             throw new ArgumentException($"The table of '{typeof(TRow).Name}' has a mirror already. Join the queries.", nameof(table));
-        var source = new MirrorSource((db, room) => query((TContext)db, room), located, roomOf);
-        FindInterceptor<TState, TContext>(rooms).Sources.Add(source);
+        var notes = FindNotes(rooms) ?? AddNotes(rooms);
+        var source = new MirrorSource(notes, typeof(TContext), typeof(TRow), (db, room) => query((TContext)db, room));
+        notes.Sources.Add(source);
+        Find<ChangeInterceptor>(rooms.Services).Single().Sources.Add(source);
         duties.Mirrors.Add(new Mirror<TState, TKey, TRow>(table, (room, services, cancellationToken) =>
-            ((IQueryable<TRow>)source.Build(services.GetRequiredService<TContext>(), room)).AsNoTracking()
-                .ToArrayAsync(cancellationToken)));
+            source.ReadAsync<TRow>(services.GetRequiredService<TContext>(), room, cancellationToken))
+        {
+            Database = new ContextSnapshots(typeof(TContext)),
+        });
         duties.AddToBuild(typeof(TRow).Name, query);
         return rooms;
     }
 
-    /// <summary>Finds the interceptor that an earlier mirror of this host and context has registered, or adds it.</summary>
-    private static ChangeInterceptor FindInterceptor<TState, TContext>(RoomsBuilder<TState> rooms)
-        where TContext : DbContext
+    private static IEnumerable<T> Find<T>(IServiceCollection services) =>
+        services.Select(static service => service.ImplementationInstance).OfType<T>();
+
+    private static MirrorNotes? FindNotes<TState>(RoomsBuilder<TState> rooms) =>
+        Find<MirrorNotes>(rooms.Services).FirstOrDefault(static notes => notes.State == typeof(TState));
+
+    private static MirrorNotes AddNotes<TState>(RoomsBuilder<TState> rooms)
     {
-        var known = rooms.Services.Select(static service => service.ImplementationInstance).OfType<ChangeInterceptor>();
-        if (known.FirstOrDefault(static each => each.Context == typeof(TContext) && each.State == typeof(TState)) is { } found)
-            return found;
-        var added = new ChangeInterceptor(typeof(TContext), typeof(TState), rooms.Settings.CreateTable().StoreName);
-        rooms.Services
-            .AddSingleton(added)
-            .ConfigureDbContext<TContext>(options => options.AddInterceptors(added))
-            .AddSingleton<IHostedService>(all => new NoteReader<TState>(added, all.GetRequiredService<RoomHost<TState>>(), all));
-        return added;
+        var notes = new MirrorNotes(typeof(TState), rooms.Settings.CreateTable().StoreName, rooms.Settings.Duties.FullChecks);
+        rooms.Services.TryAddSingleton(new ChangeInterceptor());
+        rooms.Services.TryAddEnumerable(ServiceDescriptor.Singleton(typeof(IDbContextOptionsConfiguration<>), typeof(InterceptorSetup<>)));
+        rooms.Services.AddSingleton(notes)
+            .AddSingleton<IHostedService>(all => new NoteService<TState>(notes, all.GetRequiredService<RoomHost<TState>>(), all));
+        return notes;
     }
 }

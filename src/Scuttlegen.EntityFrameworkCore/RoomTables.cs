@@ -47,7 +47,13 @@ internal static class RoomTables
         where TRow : class => db.Set<TRow>().AsNoTracking().IgnoreQueryFilters();
 
     /// <summary>Bypasses <c>SaveChanges</c>, where the application may audit or validate all that it sees.</summary>
-    public static async Task InsertAsync(DbContext db, object row, CancellationToken cancellationToken)
+    public static Task InsertAsync(DbContext db, object row, CancellationToken cancellationToken) =>
+        Insert(db, row, (sql, values) => db.Database.ExecuteSqlRawAsync(sql, values, cancellationToken));
+
+    /// <inheritdoc cref="InsertAsync"/>
+    public static void Insert(DbContext db, object row) => Insert(db, row, (sql, values) => db.Database.ExecuteSqlRaw(sql, values));
+
+    private static T Insert<T>(DbContext db, object row, Func<string, IEnumerable<object>, T> execute)
     {
         var names = db.GetService<ISqlGenerationHelper>();
         var entity = db.Model.FindEntityType(row.GetType())!;
@@ -60,7 +66,7 @@ internal static class RoomTables
         var sql = $"INSERT INTO {names.DelimitIdentifier(entity.GetTableName()!, entity.GetSchema())} "
             + $"({string.Join(", ", columns.Select(column => names.DelimitIdentifier(column.GetColumnName())))}) "
             + $"VALUES ({string.Join(", ", columns.Select(static (_, index) => $"{{{index}}}"))})";
-        await db.Database.ExecuteSqlRawAsync(sql, values.ToList(), cancellationToken).ConfigureAwait(false);
+        return execute(sql, values.ToList());
     }
 
     /// <summary>Checks the context at the start, unless it can be created only for a room.</summary>

@@ -119,6 +119,13 @@ internal static partial class TablesLog
     [LoggerMessage(4171, LogLevel.Warning, "The changes in '{Context}' were not passed on to the mirrors. That is tried again.")]
     public static partial void NotesNotRead(this ILogger logger, Exception exception, string context);
 
-    [LoggerMessage(4172, LogLevel.Warning, "The roomOf of a mirror of '{Context}' has failed, so all rooms are checked.")]
+    [LoggerMessage(4172, LogLevel.Warning, "The rooms of a write to '{Context}' were not found or noted, so all rooms are checked.")]
     public static partial void RoomsNotFound(this ILogger logger, Exception exception, string context);
+
+    [LoggerMessage(
+        4175,
+        LogLevel.Information,
+        "A write to '{Entity}' makes the host check the mirror of '{Row}' in all rooms. If that is too slow, name the entity's room with "
+            + "RoomOf, and write with SaveChanges. This is logged once.")]
+    public static partial void AllRoomsChecked(this ILogger logger, string entity, string row);
 }

@@ -1,159 +1,142 @@
-using System.Collections.Immutable;
 using System.Data.Common;
 using System.Runtime.CompilerServices;
-using System.Text.RegularExpressions;
-using System.Threading.Channels;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.Extensions.Logging;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>
-/// Notices when a context changes what the mirrors of one host read. <c>SaveChanges</c> also saves a <see cref="MirrorNote"/>, so a crash
-/// does not hide the change. A statement such as <c>ExecuteUpdate</c> is noted only in memory, and concerns all rooms.
-/// </summary>
-internal sealed partial class ChangeInterceptor(Type context, Type state, string host)
-    : SaveChangesInterceptor, IDbCommandInterceptor, IDbTransactionInterceptor
+/// <summary>Passes the writes of each context with the host's tables to its <see cref="NoteWriter"/>. All hosts share it.</summary>
+internal sealed class ChangeInterceptor : SaveChangesInterceptor, IDbCommandInterceptor, IDbTransactionInterceptor
 {
-    // Beyond these, one note stands for all rooms.
-    private const int MostNotes = 1000, MostLookups = 32;
-
-    private readonly ConditionalWeakTable<DbContext, Changes> _uncommitted = [];
-    private readonly Channel<bool> _committed =
-        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-    private ImmutableDictionary<DatabaseId, bool> _commits = [];
-
-    public Type Context => context;
-
-    public Type State => state;
-
-    public string Host => host;
+    private readonly ConditionalWeakTable<DbContext, NoteWriter> _writers = [];
 
     public List<MirrorSource> Sources { get; } = [];
 
-    /// <summary>Completes after a change was committed.</summary>
-    public async Task WaitAsync(CancellationToken stop) => await _committed.Reader.ReadAsync(stop).ConfigureAwait(false);
-
-    /// <summary>The databases with commits since the last call, each with whether statements were among these.</summary>
-    public IReadOnlyDictionary<DatabaseId, bool> TakeCommits() => Interlocked.Exchange(ref _commits, []);
-
-    public override InterceptionResult<int> SavingChanges(DbContextEventData eventData, InterceptionResult<int> result) =>
-        AddNotesAsync(eventData.Context!, result, static entry => Task.FromResult(entry.GetDatabaseValues())).GetAwaiter().GetResult();
-
-    // The caller counts only its own entities.
-    public override int SavedChanges(SaveChangesCompletedEventData eventData, int result)
+    public override InterceptionResult<int> SavingChanges(DbContextEventData eventData, InterceptionResult<int> result)
     {
-        var notes = DetachNotes(eventData.Context!);
-        if (eventData.Context!.Database.CurrentTransaction is null) NoteCommitted(eventData.Context);
-        return result - notes;
-    }
-
-    public override void SaveChangesFailed(DbContextErrorEventData eventData) => DetachNotes(eventData.Context!);
-
-    public int NonQueryExecuted(DbCommand command, CommandExecutedEventData eventData, int result)
-    {
-        var isStatement =
-            eventData.CommandSource is CommandSource.ExecuteUpdate or CommandSource.ExecuteDelete or CommandSource.ExecuteSqlRaw;
-        if (!isStatement || result <= 0 || eventData.Context is not { } db || !NamesMirroredTable(db, command.CommandText)) return result;
-        _uncommitted.GetOrCreateValue(db).HasStatements = true;
-        if (db.Database.CurrentTransaction is null) NoteCommitted(db);
+        WriterOf(eventData.Context)?.PrepareSave(eventData.Context!);
         return result;
     }
 
-    public void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => NoteCommitted(eventData.Context);
-
     public override ValueTask<InterceptionResult<int>> SavingChangesAsync(
         DbContextEventData eventData, InterceptionResult<int> result, CancellationToken cancellationToken = default) =>
-        new(AddNotesAsync(eventData.Context!, result, entry => entry.GetDatabaseValuesAsync(cancellationToken)));
+        new(SavingChanges(eventData, result));
+
+    public override int SavedChanges(SaveChangesCompletedEventData eventData, int result) => Run(eventData, result, EndSaveAsync);
 
     public override ValueTask<int> SavedChangesAsync(
         SaveChangesCompletedEventData eventData, int result, CancellationToken cancellationToken = default) =>
-        new(SavedChanges(eventData, result));
+        RunAsync(eventData, result, EndSaveAsync, cancellationToken);
 
-    public override Task SaveChangesFailedAsync(DbContextErrorEventData eventData, CancellationToken cancellationToken = default) =>
-        Task.FromResult(DetachNotes(eventData.Context!));
+    public InterceptionResult TransactionCommitting(DbTransaction transaction, TransactionEventData eventData, InterceptionResult result) =>
+        Run(eventData, result, EndSaveAsync);
 
-    public ValueTask<int> NonQueryExecutedAsync(
-        DbCommand command, CommandExecutedEventData eventData, int result, CancellationToken cancellationToken = default) =>
-        new(NonQueryExecuted(command, eventData, result));
+    public ValueTask<InterceptionResult> TransactionCommittingAsync(
+        DbTransaction transaction, TransactionEventData eventData, InterceptionResult result, CancellationToken cancellationToken = default)
+        => RunAsync(eventData, result, EndSaveAsync, cancellationToken);
+
+    public void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) =>
+        FindWriter(eventData.Context)?.NoteCommitted();
 
     public Task TransactionCommittedAsync(
         DbTransaction transaction, TransactionEndEventData eventData, CancellationToken cancellationToken = default)
     {
-        NoteCommitted(eventData.Context);
+        TransactionCommitted(transaction, eventData);
         return Task.CompletedTask;
     }
 
-    [GeneratedRegex(@"\w+")]
-    private static partial Regex Words { get; }
+    public InterceptionResult<DbDataReader> ReaderExecuting(
+        DbCommand command, CommandEventData eventData, InterceptionResult<DbDataReader> result) => Run(eventData, result, BeginAsync);
 
-    private async Task<InterceptionResult<int>> AddNotesAsync(
-        DbContext db, InterceptionResult<int> result, Func<EntityEntry, Task<PropertyValues?>> read)
+    public ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(
+        DbCommand command,
+        CommandEventData eventData,
+        InterceptionResult<DbDataReader> result,
+        CancellationToken cancellationToken = default) => RunAsync(eventData, result, BeginAsync, cancellationToken);
+
+    public InterceptionResult<int> NonQueryExecuting(DbCommand command, CommandEventData eventData, InterceptionResult<int> result) =>
+        Run(eventData, result, BeginAsync);
+
+    public ValueTask<InterceptionResult<int>> NonQueryExecutingAsync(
+        DbCommand command, CommandEventData eventData, InterceptionResult<int> result, CancellationToken cancellationToken = default) =>
+        RunAsync(eventData, result, BeginAsync, cancellationToken);
+
+    public int NonQueryExecuted(DbCommand command, CommandExecutedEventData eventData, int result) =>
+        Run(eventData, result, (caller, _) => EndStatementAsync(caller, command, result));
+
+    public ValueTask<int> NonQueryExecutedAsync(
+        DbCommand command, CommandExecutedEventData eventData, int result, CancellationToken cancellationToken = default) =>
+        RunAsync(eventData, result, (caller, _) => EndStatementAsync(caller, command, result), cancellationToken);
+
+    // The reader is closed by now, so the connection is free.
+    public InterceptionResult DataReaderDisposing(DbCommand command, DataReaderDisposingEventData eventData, InterceptionResult result)
     {
-        DetachNotes(db);
-        if (result.HasResult || db.Model.FindEntityType(typeof(MirrorNote)) is null) return result;
-        foreach (var room in await FindRoomsAsync(db, read).ConfigureAwait(false))
-            _uncommitted.GetOrCreateValue(db).Notes.Add(db.Add(new MirrorNote(Guid.NewGuid(), host, room)).Entity);
+        if (eventData.Context is { } db) EndStatementAsync(new Caller(db, IsAsync: false, default), command, -1).GetAwaiter().GetResult();
         return result;
     }
 
-    private async Task<List<string?>> FindRoomsAsync(DbContext db, Func<EntityEntry, Task<PropertyValues?>> read)
+    public void CommandFailed(DbCommand command, CommandErrorEventData eventData) => CommandCanceled(command, eventData);
+
+    public void CommandCanceled(DbCommand command, CommandEndEventData eventData) =>
+        FindWriter(eventData.Context)?.AbandonStatement(eventData.Context!, command);
+
+    public Task CommandFailedAsync(DbCommand command, CommandErrorEventData eventData, CancellationToken cancellationToken = default) =>
+        CommandCanceledAsync(command, eventData, cancellationToken);
+
+    public Task CommandCanceledAsync(DbCommand command, CommandEndEventData eventData, CancellationToken cancellationToken = default)
     {
-        var tracked = db.ChangeTracker.Entries().ToList();
-        var changed = tracked.FindAll(static entry => entry.State != EntityState.Unchanged && !RoomTables.IsOwn(entry.Metadata));
-        var located = Sources.SelectMany(source => source.Locate(changed, tracked), static (source, entry) => (source, entry)).ToList();
-        var existing = located.Select(static each => each.entry).Where(static entry => entry?.State != EntityState.Added).ToHashSet();
-        if (existing.Contains(null) || existing.Count > MostLookups) return [null];
-        var stored = new Dictionary<EntityEntry, PropertyValues?>();
-        foreach (var entry in existing) stored[entry!] = await read(entry!).ConfigureAwait(false);
-        if (stored.ContainsValue(null)) return [null];
-        try
-        {
-            var rooms = located.SelectMany(each => each.source.FindRooms(each.entry!, stored.GetValueOrDefault(each.entry!))).ToHashSet();
-            return rooms.Count > MostNotes || !rooms.All(RoomMessage.IsName) ? [null] : [.. rooms];
-        }
-        catch (Exception failure)
-        {
-            // The application's roomOf may throw anything. That must not fail its save.
-            db.GetService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms").RoomsNotFound(failure, context.Name);
-            return [null];
-        }
+        CommandCanceled(command, eventData);
+        return Task.CompletedTask;
     }
 
-    private bool NamesMirroredTable(DbContext db, string sql)
+    private static TResult Run<TData, TResult>(TData data, TResult result, Func<Caller, TData, Task> work)
+        where TData : DbContextEventData
     {
-        var words = Words.Matches(sql).Select(static word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var named = db.Model.GetEntityTypes().Where(entity => words.Contains(Words.Match(entity.GetTableName() ?? "").Value)).ToList();
-
-        // The host's own statements have a column Room, which may also be a table of the application.
-        return !named.Exists(RoomTables.IsOwn) && named.Exists(entity => Sources.Exists(source => source.Reads(entity)));
+        if (data.Context is { } db) work(new Caller(db, IsAsync: false, Token: default), data).GetAwaiter().GetResult();
+        return result;
     }
 
-    private int DetachNotes(DbContext db)
+    private static async ValueTask<TResult> RunAsync<TData, TResult>(
+        TData data, TResult result, Func<Caller, TData, Task> work, CancellationToken cancellationToken)
+        where TData : DbContextEventData
     {
-        if (!_uncommitted.TryGetValue(db, out var changes)) return 0;
-        var count = changes.Notes.Count;
-        changes.Notes.ForEach(note => db.Entry(note).State = EntityState.Detached);
-        changes.Notes.Clear();
-        return count;
+        if (data.Context is { } db) await work(new Caller(db, IsAsync: true, cancellationToken), data).ConfigureAwait(false);
+        return result;
     }
 
-    /// <summary>SaveChanges commits its own transaction before it has ended. Its notes are still needed then.</summary>
-    private void NoteCommitted(DbContext? db)
+    private Task BeginAsync(Caller caller, CommandEventData data)
     {
-        if (db is null || !_uncommitted.TryGetValue(db, out var changes)) return;
-        if (changes.Notes is []) _uncommitted.Remove(db);
-        ImmutableInterlocked.AddOrUpdate(ref _commits, DatabaseId.Of(db), changes.HasStatements, (_, had) => had || changes.HasStatements);
-        _committed.Writer.TryWrite(true);
+        var (command, source) = (data.Command, data.CommandSource);
+        if (source == CommandSource.SaveChanges) return WriterOf(caller.Db)?.BeginSaveAsync(caller) ?? Task.CompletedTask;
+        var isQuery = data.ExecuteMethod == DbCommandMethod.ExecuteReader;
+        if (isQuery) MirrorSource.Running?.Learn(caller.Db, command.CommandText);
+        var isGenerated = source is CommandSource.ExecuteUpdate or CommandSource.ExecuteDelete;
+        var mayWrite = isQuery ? SqlText.IsOneWrite(command.CommandText) : isGenerated || source == CommandSource.ExecuteSqlRaw;
+
+        // A statement that prepares a refresh would cause the next one.
+        return mayWrite && MirrorSource.Running is null && !RoomScopes.IsPreparing && WriterOf(caller.Db) is { } writer
+            ? writer.BeginStatementAsync(caller, command, isGenerated, mayBegin: !isQuery)
+            : Task.CompletedTask;
     }
 
-    private sealed class Changes
-    {
-        public List<MirrorNote> Notes { get; } = [];
+    private Task EndSaveAsync(Caller caller, DbContextEventData data) => FindWriter(caller.Db)?.EndSaveAsync(caller) ?? Task.CompletedTask;
 
-        public bool HasStatements { get; set; }
-    }
+    private Task EndStatementAsync(Caller caller, DbCommand command, int rows) =>
+        FindWriter(caller.Db)?.EndStatementAsync(caller, command, rows) ?? Task.CompletedTask;
+
+    private NoteWriter? FindWriter(DbContext? db) => db is not null && _writers.TryGetValue(db, out var writer) ? writer : null;
+
+    // An application's tests may save to a provider in memory.
+    private NoteWriter? WriterOf(DbContext? db) => db?.Model.FindEntityType(typeof(MirrorNote)) is not null && db.Database.IsRelational()
+        ? _writers.GetValue(db, _ => new NoteWriter(Sources))
+        : null;
+}
+
+/// <summary>Adds the interceptor to each context that the application registers, before or after its mirrors.</summary>
+internal sealed class InterceptorSetup<TContext>(ChangeInterceptor interceptor) : IDbContextOptionsConfiguration<TContext>
+    where TContext : DbContext
+{
+    public void Configure(IServiceProvider serviceProvider, DbContextOptionsBuilder optionsBuilder) =>
+        optionsBuilder.AddInterceptors(interceptor);
 }

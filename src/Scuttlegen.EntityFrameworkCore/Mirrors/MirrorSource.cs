@@ -1,96 +1,84 @@
 using System.Collections.Immutable;
-using System.Linq.Expressions;
-using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace Scuttlegen.Rooms;
 
-/// <summary>Knows which entities the query of a mirror reads, and so which rooms a change concerns.</summary>
-/// <param name="query">Builds the query of a room.</param>
-/// <param name="located">The entity for which the application names the room, if any.</param>
-/// <param name="roomOf">Returns the room of such an entity.</param>
-internal sealed class MirrorSource(Func<DbContext, string, IQueryable> query, Type? located, Func<object, string?>? roomOf)
+/// <summary>Knows the tables that the query of a mirror reads. It learns them from the SQL, which includes filters and joins.</summary>
+/// <param name="notes">The notes of its host.</param>
+/// <param name="context">The context of the query.</param>
+/// <param name="row">The rows of the query.</param>
+/// <param name="query">Builds the query of a room. It may run other queries for that.</param>
+internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Func<DbContext, string, IQueryable<object>> query)
 {
-    // The entities that the queries so far have named. Until a query was built, any entity may matter.
-    private ImmutableHashSet<Type> _read = [];
+    private static readonly AsyncLocal<MirrorSource?> Current = new();
 
-    public bool IsKnown => !_read.IsEmpty;
+    private ImmutableHashSet<string> _tables = ImmutableHashSet.Create<string>(StringComparer.OrdinalIgnoreCase);
+    private volatile TableGraph? _graph;
 
-    public IQueryable Build(DbContext db, string room)
+    // A view, a function or a table outside of the model may depend on any table.
+    private volatile bool _readsAnything;
+
+    /// <summary>The mirror whose query the caller is building or running.</summary>
+    public static MirrorSource? Running => Current.Value;
+
+    public MirrorNotes Notes => notes;
+
+    public Type Context => context;
+
+    public Type Row => row;
+
+    /// <summary>The application's functions that return the room of an entity.</summary>
+    public List<Locator> Locators { get; } = [];
+
+    /// <summary>Whether a query was built. Until then, any table may matter.</summary>
+    public bool IsKnown => _graph is not null;
+
+    public Task<TRow[]> ReadAsync<TRow>(DbContext db, string room, CancellationToken cancellationToken)
+        where TRow : class => RunAsync(db, room, rows => ((IQueryable<TRow>)rows).AsNoTracking().ToArrayAsync(cancellationToken));
+
+    /// <summary>Builds the query of a room, only to learn from it.</summary>
+    public Task<bool> LearnAsync(DbContext db, string room) => RunAsync(db, room, static _ => Task.FromResult(true));
+
+    public void Learn(DbContext db, string sql)
     {
-        var built = query(db, room);
-        var finder = new TypeFinder();
-        finder.Visit(built.Expression);
-        var entities = finder.Types.Where(type => db.Model.FindEntityTypes(type).Any()).ToList();
-        ImmutableInterlocked.Update(ref _read, known => known.Union(entities));
-        return built;
+        var (graph, names) = (TableGraph.Of(db.Model), SqlText.FindNames(sql));
+        if (names.Exists(each => each.IsSource ? !graph.HasTable(each.Name) : graph.HasFunction(each.Name))) _readsAnything = true;
+        ImmutableInterlocked.Update(ref _tables, known => known.Union(names.Select(static each => each.Name).Where(graph.HasTable)));
     }
 
-    public bool Reads(IEntityType entity) => !IsKnown
-        || _read.Any(type => type.IsAssignableFrom(entity.ClrType) || entity.ClrType.IsAssignableFrom(type))
-        || entity.GetForeignKeys()
-            .Any(key => (key.IsOwnership || key.GetReferencingSkipNavigations().Any()) && Reads(key.PrincipalEntityType));
+    public bool Reads(IEntityType entity) => ReadsAny(TableGraph.TablesOf(entity));
 
-    /// <summary>The entities whose rooms some changes concern. <see langword="null"/> stands for all rooms.</summary>
-    public IEnumerable<EntityEntry?> Locate(List<EntityEntry> changed, List<EntityEntry> tracked) =>
-        from ofType in changed.GroupBy(static entry => (Type: entry.Metadata, IsDeleted: entry.State == EntityState.Deleted))
-        let type = ofType.Key.Type
-
-        // A deletion may cascade to rows that the context has not loaded.
-        where Reads(type) || (ofType.Key.IsDeleted && type.GetReferencingForeignKeys().Any(key => Reads(key.DeclaringEntityType)))
-        from entry in IsLocated(type) ? ofType : FindParents(type, ofType, tracked)
-        select entry;
-
-    /// <summary>The rooms of an entity before and after its change.</summary>
-    /// <param name="entry">The entity.</param>
-    /// <param name="stored">Its row in the database, if it has one. An attached entity does not know its other values.</param>
-    public IEnumerable<string> FindRooms(EntityEntry entry, PropertyValues? stored)
+    /// <summary>Whether a write to some tables may change the rows of the query.</summary>
+    /// <param name="writer">The model of the writing context. Either model may know a cascade that the other one lacks.</param>
+    /// <param name="tables">The tables.</param>
+    /// <param name="mayDelete">Whether the write may delete rows.</param>
+    public bool DependsOn(TableGraph writer, List<string> tables, bool mayDelete)
     {
-        var after = stored?.Clone();
-        foreach (var member in entry.Properties.Where(static member => member.IsModified)) after?[member.Metadata] = member.CurrentValue;
-        object[] versions = stored is null ? [entry.Entity] : [stored.ToObject(), after!.ToObject()];
-        return versions.Select(roomOf!).OfType<string>();
+        if (_graph is not { } own || tables is []) return true;
+        foreach (var graph in mayDelete ? [writer, own] : Array.Empty<TableGraph>())
+            tables = [.. tables, .. graph.FindCascades(tables).SelectMany(static key => TableGraph.TablesOf(key.DeclaringEntityType))];
+        return ReadsAny(tables) || tables.Exists(table => writer.HasTriggers(table) || own.HasTriggers(table));
     }
 
-    private bool IsLocated(IEntityType type) => located?.IsAssignableFrom(type.ClrType) == true;
+    public List<Locator> LocatorsOf(IEntityType entity) => Locators.FindAll(locator => locator.Entity.IsAssignableFrom(entity.ClrType));
 
-    /// <summary>The line of an order is in the order's room. A parent is <see langword="null"/> if it is not known.</summary>
-    private IEnumerable<EntityEntry?> FindParents(IEntityType type, IEnumerable<EntityEntry> children, List<EntityEntry> tracked)
+    private async Task<T> RunAsync<T>(DbContext db, string room, Func<IQueryable<object>, Task<T>> run)
     {
-        if (type.GetForeignKeys().Where(key => IsLocated(key.PrincipalEntityType)).ToList()
-            is not [{ Properties: [var reference], PrincipalKey.Properties: [var id] } key]) return [null];
-        var parents = tracked.Where(entry => key.PrincipalEntityType.IsAssignableFrom(entry.Metadata))
-            .ToLookup(entry => entry.Property(id).CurrentValue);
-        return children.Select(child => child.Property(reference))
-            .Select(static link => link.IsModified ? null : link.CurrentValue)
-            .Distinct()
-            .Select(parent => parents[parent].FirstOrDefault() ?? StandInFor(parent));
-
-        // The context does not track the result. Its key is enough to read its row.
-        EntityEntry? StandInFor(object? parent)
+        Current.Value = this;
+        var rows = query(db, room);
+        if (db.Database.IsRelational())
         {
-            if (parent is null || !key.PrincipalKey.IsPrimaryKey() || key.PrincipalEntityType.IsAbstract()) return null;
-            var entry = tracked[0].Context.Entry(RuntimeHelpers.GetUninitializedObject(key.PrincipalEntityType.ClrType));
-            entry.Property(id).CurrentValue = parent;
-            return entry;
-        }
-    }
-
-    private sealed class TypeFinder : ExpressionVisitor
-    {
-        public HashSet<Type> Types { get; } = [];
-
-        public override Expression? Visit(Expression? node)
-        {
-            if (node is not null) Add(node.Type);
-            return base.Visit(node);
+            // A split query shows only its first command, and runs the others only if there are rows.
+            Learn(db, rows.AsSingleQuery().ToQueryString());
+            _graph = TableGraph.Of(db.Model);
         }
 
-        private void Add(Type type)
-        {
-            if (Types.Add(type)) Array.ForEach(type.GenericTypeArguments, Add);
-        }
+        return await run(rows).ConfigureAwait(false);
     }
+
+    private bool ReadsAny(IEnumerable<string> tables) => _readsAnything || Volatile.Read(ref _tables).Overlaps(tables);
 }
+
+/// <summary>Returns the room of an entity; <see langword="null"/> if it has none.</summary>
+internal sealed record Locator(Type Entity, Func<object, string?> RoomOf);

@@ -8,19 +8,18 @@ namespace Scuttlegen.Rooms;
 /// </summary>
 internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId database, string room)
 {
-    private const int NotesPerQuery = 2000;
+    private const int NotesPerQuery = 2000, MostLearnedRooms = 64;
 
     // A rest lets many changes share one refresh.
     private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(100), LongestRest = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
     private readonly RoomHost<TState> _host = reader.Host;
-    private readonly ChangeInterceptor _changes = reader.Changes;
     private Task _reading = Task.CompletedTask, _all = Task.CompletedTask;
-    private bool _isWoken, _isReading;
+    private bool _isWoken, _isReading, _hasLearned;
 
-    // How often statements have changed rows without a note, and how many of these changes have reached the rooms.
-    private long _statements, _passedStatements;
+    // How often rows have changed without a note, and how many of these changes have reached the rooms.
+    private long _unnoted, _passedUnnoted;
 
     /// <summary>Any room of the database. A context needs the scope of one.</summary>
     public string Room { get; set; } = room;
@@ -28,14 +27,14 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     /// <summary>Completes when the present work has ended. It never fails.</summary>
     public Task Running => Task.WhenAll(_reading, _all);
 
-    /// <param name="hasStatements">Whether a statement has changed rows without leaving a note.</param>
+    /// <param name="lacksNote">Whether rows have changed without a note.</param>
     /// <param name="stop">Ends the work.</param>
-    public void Wake(bool hasStatements, CancellationToken stop)
+    public void Wake(bool lacksNote, CancellationToken stop)
     {
         lock (_gate)
         {
             _isWoken = true;
-            if (hasStatements) Interlocked.Increment(ref _statements);
+            if (lacksNote) Interlocked.Increment(ref _unnoted);
             if (!_isReading) (_isReading, _reading) = (true, Task.Run(() => RunAsync(stop), CancellationToken.None));
         }
     }
@@ -58,35 +57,38 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     {
         var takesAll = _all.IsCompleted;
         var notes = await reader.UseAsync(Room, db => RoomTables.Query<MirrorNote>(db)
-            .Where(note => note.Host == _changes.Host && (takesAll || note.Room != null))
+            .Where(note => note.Host == reader.Notes.Host && (takesAll || note.Room != null))
             .OrderBy(static note => note.Id).Take(NotesPerQuery).ToListAsync(stop)).WaitAsync(stop).ConfigureAwait(false);
+        reader.Signals.NoteReadable(database);
         var forAll = notes.FindAll(static note => note.Room is null);
-        var statements = Volatile.Read(ref _statements);
-        if (takesAll && (statements > Volatile.Read(ref _passedStatements) || forAll.Count > 0))
+        var unnoted = Volatile.Read(ref _unnoted);
+        if (takesAll && (unnoted > Volatile.Read(ref _passedUnnoted) || forAll.Count > 0))
         {
-            _all = Task.Run(() => RunAndRestAsync(token => PassOnToAllAsync(forAll, statements, token), stop), CancellationToken.None);
-            _ = _all.ContinueWith(_ => Wake(hasStatements: false, stop), TaskScheduler.Default);
+            _all = Task.Run(() => RunAndRestAsync(token => PassOnToAllAsync(forAll, unnoted, token), stop), CancellationToken.None);
+            _ = _all.ContinueWith(_ => Wake(lacksNote: false, stop), TaskScheduler.Default);
         }
 
         var others = notes.FindAll(static note => note.Room is not null);
         await _host.Mirrors!.NoteChangedAsync(others.Select(static note => note.Room!).Distinct(), stop).ConfigureAwait(false);
         await DeleteAsync(others, stop).ConfigureAwait(false);
-        if (notes.Count == NotesPerQuery) Wake(hasStatements: false, stop);
-
-        // An instance that has no room open would never learn which entities matter.
-        if (_changes.Sources.TrueForAll(static source => source.IsKnown)) return;
-        foreach (var any in Room is "" ? await _host.Parts.Rooms.FindNamesAsync("", 1).ConfigureAwait(false) : [Room])
-        {
-            await reader.UseAsync(any, db => Task.FromResult(_changes.Sources.ConvertAll(source => source.Build(db, any))))
-                .WaitAsync(stop).ConfigureAwait(false);
-        }
+        if (notes.Count == NotesPerQuery) Wake(lacksNote: false, stop);
+        if (!_hasLearned) await LearnAsync(stop).ConfigureAwait(false);
     }
 
-    private async Task PassOnToAllAsync(List<MirrorNote> notes, long statements, CancellationToken stop)
+    /// <summary>An instance that has no room open would never learn which tables matter. Rooms may have different queries.</summary>
+    private async Task LearnAsync(CancellationToken stop)
+    {
+        var rooms = Room is "" ? await _host.Parts.Rooms.FindNamesAsync("", MostLearnedRooms).ConfigureAwait(false) : [Room];
+        foreach (var (source, any) in reader.Sources.SelectMany(_ => rooms, static (source, any) => (source, any)))
+            await reader.UseAsync(any, db => source.LearnAsync(db, any)).WaitAsync(stop).ConfigureAwait(false);
+        _hasLearned = rooms is not [];
+    }
+
+    private async Task PassOnToAllAsync(List<MirrorNote> notes, long unnoted, CancellationToken stop)
     {
         var isConcerned = await reader.FindRoomsOfAsync(database, stop).ConfigureAwait(false);
         await _host.Mirrors!.NoteChangedAsync(isConcerned, stop).ConfigureAwait(false);
-        Volatile.Write(ref _passedStatements, statements);
+        Volatile.Write(ref _passedUnnoted, unnoted);
         await DeleteAsync(notes, stop).ConfigureAwait(false);
     }
 
@@ -107,7 +109,7 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
         }
         catch (Exception failure)
         {
-            if (!stop.IsCancellationRequested) _host.Parts.Logger.NotesNotRead(failure, _changes.Context.Name);
+            if (!stop.IsCancellationRequested) _host.Parts.Logger.NotesNotRead(failure, reader.Signals.Context.Name);
         }
 
         // The rest only spares the database. It must also end while an application's test keeps its clock still.

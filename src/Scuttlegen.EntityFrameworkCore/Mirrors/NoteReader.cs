@@ -1,43 +1,40 @@
 using System.Collections.Concurrent;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.Extensions.Hosting;
 
 namespace Scuttlegen.Rooms;
 
 /// <summary>Keeps a <see cref="NoteLoop{TState}"/> for each database of a context, and wakes it after commits and on a timer.</summary>
-internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TState> host, IServiceProvider services) : BackgroundService
+internal sealed class NoteReader<TState>(MirrorNotes notes, CommitSignals signals, RoomHost<TState> host, IServiceProvider services)
 {
     // Finds the notes of an instance that has crashed, and those of a transaction that EF Core has not committed itself.
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
 
-    private readonly RoomContexts _contexts = new(changes.Context, host.Parts.Scopes, services);
+    private readonly RoomContexts _contexts = new(signals.Context, host.Parts.Scopes, services);
     private readonly ConcurrentDictionary<DatabaseId, NoteLoop<TState>> _loops = [];
     private bool _hasCheckedInterceptor;
 
-    public ChangeInterceptor Changes => changes;
+    public MirrorNotes Notes => notes;
+
+    public CommitSignals Signals => signals;
 
     public RoomHost<TState> Host => host;
 
-    public override async Task StartAsync(CancellationToken cancellationToken)
-    {
-        if (!_contexts.DifferByRoom)
-        {
-            await UseAsync("", static _ => Task.FromResult(true)).ConfigureAwait(false);
-            _loops[default] = new NoteLoop<TState>(this, database: default, room: "");
-        }
+    /// <summary>The mirrors that read from this context.</summary>
+    public List<MirrorSource> Sources { get; } = notes.Sources.FindAll(source => source.Context == signals.Context);
 
-        await base.StartAsync(cancellationToken).ConfigureAwait(false);
-    }
+    /// <summary>Checks the context, unless it can be created only for a room.</summary>
+    public Task CheckAsync() => _contexts.DifferByRoom ? Task.CompletedTask : UseAsync("", static _ => Task.FromResult(true));
 
     /// <summary>Lends the context of a room.</summary>
     public Task<T> UseAsync<T>(string room, Func<DbContext, Task<T>> work) => _contexts.UseAsync(room, (db, scope) =>
     {
-        RoomTables.Check(changes.Context, db, scope);
-        if (!Interlocked.Exchange(ref _hasCheckedInterceptor, true)
-            && db.GetService<IDbContextOptions>().FindExtension<CoreOptionsExtension>()?.Interceptors?.Contains(changes) != true)
+        if (Sources is []) return work(db);
+        RoomTables.Check(signals.Context, db, scope);
+        var interceptors = db.GetService<IDbContextOptions>().FindExtension<CoreOptionsExtension>()?.Interceptors ?? [];
+        if (!Interlocked.Exchange(ref _hasCheckedInterceptor, true) && !interceptors.OfType<ChangeInterceptor>().Any())
         {
-            host.Parts.Logger.Mistake($"Mirrors follow the changes of '{changes.Context.Name}' only on their timer. "
+            host.Parts.Logger.Mistake($"Mirrors follow the changes of '{signals.Context.Name}' only on their timer. "
                 + "Register it with AddDbContext, and pass its DbContextOptions to the base class.");
         }
 
@@ -49,10 +46,13 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
         ? (await GroupRoomsAsync(stop).ConfigureAwait(false))[database].ToHashSet().Contains
         : static _ => true;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    /// <summary>Runs until it is stopped.</summary>
+    public async Task RunAsync(CancellationToken stoppingToken)
     {
+        if (!_contexts.DifferByRoom) _loops[default] = new NoteLoop<TState>(this, database: default, room: "");
+
         // The loops outlive a run of the job, so they get the token of the whole service.
-        var title = $"Reading the notes of '{changes.Context.Name}'";
+        var title = $"Reading the notes of '{signals.Context.Name}'";
         var polling = new PeriodicJob(title, PollInterval, _ => PollAsync(stoppingToken), LogFailure) { StartsAtOnce = true, Limit = null };
         await Task.WhenAll(FollowCommitsAsync(stoppingToken), host.Parts.Supervisor.RunAsync([polling], stoppingToken))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -63,15 +63,15 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
     {
         while (!stop.IsCancellationRequested)
         {
-            foreach (var (database, hasStatements) in changes.TakeCommits())
+            foreach (var (database, lacksNote) in signals.Take())
             {
                 if (!_loops.ContainsKey(database)) await WhenDatabasesFoundAsync(stop).ConfigureAwait(false);
 
                 // The application may spell a connection string in another way than the rooms' scopes do.
-                foreach (var loop in _loops.TryGetValue(database, out var own) ? [own] : _loops.Values) loop.Wake(hasStatements, stop);
+                foreach (var loop in _loops.TryGetValue(database, out var own) ? [own] : _loops.Values) loop.Wake(lacksNote, stop);
             }
 
-            await changes.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await signals.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -89,12 +89,12 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
             foreach (var (index, loop) in loops.Index())
             {
                 if (index > 0) await Task.Delay(PollInterval / loops.Count, host.Parts.Time, stop).ConfigureAwait(false);
-                loop.Wake(hasStatements: false, stop);
+                loop.Wake(lacksNote: false, stop);
             }
         }
     }
 
-    /// <summary>A statement leaves no note, so its signal must not be passed to no loop at all.</summary>
+    /// <summary>A signal may stand for a change without a note, so it must not be passed to no loop at all.</summary>
     private async Task WhenDatabasesFoundAsync(CancellationToken stop)
     {
         while (true)
@@ -121,7 +121,7 @@ internal sealed class NoteReader<TState>(ChangeInterceptor changes, RoomHost<TSt
         foreach (var gone in _loops.Where(loop => !groups.Contains(loop.Key) && loop.Value.Running.IsCompleted)) _loops.TryRemove(gone);
     }
 
-    private void LogFailure(Exception failure) => host.Parts.Logger.NotesNotRead(failure, changes.Context.Name);
+    private void LogFailure(Exception failure) => host.Parts.Logger.NotesNotRead(failure, signals.Context.Name);
 
     private async Task<ILookup<DatabaseId, string>> GroupRoomsAsync(CancellationToken stop)
     {

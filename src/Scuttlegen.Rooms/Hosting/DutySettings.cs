@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -14,6 +15,9 @@ internal sealed class DutySettings<TState>
     public object? DecisionDatabase { get; set; }
 
     public List<Mirror<TState>> Mirrors { get; } = [];
+
+    /// <summary>How often a change of an entity has made the host check a mirror in all rooms.</summary>
+    public ConcurrentDictionary<(string Mirror, string Entity), long> FullChecks { get; } = [];
 
     /// <summary>Each function creates a reader for one opening of a room.</summary>
     public OrderedDictionary<string, Func<ScheduleReader<TState>>> Schedules { get; } = [];

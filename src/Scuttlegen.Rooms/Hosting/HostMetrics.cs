@@ -22,6 +22,12 @@ internal static class HostMetrics
             () => new Measurement<double>(host.Progress.SecondsOfOldest(host.Progress.FindKnown()), tags),
             "s",
             "How long the oldest unfinished work of a host has waited, in open and closed rooms.");
+        meter.CreateObservableCounter(
+            "scuttlegen.rooms.mirror.full_checks",
+            () => host.Parts.Settings.Duties.FullChecks.Select(each => new Measurement<long>(
+                each.Value, [.. tags, new("scuttlegen.mirror", each.Key.Mirror), new("scuttlegen.entity", each.Key.Entity)])),
+            "{write}",
+            "The writes after which a mirror is checked in all rooms, by mirror and entity.");
         return meter;
 
         void Count(string name, string unit, string description, Func<int> count) =>

@@ -33,25 +33,25 @@ internal sealed class HostMirrors<TState>
 
     public long ChecksumOf(TState state) => All.Aggregate(0L, (sum, mirror) => sum ^ mirror.ChecksumOf(mirror.TableIn(state)));
 
-    /// <summary>The checksum that a room would have after a refresh.</summary>
-    public async Task<long> ReadChecksumAsync(string room, CancellationToken stop)
+    /// <summary>The checksum that a room would have after a refresh; <see langword="null"/> if a row would be set aside.</summary>
+    public async Task<long?> ReadChecksumAsync(string room, CancellationToken stop)
     {
-        var checksum = 0L;
-        foreach (var mirror in All)
-        {
-            await _slots.WaitAsync(stop).ConfigureAwait(false);
-            checksum ^= mirror.ChecksumOf(await QueryInSlotAsync(mirror, room, stop).ConfigureAwait(false));
-        }
-
-        return checksum;
+        await _slots.WaitAsync(stop).ConfigureAwait(false);
+        var reading = await QueryInSlotAsync(room, stop).ConfigureAwait(false);
+        reading.ThrowIfFailed();
+        return reading.Results.Values.Any(static result => result.AmbiguousKeys.Count > 0)
+            ? null
+            : reading.Results.Aggregate(0L, static (sum, each) => sum ^ each.Key.ChecksumOf(each.Value.Table));
     }
 
-    /// <summary>Reads the rows of an open room, and uses them. Its decisions wait from the beginning of the query until then.</summary>
-    public async Task ReadAsync(
-        Mirror<TState> mirror, string room, RoundLender<TState> lender, Func<object, Task> use, CancellationToken stop)
+    /// <summary>Reads the rows of an open room, and uses them. Its decisions wait from the beginning of the queries until then.</summary>
+    public async Task<MirrorReading<TState>> ReadAsync(
+        string room, RoundLender<TState> lender, Func<MirrorReading<TState>, Task> use, CancellationToken stop)
     {
-        using var reading = await TakeSlotAndBeginAsync(lender, stop).ConfigureAwait(false);
-        await use(await QueryInSlotAsync(mirror, room, stop).ConfigureAwait(false)).ConfigureAwait(false);
+        using var holding = await TakeSlotAndBeginAsync(lender, stop).ConfigureAwait(false);
+        var reading = await QueryInSlotAsync(room, stop).ConfigureAwait(false);
+        await use(reading).ConfigureAwait(false);
+        return reading;
     }
 
     /// <summary>Holds no decision back while it waits for a slot, and keeps no slot for long while it waits for a decision.</summary>
@@ -71,25 +71,69 @@ internal sealed class HostMirrors<TState>
         }
     }
 
-    /// <summary>Gives the caller's slot back when the query has ended, or was cancelled.</summary>
-    private async Task<object> QueryInSlotAsync(Mirror<TState> mirror, string room, CancellationToken stop)
+    /// <summary>Gives the caller's slot back when the queries have ended, or were cancelled.</summary>
+    private async Task<MirrorReading<TState>> QueryInSlotAsync(string room, CancellationToken stop)
     {
-        using var timeout = new CancellationTokenSource(LongestQuery, _time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
-        var token = either.Token;
         try
         {
-            // The query may block its thread, or ignore the cancellation.
-            return await _scopes.RunAsync(room, userId: null, services => mirror.ReadAsync(room, services, token)).WaitAsync(token)
-                .ConfigureAwait(false);
-        }
-        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
-        {
-            throw new TimeoutException($"The query of '{mirror.Row.Name}' has not ended within {LongestQuery.TotalSeconds} s.");
+            var reading = new MirrorReading<TState>();
+            foreach (var ofDatabase in All.GroupBy(static mirror => mirror.Database))
+            {
+                // A failed query may have ended the snapshot, so the others begin again without it.
+                var left = ofDatabase.ToList();
+                while (left is not [] && await QueryAsync(left, room, reading, stop).ConfigureAwait(false) is { } failed)
+                    left = left.FindAll(mirror => mirror != failed);
+            }
+
+            return reading;
         }
         finally
         {
             _slots.Release();
+        }
+    }
+
+    /// <summary>Adds the results of all these mirrors to a reading, or the failure of one.</summary>
+    /// <returns>The mirror that has failed, if any.</returns>
+    private async Task<Mirror<TState>?> QueryAsync(
+        List<Mirror<TState>> mirrors, string room, MirrorReading<TState> reading, CancellationToken stop)
+    {
+        using var timeout = new CancellationTokenSource(LongestQuery, _time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
+        var (token, current) = (either.Token, mirrors[0]);
+        try
+        {
+            // A query may block its thread, or ignore the cancellation.
+            var results = await _scopes.RunAsync(room, userId: null, InSnapshotAsync).WaitAsync(token).ConfigureAwait(false);
+            foreach (var (mirror, result) in mirrors.Zip(results)) reading.Results[mirror] = result;
+            return null;
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            // A query may throw anything.
+            var failed = Volatile.Read(ref current);
+            reading.Fail(failed, failure is OperationCanceledException && timeout.IsCancellationRequested
+                ? new TimeoutException($"The query of '{failed.Row.Name}' has not ended within {LongestQuery.TotalSeconds} s.")
+                : failure);
+            return failed;
+        }
+
+        Task<List<QueryResult>> InSnapshotAsync(IServiceProvider services) => mirrors is [{ Database: { } database }, _, ..]
+            ? database.InSnapshotAsync(services, () => ReadAllAsync(services), token)
+            : ReadAllAsync(services);
+
+        async Task<List<QueryResult>> ReadAllAsync(IServiceProvider services)
+        {
+            List<QueryResult> results = [];
+            foreach (var mirror in mirrors)
+            {
+                token.ThrowIfCancellationRequested();
+                Volatile.Write(ref current, mirror);
+                if (results is not []) timeout.CancelAfter(LongestQuery);
+                results.Add(await mirror.ReadAsync(room, services, token).ConfigureAwait(false));
+            }
+
+            return results;
         }
     }
 }

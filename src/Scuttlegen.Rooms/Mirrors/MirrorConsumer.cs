@@ -134,20 +134,19 @@ internal sealed class MirrorConsumer<TState> : Consumer
             _next = new Refresh();
         }
 
-        Exception? first = null;
+        Exception? first;
         var hasNews = false;
-        foreach (var mirror in _mirrors.All)
+        try
         {
-            try
-            {
-                await RefreshAsync(mirror, stop).ConfigureAwait(false);
-                hasNews |= ImmutableInterlocked.Update(ref _unfilled, all => all.Remove(mirror));
-            }
-            catch (Exception failure)
-            {
-                // A query may throw anything, and must not hold up the others.
-                first ??= failure;
-            }
+            var reading = await _mirrors.ReadAsync(_room, _lender, read => WriteAsync(read, stop), stop).ConfigureAwait(false);
+            await _lender.Log.PeekStateAsync(known: -1, stop).ConfigureAwait(false);
+            hasNews = ImmutableInterlocked.Update(ref _unfilled, all => all.Except(reading.Results.Keys));
+            first = reading.Failure;
+        }
+        catch (Exception failure)
+        {
+            // The callers that wait for this refresh have to hear of any failure.
+            first = failure;
         }
 
         lock (_gate) _unfinished = first is null ? null : refresh;
@@ -158,32 +157,14 @@ internal sealed class MirrorConsumer<TState> : Consumer
         if (first is not null) System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(first);
     }
 
-    private async Task RefreshAsync(Mirror<TState> mirror, CancellationToken stop)
+    private async Task WriteAsync(MirrorReading<TState> reading, CancellationToken stop)
     {
-        await _mirrors.ReadAsync(mirror, _room, _lender, wanted => WriteAsync(mirror, wanted, stop), stop).ConfigureAwait(false);
-        await _lender.Log.PeekStateAsync(known: -1, stop).ConfigureAwait(false);
-    }
-
-    private async Task WriteAsync(Mirror<TState> mirror, object wanted, CancellationToken stop)
-    {
+        if (reading.Results.Count == 0) return;
         using var lent = await _lender.BorrowAsync(() => !_lender.IsInDoubt, stop).ConfigureAwait(false);
-        var encoder = new HostEncoder<TState>(_lender.Log.Table);
-        var updates = new List<HostUpdate>();
-        foreach (var part in mirror.PrepareRefresh(lent.State, wanted))
-            updates.Add(lent.Stamp(encoder.Encode(part), updates.LastOrDefault()));
-        await _undone[mirror].CheckAsync(replaced => mirror.FindUndone(replaced, lent.State, wanted), stop).ConfigureAwait(false);
-        if (updates is []) return;
-
-        // The database is the master, also of rows that break a rule for edits.
-        var trial = lent.Try(updates, skipsGuards: true);
-        if (!wanted.Equals(mirror.TableIn(trial.State)))
-        {
-            var why = trial.Refusal?.Message
-                ?? "Mirror must name the table that is [Mirrored], and no other reducer may change it in a refresh.";
-            throw new InvalidOperationException($"The rows of '{mirror.Row.Name}' would differ from the query. {why}");
-        }
-
-        await lent.WriteAsync(trial, stop).ConfigureAwait(false);
+        var (tables, trial) = reading.Prepare(lent, new HostEncoder<TState>(_lender.Log.Table));
+        foreach (var (mirror, (wanted, _, _)) in tables)
+            await _undone[mirror].CheckAsync(replaced => mirror.FindUndone(replaced, lent.State, wanted), stop).ConfigureAwait(false);
+        if (trial is not null) await lent.WriteAsync(trial, stop).ConfigureAwait(false);
     }
 
     private sealed class Refresh

@@ -7,6 +7,11 @@ namespace Scuttlegen.Rooms;
 /// <param name="prepare">The hook, if there is one.</param>
 internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func<Task>, Task>? prepare)
 {
+    private static readonly AsyncLocal<bool> InHook = new();
+
+    /// <summary>Whether the caller is the application's hook, and not the work that it prepares.</summary>
+    public static bool IsPreparing => InHook.Value;
+
     /// <summary>Whether services may differ from room to room, and may not work outside of one.</summary>
     public bool ArePrepared => prepare is not null;
 
@@ -30,6 +35,7 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
 
         // The result is that of the work, even if the hook catches its exception or does not wait for it.
         Task<T>? running = null;
+        InHook.Value = true;
         try
         {
             await prepare(new RoomScope(room, userId, scope.ServiceProvider), Next).ConfigureAwait(false);
@@ -43,7 +49,11 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
 
         Task Next() => running is null ? running = StartAsync() : throw Misused("has called next twice");
 
-        async Task<T> StartAsync() => await work(scope.ServiceProvider).ConfigureAwait(false);
+        async Task<T> StartAsync()
+        {
+            InHook.Value = false;
+            return await work(scope.ServiceProvider).ConfigureAwait(false);
+        }
 
         InvalidOperationException Misused(string how) =>
             new($"The hook of PrepareScope {how} for the room '{room}'. Call it once, or throw to keep the work from running.");

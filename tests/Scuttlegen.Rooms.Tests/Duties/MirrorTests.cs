@@ -65,7 +65,7 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
             Assert.Equal([Other], await TakeNotesAsync());
             Assert.Empty(db.ChangeTracker.Entries());
             db.Remove(new SaleNote { Id = sale.Notes[1].Id });
-            Assert.Equal(["all"], await TakeNotesAsync());
+            Assert.Equal([Other], await TakeNotesAsync());
 
             // Attached entities do not know their rooms.
             db.Update(new Sale { Id = sale.Id, Room = Room, Order = "a" });

@@ -6,6 +6,24 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Hosting;
 
+/// <summary>The source of some mirrors. Those with equal sources read from one snapshot.</summary>
+internal abstract record MirrorDatabase
+{
+    /// <summary>Runs queries that all see the same commits. It may run them again after a failure.</summary>
+    public abstract Task<T> InSnapshotAsync<T>(IServiceProvider services, Func<Task<T>> queries, CancellationToken cancellationToken);
+}
+
+/// <summary>The rows of a query.</summary>
+/// <param name="Table">A table with one row for each key.</param>
+/// <param name="AmbiguousKeys">The keys for which the query has returned different rows.</param>
+internal sealed record QueryResult(object Table, IReadOnlySet<object> AmbiguousKeys);
+
+/// <summary>The change of one table.</summary>
+/// <param name="Wanted">The table after it. A row that is set aside stays as it was.</param>
+/// <param name="Parts">The actions. Each fits into an update.</param>
+/// <param name="SetAside">A sentence for each row that cannot be sent.</param>
+internal sealed record TableRefresh(object Wanted, List<IGossipAction> Parts, List<string> SetAside);
+
 /// <summary>A table of the state with the query that it follows, for code that does not know its row.</summary>
 internal abstract class Mirror<TState>
 {
@@ -14,18 +32,23 @@ internal abstract class Mirror<TState>
     /// <summary>The action that the store needs for this mirror.</summary>
     public abstract Type Action { get; }
 
+    public MirrorDatabase? Database { get; init; }
+
     public abstract object TableIn(TState state);
 
     public abstract bool IsEmptyIn(TState state);
 
-    /// <summary>Runs the query of a room, and returns its rows as a table.</summary>
-    public abstract Task<object> ReadAsync(string room, IServiceProvider services, CancellationToken cancellationToken);
+    /// <summary>Runs the query of a room.</summary>
+    public abstract Task<QueryResult> ReadAsync(string room, IServiceProvider services, CancellationToken cancellationToken);
 
     /// <summary>Equal tables have equal checksums.</summary>
     public abstract long ChecksumOf(object table);
 
-    /// <summary>The actions that make the state's table equal to another. Each fits into an update.</summary>
-    public abstract List<IGossipAction> PrepareRefresh(TState state, object wanted);
+    /// <summary>Prepares the actions that make the state's table equal to the result of a query.</summary>
+    public abstract TableRefresh PrepareRefresh(TState state, QueryResult result);
+
+    /// <summary>Splits the last part of a refresh into one that shows nothing yet, and an empty one that shows all.</summary>
+    public abstract (IGossipAction Held, IGossipAction End) SplitLast(IGossipAction last);
 
     /// <summary>A hash for each row that an update changes, as it was before.</summary>
     public abstract List<long> HashReplaced(TState before, TState after);
@@ -50,8 +73,16 @@ internal sealed class Mirror<TState, TKey, TRow>(
 
     public override bool IsEmptyIn(TState state) => select(state).IsEmpty;
 
-    public override async Task<object> ReadAsync(string room, IServiceProvider services, CancellationToken cancellationToken) =>
-        TableCode.Create<TKey, TRow>(await query(room, services, cancellationToken).ConfigureAwait(false));
+    public override async Task<QueryResult> ReadAsync(string room, IServiceProvider services, CancellationToken cancellationToken)
+    {
+        var rows = await query(room, services, cancellationToken).ConfigureAwait(false);
+        var byKey = rows.ToLookup(Table<TKey, TRow>.KeyOf);
+        if (byKey.Count == rows.Length) return new(TableCode.Create<TKey, TRow>(rows), ImmutableHashSet<object>.Empty);
+        var ambiguous = byKey.Where(static same => same.Skip(1).Any(row => !IsSame(row, same.First())));
+        return new(
+            TableCode.Create<TKey, TRow>([.. byKey.Select(static same => same.First())]),
+            ambiguous.Select(static object (same) => same.Key).ToHashSet());
+    }
 
     public override long ChecksumOf(object table)
     {
@@ -62,15 +93,16 @@ internal sealed class Mirror<TState, TKey, TRow>(
         return BinaryPrimitives.ReadInt64BigEndian(SHA256.HashData(writer.Written));
     }
 
-    public override List<IGossipAction> PrepareRefresh(TState state, object wanted)
+    public override TableRefresh PrepareRefresh(TState state, QueryResult result)
     {
-        var present = select(state);
-        var parts = new List<IGossipAction>();
+        var (present, wanted) = (select(state), (Table<TKey, TRow>)result.Table);
+        var (parts, setAside) = (new List<IGossipAction>(), new List<string>());
         var rows = ImmutableArray.CreateBuilder<TRow>();
         var patches = ImmutableArray.CreateBuilder<RowPatched<TKey, TRow>>();
         var removed = ImmutableArray.CreateBuilder<RowRemoved<TKey, TRow>>();
         var bytes = 0;
-        foreach (var (before, after) in ((Table<TKey, TRow>)wanted).ChangesSince(present))
+        foreach (var key in result.AmbiguousKeys) SetAside((TKey)key, "The query returns different rows with this key.");
+        foreach (var (before, after) in wanted.ChangesSince(present).ToList())
         {
             var key = Table<TKey, TRow>.KeyOf(after ?? before!);
             if (after is null) Add(removed, new(key), ActionCodec.Write, key);
@@ -79,14 +111,25 @@ internal sealed class Mirror<TState, TKey, TRow>(
         }
 
         if (bytes > 0 || !present.Gathered.IsEmpty) EndPart(isLast: true);
-        return parts;
+        return new TableRefresh(wanted, parts, setAside);
 
         void Add<T>(ImmutableArray<T>.Builder items, T item, CborWriter.PartWriter<T> write, TKey key)
         {
-            var size = Measure(item, write, key);
+            if (FindFault(item, write, out var size) is { } fault)
+            {
+                SetAside(key, fault);
+                return;
+            }
+
             if (bytes + size > MostBytes) EndPart(isLast: false);
             items.Add(item);
             bytes += size;
+        }
+
+        void SetAside(TKey key, string why)
+        {
+            wanted = present.Find(key) is { } kept ? wanted.Set(kept) : wanted.Remove(key);
+            setAside.Add($"The '{typeof(TRow).Name}' with the key {key} cannot be sent. {why}");
         }
 
         void EndPart(bool isLast)
@@ -95,6 +138,12 @@ internal sealed class Mirror<TState, TKey, TRow>(
                 parts.Count, isLast, rows.DrainToImmutable(), patches.DrainToImmutable(), removed.DrainToImmutable()));
             bytes = 0;
         }
+    }
+
+    public override (IGossipAction Held, IGossipAction End) SplitLast(IGossipAction last)
+    {
+        var part = (RowsMirrored<TKey, TRow>)last;
+        return (part with { IsLast = false }, new RowsMirrored<TKey, TRow>(part.Part + 1, IsLast: true, [], [], []));
     }
 
     public override List<long> HashReplaced(TState before, TState after) =>
@@ -124,19 +173,22 @@ internal sealed class Mirror<TState, TKey, TRow>(
         return BinaryPrimitives.ReadInt64BigEndian(SHA256.HashData(writer.Written));
     }
 
+    private static bool IsSame(TRow x, TRow y) => TRow.Schema.Members.TrueForAll(member => member.IsSameIn(x, y));
+
     private static bool IsPatchable(TRow before, TRow after) =>
         TRow.Schema.Members.TrueForAll(member => member.IsEditable || member.IsSameIn(before, after));
 
-    private static int Measure<T>(T item, CborWriter.PartWriter<T> write, TKey key)
+    private static string? FindFault<T>(T item, CborWriter.PartWriter<T> write, out int size)
     {
         try
         {
-            var size = CborWriter.Measure(item, write);
-            return size <= MostBytes ? size : throw new ArgumentException($"It has {size} bytes, and at most {MostBytes} fit.");
+            size = CborWriter.Measure(item, write);
+            return size <= MostBytes ? null : $"It has {size} bytes, and at most {MostBytes} fit.";
         }
         catch (Exception failure) when (failure is ArgumentException or WireFormatException or NullReferenceException)
         {
-            throw new InvalidDataException($"The '{typeof(TRow).Name}' with the key {key} cannot be sent. Mend or omit it.", failure);
+            size = 0;
+            return $"It cannot be encoded: {failure.Message}";
         }
     }
 }

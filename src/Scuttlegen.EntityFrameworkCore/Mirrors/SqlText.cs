@@ -1,0 +1,63 @@
+using System.Text.RegularExpressions;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Reads enough of a statement to prove that it leaves some tables alone. In doubt, it names too much.</summary>
+internal static partial class SqlText
+{
+    private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
+    private const string Start = @"\A(?>\s+|--[^\n]*|/\*(?s:.*?)\*/)*";
+    private const string Name = """(?>"(?<name>[^"]+)"|`(?<name>[^`]+)`|\[(?<name>[^\]]+)\]|(?<name>[^\W\d][\w$]*))""";
+
+    [GeneratedRegex(@"'[^']*'|--[^\n]*|/\*(?s:.*?)\*/|\bDISTINCT\s+FROM\b", Options)]
+    private static partial Regex Noise { get; }
+
+    [GeneratedRegex($@"(?<keyword>\b(FROM|JOIN|APPLY|UPDATE|INTO|USING)\s+)?(?<![\w@:$]){Name}(\.{Name})*", Options)]
+    private static partial Regex Names { get; }
+
+    [GeneratedRegex($@"\bAS\s+{Name}", Options)]
+    private static partial Regex Aliases { get; }
+
+    // These follow FROM or JOIN in the queries of EF Core's providers, and read no table.
+    [GeneratedRegex(@"\A(lateral|unnest|openjson|jsonb?_\w+|rows|dual)\z", Options)]
+    private static partial Regex BuiltIn { get; }
+
+    [GeneratedRegex(Start + @"(INSERT|UPDATE|DELETE|MERGE|REPLACE)\b", Options)]
+    private static partial Regex Write { get; }
+
+    [GeneratedRegex(
+        Start + @"(SET|RESET|PRAGMA|BEGIN(\s+(TRAN\w*|DEFERRED|IMMEDIATE|EXCLUSIVE)\b|\s*;?\s*\z)|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|LOCK"
+        + @"|LISTEN|NOTIFY|ANALYZE|VACUUM|REINDEX|CHECKPOINT|CREATE|ALTER|GRANT|COMMENT|SELECT\s+(1|set_config|pg_\w+)"
+        + @"|EXEC(UTE)?\s+(sys\.)?sp_(set_session_context|getapplock|releaseapplock))(?!\w)",
+        Options)]
+    private static partial Regex Harmless { get; }
+
+    /// <summary>Whether a text is one statement that inserts, updates or deletes rows.</summary>
+    public static bool IsOneWrite(string sql) => Write.IsMatch(sql) && Split(sql) is [_];
+
+    /// <summary>Whether all statements of a text only set options, control transactions, or maintain the schema.</summary>
+    public static bool ChangesNoRows(string sql) => Split(sql).TrueForAll(Harmless.IsMatch);
+
+    /// <summary>Finds the names that may be those of tables, views or functions, without their schemas.</summary>
+    /// <returns>The names in their order, each with whether it stands where only a source or a target of rows can.</returns>
+    public static List<(string Name, bool IsSource)> FindNames(string sql)
+    {
+        sql = Noise.Replace(sql, " ");
+        var aliases = Aliases.Matches(sql).Select(static match => match.Groups["name"].Value).ToHashSet();
+        return
+        [
+            .. from match in Names.Matches(sql)
+               let parts = match.Groups["name"].Captures
+               let follows = match.Groups["keyword"].Success
+               let name = parts[^1].Value
+
+               // A column has the alias of its table before it. A table in a list has a comma, and a function a bracket.
+               where parts.Count == 1 || !aliases.Contains(parts[0].Value)
+               where follows || sql.AsSpan(0, match.Index).TrimEnd().EndsWith(',') || sql.AsSpan(match.Index + match.Length).StartsWith('(')
+               select (name, follows && !BuiltIn.IsMatch(name) && !aliases.Contains(name)),
+        ];
+    }
+
+    private static List<string> Split(string sql) =>
+        [.. Noise.Replace(sql, " ").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
+}
