@@ -76,7 +76,7 @@ internal sealed class ProjectedTables<TState>(Type context, bool hasRooms)
         var byRoot = served.ToLookup(static set => set.Type.GetRootType());
         var roots = byRoot.Select(static sets => sets.Key).ToHashSet();
         var tables = byRoot.ToDictionary(
-            sets => new TableModel([.. sets.Select(static set => set.Type).Distinct()], roots),
+            sets => new TableModel([.. sets.Select(static set => set.Type).Distinct()], roots, database.Database.ProviderName ?? ""),
             static sets => sets.Select(static set => set.Source).ToArray());
         return new Layout(tables, faults);
     }

@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Microsoft.EntityFrameworkCore.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -17,15 +16,9 @@ internal sealed partial class Column(IPropertyBase property)
     private readonly IClrPropertyGetter? _getter = property.IsShadowProperty() ? null : property.GetGetter();
     private readonly bool _isPlain = IsPlain(property.ClrType);
 
-    // PostgreSQL cuts times to microseconds. If a key that was read back looked like another one, its row would be deleted.
-    private readonly ValueComparer? _rounding = property is IProperty key && key.IsKey()
-        && key.FindTypeMapping() is RelationalTypeMapping { StoreType: "timestamp with time zone" or "timestamp without time zone" }
-            ? new ValueComparer<object>((x, y) => Equals(ToMicroseconds(x), ToMicroseconds(y)), x => ToMicroseconds(x)!.GetHashCode())
-            : null;
-
     public IPropertyBase Property => property;
 
-    public ValueComparer KeyComparer => field ??= _rounding ?? ((IProperty)property).GetKeyValueComparer();
+    public ValueComparer KeyComparer => field ??= ((IProperty)property).GetKeyValueComparer();
 
     public object? In(Row row) => row.Overrides.IsEmpty ? _getter?.GetClrValueUsingContainingEntity(row.Entity) : row[property];
 
@@ -43,16 +36,9 @@ internal sealed partial class Column(IPropertyBase property)
     {
         var before = In(stored);
         var after = In(wanted);
-        var isSame = _rounding?.Equals(before, after) ?? (_isPlain ? Equals(before, after) : AreEqual(property, before, after));
+        var isSame = _isPlain ? Equals(before, after) : AreEqual(property, before, after);
         return !isSame && !IsLeftOpen(wanted);
     }
-
-    private static object? ToMicroseconds(object? value) => value switch
-    {
-        DateTime time => time.Ticks / TimeSpan.TicksPerMicrosecond,
-        DateTimeOffset time => time.UtcTicks / TimeSpan.TicksPerMicrosecond,
-        _ => value,
-    };
 
     /// <summary>Whether equal values of a type are stored alike. <c>Equals</c> of others may ignore case, offsets or fragments.</summary>
     private static bool IsPlain(Type type) => Nullable.GetUnderlyingType(type) is { } value

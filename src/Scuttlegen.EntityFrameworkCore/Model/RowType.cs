@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.EntityFrameworkCore.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -9,7 +10,7 @@ internal sealed class RowType
     // Each level is another query or join, and children may refer to their own type.
     private const int MostChildLevels = 4;
 
-    private RowType(IEntityType entity, INavigation[] path, HashSet<IEntityType> tables)
+    private RowType(IEntityType entity, INavigation[] path, HashSet<IEntityType> tables, string provider)
     {
         Entity = entity;
         Table = entity.GetRootType();
@@ -20,13 +21,14 @@ internal sealed class RowType
         OwnKey = Array.FindAll(Key, column => !fromParent.Contains(column.Property));
         Room = Array.Find(Columns, static column => column.Property.Name == TableModel.RoomProperty);
         ForeignKeys = [.. entity.GetForeignKeys()];
+        Roundings = [.. entity.GetProperties().Select(property => KeyRounding.For(property, provider)).OfType<KeyRounding>()];
         foreach (var link in entity.GetNavigations())
         {
             var target = link.TargetEntityType;
             if (link.IsOnDependent) Principals.Add(link);
             else if (tables.Contains(target.GetRootType())) Dependents.Add(link);
             else if (!target.IsOwned() && path.Length >= MostChildLevels) Unwritten.Add(link);
-            else Parts.Add(new Part([.. path, link], ListFor(target, [.. path, link], tables)));
+            else Parts.Add(new Part([.. path, link], ListFor(target, [.. path, link], tables, provider)));
         }
 
         Unwritten.AddRange(entity.GetSkipNavigations().Where(link => !tables.Contains(link.JoinEntityType)));
@@ -47,6 +49,8 @@ internal sealed class RowType
 
     public IForeignKey[] ForeignKeys { get; }
 
+    public KeyRounding[] Roundings { get; }
+
     public Column? Room { get; }
 
     public Column[] Columns { get; }
@@ -65,17 +69,21 @@ internal sealed class RowType
     /// <summary>Whether EF Core needs more than the columns to change a row, such as its row version.</summary>
     public bool HasHiddenValues { get; }
 
+    /// <summary>Creates an entity as a query does. EF Core would compile it again for each call.</summary>
+    public Func<MaterializationContext, object>? Materialize { get; set; }
+
     public IEnumerable<Part> AllParts => Parts.SelectMany(static part => part.Types.SelectMany(static type => type.AllParts).Prepend(part));
 
     /// <summary>Describes a type and those that derive from it, the most derived first.</summary>
     /// <param name="entity">The type.</param>
     /// <param name="path">The navigations that lead to it from a row of a projected table.</param>
     /// <param name="tables">The projected tables.</param>
-    public static RowType[] ListFor(IEntityType entity, INavigation[] path, HashSet<IEntityType> tables) =>
+    /// <param name="provider">The name of the database's provider.</param>
+    public static RowType[] ListFor(IEntityType entity, INavigation[] path, HashSet<IEntityType> tables, string provider) =>
     [
         .. entity.GetDerivedTypesInclusive()
             .OrderByDescending(static type => type.GetAllBaseTypes().Count())
-            .Select(type => new RowType(type, path, tables)),
+            .Select(type => new RowType(type, path, tables, provider)),
     ];
 
     private static bool IsWritten(IProperty property) => property.IsShadowProperty()

@@ -10,12 +10,13 @@ internal sealed class TableModel
 
     /// <param name="sets">The types that the application has chosen, all of one hierarchy.</param>
     /// <param name="tables">The roots of all projected hierarchies.</param>
-    public TableModel(IEntityType[] sets, HashSet<IEntityType> tables)
+    /// <param name="provider">The name of the database's provider.</param>
+    public TableModel(IEntityType[] sets, HashSet<IEntityType> tables, string provider)
     {
         Root = sets[0].GetRootType();
         Marks = [.. sets.Select(static set => set.ShortName())];
         Sets = Array.FindAll(sets, set => !set.GetAllBaseTypes().Any(sets.Contains));
-        Types = [.. Sets.SelectMany(set => RowType.ListFor(set, [], tables))];
+        Types = [.. Sets.SelectMany(set => RowType.ListFor(set, [], tables, provider))];
         Children = [.. Types.SelectMany(static type => type.AllParts).Where(static part => !part.IsOwned)];
     }
 

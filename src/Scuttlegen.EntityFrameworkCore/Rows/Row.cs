@@ -56,6 +56,23 @@ internal sealed class Row(RowType type, object entity, Row[][] parts, ImmutableD
 
     public Row With(IPropertyBase property, object? value) => new(type, entity, parts, overrides.SetItem(property, value));
 
+    /// <summary>Gives a new row and its parts the keys that the database will return.</summary>
+    public Row WithStoredKeys()
+    {
+        foreach (var rows in parts)
+        {
+            for (var index = 0; index < rows.Length; index++) rows[index] = rows[index].WithStoredKeys();
+        }
+
+        var row = this;
+        foreach (var rounding in type.Roundings)
+        {
+            if (rounding.Apply(this[rounding.Property]) is { } rounded) row = row.With(rounding.Property, rounded);
+        }
+
+        return row;
+    }
+
     /// <summary>Fills the properties of a foreign key that are not set.</summary>
     public Row ReferringTo(IForeignKey key, Func<IProperty, object?> principal) => key.Properties.Zip(key.PrincipalKey.Properties)
         .Where(pair => this[pair.First] is null or "" || Equals(this[pair.First], pair.First.Sentinel))

@@ -28,7 +28,7 @@ internal sealed class WantedRows(string room, int capacity)
         Tables.Add(table);
         try
         {
-            foreach (var entity in entities) Add(Row.Of(table.Types, entity));
+            foreach (var entity in entities) Add(Row.Of(table.Types, entity).WithStoredKeys());
         }
         catch (Exception failure)
         {
@@ -65,7 +65,7 @@ internal sealed class WantedRows(string room, int capacity)
         foreach (var entity in parent.Follow(link))
         {
             _hasLinkedRows = true;
-            var child = Row.Of(table.Types, entity, parent: (parent, link.ForeignKey));
+            var child = Row.Of(table.Types, entity, parent: (parent, link.ForeignKey)).WithStoredKeys();
             if (Rows.TryGetValue(child, out var known)) new Change(known, known.ReferringTo(link.ForeignKey, parent.Get)).ApplyTo(Rows);
             else Add(child);
         }

@@ -1,7 +1,11 @@
+using System.ComponentModel;
 using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.EntityFrameworkCore.Query;
+using Microsoft.EntityFrameworkCore.Storage;
 
 namespace Scuttlegen.Rooms;
 
@@ -52,19 +56,6 @@ internal sealed class ChangeStager(DbContext database, Func<string, bool> hasMar
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
     private static extern object Clone(object entity);
 
-    /// <summary>Copies an entity, with empty navigations.</summary>
-    private static object Copy(Row row)
-    {
-        var copy = row.Entity is Dictionary<string, object> bag ? new Dictionary<string, object>(bag) : Clone(row.Entity);
-        foreach (var link in row.Type.Entity.GetNavigations().Concat<INavigationBase>(row.Type.Entity.GetSkipNavigations()))
-        {
-            if (row[link] is not null) Set(copy, link, link.GetCollectionAccessor()?.Create());
-        }
-
-        foreach (var (property, value) in row.Overrides) Set(copy, property, value);
-        return copy;
-    }
-
     private static void Set(object entity, IPropertyBase property, object? value)
     {
         if (property.FieldInfo is { } field) field.SetValue(entity, value);
@@ -77,6 +68,36 @@ internal sealed class ChangeStager(DbContext database, Func<string, bool> hasMar
         {
             if (column.Property.IsShadowProperty() && row[column.Property] is { } value) entry.Member(column.Property).CurrentValue = value;
         }
+    }
+
+    /// <summary>Copies an entity, with empty navigations.</summary>
+    private object Copy(Row row)
+    {
+        var copy = row.Entity switch
+        {
+            Dictionary<string, object> bag => new Dictionary<string, object>(bag),
+            not INotifyPropertyChanged when row.Type.Entity.GetChangeTrackingStrategy() != ChangeTrackingStrategy.Snapshot => ToProxy(row),
+            _ => Clone(row.Entity),
+        };
+        foreach (var link in row.Type.Entity.GetNavigations().Concat<INavigationBase>(row.Type.Entity.GetSkipNavigations()))
+        {
+            if (row[link] is not null) Set(copy, link, link.GetCollectionAccessor()?.Create());
+        }
+
+        foreach (var (property, value) in row.Overrides) Set(copy, property, value);
+        return copy;
+    }
+
+    /// <summary>A context with change-tracking proxies refuses the plain entities that a function returns.</summary>
+    private object ToProxy(Row row)
+    {
+        var type = row.Type.Entity;
+        var values = type.GetFlattenedProperties().OrderBy(static property => property.GetIndex())
+            .Select(property => property.DeclaringType is IEntityType ? row[property] : property.Sentinel);
+        var materialize = row.Type.Materialize ??= database.GetService<IStructuralTypeMaterializerSource>().GetMaterializer(type);
+        var proxy = materialize(new MaterializationContext(new ValueBuffer([.. values]), database));
+        foreach (var property in type.GetComplexProperties()) Set(proxy, property, row[property]);
+        return proxy;
     }
 
     private async Task<Row?> LoadAsync(Change change, CancellationToken cancellationToken)
