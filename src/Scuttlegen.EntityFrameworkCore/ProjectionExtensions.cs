@@ -209,17 +209,3 @@ public static class ProjectionExtensions
         return added;
     }
 }
-
-/// <summary>Commits together with the rows of a room.</summary>
-/// <param name="Projection">The name of the rows' type, or a <see cref="Part.Mark"/>.</param>
-/// <param name="Room">The room's name; empty for a store outside a host.</param>
-/// <param name="Updates">How many updates are behind the rows.</param>
-/// <param name="Token">Changes with each write, so that two writers cannot overwrite each other.</param>
-internal sealed record ProjectionMark(string Projection, string Room, long Updates, Guid Token)
-{
-    public static IQueryable<ProjectionMark> In(DbContext database, IReadOnlyList<string> names) =>
-        database.Set<ProjectionMark>().AsNoTracking().IgnoreQueryFilters().Where(mark => names.Contains(mark.Projection));
-
-    public static long Checksum(IEnumerable<ProjectionMark> marks) =>
-        marks.Aggregate(0L, static (sum, mark) => sum ^ BitConverter.ToInt64(mark.Token.ToByteArray()));
-}

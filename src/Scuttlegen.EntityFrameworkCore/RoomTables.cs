@@ -15,8 +15,6 @@ internal static class RoomTables
     // A name, a slash and 16 digits.
     private const int RoomIdLength = 81;
 
-    private static readonly Type[] Own = [typeof(RoomClaim), typeof(StoredDecision), typeof(MirrorNote), typeof(ProjectionMark)];
-
     public static ModelBuilder AddTo(ModelBuilder model) => model
         .Entity<RoomClaim>(static claim =>
         {
@@ -30,9 +28,9 @@ internal static class RoomTables
             decision.Property(static row => row.Room).HasMaxLength(RoomIdLength);
             decision.Property(static row => row.Key).HasMaxLength(KeyLength);
 
-            // The application's conventions may limit all texts and bytes.
-            decision.Property(static row => row.Content).HasMaxLength(-1);
-            decision.Property(static row => row.Mismatch).HasMaxLength(-1);
+            // The application's conventions may limit all texts and bytes. Some providers would put a length of -1 into the type.
+            decision.Property(static row => row.Content).HasMaxLength(int.MaxValue);
+            decision.Property(static row => row.Mismatch).HasMaxLength(int.MaxValue);
         })
         .Entity<MirrorNote>(static note =>
         {
@@ -41,20 +39,19 @@ internal static class RoomTables
             note.Property(static row => row.Room).HasMaxLength(64);
         });
 
-    public static bool IsOwn(IEntityType entity) => Own.Contains(entity.ClrType);
+    public static bool IsOwn(IEntityType entity) => entity.ClrType.IsAssignableTo(typeof(IOwnEntity));
 
     public static IQueryable<TRow> Query<TRow>(DbContext db)
         where TRow : class => db.Set<TRow>().AsNoTracking().IgnoreQueryFilters();
 
     /// <summary>Bypasses <c>SaveChanges</c>, where the application may audit or validate all that it sees.</summary>
     public static Task InsertAsync(DbContext db, object row, CancellationToken cancellationToken) =>
-        Insert(db, row, (sql, values) => db.Database.ExecuteSqlRawAsync(sql, values, cancellationToken));
+        InsertAsync(new Caller(db, IsAsync: true, cancellationToken), row);
 
-    /// <inheritdoc cref="InsertAsync"/>
-    public static void Insert(DbContext db, object row) => Insert(db, row, (sql, values) => db.Database.ExecuteSqlRaw(sql, values));
-
-    private static T Insert<T>(DbContext db, object row, Func<string, IEnumerable<object>, T> execute)
+    /// <inheritdoc cref="InsertAsync(DbContext, object, CancellationToken)"/>
+    public static async Task InsertAsync(Caller caller, object row)
     {
+        var db = caller.Db;
         var names = db.GetService<ISqlGenerationHelper>();
         var entity = db.Model.FindEntityType(row.GetType())!;
 
@@ -62,11 +59,20 @@ internal static class RoomTables
         var columns = entity.GetProperties().Where(static each => !each.IsShadowProperty() || each.ValueGenerated == ValueGenerated.Never);
         using var command = db.Database.GetDbConnection().CreateCommand();
         var values = columns.Select((column, index) => column.GetRelationalTypeMapping().CreateParameter(
-            command, $"p{index}", column.PropertyInfo?.GetValue(row) ?? column.Sentinel, column.IsNullable));
+            command, $"p{index}", column.PropertyInfo?.GetValue(row) ?? column.Sentinel, column.IsNullable)).ToList();
         var sql = $"INSERT INTO {names.DelimitIdentifier(entity.GetTableName()!, entity.GetSchema())} "
             + $"({string.Join(", ", columns.Select(column => names.DelimitIdentifier(column.GetColumnName())))}) "
             + $"VALUES ({string.Join(", ", columns.Select(static (_, index) => $"{{{index}}}"))})";
-        return execute(sql, values.ToList());
+        try
+        {
+            await caller.RunAsync(() => db.Database.ExecuteSqlRaw(sql, values), token => db.Database.ExecuteSqlRawAsync(sql, values, token))
+                .ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            DatabaseErrors.MarkAsOwn(failure);
+            throw;
+        }
     }
 
     /// <summary>Checks the context at the start, unless it can be created only for a room.</summary>
@@ -90,9 +96,3 @@ internal static class RoomTables
             : throw new InvalidOperationException($"'{context.Name}' must be a scoped service, as AddDbContext makes it by default.");
     }
 }
-
-/// <summary>Says that a transaction has changed rows that mirrors read. It is deleted once the rooms know.</summary>
-/// <param name="Id">Random, so that two transactions never conflict here.</param>
-/// <param name="Host">The name of the rooms' store.</param>
-/// <param name="Room">The room; <see langword="null"/> for all.</param>
-internal sealed record MirrorNote(Guid Id, string Host, string? Room);

@@ -29,6 +29,13 @@ public sealed record RoomHostOptions
     public TimeSpan? KeepDecisionKeys { get; init; }
 
     /// <summary>
+    /// Whether a decision rejects its update if the database refuses the data: by a unique index, a foreign key, a check constraint,
+    /// <c>NOT NULL</c>, or a value that does not fit its column. <see cref="RoomsBuilder{TState}.RejectRefusedData"/> adds a reason.
+    /// Default <see langword="false"/> (the update stays pending, and is tried again).
+    /// </summary>
+    public bool RejectRefusedData { get; init; }
+
+    /// <summary>
     /// The addresses at which devices reach the host, such as <c>https://sites.example</c>. Set them if a proxy changes the header
     /// <c>Host</c>: a device signs the name that it has dialled, and a page sends its origin. Paths are ignored. Default: none.
     /// </summary>

@@ -1,8 +1,10 @@
 using System.ComponentModel;
+using System.Data.Common;
 using System.Security.Claims;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Storage;
+using Scuttlegen.Sync;
 using Scuttlegen.Tables;
 
 namespace Scuttlegen.Rooms;
@@ -204,12 +206,24 @@ public sealed class RoomsBuilder<TState>
         return this;
     }
 
+    /// <summary>Switches <see cref="RoomHostOptions.RejectRefusedData"/> on, and chooses the reasons of these rejections.</summary>
+    /// <param name="explain">
+    /// Gets the action whose handler has run last, and the provider's exception. Returns the reason that the author gets, or
+    /// <see langword="null"/> for none. If it throws, the update stays pending. A second call replaces it.
+    /// </param>
+    public RoomsBuilder<TState> RejectRefusedData(Func<Update, DbException, IReason?> explain)
+    {
+        ArgumentNullException.ThrowIfNull(explain);
+        Settings.Duties.ExplainRefusal = explain;
+        return Configure(static o => o with { RejectRefusedData = true });
+    }
+
     /// <summary>
     /// Sets the options that release 0.5.0 recommends, and that cannot be defaults because earlier programs rely on other behaviour:
     /// <see cref="RoomHostOptions.Checkpoints"/>, a <see cref="RoomHostOptions.KeepHistory"/> of 90 days, a
-    /// <see cref="RoomHostOptions.MaxStateBytes"/> of 16 MiB, and a <see cref="RoomHostOptions.MaxFileWait"/> of seven days. Later releases
-    /// do not change them. Call <c>Configure</c> afterwards to override one. The store needs an authority, access control and a
-    /// <c>StateVersion</c>.
+    /// <see cref="RoomHostOptions.MaxStateBytes"/> of 16 MiB, a <see cref="RoomHostOptions.MaxFileWait"/> of seven days, and
+    /// <see cref="RoomHostOptions.RejectRefusedData"/>. Later releases do not change them. Call <c>Configure</c> afterwards to override
+    /// one. The store needs an authority, access control and a <c>StateVersion</c>.
     /// </summary>
     public RoomsBuilder<TState> UsePreset05() => Configure(static o => o with
     {
@@ -217,6 +231,7 @@ public sealed class RoomsBuilder<TState>
         KeepHistory = TimeSpan.FromDays(90),
         MaxStateBytes = 16 << 20,
         MaxFileWait = TimeSpan.FromDays(7),
+        RejectRefusedData = true,
     });
 
     /// <summary>Changes the host's options, as in <c>o => o with { MaxOpenRooms = 5000 }</c>.</summary>

@@ -15,8 +15,8 @@ internal sealed class DecisionTables : IDecisionTables
     private const string Savepoint = "decision";
     private const int MostAttempts = 8;
 
-    // A frozen instance must not keep its locks for ever. The room has stopped waiting by then.
-    private const string EndIfIdle = "SET LOCAL idle_in_transaction_session_timeout = '30s'";
+    // A clash may come from a race, as when two rooms take the same next number. A new run sees the other row.
+    private const int MostClashes = 3;
 
     private readonly DecisionDatabase _database;
     private readonly RoomContexts _contexts;
@@ -59,11 +59,23 @@ internal sealed class DecisionTables : IDecisionTables
         }
     }
 
-    public Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken)
+    public async Task DecideAsync(RoomClaim claim, IDecisionAttempt attempt, CancellationToken cancellationToken)
     {
         var (room, token, before) = claim;
         var (key, end) = (attempt.EarlierKey, attempt.End);
-        return TransactAsync(room, attempt.UserId, _database.Isolation, DecideAsync, cancellationToken);
+        for (var run = 1; ; run++)
+        {
+            try
+            {
+                await TransactAsync(room, attempt.UserId, _database.Isolation, DecideAsync, cancellationToken).ConfigureAwait(false);
+                return;
+            }
+            catch (Exception failure) when (attempt.MayBeRefused && DatabaseErrors.FindRefusal(failure) is { } refusal)
+            {
+                // The rejection gets a new transaction. A deferred constraint fails the commit, and other errors may end it too.
+                if (run >= MostClashes || DatabaseErrors.Classify(refusal) is not DatabaseError.Clash) attempt.Refuse(refusal);
+            }
+        }
 
         async Task DecideAsync(DbContext db, IDbContextTransaction transaction, IServiceProvider services)
         {
@@ -75,6 +87,7 @@ internal sealed class DecisionTables : IDecisionTables
                 ? await Decisions(db, room).SingleOrDefaultAsync(row => row.Key == key, cancellationToken).ConfigureAwait(false)
                 : null;
 
+            await Dialect.RunAsync(db, Dialect.Of(db).BeforeHandlers, cancellationToken).ConfigureAwait(false);
             await transaction.CreateSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
             var decided = await TransactionGuard.Instance
                 .RunAsync(db, () => attempt.RunAsync(earlier, services, () => SaveAsync(db, cancellationToken), cancellationToken))
@@ -173,9 +186,19 @@ internal sealed class DecisionTables : IDecisionTables
         await RoomTables.InsertAsync(db, row, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>The class 40 of SQLSTATE is for serialization failures and deadlocks.</summary>
-    private static bool IsConflict(Exception? failure) => failure is not null
-        && (failure is DbUpdateConcurrencyException or DbException { SqlState: ['4', '0', ..] } || IsConflict(failure.InnerException));
+    private static async Task ReleaseAsync(DbContext db)
+    {
+        try
+        {
+            await Dialect.RunAsync(db, Dialect.Of(db).AfterEnd, CancellationToken.None).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is DbException or InvalidOperationException)
+        {
+            // The connection is broken, so its pool drops it. This failure must not hide the outcome of the transaction.
+        }
+
+        await db.Database.CloseConnectionAsync().ConfigureAwait(false);
+    }
 
     private async Task TransactAsync(
         string room,
@@ -209,7 +232,7 @@ internal sealed class DecisionTables : IDecisionTables
                 {
                     return await _contexts.UseNestedAsync(DutyList.NameIn(room), userId, RunAsync).ConfigureAwait(false);
                 }
-                catch (Exception failure) when (attempt < MostAttempts && IsConflict(failure))
+                catch (Exception failure) when (attempt < MostAttempts && DatabaseErrors.Classify(failure) is DatabaseError.Conflict)
                 {
                     // A random pause separates the two transactions. It must also end while an application's test keeps its clock still.
                     var pause = TimeSpan.FromMilliseconds(Random.Shared.Next(2 << attempt));
@@ -220,13 +243,20 @@ internal sealed class DecisionTables : IDecisionTables
 
         async Task<bool> RunAsync(DbContext db, IServiceProvider services)
         {
-            var transaction = await db.Database.BeginTransactionAsync(isolation, cancellationToken).ConfigureAwait(false);
-            await using var ending = transaction.ConfigureAwait(false);
-            if (db.Database.ProviderName?.StartsWith("Npgsql", StringComparison.Ordinal) == true)
-                await db.Database.ExecuteSqlRawAsync(EndIfIdle, cancellationToken).ConfigureAwait(false);
-            await work(db, transaction, services).ConfigureAwait(false);
-            await transaction.CommitAsync(cancellationToken).ConfigureAwait(false);
-            return true;
+            await db.Database.OpenConnectionAsync(cancellationToken).ConfigureAwait(false);
+            try
+            {
+                var transaction = await db.Database.BeginTransactionAsync(isolation, cancellationToken).ConfigureAwait(false);
+                await using var ending = transaction.ConfigureAwait(false);
+                await Dialect.RunAsync(db, Dialect.Of(db).AtStart, cancellationToken).ConfigureAwait(false);
+                await work(db, transaction, services).ConfigureAwait(false);
+                await transaction.CommitAsync(cancellationToken).ConfigureAwait(false);
+                return true;
+            }
+            finally
+            {
+                await ReleaseAsync(db).ConfigureAwait(false);
+            }
         }
     }
 

@@ -163,11 +163,7 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
             {
                 var rooms = await findRooms(host).ConfigureAwait(false);
                 foreach (var note in rooms.Select(room => new MirrorNote(Guid.NewGuid(), host.Host, room)))
-                {
-                    await caller.RunAsync(() => RoomTables.Insert(caller.Db, note), token => RoomTables.InsertAsync(caller.Db, note, token))
-                        .ConfigureAwait(false);
-                }
-
+                    await RoomTables.InsertAsync(caller, note).ConfigureAwait(false);
                 if (rooms.Count > 0) Signal(caller.Db, host, lacksNote: false);
             }
             catch (Exception failure) when (!isInTransaction)

@@ -33,18 +33,10 @@ internal sealed record Change(Row? Before, Row? After)
 internal sealed record Refusal(Change Change, Exception Cause)
 {
     /// <summary>Whether the row's own values are at fault: by the driver, a column's type, NOT NULL or a check constraint.</summary>
-    public static bool IsByValue(Exception cause) => cause is DbUpdateException
-    {
-        InnerException: not (null or DbException) or DbException { SqlState: ['2', '2', ..] or "23502" or "23514" },
-    };
+    public static bool IsByValue(Exception cause) => cause is DbUpdateException { InnerException: { } inner }
+        && (inner is not DbException || DatabaseErrors.Classify(inner) is DatabaseError.BadValue);
 
     /// <summary>Whether the data may have caused a failure. If not, the database is away or busy, and other rows would fail too.</summary>
-    public static bool IsCause(Exception failure) => failure switch
-    {
-        OperationCanceledException or TimeoutException or IOException or ObjectDisposedException => false,
-
-        // These classes of SQLSTATE stand for the connection, a deadlock, resources, and a cancelled statement.
-        DbException { IsTransient: true } or DbException { SqlState: ['0', '8', ..] or ['4', '0', ..] or ['5', '3' or '7', ..] } => false,
-        _ => failure.InnerException is not { } inner || IsCause(inner),
-    };
+    public static bool IsCause(Exception failure) => failure is DbUpdateConcurrencyException { InnerException: null }
+        || DatabaseErrors.Classify(failure) is not (DatabaseError.Outage or DatabaseError.Conflict);
 }

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
 using Scuttlegen.Hosting;
@@ -12,10 +13,16 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
     : IDecisionAttempt
 {
     private const string Refused = "the application refuses it.", TooLarge = "it is too large to be confirmed with its answer.";
+    private const string RefusedData = "the database refuses its data.";
 
     private readonly Lock _gate = new();
     private readonly VerdictCodec<TState> _codec = new(log);
     private bool _isAbandoned, _hasBegunCommit;
+
+    // The action whose handler has run last. Failures of the host's own writes are not its fault.
+    private Update? _asked;
+    private bool _isWritingOwnRows;
+    private HostUpdate? _refused;
 
     public required string? EarlierKey { get; init; }
 
@@ -33,12 +40,24 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
     /// <summary>The verdicts of the last run.</summary>
     public Trial<TState>? Trial { get; private set; }
 
+    public bool MayBeRefused => room.RejectsRefusedData && _asked is not null && !_isWritingOwnRows;
+
+    public void Refuse(DbException refusal)
+    {
+        var action = _asked!.Value;
+        _refused = update.Rejected(Cause(RefusedData) with { Kind = action.Kind }, room.Shared.ExplainRefusal?.Invoke(action, refusal));
+        _asked = null;
+        log.Logger.DataRefused(refusal, action.Kind, room.Name);
+    }
+
     public async Task<StoredDecision> RunAsync(
         StoredDecision? earlier, IServiceProvider services, Func<Task> save, CancellationToken cancellationToken)
     {
-        var (rejected, answer) = earlier is null
-            ? await AskAsync(services, save, cancellationToken).ConfigureAwait(false)
-            : Repeat(earlier);
+        (_asked, _isWritingOwnRows) = (null, false);
+        var (rejected, answer) = earlier is not null ? Repeat(earlier)
+            : _refused is not null ? (_refused, null)
+            : await AskAsync(services, save, cancellationToken).ConfigureAwait(false);
+        _isWritingOwnRows = true;
         var decided = Judge(earlier, rejected, answer);
         if (decided.IsAccepted) await log.BeforeCommit(cancellationToken).ConfigureAwait(false);
         return decided;
@@ -50,6 +69,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         {
             ThrowIfAbandoned();
             _hasBegunCommit = true;
+            _isWritingOwnRows = false;
         }
     }
 
@@ -75,6 +95,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         var answers = new List<IGossipAction>();
         foreach (var (part, handle) in calls)
         {
+            _asked = part;
             var call = new DecisionCall<TState>(part, lent.State, UserId, lent.ServerTime, services, cancellationToken);
             var outcome = await handle(room.Name, call).ConfigureAwait(false);
             if (!outcome.IsAccepted) return (update.Rejected(Cause(Refused) with { Kind = part.Kind }, outcome.Reason), null);

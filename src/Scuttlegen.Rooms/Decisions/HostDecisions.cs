@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Data.Common;
 using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Hosting;
 using Scuttlegen.Sync;
@@ -18,6 +19,7 @@ internal sealed class HostDecisions<TState>
             throw new InvalidOperationException($"Decide names '{unused.Name}', but the store '{table.StoreName}' reduces no such action.");
         Handlers = [.. Routes.Zip(decisions.Select(static decision => decision.Handle))];
         Tables = services.GetRequiredKeyedService<IDecisionTables>(settings.Duties.DecisionDatabase);
+        ExplainRefusal = settings.Duties.ExplainRefusal;
     }
 
     /// <summary>The actions that each decision gets.</summary>
@@ -28,6 +30,8 @@ internal sealed class HostDecisions<TState>
 
     /// <summary>The application's database.</summary>
     public IDecisionTables Tables { get; }
+
+    public Func<Update, DbException, IReason?>? ExplainRefusal { get; }
 }
 
 /// <summary>One call of a decision's handler. The update is one action, after its upcasts; the state is that before its group.</summary>

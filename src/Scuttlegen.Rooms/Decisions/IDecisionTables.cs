@@ -1,3 +1,5 @@
+using System.Data.Common;
+
 namespace Scuttlegen.Rooms;
 
 /// <summary>
@@ -64,6 +66,12 @@ internal interface IDecisionAttempt
     /// <summary>A further row to write after the last run, if that has something to report.</summary>
     StoredDecision? Report { get; }
 
+    /// <summary>Whether the last run has failed in a handler, a save or the commit, and refused data may reject the update.</summary>
+    bool MayBeRefused { get; }
+
+    /// <summary>Lets all further runs reject the update without calling the handlers.</summary>
+    void Refuse(DbException refusal);
+
     /// <summary>Calls the handlers, unless there is an earlier row, and returns the row to write.</summary>
     /// <param name="earlier">The earlier row, if any.</param>
     /// <param name="services">The scope of the transaction.</param>
@@ -76,20 +84,5 @@ internal interface IDecisionAttempt
     void BeginCommit();
 }
 
-/// <summary>The row of a room, as the opening that decides knows it.</summary>
-/// <param name="Room">The room's id.</param>
-/// <param name="Token">Changes with each claim.</param>
-/// <param name="End">The position after the last decided update. A restored database has a lower one.</param>
-internal sealed record RoomClaim(string Room, Guid Token, long End);
-
 /// <summary>A room's <see cref="RoomClaim.End"/>, with some of its decisions.</summary>
 internal sealed record DecisionRows(long End, List<StoredDecision> Rows);
-
-/// <summary>The row of a decision.</summary>
-/// <param name="Room">The room's id.</param>
-/// <param name="Key">Identifies the update, as 32 hexadecimal digits.</param>
-/// <param name="Position">Its position in the room's log; <see langword="null"/> if a restored log has gone on without it.</param>
-/// <param name="IsAccepted">The verdict.</param>
-/// <param name="Content">The <see cref="Hosting.StoredVerdict"/>; <see langword="null"/> once it is erased.</param>
-/// <param name="Mismatch">Says how log and database disagree, until that ends or an operator dismisses it.</param>
-internal sealed record StoredDecision(string Room, string Key, long? Position, bool IsAccepted, byte[]? Content, string? Mismatch = null);

@@ -27,6 +27,8 @@ internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom r
     /// <summary>Without checkpoints, devices see and build on all pending updates, so those must keep their order.</summary>
     public bool MaySetAside => host.Options.Checkpoints;
 
+    public bool RejectsRefusedData => host.Options.RejectRefusedData;
+
     /// <summary>Fails once another instance has opened the room.</summary>
     public Task Lost => _lost.Task;
 

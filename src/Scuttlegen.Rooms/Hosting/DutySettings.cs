@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Data.Common;
 using Scuttlegen.Hosting;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen.Rooms;
 
@@ -13,6 +15,9 @@ internal sealed class DutySettings<TState>
 
     /// <summary>The database of all decisions. Its <see cref="IDecisionTables"/> are a service with this key.</summary>
     public object? DecisionDatabase { get; set; }
+
+    /// <summary>Chooses the reason for an update whose data the database has refused.</summary>
+    public Func<Update, DbException, IReason?>? ExplainRefusal { get; set; }
 
     public List<Mirror<TState>> Mirrors { get; } = [];
 

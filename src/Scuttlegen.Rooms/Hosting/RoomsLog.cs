@@ -8,6 +8,9 @@ internal static partial class RoomsLog
     [LoggerMessage(4101, LogLevel.Error, "The room '{Room}' has failed. It is opened again after a pause.")]
     public static partial void RoomFailed(this ILogger logger, Exception exception, string room);
 
+    [LoggerMessage(4210, LogLevel.Warning, "The database refuses the data of '{Kind}' in the room '{Room}'. Its update is rejected.")]
+    public static partial void DataRefused(this ILogger logger, Exception exception, string? kind, string room);
+
     [LoggerMessage(4102, LogLevel.Error, "A user's access to the room '{Room}' was not checked. It is tried again.")]
     public static partial void AccessNotChecked(this ILogger logger, Exception exception, string room);
 
