@@ -12,6 +12,8 @@ missing_packages() {
   case "$1" in
     nats-server) has nats-server || echo nats-server ;;
     pgbouncer) has pgbouncer || echo pgbouncer ;;
+    # Only the programs: the package mariadb-server would add a service.
+    mariadb) has mariadbd || echo mariadb-server-core ;;
     nginx) has nginx || echo nginx ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/postgres" >/dev/null || has postgres || echo postgresql ;;
     chromium)
