@@ -44,7 +44,7 @@ internal sealed class SavedRooms(MirrorSource source)
         _caller = caller;
         _found.Clear();
         foreach (var (type, find) in _later) await RunAsync(type, find).ConfigureAwait(false);
-        return _concernsAll ? [null] : _rooms;
+        return _concernsAll ? [null] : _rooms.ToList<string?>();
     }
 
     public static bool Concerns(MirrorSource source, IEntityType type, EntityState state) =>

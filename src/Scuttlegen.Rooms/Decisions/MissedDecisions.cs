@@ -116,7 +116,8 @@ internal sealed class MissedDecisions<TState>(
             : [];
         var missed = suspects.FindAll(update => !decided.Contains(update.Position));
         var unread = reached - from;
-        var found = $"The database has no decision for {missed.Count} accepted updates, as after a build without the handler.";
+        var found = $"The database has no decision for {missed.Count} accepted updates, as after a build without the handler. "
+            + "After a restore of the database, another report may name the same updates: count each only once.";
         return DecisionReport.Join(
             missed is [] ? null : found,
             missed,

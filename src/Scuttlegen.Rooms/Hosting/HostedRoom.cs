@@ -195,6 +195,9 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         var version = Version;
         if (_log.HasAuthority && !_host.Settings.AccessIn(await ReadAsync(cancellationToken).ConfigureAwait(false)).IsDevice(key))
             return RoomCopy.None(Name);
+
+        // The device compares this version with the one that it follows, and the copy has at least its updates.
+        if (_host.Database.StoresVersions) version = await _host.Database.FindVersionAsync(Name).ConfigureAwait(false) ?? [];
         return await DeviceWork.CopyAsync(_log, key, RoomCopy.MaxLogBytes, cancellationToken).ConfigureAwait(false) is { } log
             ? new RoomCopy(Name, Genesis.Bytes.ToArray(), version, log)
             : RoomCopy.None(Name);

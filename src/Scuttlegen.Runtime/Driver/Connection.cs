@@ -18,6 +18,7 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
 
     // The transport's last refusal since it was connected; 0 if there was none.
     private volatile ConnectionRefusal _refusal;
+    private volatile string _refusedBecause = "";
 
     /// <summary>Raised when the transport has connected, or has lost its connection.</summary>
     public event Action<bool>? Changed;
@@ -94,6 +95,7 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
 
     public void OnRefused(ConnectionRefusal refusal, string reason)
     {
+        _refusedBecause = reason;
         _refusal = refusal;
         OnDisconnected(reason);
     }
@@ -107,7 +109,10 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
         wakeup.Set();
     }
 
-    private TransportDisconnected Disconnected(string reason) => new(reason) { Refusal = _refusal is not 0 and var last ? last : null };
+    // A lock-out outlasts a later outage, and so does its reason.
+    private TransportDisconnected Disconnected(string reason) => _refusal is not 0 and var last
+        ? new(last == ConnectionRefusal.Forbidden ? _refusedBecause : reason) { Refusal = last }
+        : new(reason);
 
     private void Report(StoreEvent change, bool? isConnected)
     {

@@ -47,7 +47,8 @@ internal sealed partial class DeviceRoom<TStore>(
     public RoomRecord? Record => _record;
 
     /// <summary>Whether only the log knows how much work is pending, because a process or a tab has ended without counting it.</summary>
-    public bool IsUncounted => _record is { Pending: RoomRecord.Unknown } || !_leftMarks.IsEmpty;
+    public bool IsUncounted =>
+        _record is { Pending: RoomRecord.Unknown } || !_leftMarks.IsEmpty || (_isMarked && _record is { Pending: 0 });
 
     public bool MayHaveUnsentWork => _record is { Pending: not 0 } || _isMarked || !_leftMarks.IsEmpty;
 

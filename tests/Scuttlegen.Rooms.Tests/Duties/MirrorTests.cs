@@ -114,15 +114,61 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
         await Assert.ThrowsAsync<KeyNotFoundException>(() => Host.RefreshAsync("nowhere", Soon));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_transaction_that_commits_between_two_queries_arrives_whole(bool inPostgres)
+    {
+        if (inPostgres) Postgres = await server.CreateDatabaseAsync();
+        await DeployAsync(static rooms =>
+        {
+            MirrorInvoices(rooms);
+            MirrorArticles(rooms);
+        });
+        await Host.RefreshAsync(cancellationToken: Soon);
+        var ann = await OpenAsync("ann");
+        var sales = 0;
+        Accidents.BeforeItems = async token =>
+        {
+            if (Interlocked.Increment(ref sales) > 3) return;
+            await using var db = OpenUnwatched();
+            db.AddRange(new Sale { Room = Room, Order = "a" }, new StockItem());
+            await db.SaveChangesAsync(token);
+        };
+
+        while (Volatile.Read(ref sales) <= 3) await Host.RefreshAsync(Room, Soon);
+
+        await Waiting.UntilAsync(() => ann.State.Invoices.Count == 3);
+        var states = ann.History.Select(update => ann.History.StateAt(update.Stamp)).Where(static state => !state.Articles.IsEmpty);
+        Assert.All(states, static state => Assert.Equal(state.Invoices.Count + 1, state.Articles.Count));
+    }
+
     [Fact]
-    public async Task A_failed_refresh_changes_nothing_and_is_reported_while_rules_for_edits_do_not_apply()
+    public async Task A_key_with_different_rows_is_set_aside_and_a_failing_mirror_holds_up_no_other()
+    {
+        await DeployAsync(static rooms => rooms
+            .Mirror(static account => account.Invoices, IQueryable<Invoice> (Warehouse _, string _) => throw new IOException("Down."))
+            .Mirror(
+                static account => account.Articles,
+                static (Warehouse db, string _) => db.Items.Select(item => new Article(item.Stock, item.Name, item.Price, item.Stock))));
+        await Assert.ThrowsAsync<IOException>(() => Host.RefreshAsync(Room, Soon));
+
+        await SaveAsync(static db => db.AddRange(new StockItem { Stock = 10, Name = "Axe" }, new StockItem { Stock = 3, Name = "File" }));
+
+        await Waiting.UntilAsync(async () => (await Host.ReadAsync(Room, Soon)).Articles.Count == 2);
+        Assert.Equal(["File", "Saw"], (await Host.ReadAsync(Room, Soon)).Articles.Select(static row => row.Name));
+        Assert.Contains(("Article", nameof(StockItem)), Host.Parts.Settings.Duties.FullChecks.Keys);
+    }
+
+    [Fact]
+    public async Task An_oversized_row_is_set_aside_and_reported_while_rules_for_edits_do_not_apply()
     {
         await DeployAsync(MirrorArticles);
         await Host.RefreshAsync(Room, Soon);
-        await RunSqlAsync($"UPDATE Items SET Name = '{new string('x', 40_000)}'");
+        await RunSqlAsync($"UPDATE Items SET Name = '{new string('x', 40_000)}'; INSERT INTO Items VALUES (2, 'Axe', 0, 0)");
         await Assert.ThrowsAsync<IOException>(() => Host.RefreshAsync(Room, Soon));
         await WhenStuckAsync("The 'Article' with the key 1 cannot be sent");
-        Assert.Equal("Saw", (await Host.ReadAsync(Room, Soon)).Articles[1].Name);
+        Assert.Equal(["Saw", "Axe"], (await Host.ReadAsync(Room, Soon)).Articles.Select(static row => row.Name));
 
         await RunSqlAsync("UPDATE Items SET Name = ''");
         await Host.RefreshAsync(Room, Soon);

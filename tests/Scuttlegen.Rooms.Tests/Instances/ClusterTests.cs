@@ -304,7 +304,7 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     public async Task A_device_gets_copies_of_rooms_from_another_instance_and_can_write_in_them_offline()
     {
         await StartAsync();
-        var rooms = Enumerable.Range(10, 12).Select(static number => $"r{number}").ToArray();
+        var rooms = Enumerable.Range(10, 60).Select(static number => $"r{number}").ToArray();
         foreach (var room in rooms) await _holder.Host.CreateAsync(room, Soon);
         await Task.WhenAll(rooms.Select(room => _holder.Host.DispatchAsync(room, new Found(room), Soon)));
         var openings = 0;
@@ -314,11 +314,11 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
             await Waiting.UntilAsync(async () => (await online.ListAsync(Soon)).Length == rooms.Length);
         }
 
-        Assert.True(openings < rooms.Length);
+        Assert.InRange(openings, 0, rooms.Length / 3);
         await using var offline = _other.Device("bob-phone", token: static () => null);
-        var store = (await offline.OpenAsync("r21", Soon)).Store;
+        var store = (await offline.OpenAsync("r69", Soon)).Store;
         await store.DispatchAsync(new Found("leak"), Soon);
-        Assert.Equal("r21 by , leak by bob", store.State.ToString());
+        Assert.Equal("r69 by , leak by bob", store.State.ToString());
 
         ValueTask<SiteStore> CountAsync(Func<StoreOptions, StoreOptions> configure, CancellationToken token)
         {

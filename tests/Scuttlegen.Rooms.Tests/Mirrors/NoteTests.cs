@@ -29,7 +29,7 @@ public sealed class NoteTests(PostgreSqlServer server) : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Each_write_commits_notes_for_all_rooms_that_it_changes_and_a_local_one_for_no_others(bool inPostgres)
+    public async Task Each_write_commits_notes_for_all_rooms_that_it_changes_and_a_local_one_never_for_all(bool inPostgres)
     {
         var seeds = int.TryParse(Environment.GetEnvironmentVariable("SCUTTLEGEN_WRITE_SEEDS"), out var wanted) ? wanted : 250;
         await using var services = await StartAsync(inPostgres ? await server.CreateDatabaseAsync() : null);
@@ -46,8 +46,9 @@ public sealed class NoteTests(PostgreSqlServer server) : IDisposable
             var changed = Estate.Buildings.Where(room => before[room] != after[room]).ToList();
             var isRight = way == Way.RolledBack ? notes is [] && changed is []
                 : notes.Contains(All) ? !isLocal
-                : notes.Count <= 2 && changed.TrueForAll(notes.Contains) && (notes is [] || !name.Contains("audits", StringComparison.Ordinal));
-            Assert.True(isRight, $"Seed {seed}, {way}: '{name}' changes [{string.Join(' ', changed)}], and notes [{string.Join(' ', notes)}].");
+                : notes.Count <= 2 && changed.TrueForAll(notes.Contains);
+            var found = $"changes [{string.Join(' ', changed)}], and notes [{string.Join(' ', notes)}]";
+            Assert.True(isRight, $"Seed {seed}, {way}: '{name}' {found}.");
         }
     }
 

@@ -94,6 +94,9 @@ internal sealed class CopyFetcher<TStore>
     private async Task StoreAsync(RoomCopy copy)
     {
         var room = _rooms[copy.Room];
-        if (copy.Log is [] || !CanFetch(room) || !await room.TryStoreCopyAsync(copy).ConfigureAwait(false)) _declined[copy.Room] = true;
+
+        // The same copy again would not end the need for it, and this room would keep all others waiting.
+        var isNew = copy.Log is not [] && !copy.Version.AsSpan().SequenceEqual(room.Record?.CopyVersion);
+        if (!isNew || !CanFetch(room) || !await room.TryStoreCopyAsync(copy).ConfigureAwait(false)) _declined[copy.Room] = true;
     }
 }
