@@ -151,13 +151,15 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
     public async Task<LogCut?> CutAsync(CutOptions? options, CancellationToken cancellationToken)
     {
+        // The comparison needs the updates and their copies in the database, which an erasure deletes.
+        var erases = options?.Remember == TimeSpan.Zero;
+        if (erases && _work.Missed is { } unproven) await unproven.CompareOnceAsync(cancellationToken).ConfigureAwait(false);
         var cut = await _work.Consumers.Runner.CutAsync(options ?? new CutOptions(), cancellationToken).ConfigureAwait(false);
         if (cut is not null) ChangeVersion();
         if (cut is not null && _work.Missed is { HasCompared: true } missed)
             await missed.StoreAsync(cancellationToken).ConfigureAwait(false);
 
         // The application's database has copies of the decided updates.
-        var erases = options?.Remember == TimeSpan.Zero;
         if (erases && _host.Decisions?.Tables is { } tables)
             await tables.EraseAsync(DutyList.IdOf(Name, Genesis.Nonce.Span), _log.End.Updates, cancellationToken).ConfigureAwait(false);
         if (_work.Pruner is { } pruner) await pruner.FollowAsync(cancellationToken).ConfigureAwait(false);

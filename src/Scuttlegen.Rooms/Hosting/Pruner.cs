@@ -7,7 +7,8 @@ namespace Scuttlegen.Rooms;
 /// those updates in the application's database.
 /// </summary>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
-internal sealed class Pruner<TState>(FinalLog<TState> log, RoundLender<TState>? lender, RoomDecisions<TState> room, HostParts<TState> host)
+internal sealed class Pruner<TState>(
+    FinalLog<TState> log, RoundLender<TState>? lender, RoomDecisions<TState> room, MissedDecisions<TState>? missed, HostParts<TState> host)
     : IRoomWork
 #pragma warning restore CA1001
 {
@@ -44,6 +45,9 @@ internal sealed class Pruner<TState>(FinalLog<TState> log, RoundLender<TState>? 
         {
             // After a restore, a row's position may belong to another update until the room has claimed.
             if (IsFollowed || lender!.Pause is not null || lender.IsInDoubt) return;
+
+            // The same holds after a build without the database. Only the row's content shows that.
+            await missed!.CompareOnceAsync(cancellationToken).ConfigureAwait(false);
             var revision = _log.Revision;
             await _log.FollowAsync(PruneAsync, cancellationToken).ConfigureAwait(false);
             Volatile.Write(ref _followed, revision);
