@@ -39,18 +39,24 @@ public sealed partial class RoomHost<TState>
     /// <param name="file">The file.</param>
     /// <param name="cancellationToken">Ends the wait. An erasure that has begun is finished later.</param>
     /// <returns>
-    /// <see langword="false"/> if nothing was done, because the room may still need the file: it names the file, an update or an effect is
-    /// waiting, or the host cannot read everything.
+    /// <see langword="false"/> if nothing was done, because the file may still be needed: the room refers to it,
+    /// <see cref="RoomsBuilder{TState}.KeepAttachments"/> lists it, an update or an effect is waiting, the room is paused, or the host
+    /// cannot read everything.
     /// </returns>
     /// <exception cref="InvalidOperationException">The host keeps no attachments.</exception>
-    /// <exception cref="KeyNotFoundException">There is no such room.</exception>
+    /// <exception cref="KeyNotFoundException">There is no such room, and the file was not kept.</exception>
     public async Task<bool> EraseAsync(string room, Attachment file, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(room);
         var files = Files;
-        if ((await Router.FindFilesAsync(room, cancellationToken).ConfigureAwait(false)).Files?.Contains(file) != false) return false;
+        var isLeftOver = IsValidName(room)
+            && await Parts.Rooms.FindGenesisAsync(room).ConfigureAwait(false) is null
+            && await files.List.FindAsync(room, file).ConfigureAwait(false) == FileState.Reserved;
+        if (!isLeftOver && (await Router.FindFilesAsync(room, cancellationToken).ConfigureAwait(false)).Files?.Contains(file) != false)
+            return false;
+        if ((await Parts.KeptFiles!.FindAsync(room, cancellationToken).ConfigureAwait(false)).Contains(file)) return false;
         await files.List.BeginErasingAsync(room, file).ConfigureAwait(false);
-        await NoteErasedAsync(room).WaitAsync(cancellationToken).ConfigureAwait(false);
+        if (!isLeftOver) await NoteErasedAsync(room).WaitAsync(cancellationToken).ConfigureAwait(false);
         await files.DeleteAsync(room, file, cancellationToken).ConfigureAwait(false);
         return true;
     }

@@ -296,6 +296,21 @@ public sealed class RoomsBuilder<TState>
         return this;
     }
 
+    /// <summary>
+    /// Keeps the attachments that your own data refers to, even if their room no longer does, or is deleted. The host asks before it
+    /// deletes any file of a room, and once a day while it keeps a file only for you. If the function throws, nothing is deleted.
+    /// </summary>
+    /// <typeparam name="TService">A service from a new scope, such as your <c>DbContext</c>.</typeparam>
+    /// <param name="list">Gets the service and the room's name. Returns all files of that room that you still need.</param>
+    public RoomsBuilder<TState> KeepAttachments<TService>(
+        Func<TService, string, CancellationToken, Task<IEnumerable<Attachments.Attachment>>> list)
+        where TService : notnull
+    {
+        ArgumentNullException.ThrowIfNull(list);
+        Settings.KeptFiles.Add((services, room, token) => list(services.GetRequiredService<TService>(), room, token));
+        return this;
+    }
+
     /// <summary>Sets the options that limit attachments.</summary>
     /// <param name="maxFileBytes">See <see cref="RoomHostOptions.MaxFileBytes"/>.</param>
     /// <param name="maxPersonBytes">See <see cref="RoomHostOptions.MaxFileBytesPerPerson"/>.</param>

@@ -8,7 +8,7 @@ namespace Scuttlegen.Generators.Tables;
 /// <summary>Gives a store the reducers and guards of its tables. From there on they are bound like those that a library brings.</summary>
 internal static class StoreTables
 {
-    private const string EditedBy = "EditedBy", Mirrored = "Mirrored";
+    private const string EditedBy = "EditedBy", Mirrored = "Mirrored", AllowsMissingRows = "AllowsMissingRows";
     private const int RowEdits = 3;
 
     public static StoreModel AddTo(StoreModel store, IEnumerable<IPropertySymbol> slices, Compilation compilation, Problems problems)
@@ -29,10 +29,14 @@ internal static class StoreTables
             if (right is not null)
             {
                 var locks = locked.Count > 0 && store.AllRulesSince > 0 ? CheckLocks(slice, edits, store.AllRulesSince) : [];
-                Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(slice, edits.Take(RowEdits)).Concat(locks));
+                var allowsMissing = Find(property, Mirrored)?.NamedArguments
+                    .Any(static named => named is { Key: AllowsMissingRows, Value.Value: true }) == true;
+                Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(slice, edits, allowsMissing).Concat(locks));
                 Rights.ReportIfKept(right, edits[0], slice.Name, store, LocationOf(property), problems);
                 texts.AddRange(rules.InitialTexts);
                 listed.AddRange(rules.InitialTexts);
+                if (allowsMissing) texts.Add(AllowsMissingRows);
+                if (allowsMissing) listed.Add(AllowsMissingRows);
                 if (right.NeedsAccessControl) listed.Add($"EditedBy({(right with { Late = null }).Text})");
                 if (right.Late is not null) corrections.Add($"EditedBy({right.Text})");
                 else if (right.NeedsAccessControl) texts.Add($"EditedBy({right.Text})");
@@ -85,10 +89,14 @@ internal static class StoreTables
             : null;
     }
 
-    private static IEnumerable<GuardModel> CheckKeys(SliceModel slice, IEnumerable<ActionFacts> edits) =>
-        edits.Select((edit, i) => GuardModel.Generated("exists", slice, edit.Type, TableTypes.Code + (i == 0
-            ? $"CheckIsNew(current.{slice.Access}, action.Row)"
-            : $"CheckExists(current.{slice.Access}, action.Key)")));
+    private static IEnumerable<GuardModel> CheckKeys(SliceModel slice, EquatableArray<ActionFacts> edits, bool allowsMissingRows)
+    {
+        var table = $"current.{slice.Access}";
+        string[] checks = allowsMissingRows
+            ? [$"CheckIsNew({table}, action.Row)", $"CheckPatch({table}, action, allowsMissingRows: true)"]
+            : [$"CheckIsNew({table}, action.Row)", $"CheckPatch({table}, action)", $"CheckExists({table}, action.Key)"];
+        return checks.Select((check, i) => GuardModel.Generated("exists", slice, edits[i].Type, TableTypes.Code + check));
+    }
 
     /// <summary>
     /// Released patches may hold a member whose lock Scuttlegen 0.4.0 missed. So they stay readable, and guards refuse them.

@@ -79,7 +79,7 @@ internal sealed class DeletionList(Database database, TimeProvider time)
             "SELECT 1 FROM deleted_room WHERE name = @0 AND nonce = @1 AND state = 0 AND NOT EXISTS (SELECT 1 FROM room WHERE name = @0)";
         if (await connection.QueryAsync(IsBegun, static _ => true, room, nonce).ConfigureAwait(false) is []) return false;
         await database.DeleteLogAsync(connection, room).ConfigureAwait(false);
-        await FileList.AbandonAsync(connection, room).ConfigureAwait(false);
+        await FileList.AbandonAsync(connection, room, expired: Now / 1000).ConfigureAwait(false);
         foreach (var table in HostTables.All.Where(table => table.GoesWithRoom && database.Has(table)))
             await connection.ExecuteAsync($"DELETE FROM {table.Name} WHERE room = @0", room).ConfigureAwait(false);
         return true;

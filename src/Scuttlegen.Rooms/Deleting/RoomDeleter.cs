@@ -38,6 +38,7 @@ internal sealed class RoomDeleter<TState>(HostParts<TState> host, IRoomRouter<TS
         try
         {
             await router.NoteErasedAsync(room, isDeleted: true).WaitAsync(token).ConfigureAwait(false);
+            if (host.KeptFiles is { } kept) await kept.RenewAsync(room, token).ConfigureAwait(false);
             if (await host.Deletions.PurgeAsync(deletion).ConfigureAwait(false))
             {
                 var projections = host.Settings.Projections.Select(projection =>

@@ -5,7 +5,8 @@ public sealed partial class RoomHost<TState>
 {
     /// <summary>
     /// Deletes a room with its log, its attachments and its projected rows. Its unfinished effects never run. Devices delete their copies,
-    /// now or when they next connect. If the state has <see cref="AccessControl"/>, the name can then be given to a new room.
+    /// now or when they next connect. If the state has <see cref="AccessControl"/>, the name can then be given to a new room. Files that
+    /// <see cref="RoomsBuilder{TState}.KeepAttachments"/> lists stay on the host.
     /// </summary>
     /// <param name="room">The room's name.</param>
     /// <param name="cancellationToken">Ends the wait. A deletion that has begun goes on.</param>

@@ -13,7 +13,7 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
     /// <summary>Does all that is due.</summary>
     public async Task CollectAsync(CancellationToken stop)
     {
-        while (await files.List.FindDueScansAsync(files.Now, files.Limits, MostAtOnce).ConfigureAwait(false) is [_, ..] scans)
+        while (await files.List.FindDueScansAsync(files.Now, MostAtOnce).ConfigureAwait(false) is [_, ..] scans)
         {
             foreach (var scan in scans) await files.List.PlanScanAsync(scan.Room, files.Now + RetrySeconds).ConfigureAwait(false);
             var byRoom = scans.ToDictionary(static scan => scan.Room);
@@ -27,14 +27,15 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
     private async Task ScanAsync(FileScan scan, CancellationToken stop)
     {
         var began = files.Now;
+        var expired = began - (long)files.Limits.KeepRemovedFiles.TotalSeconds;
+        await host.Parts.KeptFiles!.RenewAsync(scan.Room, stop).ConfigureAwait(false);
         if (await host.Rooms.FindVersionAsync(scan.Room).ConfigureAwait(false) is not { } version)
         {
-            // An upload has begun while the room was being deleted.
-            await files.List.AbandonAsync(scan.Room).ConfigureAwait(false);
-            return;
+            // The application has kept files of a deleted room, or an upload has begun during the deletion.
+            await files.List.AbandonAsync(scan.Room, expired).ConfigureAwait(false);
         }
-
-        if (scan.HasExpired || !scan.Version.AsSpan().SequenceEqual(version))
+        else if (!scan.Version.AsSpan().SequenceEqual(version)
+            || await files.List.HasExpiredAsync(scan.Room, expired).ConfigureAwait(false))
         {
             var (named, isQuiet) = await host.Router.FindFilesAsync(scan.Room, stop).ConfigureAwait(false);
             if (named is not null) await files.List.NoteScanAsync(scan.Room, version, named, files.Limits, began).ConfigureAwait(false);

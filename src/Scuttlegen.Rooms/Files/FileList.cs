@@ -25,7 +25,8 @@ internal enum FileState
 
 /// <summary>
 /// The reservations of files, and when their rooms are scanned next. Times are seconds since 1970. <c>unnamed_since</c> is the time of the
-/// first scan that did not find the file. A reservation clears it, so the period of keeping begins again.
+/// first scan that did not find the file. A reservation clears it, so the period of keeping begins again. For a file that
+/// the application keeps, it is the time of the next scan.
 /// </summary>
 internal sealed class FileList(Database database)
 {
@@ -89,15 +90,37 @@ internal sealed class FileList(Database database)
         });
 
     /// <summary>The rooms whose scan is due.</summary>
-    public Task<List<FileScan>> FindDueScansAsync(long now, RoomHostOptions limits, int count) => database.QueryAsync(
-        """
-        SELECT room, version, EXISTS (SELECT 1 FROM file WHERE file.room = file_scan.room AND state = 0 AND unnamed_since <= @1)
-        FROM file_scan WHERE next_at <= @0 ORDER BY next_at LIMIT @2
-        """,
-        static row => new FileScan(row.GetString(0), (byte[])row[1], row.GetBoolean(2)),
+    public Task<List<FileScan>> FindDueScansAsync(long now, int count) => database.QueryAsync(
+        "SELECT room, version FROM file_scan WHERE next_at <= @0 ORDER BY next_at LIMIT @1",
+        static row => new FileScan(row.GetString(0), (byte[])row[1]),
         now,
-        now - (long)limits.KeepRemovedFiles.TotalSeconds,
         count);
+
+    /// <summary>Whether a room has had no reference to some file since a time.</summary>
+    public async Task<bool> HasExpiredAsync(string room, long expired) => await database.QueryAsync(
+        "SELECT 1 FROM file WHERE room = @0 AND state = 0 AND unnamed_since <= @1 LIMIT 1", static _ => true, room, expired)
+        .ConfigureAwait(false) is not [];
+
+    /// <summary>The files that the last scan did not find, or all files if the room is gone.</summary>
+    public Task<List<Attachment>> FindUnnamedAsync(string room) => database.QueryAsync(
+        $"SELECT reference FROM file WHERE room = @0 AND state = 0 AND (unnamed_since IS NOT NULL OR {IsRoomGone})",
+        static row => Attachment.Parse(row.GetString(0), provider: null),
+        room);
+
+    /// <summary>Notes that the application keeps some files until the next scan, and no others.</summary>
+    public Task NoteKeptAsync(string room, List<Attachment> kept, long now) => database.InTransactionAsync([room], async connection =>
+    {
+        const string Change = "UPDATE file SET unnamed_since = @1 WHERE room = @0 AND state = 0 AND ";
+        await connection.ExecuteAsync(Change + "unnamed_since > @1", room, now).ConfigureAwait(false);
+        foreach (var some in kept.Chunk(500))
+        {
+            var places = string.Join(", ", some.Select(static (_, index) => FormattableString.Invariant($"@{index + 2}")));
+            object[] values = [room, now + FileScan.IntervalSeconds, .. some.Select(static file => file.ToString())];
+            await connection.ExecuteAsync(Change + $"reference IN ({places})", values).ConfigureAwait(false);
+        }
+
+        return kept.Count;
+    });
 
     public Task PlanScanAsync(string room, long at) => database.ExecuteAsync("UPDATE file_scan SET next_at = @1 WHERE room = @0", room, at);
 
@@ -147,17 +170,19 @@ internal sealed class FileList(Database database)
             file.ToString(),
             Array.Empty<byte>()));
 
-    /// <summary>Marks the files of a room as deleting, if there is no such room.</summary>
-    public static Task<int> AbandonAsync(DbConnection connection, string room) => connection.ExecuteAsync(
+    /// <summary>Marks the files of a room as deleting, if there is no such room. Files that were kept after a time stay.</summary>
+    public static Task<int> AbandonAsync(DbConnection connection, string room, long expired) => connection.ExecuteAsync(
         $"""
         DELETE FROM file WHERE room = @0 AND state > 2 AND {IsRoomGone};
-        UPDATE file SET state = 1, unnamed_since = 0 WHERE room = @0 AND {IsRoomGone};
-        DELETE FROM file_scan WHERE room = @0 AND {IsRoomGone}
+        UPDATE file SET state = 1, unnamed_since = 0 WHERE room = @0 AND {IsRoomGone} AND (state > 0 OR coalesce(unnamed_since, 0) <= @1);
+        DELETE FROM file_scan WHERE room = @0 AND {IsRoomGone} AND NOT EXISTS (SELECT 1 FROM file WHERE room = @0 AND state = 0)
         """,
-        room);
+        room,
+        expired);
 
-    /// <inheritdoc cref="AbandonAsync(DbConnection, string)"/>
-    public Task AbandonAsync(string room) => database.InTransactionAsync([room], connection => AbandonAsync(connection, room));
+    /// <inheritdoc cref="AbandonAsync(DbConnection, string, long)"/>
+    public Task AbandonAsync(string room, long expired) =>
+        database.InTransactionAsync([room], connection => AbandonAsync(connection, room, expired));
 
     public Task<List<string>> FindErasedAsync(string room) =>
         database.QueryAsync("SELECT reference FROM file WHERE room = @0 AND state IN (2, 4)", static row => row.GetString(0), room);
@@ -220,8 +245,7 @@ internal sealed class FileList(Database database)
 /// <summary>A room whose files are due to be looked at.</summary>
 /// <param name="Room">The room.</param>
 /// <param name="Version">Its version at the last scan; empty if files were reserved since.</param>
-/// <param name="HasExpired">Whether it has not named some file for too long.</param>
-internal sealed record FileScan(string Room, byte[] Version, bool HasExpired)
+internal sealed record FileScan(string Room, byte[] Version)
 {
     public const long IntervalSeconds = 24 * 60 * 60;
 }

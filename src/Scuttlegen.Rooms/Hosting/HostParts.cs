@@ -67,6 +67,7 @@ internal sealed class HostParts<TState> : IDisposable
         Files = settings.CreateFileStorage is { } create
             ? new HostFiles(new FileList(Database), create(), Options, Time)
             : null;
+        KeptFiles = Files is null ? null : new KeptFiles(Files, Scopes, Time, settings.KeptFiles);
         try
         {
             CheckKeyAsync().GetAwaiter().GetResult();
@@ -130,6 +131,9 @@ internal sealed class HostParts<TState> : IDisposable
 
     /// <summary>The attachments; <see langword="null"/> if the host keeps none.</summary>
     public HostFiles? Files { get; }
+
+    /// <summary>Set if <see cref="Files"/> is.</summary>
+    public KeptFiles? KeptFiles { get; }
 
     public TimeProvider Time { get; }
 

@@ -40,6 +40,9 @@ internal sealed record RoomSettings<TState>(
     /// <summary>Creates the storage of attachments, if the host keeps any.</summary>
     public Func<IKeyValueStorage>? CreateFileStorage { get; set; }
 
+    /// <summary>Each function lists the files of a room that the application still needs.</summary>
+    public List<Func<IServiceProvider, string, CancellationToken, Task<IEnumerable<Attachments.Attachment>>>> KeptFiles { get; } = [];
+
     public RoomHostOptions Options { get; set; } = new();
 
     /// <summary>The clock of the supervisor's time limits. Only tests replace it.</summary>

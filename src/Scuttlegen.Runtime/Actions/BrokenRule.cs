@@ -11,7 +11,9 @@ namespace Scuttlegen.Tables;
 /// </summary>
 /// <param name="Row">The simple name of the row's type.</param>
 /// <param name="Member">The name of the member. For <c>IsUnique</c>, the name of the index.</param>
-/// <param name="Rule">The validation attribute, such as <c>Required</c> or <c>Range</c>. Or <c>Editable</c>, or <c>IsUnique</c>.</param>
+/// <param name="Rule">
+/// The validation attribute, such as <c>Required</c> or <c>Range</c>. Or <c>Editable</c>, <c>IsUnique</c> or <c>IsUnchanged</c>.
+/// </param>
 [Reason("table.brokenRule")]
 public sealed partial record BrokenRule(string Row, string Member, string Rule)
 {
@@ -34,6 +36,7 @@ public sealed partial record BrokenRule(string Row, string Member, string Rule)
     internal static BrokenRule? Of(string? guard) => guard?.Split('.') is [var row, var member, var rule]
         && rule is "Required" or "StringLength" or "MinLength" or "MaxLength" or "Length" or "Range" or "RegularExpression"
             or "AllowedValues" or "DeniedValues" or "EmailAddress" or "Url" or "Phone" or "CreditCard" or "Editable" or "IsUnique"
+            or "IsUnchanged"
             ? new(row, member, rule)
             : null;
 }

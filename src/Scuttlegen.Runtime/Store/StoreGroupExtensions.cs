@@ -114,11 +114,25 @@ public static class StoreGroupExtensions
     /// <exception cref="ActionRefusedException">The store has no table of this row with <c>[EditedBy]</c>.</exception>
     public static UnappliedCause? Save<TState, TKey, TRow>(this Store<TState> store, Tables.RowForm<TKey, TRow> form)
         where TKey : notnull
+        where TRow : class, Tables.IRow<TRow> => SaveForm(store, form, isConditional: false);
+
+    /// <summary>
+    /// Does the same as <see cref="Save"/>, unless someone else has changed one of these members since the user began to change it. The
+    /// cause is then a <see cref="Tables.BrokenRule"/> with the rule <c>IsUnchanged</c>. If the other change arrives later, the update
+    /// is rejected with that cause.
+    /// </summary>
+    /// <inheritdoc cref="Save"/>
+    public static UnappliedCause? SaveIfUnchanged<TState, TKey, TRow>(this Store<TState> store, Tables.RowForm<TKey, TRow> form)
+        where TKey : notnull
+        where TRow : class, Tables.IRow<TRow> => SaveForm(store, form, isConditional: true);
+
+    private static UnappliedCause? SaveForm<TState, TKey, TRow>(Store<TState> store, Tables.RowForm<TKey, TRow> form, bool isConditional)
+        where TKey : notnull
         where TRow : class, Tables.IRow<TRow>
     {
         ArgumentNullException.ThrowIfNull(form);
         if (!form.IsModified) return null;
-        IGossipAction[] update = [form.PreparePatch()];
+        IGossipAction[] update = [isConditional ? form.PreparePatchIfUnchanged() : form.PreparePatch()];
         if (store.CanDispatch(update, out var cause)) form.Save(() => store.Dispatch(update));
         return cause;
     }

@@ -290,6 +290,57 @@ public sealed class HostTests : IAsyncDisposable
         });
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_file_stays_while_the_application_keeps_it_and_for_seven_more_days(bool deletesRoom)
+    {
+        List<Attachment> kept = [];
+        _configure = host => host.KeepAttachments((TimeProvider _, string room, CancellationToken _) =>
+            Task.FromResult<IEnumerable<Attachment>>(room == Room ? kept : []));
+        await StartAsync();
+        var (ann, content) = (await OpenAsync("ann-phone"), Draw(300));
+        Attachment[] files = [await AttachAsync(ann, content), await AttachAsync(ann, Draw(301)), await AttachAsync(ann, Draw(302))];
+        kept.AddRange(files[..2]);
+        if (deletesRoom) await _company.Host.DeleteAsync(Room, Soon);
+        else foreach (var file in files) await DetachAsync(ann, file);
+        Assert.Equal(deletesRoom ? 2 : 3, CountFiles());
+        await PassDaysAsync(10);
+        Assert.Equal(2, CountFiles());
+        await using (var stream = await _company.Host.OpenAttachmentAsync(Room, files[0], Soon))
+        {
+            using var copy = new MemoryStream();
+            await stream.CopyToAsync(copy, Soon);
+            Assert.Equal(content, copy.ToArray());
+        }
+
+        Assert.False(await _company.Host.EraseAsync(Room, files[0], Soon));
+        kept.Clear();
+        Assert.True(await _company.Host.EraseAsync(Room, files[0], Soon));
+        await PassDaysAsync(7);
+        Assert.Equal(1, CountFiles());
+        await PassDaysAsync(1);
+        Assert.Empty(Directory.GetFiles(FilesFolder, "*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task Nothing_is_deleted_while_the_application_cannot_say_which_files_it_keeps()
+    {
+        var isDown = true;
+        _configure = host => host.KeepAttachments((TimeProvider _, string _, CancellationToken _) =>
+            isDown ? throw new IOException("The database is down.") : Task.FromResult<IEnumerable<Attachment>>([]));
+        await StartAsync();
+        await UploadAsync(await OpenAsync("ann-phone"), Draw(300));
+        await PassDaysAsync(10);
+        await Assert.ThrowsAsync<IOException>(() => _company.Host.DeleteAsync(Room, Soon));
+        await PassDaysAsync(1);
+        Assert.Equal(1, CountFiles());
+
+        isDown = false;
+        await _company.Host.DeleteAsync(Room, Soon);
+        Assert.Empty(Directory.GetFiles(FilesFolder, "*", SearchOption.AllDirectories));
+    }
+
     [Fact]
     public async Task Nothing_is_deleted_while_an_effect_lags()
     {

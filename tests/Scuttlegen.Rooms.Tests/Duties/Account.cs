@@ -10,6 +10,9 @@ namespace Scuttlegen.Rooms.Tests.Duties;
 [Row("article"), SortedBy(nameof(Name))]
 public sealed partial record Article(int Id, [Required] string Name, decimal Price, int Stock);
 
+[Row("spare")]
+public sealed partial record Spare(int Id, [Range(0, 99)] int Stock);
+
 [Row("invoice")]
 public sealed partial record Invoice(int Number, string Order, int Notes);
 
@@ -50,9 +53,10 @@ public sealed record Account(
     [Mirrored, EditedBy(AccessRole.Writer)] Table<int, Article> Articles,
     [Mirrored] Table<int, Invoice> Invoices,
     Table<int, Fee> Fees,
-    DateTimeOffset Changed)
+    DateTimeOffset Changed,
+    [Mirrored(AllowsMissingRows = true), EditedBy(AccessRole.Writer)] Table<int, Spare> Spares)
 {
-    public static Account Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], default);
+    public static Account Initial { get; } = new(AccessControl.Initial, [], [], [], [], [], default, []);
 
     public Account Add(string line, ReplayContext context) => this with { Lines = Lines.Add(line), Changed = context.ServerTime };
 }

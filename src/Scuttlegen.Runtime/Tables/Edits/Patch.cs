@@ -129,6 +129,20 @@ public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Pa
     /// <summary>Leaves out the values that a row has already.</summary>
     internal Patch<TRow> Except(TRow row) => new(Array.FindAll(_entries, entry => !entry.IsIn(row)));
 
+    /// <summary>The values that this patch replaces: those of an earlier result if it has them, and else those of a row.</summary>
+    internal Patch<TRow> FindReplaced(Patch<TRow> known, TRow row) => new(Array.ConvertAll(
+        _entries, entry => known.Find(entry.Member) ?? new Entry(entry.Member, entry.Member.Get(row))));
+
+    /// <summary>The first member whose value in a row is neither the expected one nor that of this patch.</summary>
+    internal string? FindConflict(Patch<TRow> expected, TRow row) => expected._entries
+        .Where(entry => !entry.IsIn(row) && Find(entry.Member)?.IsIn(row) != true)
+        .Select(static entry => entry.Member.Name).FirstOrDefault();
+
+    /// <summary>The first validation rule that a value breaks, as <c>Member.Rule</c>.</summary>
+    internal string? FindBrokenRule() => _entries
+        .Select(static entry => entry.Member.FindBrokenRule(entry.Value) is { } rule ? $"{entry.Member.Name}.{rule}" : null)
+        .FirstOrDefault(static rule => rule is not null);
+
     /// <summary>The patch that restores the earlier values, except of the members that have changed again since.</summary>
     internal static Patch<TRow> Invert(TRow before, TRow after, TRow now)
     {
@@ -138,6 +152,9 @@ public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Pa
 
     private static string CannotChange(string member) =>
         $"A patch of '{typeof(TRow).Name}' cannot change '{member}'. It can change: {string.Join(", ", EditableMembers)}.";
+
+    private Entry? Find(RowMember<TRow> member) =>
+        Array.FindIndex(_entries, entry => entry.Member == member) is >= 0 and var index ? _entries[index] : null;
 
     private readonly record struct Entry(RowMember<TRow> Member, object? Value)
     {

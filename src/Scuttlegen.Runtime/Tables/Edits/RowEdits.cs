@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Tables;
@@ -58,6 +59,13 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
     where TKey : notnull
     where TRow : class, IRow<TRow>
 {
+    /// <summary>
+    /// The values that the author has seen, if the patch is conditional. It is refused if one of these members has meanwhile got a value
+    /// that is neither this one nor the patch's. Peers before 0.5.0 cannot read a conditional patch.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Patch<TRow>? Expected { get; init; }
+
     static string IGossipAction<RowPatched<TKey, TRow>>.Kind => TRow.Schema.Name + ".patched";
 
     static int IGossipAction<RowPatched<TKey, TRow>>.GetMaxSize(RowPatched<TKey, TRow> action) =>
@@ -65,16 +73,22 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
 
     static void IGossipAction<RowPatched<TKey, TRow>>.Write(ref CborWriter writer, RowPatched<TKey, TRow> action)
     {
-        writer.WriteArrayHeader(2);
+        writer.WriteArrayHeader(action.Expected is null ? 2 : 3);
         Table<TKey, TRow>.Format.WriteKey(ref writer, action.Key);
         CborCodec.Write(ref writer, action.Patch);
+        if (action.Expected is { } expected) CborCodec.Write(ref writer, expected);
     }
 
     static RowPatched<TKey, TRow> IGossipAction<RowPatched<TKey, TRow>>.Read(ref CborReader reader)
     {
-        reader.ReadArrayHeader(2);
+        var ahead = reader;
+        var isConditional = ahead.ReadArrayHeader() == 3;
+        reader.ReadArrayHeader(isConditional ? 3 : 2);
         reader.Enter();
-        var action = new RowPatched<TKey, TRow>(Table<TKey, TRow>.Format.ReadKey(ref reader), CborCodec.Read<Patch<TRow>>(ref reader));
+        var action = new RowPatched<TKey, TRow>(Table<TKey, TRow>.Format.ReadKey(ref reader), CborCodec.Read<Patch<TRow>>(ref reader))
+        {
+            Expected = isConditional ? CborCodec.Read<Patch<TRow>>(ref reader) : null,
+        };
         reader.Leave();
         return action;
     }
@@ -82,8 +96,9 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
     IGossipAction? IRowEdit.Invert(object before, object after, object now) =>
         ((Table<TKey, TRow>)now).Find(Key) is { } row
         && ((Table<TKey, TRow>)after).Find(Key) is { } patched
-        && Patch<TRow>.Invert(((Table<TKey, TRow>)before)[Key], patched, row) is { IsEmpty: false } inverse
-            ? this with { Patch = inverse }
+        && ((Table<TKey, TRow>)before).Find(Key) is { } earlier
+        && Patch<TRow>.Invert(earlier, patched, row) is { IsEmpty: false } inverse
+            ? new RowPatched<TKey, TRow>(Key, inverse)
             : null;
 }
 
@@ -116,5 +131,5 @@ public sealed record RowRemoved<TKey, TRow>(TKey Key) : IGossipAction<RowRemoved
     }
 
     IGossipAction? IRowEdit.Invert(object before, object after, object now) =>
-        ((Table<TKey, TRow>)now).ContainsKey(Key) ? null : new RowAdded<TRow>(((Table<TKey, TRow>)before)[Key]);
+        ((Table<TKey, TRow>)now).ContainsKey(Key) || ((Table<TKey, TRow>)before).Find(Key) is not { } row ? null : new RowAdded<TRow>(row);
 }

@@ -17,6 +17,9 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
     private TRow _shown = row;
     private Patch<TRow> _changes = Patch<TRow>.Empty;
 
+    // The value that each changed member had when the user began to change it.
+    private Patch<TRow> _seen = Patch<TRow>.Empty;
+
     /// <summary>Raised for each property whose value has changed, also by <see cref="Follow"/> and <see cref="Reset"/>.</summary>
     public event PropertyChangedEventHandler? PropertyChanged;
 
@@ -31,6 +34,9 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
 
     /// <summary>Makes the action of <c>store.Save</c>, for a group or an undo stack. Dispatch it, and call <see cref="Reset"/>.</summary>
     public RowPatched<TKey, TRow> PreparePatch() => new(Table<TKey, TRow>.KeyOf(_original), _changes);
+
+    /// <summary>Makes the action of <c>store.SaveIfUnchanged</c>, with <see cref="RowPatched{TKey, TRow}.Expected"/> values.</summary>
+    public RowPatched<TKey, TRow> PreparePatchIfUnchanged() => PreparePatch() with { Expected = _seen };
 
     /// <summary>Takes over a newer row, except for the members that the user has changed.</summary>
     /// <param name="newer">
@@ -65,6 +71,7 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
         var wasModified = IsModified;
         _original = original;
         _changes = changes.Except(original);
+        _seen = _changes.FindReplaced(_seen, original);
         _shown = _changes.ApplyTo(original);
         if (PropertyChanged is not { } notify) return;
         foreach (var member in TRow.Schema.Members.FindAll(member => !member.IsSameIn(before, _shown))) notify(this, new(member.Name));

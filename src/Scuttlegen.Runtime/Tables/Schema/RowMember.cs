@@ -27,6 +27,9 @@ internal abstract class RowMember<TRow>(string name, Type type, bool isEditable)
     /// <summary>The rule that a new value breaks. A value that has not changed may be older than the rule, and passes.</summary>
     public abstract string? FindBrokenRule(TRow? before, TRow after, bool isCorrected);
 
+    /// <summary>The rule that a value breaks, including those that Scuttlegen 0.4.0 missed.</summary>
+    public abstract string? FindBrokenRule(object? value);
+
     /// <summary>Whether an added row may have its value.</summary>
     public abstract bool MayBeAdded(TRow row, bool isCorrected);
 
@@ -68,6 +71,9 @@ internal sealed class RowMember<TRow, T>(
         var rules = isCorrected && _corrected is { } corrected ? corrected.Validate : validate;
         return rules is null || (before is not null && IsSameIn(before, after)) ? null : rules(get(after));
     }
+
+    public override string? FindBrokenRule(object? value) =>
+        (_corrected is { } corrected ? corrected.Validate : validate)?.Invoke((T)value!);
 
     public override bool MayBeAdded(TRow row, bool isCorrected) =>
         (isCorrected ? _corrected?.Initial : initial) is not { } value || HaveSameBytes(get(row), value());

@@ -85,7 +85,7 @@ public static class TableCode
     /// <summary>The reducer of a patch.</summary>
     public static Table<TKey, TRow> Apply<TKey, TRow>(Table<TKey, TRow> table, RowPatched<TKey, TRow> action)
         where TKey : notnull
-        where TRow : class, IRow<TRow> => table.Update(action.Key, action.Patch.ApplyTo);
+        where TRow : class, IRow<TRow> => table.ContainsKey(action.Key) ? table.Update(action.Key, action.Patch.ApplyTo) : table;
 
     /// <summary>The reducer of a removed row.</summary>
     public static Table<TKey, TRow> Apply<TKey, TRow>(Table<TKey, TRow> table, RowRemoved<TKey, TRow> action)
@@ -118,6 +118,20 @@ public static class TableCode
     public static string? CheckExists<TKey, TRow>(Table<TKey, TRow> table, TKey key)
         where TKey : notnull
         where TRow : class, IRow<TRow> => table.ContainsKey(key) ? null : $"{typeof(TRow).Name}.Exists";
+
+    /// <summary>
+    /// Refuses a patch whose row is missing, or lacks the expected values. If the row may be missing, no changed row shows the patch's
+    /// values, so they are validated here.
+    /// </summary>
+    public static string? CheckPatch<TKey, TRow>(Table<TKey, TRow> table, RowPatched<TKey, TRow> action, bool allowsMissingRows = false)
+        where TKey : notnull
+        where TRow : class, IRow<TRow>
+    {
+        var broken = table.Find(action.Key) is not { } row ? allowsMissingRows ? action.Patch.FindBrokenRule() : "Exists"
+            : action.Expected is { } expected && action.Patch.FindConflict(expected, row) is { } member ? $"{member}.IsUnchanged"
+            : null;
+        return broken is null ? null : $"{typeof(TRow).Name}.{broken}";
+    }
 
     /// <summary>Refuses an action after which a changed value breaks a validation attribute or a unique index.</summary>
     public static string? CheckResult<TKey, TRow>(Table<TKey, TRow>? before, Table<TKey, TRow>? after)
