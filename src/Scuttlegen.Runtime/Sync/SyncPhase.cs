@@ -18,7 +18,7 @@ public enum SyncPhase
     /// </summary>
     UpgradeRequired,
 
-    /// <summary>Neither a peer with another key nor an archive answers. In a hosted room, the host does not answer.</summary>
+    /// <summary>Neither a peer with another key nor an archive answers. With an authority, no answer of the authority arrives.</summary>
     Offline,
 
     /// <summary>This peer is still comparing, fetching or applying what the other side has.</summary>
