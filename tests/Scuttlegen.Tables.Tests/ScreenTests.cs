@@ -38,6 +38,32 @@ public sealed class ScreenTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_awaited_save_keeps_the_changes_that_the_user_makes_meanwhile()
+    {
+        var form = Ann.Edit();
+        (form.Name, form.Remark) = ("Ann", "first");
+
+        // As on the thread of a user interface, the save cannot go on before this handler has ended.
+        var window = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
+        var saving = await Task.Factory.StartNew(SaveAndType, TestContext.Current.CancellationToken, TaskCreationOptions.None, window);
+        Assert.Null(await saving);
+        Assert.Equal("{ Remark = second }", form.ToPatch().ToString());
+
+        Assert.Null(await _store.SaveIfUnchangedAsync(form, TestContext.Current.CancellationToken));
+        Assert.Equal((Ann with { Name = "Ann", Remark = "second" }, false), (_store.State.Contacts[1], form.IsModified));
+        form.Email = "ann";
+        Assert.Equal("Contact.Email.EmailAddress", (await _store.SaveAsync(form, TestContext.Current.CancellationToken))?.DecidedBy);
+        Assert.True(form.IsModified);
+
+        Task<UnappliedCause?> SaveAndType()
+        {
+            var started = _store.SaveIfUnchangedAsync(form, TestContext.Current.CancellationToken);
+            form.Remark = "second";
+            return started;
+        }
+    }
+
+    [Fact]
     public void A_refusal_names_row_member_and_rule_and_has_the_message_of_the_form()
     {
         CultureInfo.CurrentUICulture = new CultureInfo("de");

@@ -126,6 +126,40 @@ public static class StoreGroupExtensions
         where TKey : notnull
         where TRow : class, Tables.IRow<TRow> => SaveForm(store, form, isConditional: true);
 
+    /// <summary>
+    /// Does the same as <see cref="Save"/>, and completes when the update is durable on this device. It does not wait for the network.
+    /// The form counts as modified until then, and keeps the changes that the user makes meanwhile.
+    /// </summary>
+    /// <param name="store">The store.</param>
+    /// <param name="form">The form.</param>
+    /// <param name="cancellationToken">Ends the wait. The update may be stored nevertheless.</param>
+    /// <inheritdoc cref="Save" path="/returns|/exception"/>
+    /// <exception cref="StoreFaultedException">The storage has failed. The form keeps the changes.</exception>
+    public static Task<UnappliedCause?> SaveAsync<TState, TKey, TRow>(
+        this Store<TState> store, Tables.RowForm<TKey, TRow> form, CancellationToken cancellationToken = default)
+        where TKey : notnull
+        where TRow : class, Tables.IRow<TRow> => SaveFormAsync(store, form, isConditional: false, cancellationToken);
+
+    /// <summary>Does the same as <see cref="SaveIfUnchanged"/>, and completes when the update is durable on this device.</summary>
+    /// <inheritdoc cref="SaveAsync" path="/param|/returns|/exception"/>
+    public static Task<UnappliedCause?> SaveIfUnchangedAsync<TState, TKey, TRow>(
+        this Store<TState> store, Tables.RowForm<TKey, TRow> form, CancellationToken cancellationToken = default)
+        where TKey : notnull
+        where TRow : class, Tables.IRow<TRow> => SaveFormAsync(store, form, isConditional: true, cancellationToken);
+
+    private static async Task<UnappliedCause?> SaveFormAsync<TState, TKey, TRow>(
+        Store<TState> store, Tables.RowForm<TKey, TRow> form, bool isConditional, CancellationToken cancellationToken)
+        where TKey : notnull
+        where TRow : class, Tables.IRow<TRow>
+    {
+        ArgumentNullException.ThrowIfNull(form);
+        if (!form.IsModified) return null;
+        IGossipAction[] update = [isConditional ? form.PreparePatchIfUnchanged() : form.PreparePatch()];
+        if (store.CanDispatch(update, out var cause))
+            await form.SaveAsync(() => store.DispatchAsync(update, cancellationToken).AsTask()).ConfigureAwait(false);
+        return cause;
+    }
+
     private static UnappliedCause? SaveForm<TState, TKey, TRow>(Store<TState> store, Tables.RowForm<TKey, TRow> form, bool isConditional)
         where TKey : notnull
         where TRow : class, Tables.IRow<TRow>

@@ -3,19 +3,20 @@ using System.Collections;
 namespace Scuttlegen.Tables;
 
 /// <summary>
-/// Consecutive rows of a table, in the order of its keys or of an index. A range copies nothing: counting and slicing take O(1), and a row
-/// or its position O(log n). It equals another range with the same rows, so subscribers and components ignore changes outside of it.
+/// Consecutive rows of a table, in the order of its keys, of an index or of a <see cref="TableView{TRow}"/>. A range copies nothing:
+/// counting and slicing take O(1), and a row or its position O(log n). It equals another range with the same rows, so subscribers and
+/// components ignore changes outside of it.
 /// </summary>
 /// <typeparam name="TRow">The row.</typeparam>
 public sealed class RowRange<TRow> : IReadOnlyList<TRow>, IList<TRow>, IEquatable<RowRange<TRow>>
     where TRow : class, IRow<TRow>
 {
-    private readonly ITable<TRow> _table;
+    private readonly IRowOrder<TRow> _table;
     private readonly int? _index;
     private readonly int _start;
     private readonly bool _isReversed;
 
-    internal RowRange(ITable<TRow> table, int? index, int start, int end, bool isReversed = false)
+    internal RowRange(IRowOrder<TRow> table, int? index, int start, int end, bool isReversed = false)
     {
         _table = table;
         _index = index;
@@ -124,8 +125,8 @@ public sealed class RowRange<TRow> : IReadOnlyList<TRow>, IList<TRow>, IEquatabl
     internal List<RowChange<TRow>>? ChangesSince(RowRange<TRow> older, int most)
     {
         if (_index != older._index || _isReversed != older._isReversed) return null;
-        var changes = _table.ChangesSince(older._table).Take(most + 1).ToList();
-        return changes.Count > most ? null : changes;
+        var changes = _table.ChangesSince(older._table)?.Take(most + 1).ToList();
+        return changes?.Count > most ? null : changes;
     }
 
     private RowRange<TRow> Part(int from, int to) => _isReversed

@@ -122,17 +122,18 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    TRow ITable<TRow>.RowAt(int? index, int position) => index is { } number ? Indexes[number].RowAt(position, _rows) : _rows[position];
+    TRow IRowOrder<TRow>.RowAt(int? index, int position) => index is { } number ? Indexes[number].RowAt(position, _rows) : _rows[position];
 
-    TRow? ITable<TRow>.FindWithKeyOf(TRow row) => Find(KeyOf(row));
+    TRow? IRowOrder<TRow>.FindWithKeyOf(TRow row) => Find(KeyOf(row));
 
-    int ITable<TRow>.CountBefore(int? index, TRow row) =>
+    int IRowOrder<TRow>.CountBefore(int? index, TRow row) =>
         index is { } number ? Indexes[number].CountBefore(row) : _rows.CountBelow(KeyOf(row));
 
-    int ITable<TRow>.Compare(int? index, TRow one, TRow other) =>
+    int IRowOrder<TRow>.Compare(int? index, TRow one, TRow other) =>
         index is { } number ? Indexes[number].Compare(one, other) : Format.Compare(KeyOf(one), KeyOf(other));
 
-    IEnumerable<RowChange<TRow>> ITable<TRow>.ChangesSince(ITable<TRow> older) => ChangesSince((Table<TKey, TRow>)older);
+    IEnumerable<RowChange<TRow>>? IRowOrder<TRow>.ChangesSince(IRowOrder<TRow> older) =>
+        older is Table<TKey, TRow> table ? ChangesSince(table) : null;
 
     IGossipAction? ITable<TRow>.PrepareRemoveIfSame(TRow row, ITable<TRow> older) =>
         Find(KeyOf(row)) is { } now && ((Table<TKey, TRow>)older).Find(KeyOf(row)) is { } then && TRow.Schema.AreSame(then, now)

@@ -34,6 +34,9 @@ internal readonly partial struct BlockTree<TKey, TItem>
 
     public IEnumerable<TItem> Items => LeavesOf(_root).SelectMany(static leaf => leaf.Items);
 
+    /// <summary>The items, leaf by leaf. The arrays must not be changed.</summary>
+    public IEnumerable<TItem[]> Blocks => LeavesOf(_root).Select(static leaf => leaf.Items);
+
     public TItem this[int position]
     {
         get

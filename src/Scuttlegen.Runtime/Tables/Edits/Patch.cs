@@ -129,6 +129,13 @@ public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Pa
     /// <summary>Leaves out the values that a row has already.</summary>
     internal Patch<TRow> Except(TRow row) => new(Array.FindAll(_entries, entry => !entry.IsIn(row)));
 
+    /// <summary>This patch, with the values that another one has for its members.</summary>
+    internal Patch<TRow> UpdateFrom(Patch<TRow> newer) => new(Array.ConvertAll(_entries, entry => newer.Find(entry.Member) ?? entry));
+
+    /// <summary>Leaves out the values that another patch has too.</summary>
+    internal Patch<TRow> Except(Patch<TRow> other) => new(Array.FindAll(
+        _entries, entry => other.Find(entry.Member) is not { } found || !entry.Member.AreSame(entry.Value, found.Value)));
+
     /// <summary>The values that this patch replaces: those of an earlier result if it has them, and else those of a row.</summary>
     internal Patch<TRow> FindReplaced(Patch<TRow> known, TRow row) => new(Array.ConvertAll(
         _entries, entry => known.Find(entry.Member) ?? new Entry(entry.Member, entry.Member.Get(row))));

@@ -62,6 +62,16 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
         Show(ReferenceEquals(followed, _original) ? _shown : _original, Patch<TRow>.Empty);
     }
 
+    /// <summary>The user may go on typing during the wait. Those changes stay in the form.</summary>
+    internal async Task SaveAsync(Func<Task> dispatch)
+    {
+        var (followed, saved) = (_original, _changes);
+        await dispatch().ConfigureAwait(continueOnCapturedContext: true);
+        if (!TRow.Schema.Members[0].IsSameIn(followed, _original)) return;
+        _seen = _seen.UpdateFrom(saved);
+        Show(ReferenceEquals(followed, _original) ? saved.ApplyTo(followed) : _original, _changes.Except(saved));
+    }
+
     /// <summary>Sets a member. For generated code.</summary>
     protected void SetMember(string member, object? value) => Show(_original, _changes.With(member, value));
 
