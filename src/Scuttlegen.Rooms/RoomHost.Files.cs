@@ -54,7 +54,7 @@ public sealed partial class RoomHost<TState>
             && await files.List.FindAsync(room, file).ConfigureAwait(false) == FileState.Reserved;
         if (!isLeftOver && (await Router.FindFilesAsync(room, cancellationToken).ConfigureAwait(false)).Files?.Contains(file) != false)
             return false;
-        if ((await Parts.KeptFiles!.FindAsync(room, cancellationToken).ConfigureAwait(false)).Contains(file)) return false;
+        if ((await Parts.KeptFiles!.FindAsync(room, [file], cancellationToken).ConfigureAwait(false)).Contains(file)) return false;
         await files.List.BeginErasingAsync(room, file).ConfigureAwait(false);
         if (!isLeftOver) await NoteErasedAsync(room).WaitAsync(cancellationToken).ConfigureAwait(false);
         await files.DeleteAsync(room, file, cancellationToken).ConfigureAwait(false);

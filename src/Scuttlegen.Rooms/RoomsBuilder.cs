@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Security.Claims;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Scuttlegen.Attachments;
 using Scuttlegen.Storage;
 using Scuttlegen.Sync;
 using Scuttlegen.Tables;
@@ -301,13 +302,13 @@ public sealed class RoomsBuilder<TState>
     /// deletes any file of a room, and once a day while it keeps a file only for you. If the function throws, nothing is deleted.
     /// </summary>
     /// <typeparam name="TService">A service from a new scope, such as your <c>DbContext</c>.</typeparam>
-    /// <param name="list">Gets the service and the room's name. Returns all files of that room that you still need.</param>
+    /// <param name="list">Gets the service and up to 1,000 files of one room. Returns those that you still need.</param>
     public RoomsBuilder<TState> KeepAttachments<TService>(
-        Func<TService, string, CancellationToken, Task<IEnumerable<Attachments.Attachment>>> list)
+        Func<TService, IReadOnlyList<Attachment>, CancellationToken, Task<IEnumerable<Attachment>>> list)
         where TService : notnull
     {
         ArgumentNullException.ThrowIfNull(list);
-        Settings.KeptFiles.Add((services, room, token) => list(services.GetRequiredService<TService>(), room, token));
+        Settings.KeptFiles.Add((services, files, token) => list(services.GetRequiredService<TService>(), files, token));
         return this;
     }
 

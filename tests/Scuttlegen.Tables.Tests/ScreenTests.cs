@@ -49,7 +49,7 @@ public sealed class ScreenTests : IAsyncLifetime
         Assert.Null(await saving);
         Assert.Equal("{ Remark = second }", form.ToPatch().ToString());
 
-        Assert.Null(await _store.SaveIfUnchangedAsync(form, TestContext.Current.CancellationToken));
+        Assert.Null(await _store.SaveAsync(form, TestContext.Current.CancellationToken));
         Assert.Equal((Ann with { Name = "Ann", Remark = "second" }, false), (_store.State.Contacts[1], form.IsModified));
         form.Email = "ann";
         Assert.Equal("Contact.Email.EmailAddress", (await _store.SaveAsync(form, TestContext.Current.CancellationToken))?.DecidedBy);
@@ -57,10 +57,20 @@ public sealed class ScreenTests : IAsyncLifetime
 
         Task<UnappliedCause?> SaveAndType()
         {
-            var started = _store.SaveIfUnchangedAsync(form, TestContext.Current.CancellationToken);
+            var started = _store.SaveAsync(form, TestContext.Current.CancellationToken);
             form.Remark = "second";
             return started;
         }
+    }
+
+    [Fact]
+    public async Task A_store_without_an_authority_refuses_conditional_patches()
+    {
+        var form = Ann.Edit();
+        form.Name = "Ann";
+        Assert.Equal("Contact.NeedsAuthority", (await _store.SaveIfUnchangedAsync(form, TestContext.Current.CancellationToken))?.DecidedBy);
+        _store.Dispatch(form.PreparePatchIfUnchanged());
+        Assert.Equal(Ann, _store.State.Contacts[1]);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ internal static class StoreTables
                 var locks = locked.Count > 0 && store.AllRulesSince > 0 ? CheckLocks(slice, edits, store.AllRulesSince) : [];
                 var allowsMissing = Find(property, Mirrored)?.NamedArguments
                     .Any(static named => named is { Key: AllowsMissingRows, Value.Value: true }) == true;
-                Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(slice, edits, allowsMissing).Concat(locks));
+                Add([.. edits.Take(RowEdits)], right, "edited", CheckKeys(store, slice, edits, allowsMissing).Concat(locks));
                 Rights.ReportIfKept(right, edits[0], slice.Name, store, LocationOf(property), problems);
                 texts.AddRange(rules.InitialTexts);
                 listed.AddRange(rules.InitialTexts);
@@ -89,12 +89,13 @@ internal static class StoreTables
             : null;
     }
 
-    private static IEnumerable<GuardModel> CheckKeys(SliceModel slice, EquatableArray<ActionFacts> edits, bool allowsMissingRows)
+    private static IEnumerable<GuardModel> CheckKeys(StoreModel store, SliceModel slice, EquatableArray<ActionFacts> edits, bool allowsMissing)
     {
         var table = $"current.{slice.Access}";
-        string[] checks = allowsMissingRows
+        var patch = store.HasAuthority ? "CheckPatch" : "CheckPlainPatch";
+        string[] checks = allowsMissing && store.HasAuthority
             ? [$"CheckIsNew({table}, action.Row)", $"CheckPatch({table}, action, allowsMissingRows: true)"]
-            : [$"CheckIsNew({table}, action.Row)", $"CheckPatch({table}, action)", $"CheckExists({table}, action.Key)"];
+            : [$"CheckIsNew({table}, action.Row)", $"{patch}({table}, action)", $"CheckExists({table}, action.Key)"];
         return checks.Select((check, i) => GuardModel.Generated("exists", slice, edits[i].Type, TableTypes.Code + check));
     }
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Security.Claims;
+using Scuttlegen.Attachments;
 using Scuttlegen.Hosting;
 using Scuttlegen.Runtime;
 using Scuttlegen.Storage;
@@ -40,8 +41,8 @@ internal sealed record RoomSettings<TState>(
     /// <summary>Creates the storage of attachments, if the host keeps any.</summary>
     public Func<IKeyValueStorage>? CreateFileStorage { get; set; }
 
-    /// <summary>Each function lists the files of a room that the application still needs.</summary>
-    public List<Func<IServiceProvider, string, CancellationToken, Task<IEnumerable<Attachments.Attachment>>>> KeptFiles { get; } = [];
+    /// <summary>Each function says which of some files the application still needs.</summary>
+    public List<Func<IServiceProvider, Attachment[], CancellationToken, Task<IEnumerable<Attachment>>>> KeptFiles { get; } = [];
 
     public RoomHostOptions Options { get; set; } = new();
 

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Scuttlegen.Rooms;
 
 /// <summary>What the room sets that share a connection ask of each other, whatever their stores.</summary>
@@ -7,6 +9,10 @@ internal interface IRoomSet : IAsyncDisposable
 
     /// <summary>Opens the index, and connects if asked to.</summary>
     Task StartAsync(bool connects);
+
+    Task<ImmutableArray<(string Room, int Pending, int Rejected)>> ListAsync(CancellationToken cancellationToken);
+
+    Task<bool> HasUnsentWorkAsync(CancellationToken cancellationToken);
 
     Task<bool> SignOutAsync(UnsentWork unsent, CancellationToken cancellationToken);
 

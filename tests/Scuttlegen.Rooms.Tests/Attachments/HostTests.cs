@@ -296,8 +296,8 @@ public sealed class HostTests : IAsyncDisposable
     public async Task A_file_stays_while_the_application_keeps_it_and_for_seven_more_days(bool deletesRoom)
     {
         List<Attachment> kept = [];
-        _configure = host => host.KeepAttachments((TimeProvider _, string room, CancellationToken _) =>
-            Task.FromResult<IEnumerable<Attachment>>(room == Room ? kept : []));
+        _configure = host => host.KeepAttachments((TimeProvider _, IReadOnlyList<Attachment> files, CancellationToken _) =>
+            Task.FromResult(files.Intersect(kept)));
         await StartAsync();
         var (ann, content) = (await OpenAsync("ann-phone"), Draw(300));
         Attachment[] files = [await AttachAsync(ann, content), await AttachAsync(ann, Draw(301)), await AttachAsync(ann, Draw(302))];
@@ -327,7 +327,7 @@ public sealed class HostTests : IAsyncDisposable
     public async Task Nothing_is_deleted_while_the_application_cannot_say_which_files_it_keeps()
     {
         var isDown = true;
-        _configure = host => host.KeepAttachments((TimeProvider _, string _, CancellationToken _) =>
+        _configure = host => host.KeepAttachments((TimeProvider _, IReadOnlyList<Attachment> _, CancellationToken _) =>
             isDown ? throw new IOException("The database is down.") : Task.FromResult<IEnumerable<Attachment>>([]));
         await StartAsync();
         await UploadAsync(await OpenAsync("ann-phone"), Draw(300));

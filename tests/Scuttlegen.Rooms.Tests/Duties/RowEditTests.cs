@@ -31,6 +31,9 @@ public sealed class RowEditTests : AccountRig
         Assert.Equal(new OutOfStock(0), (await DecideAsync(ann, Draft.PrepareRemove()))?.As<OutOfStock>());
         var tooMany = await DecideAsync(ann, Draft.PreparePatch(Draft with { Stock = 100 }));
         Assert.Equal(new BrokenRule("Spare", "Stock", "Range"), tooMany?.As<BrokenRule>());
+        var form = Draft.Edit();
+        form.Stock = 5;
+        Assert.Equal("Spare.Exists", (await DecideAsync(ann, form.PreparePatchIfUnchanged()))?.DecidedBy);
 
         var other = new Article(7, "Axe", Price: 1, Stock: 1);
         Assert.Equal("Article.Exists", (await DecideAsync(ann, other.PreparePatch(other with { Stock = 2 })))?.DecidedBy);
@@ -68,7 +71,7 @@ public sealed class RowEditTests : AccountRig
         Assert.Equal(new BrokenRule("Article", "Stock", "IsUnchanged"), ann.SaveIfUnchanged(form)?.As<BrokenRule>());
         Assert.Null(ann.Save(form));
         form.Stock = 1;
-        Assert.Null(ann.SaveIfUnchanged(form));
+        Assert.Null(await ann.SaveIfUnchangedAsync(form, Soon));
         await ann.Sync.WhenUpToDateAsync(Soon);
         Assert.Equal(["Big axe 1"], await QueryAsync<string>("""SELECT "Name" || ' ' || "Stock" FROM "Items" """));
     }

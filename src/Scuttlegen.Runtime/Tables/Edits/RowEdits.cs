@@ -61,7 +61,7 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
 {
     /// <summary>
     /// The values that the author has seen, if the patch is conditional. It is refused if one of these members has meanwhile got a value
-    /// that is neither this one nor the patch's. Peers before 0.5.0 cannot read a conditional patch.
+    /// that is neither this one nor the patch's. The store needs an authority, and peers before 0.5.0 cannot read it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Patch<TRow>? Expected { get; init; }

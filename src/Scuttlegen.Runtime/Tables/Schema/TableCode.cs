@@ -127,11 +127,20 @@ public static class TableCode
         where TKey : notnull
         where TRow : class, IRow<TRow>
     {
-        var broken = table.Find(action.Key) is not { } row ? allowsMissingRows ? action.Patch.FindBrokenRule() : "Exists"
+        var broken = table.Find(action.Key) is not { } row
+            ? allowsMissingRows && action.Expected is null ? action.Patch.FindBrokenRule() : "Exists"
             : action.Expected is { } expected && action.Patch.FindConflict(expected, row) is { } member ? $"{member}.IsUnchanged"
             : null;
         return broken is null ? null : $"{typeof(TRow).Name}.{broken}";
     }
+
+    /// <summary>
+    /// Checks a patch in a store without an authority. Peers before 0.5.0 skip a conditional patch without showing that in their status,
+    /// so all others have to skip it too.
+    /// </summary>
+    public static string? CheckPlainPatch<TKey, TRow>(Table<TKey, TRow> table, RowPatched<TKey, TRow> action)
+        where TKey : notnull
+        where TRow : class, IRow<TRow> => action.Expected is null ? CheckExists(table, action.Key) : $"{typeof(TRow).Name}.NeedsAuthority";
 
     /// <summary>Refuses an action after which a changed value breaks a validation attribute or a unique index.</summary>
     public static string? CheckResult<TKey, TRow>(Table<TKey, TRow>? before, Table<TKey, TRow>? after)

@@ -47,6 +47,23 @@ public sealed partial class RoomSet<TStore>
     }
 
     /// <summary>
+    /// Whether a room of this set, or of a set that shares its connection, has pending updates or files, or rejected updates that are not
+    /// dismissed. Ask this before a sign-out. Works offline.
+    /// </summary>
+    /// <exception cref="IOException">A storage cannot be opened.</exception>
+    public async Task<bool> HasUnsentWorkAsync(CancellationToken cancellationToken = default)
+    {
+        if (_owner is not null) return await _owner.HasUnsentWorkAsync(cancellationToken).ConfigureAwait(false);
+        foreach (var set in Sets)
+        {
+            var rooms = await set.ListAsync(cancellationToken).ConfigureAwait(false);
+            if (rooms.Any(static room => room.Pending + room.Rejected > 0)) return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>
     /// Disposes this set in all tabs, with the sets that share its connection, and deletes their rooms from the device. The device's key
     /// stays. Works offline. End the application's own sign-in afterwards.
     /// </summary>

@@ -1,0 +1,32 @@
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Blazor;
+
+/// <summary>Says why <see cref="WithRoom{TStore}"/> cannot show its room. If no member is set, the room is being opened.</summary>
+public sealed record RoomPlaceholder
+{
+    /// <summary>The share of a first sync's snapshot that has arrived, from 0 to 1.</summary>
+    public double? Progress { get; init; }
+
+    /// <summary>Why the first sync waits. The cause is <see cref="SyncCause.None"/> if the host cannot be reached.</summary>
+    public (SyncCause Cause, string Detail)? Delay { get; init; }
+
+    /// <summary>
+    /// Why the last attempt to open the room has failed. An <see cref="UnauthorizedAccessException"/> means that the user is signed out
+    /// or may not enter, or that there is no such room. The component tries again, at least once a minute.
+    /// </summary>
+    public Exception? Failure { get; init; }
+
+    /// <summary>Whether the room was open, and has since been deleted or forgotten.</summary>
+    public bool IsGone { get; init; }
+
+    /// <summary>An English sentence for the user.</summary>
+    public string Message => this switch
+    {
+        { IsGone: true } => "This is no longer available.",
+        { Failure: { } failure } => failure.Message,
+        { Delay: var (_, detail) } => $"Waiting for the server. {detail}",
+        { Progress: { } share } => $"Loading: {share:P0}",
+        _ => "Loading…",
+    };
+}
