@@ -93,10 +93,16 @@ internal sealed class Company : IAsyncDisposable
     /// <summary>Starts the server again some days later, with all rooms closed. Devices must be offline meanwhile.</summary>
     public async Task RestartAsync(int days)
     {
-        await Server.DisposeAsync();
+        await StopAsync();
         Clock.DaysAhead += days;
-        _server = new Factory(this);
-        _server.StartServer();
+        Server.StartServer();
+    }
+
+    /// <summary>Stops the server. The next use of <see cref="Server"/> creates one with the same data.</summary>
+    public async Task StopAsync()
+    {
+        await Server.DisposeAsync();
+        _server = null;
     }
 
     public async ValueTask DisposeAsync()

@@ -22,7 +22,7 @@ public sealed partial record Details(
     [Required, EmailAddress, StringLength(80)] string Email,
     [Required, Phone, StringLength(30)] string Phone,
     [Required, StringLength(80)] string Street,
-    [Required, RegularExpression("[0-9]{4,5}")] string Postcode,
+    [Required, RegularExpression("[0-9]{4,5}", ErrorMessage = "A postcode has four or five digits.")] string Postcode,
     [Required, StringLength(80)] string City,
     [AllowedValues("AT", "CH", "DE")] string Country,
     [RegularExpression("[A-Z]{2,3}[0-9]{8,9}")] string VatId,

@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using CommunityToolkit.Mvvm.ComponentModel;
+using CommunityToolkit.Mvvm.Input;
+using Scuttlegen;
+using Scuttlegen.Sync;
+using Scuttlegen.Tables;
+
+namespace OrderDesk.Desktop;
+
+/// <summary>One customer's orders, basket and details. The commands wait for the device's storage, never for the network.</summary>
+public sealed partial class CustomerViewModel : ObservableObject, IDisposable
+{
+    private readonly CustomerStore _store;
+    private readonly IDisposable[] _subscriptions;
+
+    public CustomerViewModel(CustomerStore store, CatalogueViewModel catalogue)
+    {
+        (_store, Catalogue, Status) = (store, catalogue, store.Sync.Status);
+        var newestFirst = new TableView<Order>((one, other) => (other.Number ?? int.MaxValue).CompareTo(one.Number ?? int.MaxValue));
+        Orders = store.BindRows(customer => newestFirst.RowsOf(customer.Orders));
+        Orders.Selected = Orders.FirstOrDefault();
+        _subscriptions = [Orders, store.Sync.Subscribe(status => Status = status), store.Subscribe(DetailsOf, Follow)];
+        Follow(DetailsOf(store.State));
+
+        static Details? DetailsOf(Customer customer) => customer.Details.FirstOrDefault();
+        void Follow(Details? stored) => (Form ??= stored?.Edit())?.Follow(stored);
+    }
+
+    public CatalogueViewModel Catalogue { get; }
+
+    public BoundRows<Order> Orders { get; }
+
+    [ObservableProperty] public partial SyncStatus Status { get; private set; }
+
+    [ObservableProperty] public partial Details.FormModel? Form { get; private set; }
+
+    [ObservableProperty] public partial ImmutableList<Line> Basket { get; private set; } = [];
+
+    [ObservableProperty] public partial decimal? Quantity { get; set; } = 1;
+
+    [ObservableProperty] public partial int Tab { get; set; }
+
+    /// <summary>Why this device has refused the last order or edit. The office's rejections are in <see cref="Status"/>.</summary>
+    [ObservableProperty] public partial UnappliedCause? Refusal { get; private set; }
+
+    public void Dispose() => Array.ForEach(_subscriptions, subscription => subscription.Dispose());
+
+    partial void OnTabChanged(int value) => Refusal = null;
+
+    [RelayCommand]
+    private static Task DismissAsync(RejectedUpdate rejected) => rejected.DismissAsync();
+
+    [RelayCommand]
+    private void Add(Product product) => Basket = Basket.Add(new(product.Id, (int)(Quantity ?? 1), product.Price));
+
+    [RelayCommand]
+    private void Remove(Line line) => Basket = Basket.Remove(line);
+
+    [RelayCommand]
+    private async Task PlaceOrderAsync()
+    {
+        var order = new OrderPlaced(Guid.NewGuid(), Basket);
+        Refusal = _store.CanDispatch(order, out var cause) ? null : cause;
+        if (Refusal is not null) return;
+        await _store.DispatchAsync(order);
+        (Basket, Tab) = ([], 0);
+        Orders.Refresh();
+        Orders.Selected = Orders.FirstOrDefault(row => row.Id == order.Id);
+    }
+
+    [RelayCommand]
+    private async Task SaveAsync(Details.FormModel form) => Refusal = await _store.SaveAsync(form);
+}
