@@ -63,8 +63,8 @@ public sealed partial class DeskViewModel(string user, Desk desk) : ObservableOb
             await lease.Ended.WaitAsync(left);
         }, left);
 
-        // The customer was deleted or given to another rep.
-        if (!left.IsCancellationRequested) (Customer, _shownId) = (null, null);
+        // The room did not open, or the customer was deleted or given to another rep.
+        if (!left.IsCancellationRequested) (Customer, Chosen, _shownId) = (null, null, null);
     }
 
     private async Task UseAsync<T>(RoomSet<T> rooms, string room, Func<RoomLease<T>, Task> use, CancellationToken left)
@@ -77,11 +77,11 @@ public sealed partial class DeskViewModel(string user, Desk desk) : ObservableOb
             left.ThrowIfCancellationRequested();
             await use(lease);
         }
-        catch (Exception ending) when (ending is OperationCanceledException or ObjectDisposedException)
+        catch (OperationCanceledException)
         {
             // The user has chosen another customer, signed out or closed the window.
         }
-        catch (Exception refusal) when (refusal is UnauthorizedAccessException or IOException)
+        catch (Exception refusal) when (refusal is UnauthorizedAccessException or IOException or ObjectDisposedException)
         {
             Placeholder = refusal.Message;
         }
