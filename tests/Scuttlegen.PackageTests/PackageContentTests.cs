@@ -161,7 +161,12 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Orleans", "Microsoft.Orleans.Runtime", "Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Postgres", "Npgsql", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Ed25519", "Scuttlegen.Sqlite")]
-    [InlineData("Scuttlegen.Blazor", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Runtime")]
+    [InlineData(
+        "Scuttlegen.Blazor",
+        "Microsoft.AspNetCore.Components.Authorization",
+        "Microsoft.AspNetCore.Components.Web",
+        "Scuttlegen.Runtime",
+        "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.Browser", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Inspector", "Scuttlegen.Runtime", "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.Editors", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Crdt")]
     [InlineData("Scuttlegen.Testing", "CsCheck", "Scuttlegen.Crdt")]

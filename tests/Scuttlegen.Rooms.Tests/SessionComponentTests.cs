@@ -39,7 +39,7 @@ public sealed class SessionComponentTests : IAsyncDisposable
         await _company.StopAsync();
         _isOffline = true;
         await LoadAsync("ann in harbour");
-        await _shown!.DispatchAsync(new Noted("offline"), Soon);
+        await _shown!.DispatchAsync(new Found("rust"), Soon);
 
         await ClickAsync("Sign out", "only in this browser");
         await ClickAsync("Send them first", "Waiting for the server");

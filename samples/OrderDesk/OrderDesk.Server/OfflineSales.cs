@@ -25,6 +25,7 @@ internal static class OfflineSales
             .Decide<Customer, OrderPlaced, Office>(Decisions.BookAsync)
             .Decide<Customer, QuoteMade, Office>(Decisions.CheckAsync)
             .Decide<Customer, RowPatched<string, Details>, Office>(Decisions.EditAsync)
+            .RetireDecision<RowAdded<Details>>().RetireDecision<RowRemoved<string, Details>>()      // so the host rejects these
             .Schedule("expiry", customer => customer.Quotes.Where(q => !q.IsExpired).Select(q => (q.Ends, new QuoteExpired(q.Id))));
 
         RoomsBuilder<T> Keep<T>(string name, RoomsBuilder<T> rooms) =>

@@ -89,7 +89,8 @@ internal static class StoreTables
             : null;
     }
 
-    private static IEnumerable<GuardModel> CheckKeys(StoreModel store, SliceModel slice, EquatableArray<ActionFacts> edits, bool allowsMissing)
+    private static IEnumerable<GuardModel> CheckKeys(
+        StoreModel store, SliceModel slice, EquatableArray<ActionFacts> edits, bool allowsMissing)
     {
         var table = $"current.{slice.Access}";
         var patch = store.HasAuthority ? "CheckPatch" : "CheckPlainPatch";

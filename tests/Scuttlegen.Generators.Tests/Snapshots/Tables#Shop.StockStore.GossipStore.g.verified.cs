@@ -208,7 +208,7 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
                         case 1: // "product.patched" as version 2 and later ones write it
                         {
                             var action = global::System.Runtime.CompilerServices.Unsafe.As<global::Scuttlegen.Tables.RowPatched<int, global::Shop.Product>>(entry.Action!);
-                            if (global::Scuttlegen.Tables.TableCode.CheckExists(current.Products, action.Key) is { } rule_0) break;
+                            if (global::Scuttlegen.Tables.TableCode.CheckPlainPatch(current.Products, action) is { } rule_0) break;
                             if (global::Scuttlegen.Tables.TableCode.CheckLocks(action.Patch) is { } rule_1) break;
                             var before = current;
                             var products = global::Scuttlegen.Tables.TableCode.Apply(current.Products, action);
@@ -254,7 +254,7 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
                         case 4: // "product.patched" as version 1 writes it
                         {
                             var action = global::System.Runtime.CompilerServices.Unsafe.As<global::Scuttlegen.Tables.RowPatched<int, global::Shop.Product>>(entry.Action!);
-                            if (global::Scuttlegen.Tables.TableCode.CheckExists(current.Products, action.Key) is { } rule_0) break;
+                            if (global::Scuttlegen.Tables.TableCode.CheckPlainPatch(current.Products, action) is { } rule_0) break;
                             var before = current;
                             var products = global::Scuttlegen.Tables.TableCode.Apply(current.Products, action);
                             current = object.ReferenceEquals(products, current.Products)
@@ -322,7 +322,7 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
                 case 1: // "product.patched" as version 2 and later ones write it
                 {
                     var action = global::System.Runtime.CompilerServices.Unsafe.As<global::Scuttlegen.Tables.RowPatched<int, global::Shop.Product>>(entry.Action!);
-                    if (global::Scuttlegen.Tables.TableCode.CheckExists(current.Products, action.Key) is { } rule_0) return rule_0;
+                    if (global::Scuttlegen.Tables.TableCode.CheckPlainPatch(current.Products, action) is { } rule_0) return rule_0;
                     if (global::Scuttlegen.Tables.TableCode.CheckLocks(action.Patch) is { } rule_1) return rule_1;
                     var before = current;
                     var products = global::Scuttlegen.Tables.TableCode.Apply(current.Products, action);
@@ -371,7 +371,7 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
                 case 4: // "product.patched" as version 1 writes it
                 {
                     var action = global::System.Runtime.CompilerServices.Unsafe.As<global::Scuttlegen.Tables.RowPatched<int, global::Shop.Product>>(entry.Action!);
-                    if (global::Scuttlegen.Tables.TableCode.CheckExists(current.Products, action.Key) is { } rule_0) return rule_0;
+                    if (global::Scuttlegen.Tables.TableCode.CheckPlainPatch(current.Products, action) is { } rule_0) return rule_0;
                     var before = current;
                     var products = global::Scuttlegen.Tables.TableCode.Apply(current.Products, action);
                     current = object.ReferenceEquals(products, current.Products)

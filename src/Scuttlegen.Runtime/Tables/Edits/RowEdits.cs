@@ -64,7 +64,10 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
     /// that is neither this one nor the patch's. The store needs an authority, and peers before 0.5.0 cannot read it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Patch<TRow>? Expected { get; init; }
+    public Patch<TRow>? Expected => Condition;
+
+    // A property that applications could set would count as a new member in their shipped wire contracts.
+    internal Patch<TRow>? Condition { private get; init; }
 
     static string IGossipAction<RowPatched<TKey, TRow>>.Kind => TRow.Schema.Name + ".patched";
 
@@ -87,7 +90,7 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
         reader.Enter();
         var action = new RowPatched<TKey, TRow>(Table<TKey, TRow>.Format.ReadKey(ref reader), CborCodec.Read<Patch<TRow>>(ref reader))
         {
-            Expected = isConditional ? CborCodec.Read<Patch<TRow>>(ref reader) : null,
+            Condition = isConditional ? CborCodec.Read<Patch<TRow>>(ref reader) : null,
         };
         reader.Leave();
         return action;

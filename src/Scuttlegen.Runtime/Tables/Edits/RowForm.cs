@@ -36,7 +36,7 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
     public RowPatched<TKey, TRow> PreparePatch() => new(Table<TKey, TRow>.KeyOf(_original), _changes);
 
     /// <summary>Makes the action of <c>store.SaveIfUnchanged</c>, with <see cref="RowPatched{TKey, TRow}.Expected"/> values.</summary>
-    public RowPatched<TKey, TRow> PreparePatchIfUnchanged() => PreparePatch() with { Expected = _seen };
+    public RowPatched<TKey, TRow> PreparePatchIfUnchanged() => PreparePatch() with { Condition = _seen };
 
     /// <summary>Takes over a newer row, except for the members that the user has changed.</summary>
     /// <param name="newer">
