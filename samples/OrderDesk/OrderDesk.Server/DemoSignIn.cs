@@ -21,7 +21,7 @@ internal static class DemoSignIn
 
     public static void MapDemoSignIn(this WebApplication app)
     {
-        app.MapGet("/demo/me", (ClaimsPrincipal user) => user.FindFirstValue(ClaimTypes.NameIdentifier) ?? "");
+        app.MapGet("/api/me", (ClaimsPrincipal user) => user.FindFirstValue(ClaimTypes.NameIdentifier) ?? "");
         app.MapPost("/demo/sign-out", () => Results.SignOut());
         app.MapPost("/demo/sign-in/{user}", (string user) =>
         {

@@ -41,7 +41,7 @@ internal static class DemoSignIn
         app.MapPost("/demo/cookie/{user}", (string user, int seconds = 3600) =>
             SignIn(user, Cookie, new() { ExpiresUtc = DateTimeOffset.UtcNow.AddSeconds(seconds), AllowRefresh = false }));
         app.MapPost("/demo/token/{user}", (string user) => SignIn(user, Bearer, new()));
-        app.MapGet("/demo/me", (ClaimsPrincipal user) => user.FindFirstValue(ClaimTypes.NameIdentifier) ?? "");
+        app.MapGet("/api/me", (ClaimsPrincipal user) => user.FindFirstValue(ClaimTypes.NameIdentifier) ?? "");
         app.MapPost("/demo/sign-out", () => Results.SignOut(authenticationSchemes: [Cookie]));
     }
 

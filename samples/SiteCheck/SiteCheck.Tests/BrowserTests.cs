@@ -86,6 +86,10 @@ public sealed class BrowserTests(Chromium chromium, Company company)
         await laptop.UntilAsync(() => laptop.Store.State.Inspections[inspection].Report is not null);
         await page.GetByText($"Report {laptop.Store.State.Inspections[inspection].Report}").WaitForAsync();
 
+        // A copy of this answer would name the last user.
+        const string FindCopies = "async () => (await (await caches.open('page')).keys()).filter(key => key.url.endsWith('/me')).length";
+        Assert.Equal(0, await tab.EvaluateAsync<int>(FindCopies));
+
         // Another user signs in, so the other tab stops. That user signs out.
         await ClickAsync(tab, "subcontractor");
         await page.GetByLabel("Sites").WaitForAsync(new() { State = WaitForSelectorState.Detached });
