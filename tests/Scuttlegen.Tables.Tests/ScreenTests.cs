@@ -41,7 +41,7 @@ public sealed class ScreenTests : IAsyncLifetime
     public async Task An_awaited_save_keeps_the_changes_that_the_user_makes_meanwhile()
     {
         var form = Ann.Edit();
-        (form.Name, form.Remark) = ("Ann", "first");
+        (form.Name, form.Remark) = ("Annie", "first");
 
         // As on the thread of a user interface, the save cannot go on before this handler has ended.
         var window = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
@@ -50,7 +50,7 @@ public sealed class ScreenTests : IAsyncLifetime
         Assert.Equal("{ Remark = second }", form.ToPatch().ToString());
 
         Assert.Null(await _store.SaveAsync(form, TestContext.Current.CancellationToken));
-        Assert.Equal((Ann with { Name = "Ann", Remark = "second" }, false), (_store.State.Contacts[1], form.IsModified));
+        Assert.Equal((Ann with { Name = "Annie", Remark = "second" }, false), (_store.State.Contacts[1], form.IsModified));
         form.Email = "ann";
         Assert.Equal("Contact.Email.EmailAddress", (await _store.SaveAsync(form, TestContext.Current.CancellationToken))?.DecidedBy);
         Assert.True(form.IsModified);
@@ -67,7 +67,7 @@ public sealed class ScreenTests : IAsyncLifetime
     public async Task A_store_without_an_authority_refuses_conditional_patches()
     {
         var form = Ann.Edit();
-        form.Name = "Ann";
+        form.Name = "Annie";
         Assert.Equal("Contact.NeedsAuthority", (await _store.SaveIfUnchangedAsync(form, TestContext.Current.CancellationToken))?.DecidedBy);
         _store.Dispatch(form.PreparePatchIfUnchanged());
         Assert.Equal(Ann, _store.State.Contacts[1]);

@@ -8,13 +8,14 @@ export function showTest(place) {
     const dialog = find('test');
     const from = element('input', { type: 'number', min: 1, max: place + 1, value: place + 1 });
     const code = element('textarea', { readonly: true, rows: 14, 'aria-label': 'Test', spellcheck: 'false' });
+    let latest = 0;
     const write = async () => {
+        const request = ++latest;
         const first = Math.min(Math.max(1, from.valueAsNumber || 1), place + 1) - 1;
-        try {
-            code.value = (await ask('test', { first, count: place + 1 - first })).code;
-        } catch (error) {
-            code.value = error.message;
-        }
+        const answer = await ask('test', { first, count: place + 1 - first }).catch(error => ({ code: error.message }));
+
+        // An earlier request may be answered later.
+        if (request === latest) code.value = answer.code;
     };
     from.addEventListener('change', write);
     const copy = element(
