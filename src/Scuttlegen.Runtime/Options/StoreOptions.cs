@@ -174,6 +174,13 @@ public sealed record StoreOptions
     public ReadOnlyMemory<byte> FirstLog { get; init; }
 
     /// <summary>
+    /// Whether a new storage leaves out the rejected updates that this key has made with an earlier one. A <c>RoomSet</c> sets it, because
+    /// it forgets a room only after these were dismissed or discarded. Default <see langword="false"/>.
+    /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool DismissesEarlierRejections { get; init; }
+
+    /// <summary>
     /// Whether to check that reducers commute if they declare it (<see cref="ReducerAttribute.Commutes"/>). The store can apply late
     /// updates of such reducers to the newest state, without a replay of the updates that follow them. With this option it also replays,
     /// and raises <see cref="CommutationBroken"/> if the two states differ. This is slow, so use it for tests and debugging. Default

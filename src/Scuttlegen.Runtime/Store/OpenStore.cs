@@ -105,7 +105,10 @@ public sealed class OpenStore<TState>
             Activity.Current = null;
             var pauses = new BrowserPauses(options.TimeProvider);
             transport = options.TransportFactory?.Invoke(options);
-            var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger);
+            var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger)
+            {
+                DismissesBefore = options.DismissesEarlierRejections ? options.TimeProvider.GetUtcNow() : null,
+            };
             await tracker.LoadAsync(self, copied, cancellationToken).ConfigureAwait(false);
 
             // Loops, timers and the transport outlive this call, so they must not inherit the caller's ambient values.

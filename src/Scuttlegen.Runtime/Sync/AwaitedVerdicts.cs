@@ -107,6 +107,9 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
         }
     }
 
+    /// <summary>Lets the next <see cref="Update"/> look for rejections of updates that were never pending here.</summary>
+    public void CompareAgain() => _compared = null;
+
     /// <summary>Copies the updates that the snapshot rejects. Their batches are about to be deleted.</summary>
     public override void CutBegun()
     {

@@ -25,6 +25,9 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     /// <summary>Implements <see cref="RejectedUpdate.DismissAsync"/>.</summary>
     public Func<Stamp, CancellationToken, Task> Dismiss { get; set; } = null!;
 
+    /// <summary>Says whether an update was dismissed in an earlier storage, which was then deleted.</summary>
+    public Predicate<Update>? WasDismissed { get; set; }
+
     /// <summary>What all keys begin with.</summary>
     public string Prefix { get; } = $"sync/rejected/{replica.Self.Peer}/";
 
@@ -76,7 +79,8 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     {
         if (Known.ContainsKey(update.Stamp)) return;
         List(update, cause);
-        writer.Put(Prefix + update.Stamp, Encode(update, cause), isCopy: true);
+        if (WasDismissed?.Invoke(update) == true) MarkDismissed(update.Stamp);
+        else writer.Put(Prefix + update.Stamp, Encode(update, cause), isCopy: true);
     }
 
     /// <summary>Completes a listed rejection, if it waits for its reason.</summary>

@@ -79,6 +79,9 @@ internal sealed class SyncTracker<TState> : Module
     /// <summary>Returns the number of pending files, and why the host refuses one.</summary>
     public Func<(int Count, string? Refusal)>? CountFiles { get; set; }
 
+    /// <summary>If the storage has never synced, the rejections of other sources up to this time count as dismissed.</summary>
+    public DateTimeOffset? DismissesBefore { get; init; }
+
     /// <summary>Whether the store can ever be up to date.</summary>
     public bool CanSync { get; }
 
@@ -122,6 +125,8 @@ internal sealed class SyncTracker<TState> : Module
             await TryReadAsync(SyncRecord.KeyOf(stored), value => Resume(SyncRecord.Read(value))).ConfigureAwait(false);
             if (!_hasSynced && _storage is ISharedStorage)
                 await TryAsync(SyncRecord.Prefix, ResumeFromOtherTabAsync).ConfigureAwait(false);
+            if (!_hasSynced && DismissesBefore is { } opened)
+                Rejections.WasDismissed = update => update.Timestamp <= opened && update.Source != stored && update.Source != _replica.Self;
         }
 
         _written = Unwritten with { Source = stored };
@@ -258,11 +263,17 @@ internal sealed class SyncTracker<TState> : Module
         var hasCaughtUp = Contact.Update();
         Contact.Proof?.Update();
         hasCaughtUp &= Contact.Proof?.WasProved != false;
-        Verdicts?.Update(Contact.IsReached || IsAuthority);
         if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))
+        {
             _hasSynced = FindNeedOfUpgrade(_replica) is null
                 && FindObstacle() is null
                 && _replica.Conditions.LastOfServer?.Cause != SyncCause.ServerPaused;
+
+            // Only this session can tell which rejections are older than the storage.
+            if (_hasSynced && Rejections.WasDismissed is not null) Verdicts?.CompareAgain();
+        }
+
+        Verdicts?.Update(Contact.IsReached || IsAuthority);
     }
 
     private (SyncPhase Phase, string Detail) ChoosePhase(StoreHealth health, bool isOpen, Stall? stall)

@@ -401,6 +401,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
                 Room = name,
                 Genesis = genesis,
                 FirstLog = copy,
+                DismissesEarlierRejections = true,
                 AttachmentServer = new SeatFiles(_files.ForRoom(_owner is null ? name : $"_{_kind}/{name}"), seat),
             };
         }

@@ -113,6 +113,40 @@ public sealed class ForgettingTests : DeletionRig
         Assert.Empty(FilesWith("UNSENT", "ann-laptop"));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_dismissed_rejection_does_not_return_with_a_forgotten_room(bool isFollowed)
+    {
+        Company.Access[("bob", "mill")] = static () => new RoomAccess(AccessRole.Writer, "bob", "Inspector");
+        await StartAsync();
+        await using (var online = Company.Device("ann-laptop")) await VisitAsync(online, "mill");
+        await using (var offline = Company.Device("ann-laptop", token: static () => null))
+            await (await offline.OpenAsync("mill", Soon)).Store.DispatchAsync(new Found("late"), Soon);
+        await using (var bob = Phone("bob")) await (await bob.OpenAsync("mill", Soon)).Store.DecideAsync(new Closed());
+        var ann = Company.Device("ann-laptop");
+        await ann.OpenAsync("mill", Soon);
+        await Assert.Single(await ListRejectedAsync(ann)).DismissAsync(Soon);
+        Assert.True(await ann.SignOutAsync(UnsentWork.Keep, Soon));
+
+        await using (var back = Company.Device("ann-laptop"))
+        {
+            if (isFollowed) await back.FollowAsync(["mill"], Soon);
+            await Waiting.UntilAsync(async () => !isFollowed || (await back.ListAsync(Soon)).Length == 1);
+            Assert.Empty(await ListRejectedAsync(back));
+        }
+
+        await using var later = Company.Device("ann-laptop");
+        Assert.Empty(await ListRejectedAsync(later));
+
+        static async Task<IReadOnlyList<Sync.RejectedUpdate>> ListRejectedAsync(RoomSet<SiteStore> rooms)
+        {
+            await using var lease = await rooms.OpenAsync("mill", Soon);
+            await lease.Store.Sync.WhenUpToDateAsync(Soon);
+            return lease.Store.Sync.Status.Rejected;
+        }
+    }
+
     [Fact]
     public async Task A_user_who_stops_waiting_for_the_host_is_still_signed_in()
     {
