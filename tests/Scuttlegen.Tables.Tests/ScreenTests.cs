@@ -40,12 +40,17 @@ public sealed class ScreenTests : IAsyncLifetime
     [Fact]
     public async Task An_awaited_save_keeps_the_changes_that_the_user_makes_meanwhile()
     {
+        var disk = new SlowStorage();
+        await _store.DisposeAsync();
+        _store = await ContactStore.OpenAsync(o => o with { StorageFactory = _ => disk }, TestContext.Current.CancellationToken);
+        _store.Dispatch(Ann.PrepareAdd());
         var form = Ann.Edit();
         (form.Name, form.Remark) = ("Annie", "first");
 
-        // As on the thread of a user interface, the save cannot go on before this handler has ended.
-        var window = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
-        var saving = await Task.Factory.StartNew(SaveAndType, TestContext.Current.CancellationToken, TaskCreationOptions.None, window);
+        var saving = _store.SaveAsync(form, TestContext.Current.CancellationToken);
+        form.Remark = "second";
+        Assert.False(saving.IsCompleted);
+        disk.Ready.SetResult();
         Assert.Null(await saving);
         Assert.Equal("{ Remark = second }", form.ToPatch().ToString());
 
@@ -54,13 +59,6 @@ public sealed class ScreenTests : IAsyncLifetime
         form.Email = "ann";
         Assert.Equal("Contact.Email.EmailAddress", (await _store.SaveAsync(form, TestContext.Current.CancellationToken))?.DecidedBy);
         Assert.True(form.IsModified);
-
-        Task<UnappliedCause?> SaveAndType()
-        {
-            var started = _store.SaveAsync(form, TestContext.Current.CancellationToken);
-            form.Remark = "second";
-            return started;
-        }
     }
 
     [Fact]
@@ -148,6 +146,17 @@ public sealed class ScreenTests : IAsyncLifetime
         static string Failure<TStore>()
             where TStore : Store<AddressBook>, Runtime.ITableSource<AddressBook> => Assert.Throws<SimulationException>(
                 static () => Simulate.Store<TStore, AddressBook>(static book => book.Calls < 2 || book.Contacts.IsEmpty)).Message;
+    }
+
+    private sealed class SlowStorage : PlainStorage
+    {
+        public TaskCompletionSource Ready { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public override async ValueTask AppendAsync(IReadOnlyList<StoredBatch> batches, CancellationToken cancellationToken = default)
+        {
+            await Ready.Task.WaitAsync(cancellationToken);
+            await base.AppendAsync(batches, cancellationToken);
+        }
     }
 }
 

@@ -102,6 +102,36 @@ public sealed partial class ExampleTests
         }
     }
 
+    [Fact]
+    public async Task The_server_of_that_tutorial_compiles_with_the_changes_for_the_browser()
+    {
+        var first = Example().Matches(Repository.Read("docs/tutorials/existing-application.md")).Select(CodeOf).ToList();
+        var next = Fragment().Matches(Repository.Read("docs/tutorials/existing-application-browser.md")).Select(CodeOf).ToList();
+        var office = Replace(first[0], "protected override void OnModelCreating.*", $"public DbSet<RepairJob> Jobs => null!; {next[1]}");
+        var depot = Replace(first[1], @"(?s)public sealed record Depot\(.*?\n}", next[3]);
+        var files = new Dictionary<string, string>
+        {
+            ["Office.cs"] = $"using Scuttlegen.Attachments;\n{office}{next[0]}",
+            ["Depot.cs"] = "using System.ComponentModel.DataAnnotations;\n"
+                + Replace(Replace(depot, "StateVersion = 1", "StateVersion = 2"), @"class DepotStore\n{", $"$0{next[4]}"),
+            ["Program.cs"] = "using Microsoft.AspNetCore.Builder; using Microsoft.AspNetCore.Http; using Microsoft.AspNetCore.Rewrite;\n"
+                + "using Microsoft.Extensions.DependencyInjection; using System.Security.Claims; using Scuttlegen.Tables;\n"
+                + Replace(Replace(first[2], @"\.Schedule\(", $"{next[5]}$0"), @"app\.Run\(", $"{next[6]}$0"),
+        };
+        Assert.Empty((await Compiler.CompileAsync(files, runAnalyzers: true, TestContext.Current.CancellationToken)).Findings);
+
+        static string CodeOf(Match example) => example.Groups[1].Value;
+
+        static string Replace(string code, string pattern, string replacement)
+        {
+            Assert.Matches(pattern, code);
+            return Regex.Replace(code, pattern, replacement, RegexOptions.None, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    [GeneratedRegex(@"^```cs\n(.*?)^```$", RegexOptions.Multiline | RegexOptions.Singleline)]
+    private static partial Regex Fragment();
+
     [GeneratedRegex(@"^ *```csharp\n(.*?)^ *```$", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Example();
 
