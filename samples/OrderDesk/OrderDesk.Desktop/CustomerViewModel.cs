@@ -15,11 +15,11 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
 
     public CustomerViewModel(CustomerStore store, CatalogueViewModel catalogue)
     {
-        (_store, Catalogue, Status) = (store, catalogue, store.Sync.Status);
+        (_store, Catalogue, Status) = (store, catalogue, store.Sync.Bind());
         var newestFirst = new TableView<Order>((one, other) => (other.Number ?? int.MaxValue).CompareTo(one.Number ?? int.MaxValue));
         Orders = store.BindRows(customer => newestFirst.RowsOf(customer.Orders));
         Orders.Selected = Orders.FirstOrDefault();
-        _subscriptions = [Orders, store.Sync.Subscribe(status => Status = status), store.Subscribe(DetailsOf, Follow)];
+        _subscriptions = [Orders, Status, store.Subscribe(DetailsOf, Follow)];
         Follow(DetailsOf(store.State));
 
         static Details? DetailsOf(Customer customer) => customer.Details.FirstOrDefault();
@@ -30,7 +30,7 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
 
     public BoundRows<Order> Orders { get; }
 
-    [ObservableProperty] public partial SyncStatus Status { get; private set; }
+    public BoundValue<SyncStatus> Status { get; }
 
     [ObservableProperty] public partial Details.FormModel? Form { get; private set; }
 

@@ -52,7 +52,7 @@ public sealed partial class MainViewModel : ObservableObject, IAsyncDisposable
         if (Desk?.Rooms is not { } rooms) return;
         try
         {
-            AsksAboutUnsentWork = choice is null && (await rooms.ListAsync()).Any(room => room.Pending + room.Rejected > 0);
+            AsksAboutUnsentWork = choice is null && await rooms.HasUnsentWorkAsync();
             if (AsksAboutUnsentWork) return;
             Notice = await rooms.SignOutAsync(choice ?? UnsentWork.Keep) ? null : "Your work stays on this device until you are back.";
         }

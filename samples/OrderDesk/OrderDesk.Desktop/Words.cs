@@ -19,6 +19,8 @@ public static class Words
             ? $"{line.Quantity} × {products.Find(line.Product)?.Name ?? $"product {line.Product}"}"
             : null);
 
+    public static FuncMultiValueConverter<object, string?> FirstText { get; } = new(values => values.OfType<string>().FirstOrDefault());
+
     public static FuncValueConverter<UnappliedCause, string?> Reason { get; } = new(cause =>
         cause is null ? null : cause.As<BrokenRule>()?.GetMessage<Details>() ?? English.Explain(cause));
 
@@ -39,11 +41,11 @@ public static class Words
         _ => null,
     });
 
-    public static FuncValueConverter<SyncPhase, string> Connection { get; } = new(phase => phase switch
+    public static FuncValueConverter<SyncPhase?, string> Connection { get; } = new(phase => phase switch
     {
         SyncPhase.UpToDate => "Connected",
         SyncPhase.CatchingUp => "Catching up",
-        SyncPhase.Offline => "Offline",
+        SyncPhase.Offline or null => "Offline",
         SyncPhase.SignedOut => "Sign-in expired",
         SyncPhase.UpgradeRequired => "Update needed",
         SyncPhase.LockedOut => "No access",

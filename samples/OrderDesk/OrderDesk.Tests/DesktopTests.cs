@@ -130,7 +130,7 @@ public sealed class DesktopTests : IAsyncDisposable
         await UntilAsync(() => Shows("Dockside") && Shows("Harbour") && Shows("Mill Lane") && Shows("Old Town"));
         await ClickAsync("Harbour Boatyard");
         await FindAsync("Ships");
-        await UntilAsync(() => _model?.Desk?.Customer?.Catalogue.All.Value.Count == _company.Products);
+        await UntilAsync(() => _model?.Desk?.Customer.Value?.Catalogue.All.Value.Count == _company.Products);
     }
 
     private async Task OrderAsync(int quantity)

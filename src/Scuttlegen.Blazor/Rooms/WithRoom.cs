@@ -1,6 +1,6 @@
+using System.ComponentModel;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Rendering;
-using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Rooms;
 using Scuttlegen.Sync;
 
@@ -14,7 +14,8 @@ namespace Scuttlegen.Blazor;
 public sealed class WithRoom<TStore> : ComponentBase, IDisposable
     where TStore : class, IGossipStore
 {
-    private Visit? _visit;
+    private RoomSet<TStore>? _rooms;
+    private BoundRoom<OpenRoom>? _room;
 
     /// <summary>The rooms. Default: those of the surrounding <see cref="RoomSession{TStore}"/>. Without any, nothing is shown.</summary>
     [Parameter]
@@ -43,147 +44,84 @@ public sealed class WithRoom<TStore> : ComponentBase, IDisposable
     [CascadingParameter]
     private RoomSession<TStore>? Session { get; set; }
 
-    [Inject]
-    private IServiceProvider Services { get; set; } = null!;
-
     /// <summary>Closes the room, unless something else holds it open.</summary>
-    public void Dispose()
-    {
-        _visit?.Dispose();
-        _visit = null;
-    }
+    public void Dispose() => _room?.Dispose();
 
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
         var rooms = RendererInfo.IsInteractive ? Rooms ?? Session?.Rooms : null;
-        if (rooms == _visit?.Rooms && Name == _visit?.Name) return;
-        Dispose();
-        if (rooms is null) return;
-        _visit = new Visit(this, rooms, Name);
-        _ = _visit.RunAsync();
+        if (rooms != _rooms)
+        {
+            Dispose();
+            (_rooms, _room) = (rooms, rooms?.Bind(store => new OpenRoom(store, Refresh)));
+            _room?.PropertyChanged += OnRoomChanged;
+        }
+
+        if (_room is not null && _room.Name != Name) _room.Name = Name;
     }
 
     /// <inheritdoc/>
     protected override void BuildRenderTree(RenderTreeBuilder builder)
     {
         ArgumentNullException.ThrowIfNull(builder);
-        if (_visit is not { } visit) return;
-        if (visit.Store is { } store)
+        if (_room?.Value is { } open)
         {
             // Another key makes Blazor create the content again, so no component goes on with the former room.
             builder.OpenComponent<CascadingValue<TStore>>(0);
-            builder.SetKey(visit);
-            builder.AddComponentParameter(1, nameof(CascadingValue<>.Value), store);
+            builder.SetKey(open);
+            builder.AddComponentParameter(1, nameof(CascadingValue<>.Value), open.Store);
             builder.AddComponentParameter(2, nameof(CascadingValue<>.IsFixed), true);
-            var content = (visit.IsLockedOut ? LockedOut : null) ?? ChildContent;
-            builder.AddComponentParameter(3, nameof(CascadingValue<>.ChildContent), content?.Invoke(store));
+            var content = (open.IsLockedOut ? LockedOut : null) ?? ChildContent;
+            builder.AddComponentParameter(3, nameof(CascadingValue<>.ChildContent), content?.Invoke(open.Store));
             builder.CloseComponent();
         }
-        else if (Placeholder is not null)
+        else if (_room?.Placeholder is { } placeholder)
         {
-            builder.AddContent(4, Placeholder, visit.Placeholder);
-        }
-        else
-        {
-            builder.OpenElement(5, "p");
-            builder.AddAttribute(6, "class", "room-placeholder");
-            builder.AddAttribute(7, "role", "status");
-            builder.AddContent(8, visit.Placeholder.Message);
-            builder.CloseElement();
+            builder.AddContent(4, Placeholder ?? ShowMessage, placeholder);
         }
     }
 
-    /// <summary>The showing of one room. It keeps its own state, so a late result cannot reach another room.</summary>
-    private sealed class Visit(WithRoom<TStore> component, RoomSet<TStore> rooms, string name)
-        : IProgress<double>, IProgress<(SyncCause Cause, string Detail)>, IDisposable
+    private static RenderFragment ShowMessage(RoomPlaceholder placeholder) => builder =>
     {
-        private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(2), LongestPause = TimeSpan.FromMinutes(1);
+        builder.OpenElement(0, "p");
+        builder.AddAttribute(1, "class", "room-placeholder");
+        builder.AddAttribute(2, "role", "status");
+        builder.AddContent(3, placeholder.Message);
+        builder.CloseElement();
+    };
 
-        private readonly CancellationTokenSource _left = new();
+    private void OnRoomChanged(object? sender, PropertyChangedEventArgs change)
+    {
+        // An invalid name may come from an address that a user has typed. Other failures are faults of the application.
+        if (change.PropertyName == nameof(Placeholder)
+            && _room?.Placeholder?.Failure is { } fault and not (UnauthorizedAccessException or IOException or ArgumentException))
+            _ = DispatchExceptionAsync(fault);
+        Refresh();
+    }
 
-        public RoomSet<TStore> Rooms => rooms;
+    private void Refresh() => _ = InvokeAsync(StateHasChanged);
 
-        public string Name => name;
+    private sealed class OpenRoom : IDisposable
+    {
+        private readonly IDisposable _subscription;
 
-        public TStore? Store { get; private set; }
+        public OpenRoom(TStore store, Action changed)
+        {
+            Store = store;
+            IsLockedOut = store.Sync.Status.Phase == SyncPhase.LockedOut;
+            _subscription = store.Sync.Subscribe(status =>
+            {
+                if (IsLockedOut == (status.Phase == SyncPhase.LockedOut)) return;
+                IsLockedOut = !IsLockedOut;
+                changed();
+            });
+        }
+
+        public TStore Store { get; }
 
         public bool IsLockedOut { get; private set; }
 
-        public RoomPlaceholder Placeholder { get; private set; } = new();
-
-        public async Task RunAsync()
-        {
-            var left = _left.Token;
-            try
-            {
-                await using var lease = await OpenAsync(left);
-                using var status = lease.Store.Sync.Subscribe(_ => Post(() => Follow(lease.Store)));
-                Store = lease.Store;
-                Follow(lease.Store);
-                component.StateHasChanged();
-                await lease.Ended.WaitAsync(left);
-            }
-            catch (Exception closed) when (closed is OperationCanceledException or ObjectDisposedException)
-            {
-                // The component has left the room, or the set was disposed, as at a sign-out.
-            }
-            catch (Exception failure)
-            {
-                await component.DispatchExceptionAsync(failure);
-            }
-
-            Store = null;
-            Placeholder = new RoomPlaceholder { IsGone = true };
-            if (!left.IsCancellationRequested) component.StateHasChanged();
-        }
-
-        public void Report(double value) => Show(shown => shown with { Progress = value, Delay = null, Failure = null });
-
-        public void Report((SyncCause Cause, string Detail) value) => Show(shown => shown with { Delay = value, Failure = null });
-
-        public void Dispose()
-        {
-            _left.Cancel();
-            _left.Dispose();
-        }
-
-        private async Task<RoomLease<TStore>> OpenAsync(CancellationToken left)
-        {
-            var time = component.Services.GetService<TimeProvider>() ?? TimeProvider.System;
-            for (var pause = ShortestPause; ; pause = pause * 2 < LongestPause ? pause * 2 : LongestPause)
-            {
-                try
-                {
-                    return await rooms.OpenAsync(name, progress: this, delays: this, left);
-                }
-                catch (Exception failure) when (failure is UnauthorizedAccessException or IOException or ArgumentException)
-                {
-                    // The name may come from an address that a user has typed.
-                    var pausing = Task.Delay(failure is ArgumentException ? Timeout.InfiniteTimeSpan : pause, time, left);
-                    Show(_ => new RoomPlaceholder { Failure = failure });
-                    await pausing;
-                }
-            }
-        }
-
-        private void Follow(TStore store)
-        {
-            var isLockedOut = store.Sync.Status.Phase == SyncPhase.LockedOut;
-            if (isLockedOut == IsLockedOut) return;
-            IsLockedOut = isLockedOut;
-            component.StateHasChanged();
-        }
-
-        private void Show(Func<RoomPlaceholder, RoomPlaceholder> change) => Post(() =>
-        {
-            Placeholder = change(Placeholder);
-            component.StateHasChanged();
-        });
-
-        private void Post(Action change) => _ = component.InvokeAsync(() =>
-        {
-            if (component._visit == this) change();
-        });
+        public void Dispose() => _subscription.Dispose();
     }
 }

@@ -34,6 +34,12 @@ public abstract class StoreSync
     public abstract IDisposable Subscribe(Action<SyncStatus> subscriber);
 
     /// <summary>
+    /// Creates an object for data binding that holds the status, until it is disposed. Changes are reported in the
+    /// <see cref="SynchronizationContext"/> that is current now.
+    /// </summary>
+    public BoundValue<SyncStatus> Bind() => new(Subscribe, () => Status);
+
+    /// <summary>
     /// Completes when the store has been up to date once (<see cref="SyncStatus.HasSynced"/>). After that, it completes at once, also in
     /// later sessions that begin offline.
     /// </summary>

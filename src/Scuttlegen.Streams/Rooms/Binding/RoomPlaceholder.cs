@@ -1,8 +1,8 @@
 using Scuttlegen.Sync;
 
-namespace Scuttlegen.Blazor;
+namespace Scuttlegen.Rooms;
 
-/// <summary>Says why <see cref="WithRoom{TStore}"/> cannot show its room. If no member is set, the room is being opened.</summary>
+/// <summary>Says why a <see cref="BoundRoom{T}"/> cannot show its room. If no member is set, the room is being opened.</summary>
 public sealed record RoomPlaceholder
 {
     /// <summary>The share of a first sync's snapshot that has arrived, from 0 to 1.</summary>
@@ -13,7 +13,8 @@ public sealed record RoomPlaceholder
 
     /// <summary>
     /// Why the last attempt to open the room has failed. An <see cref="UnauthorizedAccessException"/> means that the user is signed out
-    /// or may not enter, or that there is no such room. The component tries again, at least once a minute.
+    /// or may not enter, or that there is no such room. After that or an <see cref="IOException"/>, another attempt follows within a
+    /// minute. Other exceptions are final.
     /// </summary>
     public Exception? Failure { get; init; }
 
