@@ -10,6 +10,7 @@ internal static class RuleIds
     public const string FluxorReducer = "SCUT0024";
     public const string AllowListUnknown = "SCUT0025";
     public const string FollowsCutWithAuthority = "SCUT0031";
+    public const string CheckedMethod = "SCUT0037";
     public const string GuardTrustsAction = "SCUT0040";
     public const string GuardTrustsName = "SCUT0041";
     public const string GuardComparesDevice = "SCUT0042";

@@ -28,7 +28,10 @@ internal static class ReducerRewriter
         var model = (await document.GetSemanticModelAsync(cancellation).ConfigureAwait(false))!;
         var replacements = new Dictionary<ExpressionSyntax, Replacement>();
         var reducers = new Dictionary<MethodDeclarationSyntax, ContextParameter?>();
-        foreach (var use in diagnostics.SelectMany(diagnostic => UsesAt(root, diagnostic)))
+
+        // Fix-all gets every finding of the rule, also those in methods to which nothing passes a context.
+        var direct = diagnostics.Where(static diagnostic => diagnostic.Properties.ContainsKey(EffectRule.DirectProperty));
+        foreach (var use in direct.SelectMany(diagnostic => UsesAt(root, diagnostic)))
         {
             if (use.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } reducer)
                 continue;

@@ -4,7 +4,6 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Scuttlegen.Analyzers;
-using Scuttlegen.Analyzers.Rules;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -31,8 +30,6 @@ public sealed class ReplayContextFix : CodeFixProvider
     {
         foreach (var diagnostic in context.Diagnostics)
         {
-            if (!diagnostic.Properties.ContainsKey(EffectRule.DirectProperty))
-                continue;
             var plan = await ReducerRewriter.PlanAsync(context.Document, [diagnostic], context.CancellationToken).ConfigureAwait(false);
             if (plan.Replacements is not [var first, ..])
                 continue;

@@ -16,6 +16,7 @@ internal sealed class EffectEngine
 {
     private static readonly ConditionalWeakTable<Compilation, EffectEngine> Engines = new();
 
+    private readonly Bodies _bodies;
     private readonly FactsReader _reader;
     private readonly Statics _statics;
     private readonly Suppressions _suppressions;
@@ -30,7 +31,7 @@ internal sealed class EffectEngine
     {
         _suppressions = new Suppressions(compilation);
         Entries = new EntryFinder(compilation, options, FactsOf);
-        var bodies = Bodies.For(compilation);
+        var bodies = _bodies = Bodies.For(compilation);
         var apis = new Apis(AllowList.TableFor(options), new Libraries.LibraryCalls(compilation, options));
         var dispatch = new Dispatch(compilation, bodies);
         _reader = new FactsReader(bodies, dispatch, compilation, apis);
@@ -63,8 +64,13 @@ internal sealed class EffectEngine
     public bool ChangesItself(ISymbol member, CancellationToken cancellation) => _statics.IsAssignedByItself(member, cancellation);
 
     /// <summary>The places in an entry point's own source that lead to effects, one per place and cause.</summary>
-    public ImmutableArray<Finding> FindingsIn(Entry entry, CancellationToken cancellation) => _findings.GetOrAdd(
-        entry, _ => new FindingsReader(Solve(entry.Callee, cancellation), _suppressions).Read(entry, cancellation));
+    public ImmutableArray<Finding> FindingsIn(Entry entry, CancellationToken cancellation) => _findings.GetOrAdd(entry, _ =>
+    {
+        var findings = new FindingsReader(Solve(entry.Callee, cancellation), _suppressions).Read(entry, cancellation);
+        return entry.Kind.IsForeign
+            ? [.. findings.Select(new ForeignFindings(entry, _bodies, cancellation).Weigh).OfType<Finding>()]
+            : findings;
+    });
 
     /// <summary>What running the member may do, in itself or through whatever it runs.</summary>
     public MethodSummary Summarize(ISymbol member, CancellationToken cancellation) =>

@@ -52,6 +52,7 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
         {
             var calls = _calls.Count;
             var model = bodies.ModelOf(root.Syntax.SyntaxTree);
+            _effects.AddRange(NewerSyntax.In(root, member));
             var pending = new Stack<IOperation>();
             pending.Push(root);
             while (pending.Count > 0)

@@ -24,7 +24,7 @@ internal sealed class EntryFinder(Compilation compilation, AnalyzerOptions? opti
     // Our own codecs pool buffers and set the culture on purpose. Test vectors pin their bytes.
     private readonly bool _checksCodecs = compilation.AssemblyName is not ("Scuttlegen.Runtime" or "Scuttlegen.Crdt");
 
-    private List<Callee>? _all;
+    private List<Entry>? _all;
 
     /// <summary>Whether the compilation can have an entry point at all.</summary>
     public static bool MayFindAny(Compilation compilation, AnalyzerOptions options) =>
@@ -32,7 +32,8 @@ internal sealed class EntryFinder(Compilation compilation, AnalyzerOptions? opti
 
     /// <summary>Whether the method's result is a state.</summary>
     public bool IsReducer(IMethodSymbol method) =>
-        _marked?.KindOf(method) == EntryKind.Reducer || _foreign?.KindOf(method) is not null;
+        _marked?.KindOf(method) == EntryKind.Reducer
+        || (method.MethodKind != MethodKind.Constructor && _foreign?.KindOf(method) is not null);
 
     /// <summary>
     /// The entry points that belong to a declaration. An editor shows only what is reported within a declaration, and initializers are
@@ -48,11 +49,13 @@ internal sealed class EntryFinder(Compilation compilation, AnalyzerOptions? opti
     };
 
     /// <summary>All entry points of the compilation.</summary>
-    public IEnumerable<Callee> All(CancellationToken cancellation) => _all ??= compilation
+    public IReadOnlyList<Entry> List(CancellationToken cancellation) => _all ??= compilation
         .GetSymbolsWithName(static _ => true, SymbolFilter.TypeAndMember, cancellation)
         .SelectMany(declared => In(declared, cancellation))
-        .Select(static entry => entry.Callee)
         .ToList();
+
+    /// <summary>The members of all entry points.</summary>
+    public IEnumerable<Callee> All(CancellationToken cancellation) => List(cancellation).Select(static entry => entry.Callee);
 
     /// <inheritdoc cref="LibraryTypes.HeldBy"/>
     public IEnumerable<Finding> InLibraryTypes(ISymbol declared, CancellationToken cancellation) =>
@@ -67,8 +70,10 @@ internal sealed class EntryFinder(Compilation compilation, AnalyzerOptions? opti
 
         var callee = new Callee(Dispatch.Normalize(method));
         var isDefaultConstructor = method is { IsImplicitlyDeclared: true, MethodKind: MethodKind.Constructor };
-        if (!isDefaultConstructor && (_marked?.KindOf(method) ?? _foreign?.KindOf(method)) is { } kind)
+        if (!isDefaultConstructor && _marked?.KindOf(method) is { } kind)
             return [new(callee, kind)];
+        if (_foreign?.KindOf(method) is { } foreign)
+            return [new(new Callee(callee.Symbol, setAgain: _foreign.SetAfter(method, cancellation)), foreign)];
         if (_marked is null || !_checksCodecs || GeneratedCalls.IsGenerated(method))
             return [];
         return Codecs.KindOf(method) is { } ofCodec ? [new(callee, ofCodec)] : _generated.To((IMethodSymbol)callee.Symbol, cancellation);

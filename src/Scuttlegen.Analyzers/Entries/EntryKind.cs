@@ -16,6 +16,12 @@ internal sealed record EntryKind(string Word, string? Instead)
     private const EffectCategory AllowedInOtherLibraries = EffectCategory.LocalSlice | EffectCategory.Recursion
         | EffectCategory.EscapingMutable | EffectCategory.EscapingLazy | EffectCategory.OverflowContext;
 
+    // These give the same result each time within one process.
+    private const EffectCategory AllowedInOneProcess = EffectCategory.Culture | EffectCategory.TimeZone | EffectCategory.Environment
+        | EffectCategory.HashCode | EffectCategory.UnorderedEnumeration | EffectCategory.UnstableSort | EffectCategory.FloatingPoint
+        | EffectCategory.Identity | EffectCategory.Reflection | EffectCategory.Serializer | EffectCategory.StackTrace
+        | EffectCategory.RegexTimeout;
+
     public static readonly EntryKind Reducer = new("Reducer", null);
     public static readonly EntryKind Guard = new("Guard", null);
     public static readonly EntryKind Verifier = new("Verifier", "use what the action carries");
@@ -51,6 +57,9 @@ internal sealed record EntryKind(string Word, string? Instead)
         IsForeign = true,
     };
 
+    /// <summary>A reducer of Fluxor. Its state lives in one process, for one user.</summary>
+    public static readonly EntryKind FluxorReducer = ForeignReducer with { Allowed = AllowedInOtherLibraries | AllowedInOneProcess };
+
     /// <summary>A method of another library that applies an event, and may change its state in place.</summary>
     public static readonly EntryKind ApplyMethod = ForeignReducer with
     {
@@ -58,6 +67,20 @@ internal sealed record EntryKind(string Word, string? Instead)
         Instead = "do it where the event is created, and carry the result in the event",
         Allowed = AllowedInOtherLibraries | EffectCategory.InputMutation,
     };
+
+    /// <summary>A constructor with which another library begins a replay.</summary>
+    public static readonly EntryKind Constructor = ApplyMethod with { Word = "Constructor" };
+
+    /// <summary>The constructor of a projection, which registers functions that apply events.</summary>
+    public static readonly EntryKind Handlers = ApplyMethod with
+    {
+        Word = "Handler in",
+        Allowed = ApplyMethod.Allowed | EffectCategory.Concurrency,
+        IsOnlyItsHandlers = true,
+    };
+
+    /// <summary>Whether a replay runs only the lambdas and methods that the member passes on.</summary>
+    public bool IsOnlyItsHandlers { get; init; }
 
     /// <summary>The effects that are not reported.</summary>
     public EffectCategory Allowed { get; init; }

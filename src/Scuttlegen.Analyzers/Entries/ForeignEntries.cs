@@ -1,32 +1,28 @@
-using System.Runtime.CompilerServices;
-using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Scuttlegen.Analyzers.Effects;
+using static Scuttlegen.Analyzers.Entries.ForeignLibraries;
 
 namespace Scuttlegen.Analyzers.Entries;
 
 /// <summary>The entry points of Fluxor, Marten and Orleans, and those that an <c>.editorconfig</c> names.</summary>
 internal sealed class ForeignEntries
 {
-    /// <summary>The generic types and methods that apply events to their first type argument.</summary>
-    private static readonly Regex TakesAggregate = new(
-        "^(JournaledGrain|(Single|Multi)StreamProjection|Snapshot|LiveStreamAggregation|Aggregate.+Async|Fetch.*Writing.*"
-            + "|(Fetch|Project)Latest|Write.*ToAggregate)$",
-        RegexOptions.CultureInvariant);
-
-    private static readonly ConditionalWeakTable<SyntaxTree, List<GenericNameSyntax>> UsesInTrees = new();
-
     private readonly NamedEntries? _named;
-    private readonly bool _knowsLibraries;
-    private readonly Lazy<ILookup<ISymbol, string>> _librariesOfAggregates;
+    private readonly bool _hasLibrary;
+    private readonly Aggregates? _aggregates;
+    private readonly SetByEvents _setByEvents;
 
-    private ForeignEntries(Compilation compilation, NamedEntries? named, bool knowsLibraries)
+    private ForeignEntries(Compilation compilation, NamedEntries? named, bool isWanted)
     {
+        var libraries = isWanted ? compilation.GlobalNamespace.GetNamespaceMembers().Select(LibraryOf).ToList() : [];
+        var replays = libraries.Contains(Marten) || libraries.Contains(Orleans);
         _named = named;
-        _knowsLibraries = knowsLibraries;
-        _librariesOfAggregates = new(() => FindAggregates(compilation));
+        _hasLibrary = replays || libraries.Contains(Fluxor);
+
+        // A project without any of the libraries may declare the aggregates of another project.
+        _aggregates = replays || (isWanted && !_hasLibrary) ? new Aggregates(compilation, replays) : null;
+        _setByEvents = new SetByEvents(compilation, method => KindOf(method) is not null);
     }
 
     /// <returns><see langword="null"/> if the compilation can have none.</returns>
@@ -38,24 +34,8 @@ internal sealed class ForeignEntries
         var isWanted = settings?.GlobalOptions.TryGetValue("build_property.ScuttlegenChecksOtherLibraries", out var value) == true
             ? string.Equals(value, "true", StringComparison.OrdinalIgnoreCase)
             : EntryPoints.For(compilation) is null;
-        var knowsLibraries = isWanted && compilation.GlobalNamespace.GetNamespaceMembers()
-            .Any(static space => space.Name is "Fluxor" or "Marten" or "JasperFx" or "Orleans");
         var named = NamedEntries.In(compilation, options);
-        return knowsLibraries || named is not null ? new ForeignEntries(compilation, named, knowsLibraries) : null;
-    }
-
-    public EntryKind? KindOf(IMethodSymbol method)
-    {
-        if (method.IsImplicitlyDeclared || method.IsAbstract
-            || method.MethodKind is not (MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation or MethodKind.Constructor))
-            return null;
-
-        var kind = _named?.KindOf(method) ?? (_knowsLibraries ? ByConvention(method) : null);
-
-        // A library that takes a task as the result waits for it.
-        return kind is not null && method.ReturnType.Name is "Task" or "ValueTask"
-            ? kind with { Allowed = kind.Allowed | EffectCategory.Concurrency }
-            : kind;
+        return isWanted || named is not null ? new ForeignEntries(compilation, named, isWanted) : null;
     }
 
     /// <summary>The method, the methods that it overrides or implements, and the classes of its attributes.</summary>
@@ -72,57 +52,83 @@ internal sealed class ForeignEntries
             yield return role;
     }
 
-    /// <summary>The outermost namespace. Marten keeps a part of its types in <c>JasperFx</c>.</summary>
-    public static string LibraryOf(ISymbol symbol) => symbol.ContainingNamespace is { IsGlobalNamespace: false } outer
-        ? LibraryOf(outer)
-        : symbol.Name == "JasperFx" ? "Marten" : symbol.Name;
-
-    private static ILookup<ISymbol, string> FindAggregates(Compilation compilation)
+    public EntryKind? KindOf(IMethodSymbol method)
     {
-        var found =
-            from tree in compilation.SyntaxTrees
-            from use in UsesInTrees.GetValue(tree, UsesIn)
-            let model = Bodies.For(compilation).ModelOf(tree)
-            let user = model.GetSymbolInfo(use).Symbol
-            where user is not null
-            from type in Subtypes.Bases(model.GetTypeInfo(use.TypeArgumentList.Arguments[0]).Type)
-            select (Type: (ISymbol)type.OriginalDefinition, Library: LibraryOf(user));
-        return found.ToLookup(
-            static use => use.Type, static use => use.Library, (IEqualityComparer<ISymbol>)SymbolEqualityComparer.Default);
+        if (method.IsAbstract || method is { IsImplicitlyDeclared: true } and not { MethodKind: MethodKind.Constructor, Parameters: [] }
+            || method.MethodKind is not (MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation or MethodKind.Constructor))
+            return null;
 
-        static List<GenericNameSyntax> UsesIn(SyntaxTree tree) =>
-            [.. tree.GetRoot().DescendantNodes().OfType<GenericNameSyntax>().Where(name => TakesAggregate.IsMatch(name.Identifier.Text))];
+        var kind = _named?.KindOf(method) ?? ByRole(method) ?? ByName(method);
+
+        // A library that takes a task as the result waits for it.
+        return kind is not null && method.ReturnType.Name is "Task" or "ValueTask"
+            ? kind with { Allowed = kind.Allowed | EffectCategory.Concurrency }
+            : kind;
     }
 
-    private EntryKind? ByConvention(IMethodSymbol method)
+    /// <summary>The members whose initial values a replay overwrites, if it begins with this constructor.</summary>
+    public SetAgain? SetAfter(IMethodSymbol method, CancellationToken cancellation)
     {
-        foreach (var role in RolesOf(method))
+        if (method is not { MethodKind: MethodKind.Constructor, Parameters: [], ContainingType: var type }
+            || _aggregates?.LibraryThatRebuilds(type) is not { } library)
+            return null;
+        var identities = Subtypes.Bases(type).SelectMany(static one => one.OriginalDefinition.GetMembers()).Where(Aggregates.IsIdentity);
+        return SetAgain.With(null, _setByEvents.In(type, cancellation).Concat(library == Marten ? identities : []));
+    }
+
+    private static bool IsProjection(INamedTypeSymbol type) => Subtypes.Bases(type.BaseType).Concat(type.AllInterfaces)
+        .Any(static parent => parent.Name.Contains("Projection") && LibraryOf(parent) == Marten);
+
+    private static bool HasCode(IMethodSymbol constructor) => Subtypes.Bases(constructor.ContainingType)
+        .SelectMany(static type => type.InstanceConstructors)
+        .Any(static one => one.Parameters.IsEmpty && Bodies.RootsOf(one, CancellationToken.None).Any());
+
+    private EntryKind? ByRole(IMethodSymbol method)
+    {
+        foreach (var role in _hasLibrary ? RolesOf(method) : [])
         {
-            if (role.Name is "ReducerMethodAttribute" or "Reduce" && LibraryOf(role) == "Fluxor")
-                return EntryKind.ForeignReducer;
-            if (role.Name == "TransitionState" && LibraryOf(role) == "Orleans")
+            if (role.Name is "ReducerMethodAttribute" or "Reduce" && LibraryOf(role) == Fluxor)
+                return EntryKind.FluxorReducer;
+            if (role.Name == "TransitionState" && LibraryOf(role) == Orleans)
                 return EntryKind.ApplyMethod;
         }
 
-        var type = method.ContainingType;
-        var isApplied = method.Name switch
-        {
-            "Apply" => IsProjection() || IsAggregateOf("Marten") || IsAggregateOf("Orleans"),
-            "ShouldDelete" or "Evolve" or "EvolveAsync" or "DetermineAction" or "DetermineActionAsync" =>
-                IsProjection() || IsAggregateOf("Marten"),
+        return null;
+    }
 
-            // A factory that takes plain values serves commands, and may well make a new id.
-            "Create" => IsProjection() || (TakesOnlyEvents() && IsAggregateOf("Marten")),
-            WellKnownMemberNames.InstanceConstructorName => method.Parameters.Length == 1 && TakesOnlyEvents() && IsAggregateOf("Marten"),
+    private EntryKind? ByName(IMethodSymbol method)
+    {
+        if (_aggregates is null
+            || method.GetAttributes().Any(static mark => mark.AttributeClass?.Name is "JasperFxIgnoreAttribute" or "MartenIgnoreAttribute"))
+            return null;
+
+        var type = method.ContainingType;
+        if (method.MethodKind == MethodKind.Constructor)
+        {
+            // Before version 9, a projection could register lambdas as its handlers.
+            return IsProjection(type) ? (method.IsImplicitlyDeclared ? null : EntryKind.Handlers)
+                : method.Parameters switch
+                {
+                    [] => !type.IsAbstract && HasCode(method) && Rebuilder() is not null,
+                    [_] => method.DeclaredAccessibility == Accessibility.Public && BeginsStream(),
+                    _ => false,
+                } ? EntryKind.Constructor : null;
+        }
+
+        var isApplied = (method.ExplicitInterfaceImplementations is [var slot] ? slot : method).Name switch
+        {
+            "Apply" => IsProjection(type) || Rebuilder() is not null,
+            "ShouldDelete" or "Evolve" or "EvolveAsync" or "DetermineAction" or "DetermineActionAsync" =>
+                IsProjection(type) || Rebuilder() == Marten,
+            "ApplyAsync" or "ApplyChangesAsync" or "ApplyMetadata" or "Project" or "Transform" => IsProjection(type),
+            "Create" => IsProjection(type) || BeginsStream(),
             _ => false,
         };
         return isApplied ? EntryKind.ApplyMethod : null;
 
-        bool IsProjection() =>
-            Subtypes.Bases(type).Any(static parent => parent.Name.Contains("Projection") && LibraryOf(parent) == "Marten");
+        string? Rebuilder() => _aggregates.LibraryThatRebuilds(type);
 
-        bool IsAggregateOf(string library) => _librariesOfAggregates.Value[type.OriginalDefinition].Contains(library);
-
-        bool TakesOnlyEvents() => !method.Parameters.IsEmpty && method.Parameters.All(static one => LibraryOf(one.Type) != "System");
+        // Other factories serve commands, and may well make a new id.
+        bool BeginsStream() => Aggregates.TakesOneEvent(method) && Rebuilder() == Marten && !_aggregates.CreatesEvents(method);
     }
 }

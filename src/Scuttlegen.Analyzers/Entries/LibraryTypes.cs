@@ -62,7 +62,7 @@ internal sealed class LibraryTypes(GeneratedCalls generated, Bodies bodies, Canc
             return type is IArrayTypeSymbol array ? LibraryTypesIn(array.ElementType) : [];
 
         var inArguments = named.TypeArguments.SelectMany(LibraryTypesIn);
-        if (bodies.IsOurs(named) || named.TypeKind is TypeKind.Enum or TypeKind.Error || ForeignEntries.LibraryOf(named) == "System"
+        if (bodies.IsOurs(named) || named.TypeKind is TypeKind.Enum or TypeKind.Error || ForeignLibraries.LibraryOf(named) == "System"
             || named.ContainingAssembly.Name is "Scuttlegen.Runtime" or "Scuttlegen.Crdt"
             || !generated.Names(named) || !_opened.Add(named.OriginalDefinition))
             return inArguments;

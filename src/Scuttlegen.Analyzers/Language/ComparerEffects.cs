@@ -61,7 +61,8 @@ internal static class ComparerEffects
                 return (key, field);
             case IPropertyReferenceOperation { Property: { IsStatic: true, Name: "Default", ContainingType: { Name: "Comparer", TypeArguments: [var element] } } property } when property.ContainingType.ContainingNamespace.FullName() == "System.Collections.Generic":
                 return (element, property);
-            case ICollectionExpressionOperation { Type: { } type } collection when SortedKey(type) is { } key:
+            case ICollectionExpressionOperation { Type: { } type } collection when SortedKey(type) is { } key
+                && collection.ConstructMethod?.Parameters.Any(static parameter => parameter.Type.Name == "IComparer") != true:
                 return (key, collection.ConstructMethod ?? (ISymbol)type.OriginalDefinition);
             case IInvocationOperation call:
                 return (ComparedBy(call), call.TargetMethod.OriginalDefinition);

@@ -27,6 +27,9 @@ internal static class LanguageEffects
     {
         EffectCategory.Culture => TextEffects.IsExempt(api, operation) || IsOwnMessage(api, operation) || IsInvariantCulture(operation)
             || IsStaticWritten(api, operation) || IsCaseOfPlainLetters(operation),
+        // Writing to the console is reported as I/O. The line break that it writes adds nothing.
+        EffectCategory.Environment =>
+            operation is IInvocationOperation { Instance: IPropertyReferenceOperation { Property.ContainingType.Name: nameof(Console) } },
         EffectCategory.Randomness => KeysGivenLater.IsMadeBy(operation),
         EffectCategory.Concurrency => FinishedTasks.IsAsked(operation),
         EffectCategory.RegexTimeout => RegexEffects.IsInfinite(operation),

@@ -50,9 +50,7 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
         new(PurityDescriptors.StaticRead, EffectCategory.StaticRead, "make it a constant or immutable, or keep it in the state"),
         new(PurityDescriptors.MutableEscapes, EffectCategory.EscapingMutable, "store an immutable copy"),
         new(PurityDescriptors.LazyEscapes, EffectCategory.EscapingLazy, "evaluate it first, for example with ToImmutableArray"),
-        new(
-            PurityDescriptors.UnverifiedCall, EffectCategory.UnverifiedCall,
-            "check it, then mark it [Deterministic] if it is yours, or list it in ScuttlegenApis.txt"),
+        new UnverifiedRule(),
         new(PurityDescriptors.UnboundedRecursion, EffectCategory.Recursion, "use a loop with a stack of your own, or bound the depth"),
         new(
             PurityDescriptors.UnfinishedAnalysis, EffectCategory.Unfinished,

@@ -36,7 +36,8 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
         diagnostic.Properties.TryGetValue(SinksProperty, out var count) ? diagnostic.AdditionalLocations.Take(int.Parse(count!, CultureInfo.InvariantCulture)).Skip(1) : [];
 
     /// <summary>The same rule with another message and severity.</summary>
-    protected static DiagnosticDescriptor Variant(DiagnosticDescriptor rule, Func<string, string> reword, DiagnosticSeverity level) => new(
+    protected static DiagnosticDescriptor Variant(
+        DiagnosticDescriptor rule, Func<string, string> reword, DiagnosticSeverity level, string? helpLink = null) => new(
         rule.Id,
         rule.Title,
         reword(rule.MessageFormat.ToString(CultureInfo.InvariantCulture)),
@@ -44,7 +45,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
         level,
         rule.IsEnabledByDefault,
         rule.Description,
-        rule.HelpLinkUri);
+        helpLink ?? rule.HelpLinkUri);
 
     /// <summary>What the finding is reported as.</summary>
     public DiagnosticDescriptor DescriptorOf(EntryFinding found)
@@ -52,7 +53,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
         var rule = DescriptorOf(found.Finding.Trace);
         if (found.Kind.OnlyWarns && rule.DefaultSeverity == DiagnosticSeverity.Error)
             rule = Variant(rule, static message => message, DiagnosticSeverity.Warning);
-        return found.Kind.IsForeign ? Variant(rule, ForeignWording.OfMessage, rule.DefaultSeverity) : rule;
+        return found.Kind.IsForeign ? Variant(rule, ForeignWording.OfMessage, rule.DefaultSeverity, ForeignWording.HelpLink) : rule;
     }
 
     /// <summary>The variant of the rule that says how certain the effect is.</summary>

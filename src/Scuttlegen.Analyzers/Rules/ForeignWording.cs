@@ -5,6 +5,9 @@ namespace Scuttlegen.Analyzers.Rules;
 /// <summary>Rewords messages for the entry points of other libraries, which have neither peers nor the runtime's API.</summary>
 internal static class ForeignWording
 {
+    /// <summary>The page of a rule shows fixes that need the runtime, so findings link to this guide.</summary>
+    public static readonly string HelpLink = $"{SourceLinks.Files}docs/how-to/analyzers-alone.md#fix-a-finding";
+
     private static readonly (string Own, string Foreign)[] Phrases =
     [
         ("every peer and every replay", "every replay"),
@@ -29,7 +32,7 @@ internal static class ForeignWording
             return "pass a comparer that compares text ordinally";
 
         var reworded = OfMessage(advice);
-        return kind.Word == EntryKind.ApplyMethod.Word
+        return kind.Instead == EntryKind.ApplyMethod.Instead
             ? reworded.Replace("before Dispatch", "where the event is created").Replace("the action", "the event")
             : reworded;
     }

@@ -48,17 +48,6 @@ internal static class PurityDescriptors
             + "time, perhaps never; and it holds on to everything it captured.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.LazyEscapes));
 
-    public static readonly DiagnosticDescriptor UnverifiedCall = new(
-        RuleIds.UnverifiedCall,
-        "Call cannot be verified",
-        "{0} calls '{1}' ({2}), which the analyzers cannot check; {3}",
-        RuleDescriptor.Purity,
-        DiagnosticSeverity.Info,
-        isEnabledByDefault: true,
-        description: "The source of the member is elsewhere, and it is in none of the lists of verified members. If it is deterministic "
-            + "and changes nothing, say so.",
-        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.UnverifiedCall));
-
     public static readonly DiagnosticDescriptor UnboundedRecursion = new(
         RuleIds.UnboundedRecursion,
         "Reducer recurses without a bound",

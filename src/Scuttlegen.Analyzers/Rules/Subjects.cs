@@ -31,12 +31,22 @@ internal static class Subjects
         return $"{word} {names[0]}, like {listed},";
     }
 
-    /// <summary>Reducers often have one name and differ by their action. Then that is said, too.</summary>
+    /// <summary>The name of a member with the types of its parameters.</summary>
+    public static string SignatureOf(ISymbol member) => member is IMethodSymbol { AssociatedSymbol: null } method
+        ? $"{MemberNames.Of(member)}({string.Join(", ", method.Parameters.Select(static parameter => NameOf(parameter.Type)))})"
+        : MemberNames.Of(member);
+
+    private static string NameOf(ITypeSymbol type) => type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+
+    /// <summary>Reducers often have one name and differ by their action. Other overloads need all their parameters.</summary>
     private static List<string> NamesOf(List<ISymbol> entries)
     {
-        var names = entries.ConvertAll(MemberNames.Of);
-        var shared = new HashSet<string>(names.GroupBy(static name => name).Where(static same => same.Count() > 1).Select(static same => same.Key));
-        return entries.ConvertAll(entry =>
-            MemberNames.Of(entry) is var name && shared.Contains(name) && entry is IMethodSymbol { Parameters: [_, var action, ..] } ? $"{name}({action.Type.Name})" : name);
+        var (byName, byAction) = (entries.ToLookup(MemberNames.Of), entries.ToLookup(WithAction));
+        return entries.ConvertAll(entry => byName[MemberNames.Of(entry)].Count() == 1 ? MemberNames.Of(entry)
+            : byAction[WithAction(entry)].Count() == 1 ? WithAction(entry)
+            : SignatureOf(entry));
     }
+
+    private static string WithAction(ISymbol entry) =>
+        entry is IMethodSymbol { Parameters: [_, var action, ..] } ? $"{MemberNames.Of(entry)}({action.Type.Name})" : SignatureOf(entry);
 }

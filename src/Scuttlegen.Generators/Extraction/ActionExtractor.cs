@@ -137,6 +137,7 @@ internal static class ActionExtractor
             { IsAbstract: true } => "it is abstract, and receivers create the very type; mark the types derived from it instead",
             { IsRefLikeType: true } => "a ref struct cannot be kept in the log; declare a readonly record struct",
             { IsFileLocal: true } => "it is local to its file, and its codec is generated into another; remove 'file'",
+            _ when KnownSyntax.IsNewer(action) => "its syntax is newer than the generator; declare a sealed record",
             _ when IsGeneric(action) => "generic actions have no one kind and layout; declare one action per type",
             _ => null,
         };

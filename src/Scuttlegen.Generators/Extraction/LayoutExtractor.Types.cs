@@ -265,7 +265,7 @@ internal sealed partial class LayoutExtractor
     }
 
     private static bool CannotBeLaidOut(INamedTypeSymbol type) =>
-        type.IsAbstract || type.IsStatic || type.IsRefLikeType
+        type.IsAbstract || type.IsStatic || type.IsRefLikeType || KnownSyntax.IsNewer(type)
         || type.TypeKind == TypeKind.Interface
         || type.SpecialType != SpecialType.None
         || (!TypeNames.IsTuple(type) && TypeNames.Assembly(type).IsPlatform && type.DeclaringSyntaxReferences.Length == 0);
@@ -281,6 +281,8 @@ internal sealed partial class LayoutExtractor
         { TypeKind: TypeKind.TypeParameter } => ("its layout differs from use to use", "use a concrete type"),
         { IsTupleType: true } => ("it is a tuple of fewer than two elements", "use the element by itself"),
         { IsRefLikeType: true } => ("it cannot be kept in the log", "use byte[] or ImmutableArray<byte>"),
+        _ when KnownSyntax.IsNewer(type) =>
+            ("its syntax is newer than the generator", "use records with [GossipUnion], or " + CodecAdvice.For(type)),
         INamedTypeSymbol named when IsEnumerable(named) =>
             ("it is no immutable collection of fixed order", "use ImmutableArray<T>, ImmutableList<T> or an immutable set or dictionary"),
         { TypeKind: TypeKind.Interface } or { IsAbstract: true } =>

@@ -39,6 +39,130 @@ public sealed class OtherLibraryTests
     }
 
     [Fact]
+    public async Task The_state_of_Fluxor_may_depend_on_its_process_and_that_of_other_libraries_may_not()
+    {
+        const string source = """
+            using System.Linq;
+            public static class Pantry
+            {
+                [Fluxor.ReducerMethod] public static string[] Show(string[] names, double by) => [.. names.Order(), $"{by}".ToUpper()];
+                public static string[] Fold(string[] names, int action) => [.. names.Order()]; // SCUT1006
+            }
+            """;
+        var found = await BuildAsync(source, Net100.References.All, new() { ["scuttlegen_reducers"] = "Fold" });
+        Analysis.AssertMarked(source, found);
+        Assert.EndsWith("how-to/analyzers-alone.md#fix-a-finding", found[0].Descriptor.HelpLinkUri, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Aggregates_are_found_by_their_shape_and_by_what_the_project_passes_to_a_library()
+    {
+        const string source = """
+            using System;
+            using Marten;
+            public record Paid; public record Placed;
+
+            public class Shaped { public int Id; public void Apply(Paid paid) => Id = Environment.TickCount; } // SCUT1001
+            public class Started { public static Started Create(Placed placed) => Guid.NewGuid() == default ? null : new(); } // SCUT1002
+            public class Loaded { public void Apply(Paid paid) => Guid.NewGuid(); } // SCUT1002
+            public class Bound { public Bound(Placed placed) => Guid.NewGuid(); } // SCUT1002
+            public class Stored { public bool ShouldDelete(Paid paid) => Guid.NewGuid() == default; } // SCUT1002
+            public class Unused { public void Apply(Paid paid) => Guid.NewGuid(); }
+            public class Filter { public int Id; public DateTime Apply(Paid paid) => DateTime.UtcNow; }
+            public class Bought
+            {
+                public Guid Id = Guid.NewGuid(), PaymentId = Guid.NewGuid();
+                public DateTime Made = DateTime.UtcNow; // SCUT1001
+                public void Apply(Paid paid) => PaymentId = default;
+                public static Bought Create(Placed placed, Paid paid) => new() { Id = Guid.NewGuid() };
+                public static Bought Create(Filter command) => new Bought { Id = Guid.NewGuid() }.Pay();
+                private Bought Pay() { Apply(new Paid()); return this; }
+            }
+
+            public interface IRepository<T>;
+            public class Repository<T>(ISession session) : IRepository<T> { public void Load() => session.FetchLatest<T>(); }
+            public class Handler(ISession session, IRepository<Stored> stored)
+            {
+                public void Handle([Wolverine.ReadAggregate] Loaded loaded, IEventBoundary<Bound> bound) => session.StartStream<Started>();
+            }
+
+            public class History : EventProjection
+            {
+                public History() { Guid.NewGuid(); Project(paid => DateTime.UtcNow); } // SCUT1001
+                public Guid Transform(Paid paid) => Guid.NewGuid(); // SCUT1002
+                public void Project(Placed placed, ISession session) => Guid.NewGuid(); // SCUT1002
+            }
+
+            namespace Wolverine { public class ReadAggregateAttribute : Attribute; }
+            namespace Marten
+            {
+                public interface ISession { void StartStream<T>(); void FetchLatest<T>(); }
+                public interface IEventBoundary<T>;
+                public class EventProjection { protected void Project(Func<Paid, object> handler) { } }
+            }
+            """;
+        Analysis.AssertMarked(source, await BuildAsync(source, Net100.References.All, []));
+    }
+
+    [Fact]
+    public async Task Effects_on_the_form_of_a_replayed_state_are_suggestions()
+    {
+        const string source = """
+            using System;
+            using System.Collections.Generic;
+            using System.Collections.Immutable;
+            using System.Linq;
+            public record Priced(decimal Price, Dictionary<string, int> Counts, ImmutableHashSet<string> Tags);
+            public class Order
+            {
+                public string Id;
+                public Dictionary<string, int> Counts;
+                public void Apply(Priced priced)
+                {
+                    Id = $"{priced.Price}" + System.Text.Json.JsonSerializer.Serialize(priced);
+                    Id += priced.Counts?.First().Key;
+                    Id += Counts.First().Key; // SCUT1008
+                    Id += priced.Tags.First(); // SCUT1008
+                    Id += $"{priced.Price:C}"; // SCUT1006
+                    Console.Error.WriteLine(Id); // SCUT1003
+                }
+            }
+            """;
+        var found = await Analysis.BuildAsync(Compile(source, Net100.References.All));
+        Analysis.AssertMarked(source, found.RemoveAll(static one => one.Severity == DiagnosticSeverity.Info));
+        Assert.Equal(4, found.Count(static one => one.Severity == DiagnosticSeverity.Info));
+    }
+
+    [Theory]
+    [InlineData("class Cart;", "No method of 'Shop'")]
+    [InlineData("record Paid; class Order { int Id; void Apply(Paid paid) { } }", "Apply method 'Order.Apply(Paid)'")]
+    public async Task A_build_lists_the_checked_methods_on_request(string source, string subject)
+    {
+        var asking = new Provider(new Settings(new() { ["build_property.ScuttlegenListsCheckedMethods"] = "true" }));
+        var listed = await Compile(source, Net100.References.All).WithAnalyzers([new CheckedMethodRule()], new AnalyzerOptions([], asking))
+            .GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
+        Assert.Equal($"{subject} is checked for determinism", Assert.Single(listed).GetMessage(null));
+    }
+
+    [Fact]
+    public async Task Overloads_with_one_cause_are_told_apart()
+    {
+        const string source = """
+            record Paid; record Placed;
+            class Order { System.Guid Id; void Apply(Paid paid) => Draw(); void Apply(Placed placed) => Draw();
+                void Draw() => Id = System.Guid.NewGuid(); }
+            """;
+        var found = Assert.Single(await Analysis.BuildAsync(Compile(source, Net100.References.All)));
+        Assert.StartsWith(
+            "Apply method 'Order.Apply(Paid)', like 'Order.Apply(Placed)',", found.GetMessage(null), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void All_syntax_of_the_oldest_compiler_is_known_and_no_other() => Assert.All(
+        Enumerable.Range((int)SyntaxKind.IdentifierName, 1000),
+        static kind => Assert.Equal(Enum.IsDefined((SyntaxKind)kind), KnownSyntax.Contains(kind)));
+
+    [Fact]
     public async Task Beside_the_runtime_they_are_checked_only_with_the_package()
     {
         Assert.Empty(await BuildAsync(Cart, Programs.References, []));
@@ -110,12 +234,14 @@ public sealed class OtherLibraryTests
 
     private static Task<ImmutableArray<Diagnostic>> BuildAsync(
         string source, IEnumerable<MetadataReference> references, Dictionary<string, string> settings) => Analysis.BuildAsync(
-        CSharpCompilation.Create(
-            "Shop",
-            [CSharpSyntaxTree.ParseText(source, path: "Shop.cs")],
-            [.. references, MetadataReference.CreateFromFile(typeof(Fluxor.IState<>).Assembly.Location)],
-            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary)),
+        Compile(source, [.. references, MetadataReference.CreateFromFile(typeof(Fluxor.IState<>).Assembly.Location)]),
         new AnalyzerOptions([], new Provider(new Settings(settings))));
+
+    private static CSharpCompilation Compile(string source, IEnumerable<MetadataReference> references) => CSharpCompilation.Create(
+        "Shop",
+        [CSharpSyntaxTree.ParseText(source, path: "Shop.cs")],
+        references,
+        new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary));
 
     private sealed class Settings(Dictionary<string, string> values) : AnalyzerConfigOptions
     {

@@ -13,6 +13,8 @@ public sealed partial class RulePages
 
     public static TheoryData<string> Ids => [.. Descriptors.Select(descriptor => descriptor.Id)];
 
+    public static TheoryData<string> IdsOfFaults => [.. Descriptors.Select(static rule => rule.Id).Except([RuleIds.CheckedMethod])];
+
     public static TheoryData<string> ContractIds => [.. ExampleTest.ContractRules.Select(descriptor => descriptor.Id)];
 
     [Fact]
@@ -47,7 +49,7 @@ public sealed partial class RulePages
     }
 
     [Theory]
-    [MemberData(nameof(Ids))]
+    [MemberData(nameof(IdsOfFaults))]
     public async Task The_violation_reports_and_the_fix_is_clean(string id)
     {
         var violations = Examples(id, "Violation");
@@ -94,7 +96,7 @@ public sealed partial class RulePages
     private static string Page(string id) =>
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Rules", id + ".md")).Replace("\r\n", "\n", StringComparison.Ordinal);
 
-    private static List<string> Examples(string id, string section) => [.. CSharpBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value)];
+    internal static List<string> Examples(string id, string section) => [.. CSharpBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value)];
 
     private static string AllowList(string id, string section) => string.Concat(TextBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value));
 

@@ -138,7 +138,10 @@ public sealed class RuleTable
 
         /// <summary>What is told of work that remains, not of a mistake, stays as it is.</summary>
         private static readonly HashSet<string> Reminders =
-            ["SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared];
+        [
+            "SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared,
+            RuleIds.CheckedMethod,
+        ];
 
         public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)
             ? Word(rule.DefaultSeverity)

@@ -1,8 +1,11 @@
 using System;
+using System.Linq;
 using System.Threading.Tasks;
 using JasperFx.Events;
 using Marten;
 using Marten.Events.Aggregation;
+using Marten.Events.Projections;
+using Orleans;
 using Orleans.EventSourcing;
 
 namespace Shop;
@@ -37,8 +40,25 @@ public sealed partial class Receipts : SingleStreamProjection<Receipt, Guid>
     public static Receipt Apply(Paid paid, Receipt receipt) => receipt with { Till = Environment.MachineName }; // SCUT1005
 }
 
+public sealed partial class Tills : EventProjection
+{
+    public Receipt Transform(IEvent<Placed> placed) => new(Guid.NewGuid(), ""); // SCUT1002
+
+    public async Task Project(IEvent<Paid> paid, IDocumentOperations operations)
+    {
+        var orders = await operations.Query<Order>().Where(order => order.Id == paid.StreamId).ToListAsync(); // SCUT1003
+        var first = await operations.LoadAsync<Order>(paid.StreamId); // SCUT1003
+        var own = await operations.LoadAsync<Receipt>(paid.StreamId);
+        operations.Store(own with { Id = orders.Count > 1 ? first.Id : own.Id });
+    }
+}
+
 public sealed class Account
 {
+    public Guid Number { get; set; } = Guid.NewGuid(); // SCUT1002
+
+    public string Key { get; set; }
+
     public DateTime At { get; set; }
 
     public void Apply(Paid paid) => At = DateTime.UtcNow; // SCUT1001
@@ -48,7 +68,11 @@ public sealed class AccountGrain : JournaledGrain<Account>;
 
 public sealed class ShippingGrain : JournaledGrain<Account, Shipped>
 {
-    protected override void TransitionState(Account state, Shipped shipped) => state.At = DateTime.UtcNow; // SCUT1001
+    protected override void TransitionState(Account state, Shipped shipped)
+    {
+        state.Key = this.GetPrimaryKeyString();
+        state.At = DateTime.UtcNow; // SCUT1001
+    }
 }
 
 public sealed class Discount

@@ -1,0 +1,17 @@
+using Microsoft.CodeAnalysis;
+
+namespace Scuttlegen.Analyzers.Entries;
+
+/// <summary>The libraries whose conventions the analyzers know. Each goes by its outermost namespace.</summary>
+internal static class ForeignLibraries
+{
+    public const string Fluxor = "Fluxor";
+    public const string Marten = "Marten";
+    public const string Orleans = "Orleans";
+
+    /// <summary>The outermost namespace. Marten keeps a part of its types in <c>JasperFx</c>, and Wolverine loads its aggregates.</summary>
+    public static string LibraryOf(ISymbol symbol) => symbol.ContainingNamespace is { IsGlobalNamespace: false } outer
+        ? LibraryOf(outer)
+        : symbol is INamespaceSymbol { Name: "JasperFx" or "Wolverine" } ? Marten
+        : symbol is INamespaceSymbol ? symbol.Name : "";
+}

@@ -1,0 +1,29 @@
+using Microsoft.CodeAnalysis;
+using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.Language;
+
+namespace Scuttlegen.Analyzers.Rules;
+
+/// <summary>SCUT2007: the proof ends at a call, or at syntax that is newer than the analyzers.</summary>
+internal sealed class UnverifiedRule() : EffectRule(
+    Descriptor, EffectCategory.UnverifiedCall, "check it, then mark it [Deterministic] if it is yours, or list it in ScuttlegenApis.txt")
+{
+    private static readonly DiagnosticDescriptor Descriptor = new(
+        RuleIds.UnverifiedCall,
+        "Call cannot be verified",
+        "{0} calls '{1}' ({2}), which the analyzers cannot check; {3}",
+        RuleDescriptor.Purity,
+        DiagnosticSeverity.Info,
+        isEnabledByDefault: true,
+        description: "The source of the member is elsewhere, and it is in none of the lists of verified members. If it is deterministic "
+            + "and changes nothing, say so.",
+        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.UnverifiedCall));
+
+    private static readonly DiagnosticDescriptor OfSyntax = Variant(
+        Descriptor,
+        static _ => "{0} uses '{1}' ({2}) with syntax that is newer than the analyzers, so they cannot check it; {3}",
+        DiagnosticSeverity.Warning);
+
+    private protected override DiagnosticDescriptor DescriptorOf(Trace trace) =>
+        trace is { IsDoubtful: false, Effect.Advice: NewerSyntax.Advice } ? OfSyntax : base.DescriptorOf(trace);
+}
