@@ -63,6 +63,7 @@ internal sealed class DecisionTables : IDecisionTables
     {
         var (room, token, before) = claim;
         var (key, end) = (attempt.EarlierKey, attempt.End);
+        var isRepeated = false;
         for (var run = 1; ; run++)
         {
             try
@@ -87,7 +88,9 @@ internal sealed class DecisionTables : IDecisionTables
                 ? await Decisions(db, room).SingleOrDefaultAsync(row => row.Key == key, cancellationToken).ConfigureAwait(false)
                 : null;
 
-            await Dialect.RunAsync(db, Dialect.Of(db).BeforeHandlers, cancellationToken).ConfigureAwait(false);
+            // A handler's scan of a small table may have caused the conflict, so a repetition keeps the settings against scans.
+            if (!isRepeated) await Dialect.RunAsync(db, Dialect.Of(db).BeforeHandlers, cancellationToken).ConfigureAwait(false);
+            isRepeated = true;
             await transaction.CreateSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
             var decided = await TransactionGuard.Instance
                 .RunAsync(db, () => attempt.RunAsync(earlier, services, () => SaveAsync(db, cancellationToken), cancellationToken))

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.EntityFrameworkCore;
 
 namespace Scuttlegen.Rooms;
@@ -14,6 +15,7 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(100), LongestRest = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
+    private readonly ConcurrentDictionary<string, Exception> _failures = [];
     private readonly RoomHost<TState> _host = reader.Host;
     private Task _reading = Task.CompletedTask, _all = Task.CompletedTask;
     private bool _isWoken, _isReading, _hasLearned;
@@ -26,6 +28,9 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
 
     /// <summary>Completes when the present work has ended. It never fails.</summary>
     public Task Running => Task.WhenAll(_reading, _all);
+
+    /// <summary>Why the last reading of notes, or the last check of all rooms, has failed.</summary>
+    public Exception? Failure => _failures.Values.FirstOrDefault();
 
     /// <param name="lacksNote">Whether rows have changed without a note.</param>
     /// <param name="stop">Ends the work.</param>
@@ -41,7 +46,7 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
 
     private async Task RunAsync(CancellationToken stop)
     {
-        while (TakeWakening()) await RunAndRestAsync(ReadAsync, stop).ConfigureAwait(false);
+        while (TakeWakening()) await RunAndRestAsync(nameof(ReadAsync), ReadAsync, stop).ConfigureAwait(false);
 
         bool TakeWakening()
         {
@@ -64,7 +69,9 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
         var unnoted = Volatile.Read(ref _unnoted);
         if (takesAll && (unnoted > Volatile.Read(ref _passedUnnoted) || forAll.Count > 0))
         {
-            _all = Task.Run(() => RunAndRestAsync(token => PassOnToAllAsync(forAll, unnoted, token), stop), CancellationToken.None);
+            _all = Task.Run(
+                () => RunAndRestAsync(nameof(PassOnToAllAsync), token => PassOnToAllAsync(forAll, unnoted, token), stop),
+                CancellationToken.None);
             _ = _all.ContinueWith(_ => Wake(lacksNote: false, stop), TaskScheduler.Default);
         }
 
@@ -97,7 +104,7 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
             .WaitAsync(stop)
         : Task.CompletedTask;
 
-    private async Task RunAndRestAsync(Func<CancellationToken, Task> work, CancellationToken stop)
+    private async Task RunAndRestAsync(string name, Func<CancellationToken, Task> work, CancellationToken stop)
     {
         var time = _host.Parts.Time;
         var began = time.GetTimestamp();
@@ -105,10 +112,12 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
         try
         {
             await work(stop).ConfigureAwait(false);
+            _failures.TryRemove(name, out _);
             rest = new TimeSpan(Math.Clamp(time.GetElapsedTime(began).Ticks, ShortestRest.Ticks, LongestRest.Ticks));
         }
         catch (Exception failure)
         {
+            _failures[name] = failure;
             if (!stop.IsCancellationRequested) _host.Parts.Logger.NotesNotRead(failure, reader.Signals.Context.Name);
         }
 

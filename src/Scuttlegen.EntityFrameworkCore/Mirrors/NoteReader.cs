@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.ExceptionServices;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 
@@ -92,6 +93,10 @@ internal sealed class NoteReader<TState>(MirrorNotes notes, CommitSignals signal
                 loop.Wake(lacksNote: false, stop);
             }
         }
+
+        // The health check knows only the failures of jobs.
+        if (_loops.Values.Select(static loop => loop.Failure).FirstOrDefault(static failure => failure is not null) is { } lasting)
+            ExceptionDispatchInfo.Throw(lasting);
     }
 
     /// <summary>A signal may stand for a change without a note, so it must not be passed to no loop at all.</summary>

@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Runtime.ExceptionServices;
+
 namespace Scuttlegen.Rooms;
 
 /// <summary>Scans each changed room with files once a day, and deletes the files that it has not named for too long.</summary>
@@ -10,6 +13,19 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
+    // The rooms whose last scan has failed, and when.
+    private readonly ConcurrentDictionary<string, (Exception Failure, long At)> _failed = [];
+
+    /// <summary>Does all that is due. Then throws while the scan of a room keeps failing, so that the health check names the job.</summary>
+    public async Task CollectAndReportAsync(CancellationToken stop)
+    {
+        await CollectAsync(stop).ConfigureAwait(false);
+
+        // A failing scan is repeated within the hour. An older failure is of a room that has no files left, or that another instance took.
+        foreach (var old in _failed.Where(room => room.Value.At < files.Now - (2 * RetrySeconds))) _failed.TryRemove(old);
+        if (_failed.Values.FirstOrDefault().Failure is { } lasting) ExceptionDispatchInfo.Throw(lasting);
+    }
+
     /// <summary>Does all that is due.</summary>
     public async Task CollectAsync(CancellationToken stop)
     {
@@ -17,11 +33,25 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
         {
             foreach (var scan in scans) await files.List.PlanScanAsync(scan.Room, files.Now + RetrySeconds).ConfigureAwait(false);
             var byRoom = scans.ToDictionary(static scan => scan.Room);
-            await ForEachAsync(byRoom.Keys, (room, token) => ScanAsync(byRoom[room], token), stop).ConfigureAwait(false);
+            await ForEachAsync(byRoom.Keys, (room, token) => ScanAndNoteAsync(byRoom[room], token), stop).ConfigureAwait(false);
         }
 
         var withDeletions = await files.List.FindRoomsWithDeletionsAsync().ConfigureAwait(false);
         await ForEachAsync(withDeletions, files.DeleteMarkedAsync, stop).ConfigureAwait(false);
+    }
+
+    private async Task ScanAndNoteAsync(FileScan scan, CancellationToken stop)
+    {
+        try
+        {
+            await ScanAsync(scan, stop).ConfigureAwait(false);
+            _failed.TryRemove(scan.Room, out _);
+        }
+        catch (Exception failure)
+        {
+            _failed[scan.Room] = (failure, files.Now);
+            throw;
+        }
     }
 
     private async Task ScanAsync(FileScan scan, CancellationToken stop)

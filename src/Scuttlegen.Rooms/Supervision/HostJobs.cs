@@ -21,7 +21,7 @@ internal static class HostJobs
         };
         if (parts.Files is { } files)
         {
-            var collect = new FileCollector<TState>(host, files).CollectAsync;
+            var collect = new FileCollector<TState>(host, files).CollectAndReportAsync;
             yield return new("Deleting unused files", 60 * Second, collect, failure => logger.FilesNotCollected(failure, room: null))
             {
                 IsForLeader = true,

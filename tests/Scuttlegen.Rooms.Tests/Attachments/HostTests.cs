@@ -332,6 +332,10 @@ public sealed class HostTests : IAsyncDisposable
         await StartAsync();
         await UploadAsync(await OpenAsync("ann-phone"), Draw(300));
         await PassDaysAsync(10);
+        _calendar.DaysAhead++;
+        var job = new FileCollector<Site>(_company.Host, _company.Host.Parts.Files!);
+        await Assert.ThrowsAsync<IOException>(() => job.CollectAndReportAsync(Soon));
+        await Assert.ThrowsAsync<IOException>(() => job.CollectAndReportAsync(Soon));
         await Assert.ThrowsAsync<IOException>(() => _company.Host.DeleteAsync(Room, Soon));
         await PassDaysAsync(1);
         Assert.Equal(1, CountFiles());

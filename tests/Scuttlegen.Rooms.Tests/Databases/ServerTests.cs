@@ -30,6 +30,22 @@ public sealed class ServerTests(PostgreSqlServer postgres, MariaDbServer maria) 
     }
 
     [Fact]
+    public async Task After_a_conflict_PostgreSQL_repeats_the_handler_without_scans()
+    {
+        await CreateAsync(Engine.Postgres);
+        List<string> settings = [];
+        await StartAsync(rooms => rooms.Decide(async (Proposal<Placed, Account> order, Archive db) =>
+        {
+            settings.AddRange(await db.Database.SqlQuery<string>($"SHOW enable_seqscan").ToListAsync(Soon));
+            if (settings.Count == 1) await db.Database.ExecuteSqlAsync($"DO 'BEGIN RAISE serialization_failure; END'", Soon);
+            return order.Accept();
+        }));
+
+        Assert.Null(await Host.DispatchAsync(Room, new Placed("a"), Soon));
+        Assert.Equal(["on", "off"], settings);
+    }
+
+    [Fact]
     public async Task MariaDB_decides_again_after_a_deadlock_and_has_mirrors_and_projections()
     {
         await CreateAsync(Engine.MariaDb);
