@@ -171,7 +171,12 @@ public sealed class OpenStore<TState>
         ILogger logger)
     {
         yield return attachments;
-        if (storage is ISharedStorage shared) yield return new SharedLogReader<TState>(driver, shared, attachments.Reload);
+        if (storage is ISharedStorage shared)
+        {
+            sync.ShareWith(shared);
+            yield return new SharedLogReader<TState>(driver, shared, attachments.Reload);
+        }
+
         if ((transport as IArchiveTransport)?.OpenArchive(driver.StoreId) is { } archive)
         {
             var archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider);

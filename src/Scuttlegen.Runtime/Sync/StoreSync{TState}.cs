@@ -6,6 +6,8 @@ namespace Scuttlegen.Sync;
 /// </summary>
 internal sealed class StoreSync<TState> : StoreSync
 {
+    private const string Dismissal = "dismissed ";
+
     private readonly StoreDriver<TState> _driver;
     private readonly SyncTracker<TState> _tracker;
     private readonly Subscriptions<SyncStatus> _subscriptions;
@@ -17,6 +19,7 @@ internal sealed class StoreSync<TState> : StoreSync
     private TaskCompletionSource? _changed;
     private Task _next = Task.CompletedTask;
     private bool _isNotifying, _hasNewSubscriber;
+    private Storage.ISharedStorage? _tabs;
 
     public StoreSync(StoreDriver<TState> driver, SyncTracker<TState> tracker)
     {
@@ -60,6 +63,17 @@ internal sealed class StoreSync<TState> : StoreSync
         NoteArchive();
 
         void NoteArchive() => Change(() => _tracker.NoteArchive(archiver));
+    }
+
+    /// <summary>Passes dismissals to and from the other tabs of a browser.</summary>
+    public void ShareWith(Storage.ISharedStorage tabs)
+    {
+        Locked(() => _tabs = tabs);
+        tabs.Heard += (_, message) =>
+        {
+            if (message.StartsWith(Dismissal, StringComparison.Ordinal) && Stamp.TryParse(message[Dismissal.Length..], null, out var stamp))
+                Change(() => _tracker.Rejections.MarkDismissed(stamp));
+        };
     }
 
     public override IDisposable Subscribe(Action<SyncStatus> subscriber)
@@ -180,6 +194,7 @@ internal sealed class StoreSync<TState> : StoreSync
         {
             _driver.ThrowIfUnusable();
             isDurable = _tracker.Rejections.MarkDismissed(stamp);
+            _tabs?.Broadcast(Dismissal + stamp);
         });
         _ = _driver.TakeTurnAsync();
         await WaitUntilAsync(isDurable, cancellationToken).ConfigureAwait(false);

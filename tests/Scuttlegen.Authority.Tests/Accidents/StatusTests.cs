@@ -1,3 +1,4 @@
+using Scuttlegen.Storage;
 using Scuttlegen.Sync;
 using Scuttlegen.Tests;
 
@@ -41,5 +42,42 @@ public sealed class StatusTests
         var dismissed = ann.Sync.Status.Rejected[^1].DismissAsync(Cancel);
         disk.SetResult();
         await dismissed;
+    }
+
+    [Fact]
+    public async Task A_dismissal_reaches_the_other_tabs_of_a_browser()
+    {
+        var storage = new TabStorage();
+        storage.Restore(0, Source.NewIncarnation(Room.Peer(2)));
+        await using var ann = await DriveStore.OpenAsync(_room.Join(2, storage), Cancel);
+        var (first, second) = (ann.Dispatch(new Previewed("short")), ann.Dispatch(new Previewed("short")));
+        await using var server = await DriveStore.OpenAsync(_room.Join(Room.Server), Cancel);
+        await Eventually.Holds(() => ann.Sync.Status.Rejected.Length == 2);
+
+        await ann.Sync.Status.Rejected[0].DismissAsync(Cancel);
+        storage.Hear(storage.Sent.Replace($"{first}", $"{second}", StringComparison.Ordinal));
+        Assert.Empty(ann.Sync.Status.Rejected);
+    }
+
+    private sealed class TabStorage : PlainStorage, ISharedStorage
+    {
+        public event EventHandler? Appended { add { } remove { } }
+
+        public event EventHandler<string>? Heard;
+
+        public string Sent { get; private set; } = "";
+
+        public void Hear(string message) => Heard?.Invoke(this, message);
+
+        public void Broadcast(string message) => Sent = message;
+
+        public IAsyncEnumerable<StoredBatch> ReadNewAsync(CancellationToken cancellationToken) => AsyncEnumerable.Empty<StoredBatch>();
+
+        public ValueTask<IAsyncDisposable> LockAsync(string lockName, CancellationToken cancellationToken) => new(Stream.Null);
+
+        public ValueTask<IReadOnlyDictionary<string, byte[]>> ReadValuesAsync(string prefix, CancellationToken cancellationToken) =>
+            new(new Dictionary<string, byte[]>());
+
+        public ValueTask<IReadOnlyList<Source>> ListOpenSourcesAsync(CancellationToken cancellationToken) => new([Self!.Value]);
     }
 }
