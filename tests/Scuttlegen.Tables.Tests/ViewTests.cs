@@ -11,12 +11,12 @@ public sealed class ViewTests
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 20)];
 
     [Theory]
-    [InlineData("de-DE", "apfel Ärger Birne Öl Zange")]
-    [InlineData("sv-SE", "apfel Birne Zange Ärger Öl")]
+    [InlineData("de-DE", "apfel Ärger Birne M8 M10 Öl Zange")]
+    [InlineData("sv-SE", "apfel Birne M8 M10 Zange Ärger Öl")]
     public void Rows_are_sorted_as_the_culture_does(string culture, string expected)
     {
         var view = new TableView<Product>(static product => product.Name) { Culture = new(culture) };
-        Assert.Equal(expected, NamesOf(view.RowsOf(TableOf("Zange", "Öl", "Birne", "Ärger", "apfel"))));
+        Assert.Equal(expected, NamesOf(view.RowsOf(TableOf("Zange", "Öl", "M10", "M8", "Birne", "Ärger", "apfel"))));
     }
 
     [Theory]

@@ -21,7 +21,9 @@ public sealed class TableView<TRow>
     private ViewRows<TRow>? _rows;
     private ViewFilter<TRow>? _filter;
 
-    /// <summary>Creates a view that sorts by a text, as the culture's dictionaries do. Rows with equal texts are sorted by key.</summary>
+    /// <summary>
+    /// Creates a view that sorts by a text, as the culture's dictionaries do. Digits are sorted as numbers, and equal texts by key.
+    /// </summary>
     public TableView(Func<TRow, string?> sortBy) => _sortBy = sortBy ?? throw new ArgumentNullException(nameof(sortBy));
 
     /// <summary>Creates a view with any order. Rows that compare as equal are sorted by key.</summary>

@@ -12,6 +12,8 @@ internal sealed record ViewEntry<TRow>(TRow Row, byte[]? SortKey, string Text);
 internal sealed class ViewOrder<TRow>
     where TRow : class, IRow<TRow>
 {
+    private const CompareOptions ForPeople = CompareOptions.IgnoreCase | CompareOptions.NumericOrdering;
+
     private readonly Comparison<TRow> _compareKeys;
     private readonly CompareInfo _collation;
     private readonly Func<TRow, string?>? _sortBy, _searchIn;
@@ -46,8 +48,8 @@ internal sealed class ViewOrder<TRow>
     {
         if (_sortBy is null) return new(row, SortKey: null, "");
         var text = _sortBy(row) ?? "";
-        var key = new byte[_collation.GetSortKeyLength(text, CompareOptions.IgnoreCase)];
-        _collation.GetSortKey(text, key, CompareOptions.IgnoreCase);
+        var key = new byte[_collation.GetSortKeyLength(text, ForPeople)];
+        _collation.GetSortKey(text, key, ForPeople);
         return new(row, key, "");
     }
 
