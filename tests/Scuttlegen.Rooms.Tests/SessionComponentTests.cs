@@ -20,7 +20,7 @@ public sealed class SessionComponentTests : IAsyncDisposable
     private IRenderedComponent<RoomSession<SiteStore>> _page = null!;
     private SiteStore? _shown;
     private string _room = "harbour";
-    private string? _cookie = "ann";
+    private string? _cookie = "ann", _lockedOut = "locked out";
     private bool _isOffline;
 
     private RoomSession<SiteStore> Session => _page.Instance;
@@ -112,6 +112,27 @@ public sealed class SessionComponentTests : IAsyncDisposable
         await ShowsAsync("no longer available");
     }
 
+    [Fact]
+    public async Task A_room_that_was_deleted_and_created_again_opens_once_the_user_discards_the_unsent_work()
+    {
+        _lockedOut = null;
+        await _company.StartAsync("harbour");
+        await LoadAsync("ann in harbour");
+        await _company.StopAsync();
+        await _shown!.DispatchAsync(new Found("rust"), Soon);
+        await ClosePageAsync();
+        await _company.StartAsync();
+        await _company.Host.DeleteAsync("harbour", Soon);
+        await _company.Host.CreateAsync("harbour", Soon);
+
+        await LoadAsync("Changes cannot be sent");
+        var former = _shown;
+        await _page.InvokeAsync(() => _page.Find(".room-locked-out button").Click());
+        await Waiting.UntilAsync(() => _shown != former);
+        await _shown.Sync.WhenUpToDateAsync(Soon);
+        Assert.Empty(_shown.State.Findings);
+    }
+
     private async Task LoadAsync(string expected, bool outlasts = false, Provider? provider = null)
     {
         await ClosePageAsync();
@@ -133,6 +154,7 @@ public sealed class SessionComponentTests : IAsyncDisposable
         if (_browser is null) return;
         await _page.InvokeAsync(() => Session.DisposeAsync().AsTask());
         await _browser.DisposeAsync();
+        _browser = null;
     }
 
     private void Draw(RenderTreeBuilder page, RoomSession<SiteStore> session)
@@ -142,7 +164,7 @@ public sealed class SessionComponentTests : IAsyncDisposable
         page.AddComponentParameter(2, "Name", _room);
         page.AddComponentParameter(3, "ChildContent", Text<SiteStore>(Describe));
         page.AddComponentParameter(4, "Placeholder", Text<RoomPlaceholder>(static room => room.Failure?.GetType().Name ?? room.Message));
-        page.AddComponentParameter(5, "LockedOut", Text<SiteStore>(static _ => "locked out"));
+        page.AddComponentParameter(5, "LockedOut", _lockedOut is { } text ? Text<SiteStore>(_ => text) : null);
         page.CloseComponent();
         page.OpenComponent<SignOutButton<SiteStore>>(6);
         page.CloseComponent();

@@ -29,7 +29,7 @@ public sealed class SignOutButton<TStore> : ComponentBase
             case SessionPhase.Asking:
                 AddAlert(
                     builder,
-                    "Some of your changes are only in this browser.",
+                    "Some of your changes are unsent or were rejected, so they are only in this browser.",
                     ("Send them first", Choose(UnsentWork.Send)),
                     ("Keep them here", Choose(UnsentWork.Keep)),
                     ("Discard them", Choose(UnsentWork.Discard)),
@@ -42,7 +42,7 @@ public sealed class SignOutButton<TStore> : ComponentBase
                 AddAlert(builder, "Signing out…");
                 break;
             case SessionPhase.SignedOut when session.Failure is not null || session.HasKeptRooms:
-                AddAlert(builder, session.Failure?.Message ?? "Your changes stay until you are back.");
+                AddAlert(builder, session.Failure?.Message ?? "Your changes stay until you are back: some are unsent or were rejected.");
                 break;
         }
 

@@ -36,7 +36,7 @@ public sealed class WithRoom<TStore> : ComponentBase, IDisposable
 
     /// <summary>
     /// The content while the user has lost access, and the device still has the room. It gets the store, to offer the unsent work.
-    /// Default <see langword="null"/>: the usual content stays, and its sync status says <see cref="SyncPhase.LockedOut"/>.
+    /// Default <see langword="null"/>: the usual content stays, below a notice with a button that removes the room.
     /// </summary>
     [Parameter]
     public RenderFragment<TStore>? LockedOut { get; set; }
@@ -45,7 +45,11 @@ public sealed class WithRoom<TStore> : ComponentBase, IDisposable
     private RoomSession<TStore>? Session { get; set; }
 
     /// <summary>Closes the room, unless something else holds it open.</summary>
-    public void Dispose() => _room?.Dispose();
+    public void Dispose()
+    {
+        _room?.Dispose();
+        _room = null;
+    }
 
     /// <inheritdoc/>
     protected override void OnParametersSet()
@@ -67,18 +71,20 @@ public sealed class WithRoom<TStore> : ComponentBase, IDisposable
         ArgumentNullException.ThrowIfNull(builder);
         if (_room?.Value is { } open)
         {
+            builder.AddContent(0, open.IsLockedOut && LockedOut is null ? ShowLockOut : (RenderFragment?)null);
+
             // Another key makes Blazor create the content again, so no component goes on with the former room.
-            builder.OpenComponent<CascadingValue<TStore>>(0);
+            builder.OpenComponent<CascadingValue<TStore>>(1);
             builder.SetKey(open);
-            builder.AddComponentParameter(1, nameof(CascadingValue<>.Value), open.Store);
-            builder.AddComponentParameter(2, nameof(CascadingValue<>.IsFixed), true);
+            builder.AddComponentParameter(2, nameof(CascadingValue<>.Value), open.Store);
+            builder.AddComponentParameter(3, nameof(CascadingValue<>.IsFixed), true);
             var content = (open.IsLockedOut ? LockedOut : null) ?? ChildContent;
-            builder.AddComponentParameter(3, nameof(CascadingValue<>.ChildContent), content?.Invoke(open.Store));
+            builder.AddComponentParameter(4, nameof(CascadingValue<>.ChildContent), content?.Invoke(open.Store));
             builder.CloseComponent();
         }
         else if (_room?.Placeholder is { } placeholder)
         {
-            builder.AddContent(4, Placeholder ?? ShowMessage, placeholder);
+            builder.AddContent(5, Placeholder ?? ShowMessage, placeholder);
         }
     }
 
@@ -90,6 +96,30 @@ public sealed class WithRoom<TStore> : ComponentBase, IDisposable
         builder.AddContent(3, placeholder.Message);
         builder.CloseElement();
     };
+
+    private void ShowLockOut(RenderTreeBuilder builder)
+    {
+        builder.OpenElement(0, "p");
+        builder.AddAttribute(1, "class", "room-locked-out");
+        builder.AddAttribute(2, "role", "alert");
+        builder.AddContent(3, "You no longer have access to this, or it was deleted. Changes cannot be sent. ");
+        builder.OpenElement(4, "button");
+        builder.AddAttribute(5, "type", "button");
+        builder.AddAttribute(6, "onclick", EventCallback.Factory.Create(this, RemoveAsync));
+        builder.AddContent(7, "Discard my changes and this copy");
+        builder.CloseElement();
+        builder.CloseElement();
+    }
+
+    /// <summary>The host may have a new room with the same name, which can open only after that.</summary>
+    private async Task RemoveAsync()
+    {
+        var (room, name) = (_room!, Name);
+        await _rooms!.ForgetAsync(name, UnsentWork.Discard);
+        if (room != _room || name != Name) return;
+        room.Name = null;
+        room.Name = name;
+    }
 
     private void OnRoomChanged(object? sender, PropertyChangedEventArgs change)
     {

@@ -21,12 +21,15 @@ public sealed record RoomPlaceholder
     /// <summary>Whether the room was open, and has since been deleted or forgotten.</summary>
     public bool IsGone { get; init; }
 
-    /// <summary>An English sentence for the user.</summary>
+    /// <summary>An English sentence for the user. The other members have the technical details.</summary>
     public string Message => this switch
     {
         { IsGone: true } => "This is no longer available.",
+        { Failure: UnauthorizedAccessException or ArgumentException } => "This does not exist, or you are not allowed to open it.",
         { Failure: { } failure } => failure.Message,
-        { Delay: var (_, detail) } => $"Waiting for the server. {detail}",
+        { Delay: (SyncCause.None, _) } => "Waiting for the server. This is not on this device yet, so it needs a connection.",
+        { Delay: (SyncCause.ServerFull, _) } => "Waiting for the server. It is busy.",
+        { Delay: not null } => "Waiting for the server. It cannot open this at the moment.",
         { Progress: { } share } => $"Loading: {share:P0}",
         _ => "Loading…",
     };
