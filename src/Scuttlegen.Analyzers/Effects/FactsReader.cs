@@ -204,6 +204,13 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
         {
             if (localSlices.TouchedBy(use.Member) is { } slice)
                 _effects.Add(new Effect(EffectCategory.LocalSlice, slice, slice, "", site));
+            if (Entries.ForeignLibraries.IsCallOfGrain(use.Member))
+            {
+                // The proxy that Orleans has generated tells the user nothing more.
+                _effects.Add(new Effect(EffectCategory.InputOutput, use.Member, use.Member, "", site));
+                told = ~EffectCategory.Pure;
+            }
+
             if (use.Member is IMethodSymbol method)
             {
                 var found = dispatch.CalleeOf(method, use);
@@ -212,7 +219,8 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
 
                 // Nobody in this compilation implements it: whoever does may do anything.
                 var isOpen = found is null or { Choice: null, Symbol.IsAbstract: true };
-                if (isOpen && method.IsAbstract && bodies.HasSource(method) && Assertions.LeavesOpen(method, dispatch))
+                if (isOpen && told != ~EffectCategory.Pure && method.IsAbstract
+                    && bodies.HasSource(method) && Assertions.LeavesOpen(method, dispatch))
                     _effects.Add(new Effect(EffectCategory.UnverifiedCall, method.OriginalDefinition, method.OriginalDefinition, "", site));
                 AddInherited(method, use, site);
                 foreach (var written in CompilerWritten.Behind(method))

@@ -17,9 +17,9 @@ internal sealed class Aggregates
             + "|IEvent(Stream|Boundary)|Aggregate.+|Fetch.*Writing.*|(Fetch|Project)Latest|Write.*ToAggregate|CompactStreamAsync)$",
         RegexOptions.CultureInvariant);
 
-    /// <summary>The attributes with which Wolverine loads an aggregate for a parameter.</summary>
+    /// <summary>The attributes with which Wolverine loads an aggregate for a parameter, or for the methods of a handler.</summary>
     private static readonly Regex LoadsAggregate = new(
-        @"(Aggregate|(Read|Write|Boundary|Dcb)Model)(Attribute)?$", RegexOptions.CultureInvariant);
+        @"(Aggregate(Handler)?|(Read|Write|Boundary|Dcb)Model)(Attribute)?$", RegexOptions.CultureInvariant);
 
     private static readonly ConditionalWeakTable<SyntaxTree, List<SyntaxNode>> UsesInTrees = new();
 
@@ -111,10 +111,13 @@ internal sealed class Aggregates
                 || types.Contains(method.ReturnType, SymbolEqualityComparer.Default));
     }
 
+    private static IEnumerable<TypeSyntax?> ParametersOf(SyntaxNode marked) =>
+        marked.DescendantNodesAndSelf().OfType<ParameterSyntax>().Select(static parameter => parameter.Type);
+
     private static List<SyntaxNode> UsesIn(SyntaxTree tree) =>
     [
         .. tree.GetRoot().DescendantNodes().Where(static node => node is GenericNameSyntax
-            || (node is AttributeSyntax { Parent.Parent: ParameterSyntax } mark && LoadsAggregate.IsMatch(mark.Name.ToString()))),
+            || (node is AttributeSyntax mark && LoadsAggregate.IsMatch(mark.Name.ToString()))),
     ];
 
     /// <summary>The types that the project passes to a library, also through generic code of its own, and their bases.</summary>
@@ -127,7 +130,7 @@ internal sealed class Aggregates
                 .Concat<SyntaxNode>(uses.OfType<AttributeSyntax>())
             let user = _bodies.ModelOf(use.SyntaxTree).GetSymbolInfo(use).Symbol
             where user is not null && LibraryOf(user) is Marten or Orleans
-            let passed = use is GenericNameSyntax name ? name.TypeArgumentList.Arguments[0] : ((ParameterSyntax)use.Parent!.Parent!).Type
+            from passed in use is GenericNameSyntax name ? name.TypeArgumentList.Arguments.Take(1) : ParametersOf(use.Parent!.Parent!)
             select (TypeOf(passed), LibraryOf(user)));
         var found = new List<(ISymbol Type, string Library)>();
         var seen = new HashSet<ISymbol>(SymbolEqualityComparer.Default);

@@ -106,7 +106,8 @@ internal sealed class ForeignEntries
         if (method.MethodKind == MethodKind.Constructor)
         {
             // Before version 9, a projection could register lambdas as its handlers.
-            return IsProjection(type) ? (method.IsImplicitlyDeclared ? null : EntryKind.Handlers)
+            return IsProjection(type)
+                ? (method.IsImplicitlyDeclared || Bodies.IsPrimaryConstructor(method) ? null : EntryKind.Handlers)
                 : method.Parameters switch
                 {
                     [] => !type.IsAbstract && HasCode(method) && Rebuilder() is not null,

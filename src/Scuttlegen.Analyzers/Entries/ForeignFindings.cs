@@ -16,8 +16,14 @@ internal sealed class ForeignFindings(Entry entry, Bodies bodies, CancellationTo
     {
         _ when entry.Kind.IsOnlyItsHandlers && !IsInHandler(finding.Site) => null,
 
-        // A query is reported where it reads its source.
-        { Category: EffectCategory.Reflection, Api.ContainingNamespace: var space } when space.FullName() == "System.Linq" => null,
+        // A query is reported where it reads its source. The database sorts and compares its texts.
+        { Api.ContainingType.Name: nameof(Queryable) or nameof(IQueryable) } => null,
+        { Category: EffectCategory.Culture, Sink: var sink } when IsInQuery(sink) => null,
+        { Category: EffectCategory.InputOutput } effect when ReadsOwnDocument(effect) => null,
+
+        // Another project's setter that leads to nothing else changes only its object.
+        { Category: EffectCategory.UnverifiedCall, Api: IPropertySymbol, Inside: "", Sink: var sink }
+            when entry.Kind.Allowed.HasFlag(EffectCategory.InputMutation) && IsAssigned(OperationOf(sink)) => null,
         _ => IsDoubtful(finding) ? new Finding(finding.Site, finding.Trace.Doubted(isDoubtful: true), finding.Path) : finding,
     };
 
@@ -30,14 +36,19 @@ internal sealed class ForeignFindings(Entry entry, Bodies bodies, CancellationTo
         && !effect.Sink.DescendantTokens().Any(static token =>
             token is { Parent: InterpolationFormatClauseSyntax or LiteralExpressionSyntax, ValueText: ['C' or 'c'] or ['C' or 'c', _] });
 
+    private static bool IsAssigned(IOperation? property) =>
+        property?.Parent is IIncrementOrDecrementOperation || (property?.Parent is IAssignmentOperation set && set.Target == property);
+
+    private bool IsInQuery(SyntaxNode sink) => sink.Ancestors().OfType<LambdaExpressionSyntax>()
+        .Any(lambda => bodies.ModelOf(lambda.SyntaxTree).GetTypeInfo(lambda, cancellation).ConvertedType?.Name == "Expression");
+
     private bool IsDoubtful(Finding finding) => finding.Effect.Category switch
     {
         EffectCategory.Reflection or EffectCategory.Serializer or EffectCategory.FloatingPoint => true,
         EffectCategory.Culture => WritesNumber(finding.Effect),
         EffectCategory.UnorderedEnumeration =>
             ApiTable.Instance.Judge(finding.Effect.Api)?.Category == EffectCategory.Serializer || IsOrderOfEvent(finding.Site),
-        EffectCategory.InputOutput =>
-            finding.Effect.Api.ContainingNamespace?.FullName() == "Microsoft.Extensions.Logging" || ReadsOwnDocument(finding.Effect),
+        EffectCategory.InputOutput => finding.Effect.Api.ContainingNamespace?.FullName() == "Microsoft.Extensions.Logging",
         _ => false,
     };
 

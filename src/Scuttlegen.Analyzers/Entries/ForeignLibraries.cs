@@ -14,4 +14,8 @@ internal static class ForeignLibraries
         ? LibraryOf(outer)
         : symbol is INamespaceSymbol { Name: "JasperFx" or "Wolverine" } ? Marten
         : symbol is INamespaceSymbol ? symbol.Name : "";
+
+    /// <summary>Whether the member belongs to the interface of a grain, so that a call sends a message.</summary>
+    public static bool IsCallOfGrain(ISymbol member) => member.ContainingType is { TypeKind: TypeKind.Interface } contract
+        && contract.AllInterfaces.Any(static parent => parent.Name == "IAddressable" && LibraryOf(parent) == Orleans);
 }

@@ -67,6 +67,7 @@ public sealed class OtherLibraryTests
             public class Loaded { public void Apply(Paid paid) => Guid.NewGuid(); } // SCUT1002
             public class Bound { public Bound(Placed placed) => Guid.NewGuid(); } // SCUT1002
             public class Stored { public bool ShouldDelete(Paid paid) => Guid.NewGuid() == default; } // SCUT1002
+            public class Handled { public void Apply(Paid paid, IPeer peer) => peer.Ping(); } // SCUT1003
             public class Unused { public void Apply(Paid paid) => Guid.NewGuid(); }
             public class Filter { public int Id; public DateTime Apply(Paid paid) => DateTime.UtcNow; }
             public class Bought
@@ -86,6 +87,9 @@ public sealed class OtherLibraryTests
                 public void Handle([Wolverine.ReadAggregate] Loaded loaded, IEventBoundary<Bound> bound) => session.StartStream<Started>();
             }
 
+            [Wolverine.AggregateHandler] public class Commands { public void Handle(Placed command, Handled handled) { } }
+            public interface IPeer : Orleans.IAddressable { void Ping(); }
+
             public class History : EventProjection
             {
                 public History() { Guid.NewGuid(); Project(paid => DateTime.UtcNow); } // SCUT1001
@@ -93,7 +97,8 @@ public sealed class OtherLibraryTests
                 public void Project(Placed placed, ISession session) => Guid.NewGuid(); // SCUT1002
             }
 
-            namespace Wolverine { public class ReadAggregateAttribute : Attribute; }
+            namespace Orleans { public interface IAddressable; }
+            namespace Wolverine { public class ReadAggregateAttribute : Attribute; public class AggregateHandlerAttribute : Attribute; }
             namespace Marten
             {
                 public interface ISession { void StartStream<T>(); void FetchLatest<T>(); }

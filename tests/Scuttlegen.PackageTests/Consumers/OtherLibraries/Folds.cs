@@ -46,7 +46,7 @@ public sealed partial class Tills : EventProjection
 
     public async Task Project(IEvent<Paid> paid, IDocumentOperations operations)
     {
-        var orders = await operations.Query<Order>().Where(order => order.Id == paid.StreamId).ToListAsync(); // SCUT1003
+        var orders = await operations.Query<Order>().Where(order => order.At.ToString().StartsWith("2")).ToListAsync(); // SCUT1003
         var first = await operations.LoadAsync<Order>(paid.StreamId); // SCUT1003
         var own = await operations.LoadAsync<Receipt>(paid.StreamId);
         operations.Store(own with { Id = orders.Count > 1 ? first.Id : own.Id });
