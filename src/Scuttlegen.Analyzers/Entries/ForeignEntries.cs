@@ -106,14 +106,16 @@ internal sealed class ForeignEntries
         if (method.MethodKind == MethodKind.Constructor)
         {
             // Before version 9, a projection could register lambdas as its handlers.
-            return IsProjection(type)
-                ? (method.IsImplicitlyDeclared || Bodies.IsPrimaryConstructor(method) ? null : EntryKind.Handlers)
-                : method.Parameters switch
-                {
-                    [] => !type.IsAbstract && HasCode(method) && Rebuilder() is not null,
-                    [_] => method.DeclaredAccessibility == Accessibility.Public && BeginsStream(),
-                    _ => false,
-                } ? EntryKind.Constructor : null;
+            if (IsProjection(type))
+                return method.IsImplicitlyDeclared || Bodies.IsPrimaryConstructor(method) ? null : EntryKind.Handlers;
+
+            var beginsReplay = method.Parameters switch
+            {
+                [] => !type.IsAbstract && HasCode(method) && Rebuilder() is not null,
+                [_] => method.DeclaredAccessibility == Accessibility.Public && BeginsStream(),
+                _ => false,
+            };
+            return beginsReplay ? EntryKind.Constructor : null;
         }
 
         var isApplied = (method.ExplicitInterfaceImplementations is [var slot] ? slot : method).Name switch

@@ -27,7 +27,8 @@ public sealed class ValueEqualityFix() : SinkFix(RuleIds.ObjectIdentity)
                 if (AreArrays(binary.Left, binary.Right, model, cancellation) is { } needed)
                     yield return Elements(NodeEdit.Of(binary, old => Negated(old, SequenceEqual(old.Left, old.Right))), needed);
                 else if (AreReferences(binary, model, cancellation))
-                    yield return new Offer("Use 'Equals'", Key, [NodeEdit.Of(binary, static old => Negated(old, SyntaxFactory.ParseTypeName("object").Call("Equals", WithoutCast(old.Left), WithoutCast(old.Right))))]);
+                    yield return new Offer("Use 'Equals'", Key, [NodeEdit.Of(binary, static old => Negated(
+                        old, SyntaxFactory.ParseTypeName("object").Call("Equals", WithoutCast(old.Left), WithoutCast(old.Right))))]);
                 break;
 
             case InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Equals" } access, ArgumentList.Arguments: [var other] } call

@@ -96,7 +96,8 @@ public sealed partial class RulePages
     private static string Page(string id) =>
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Rules", id + ".md")).Replace("\r\n", "\n", StringComparison.Ordinal);
 
-    internal static List<string> Examples(string id, string section) => [.. CSharpBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value)];
+    internal static List<string> Examples(string id, string section) =>
+        [.. CSharpBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value)];
 
     private static string AllowList(string id, string section) => string.Concat(TextBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value));
 
