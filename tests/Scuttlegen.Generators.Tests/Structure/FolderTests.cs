@@ -34,6 +34,7 @@ public sealed class FolderTests
         ["History"] = ["Actions", "Cuts", "Encryption", "Events", "Feeds", "Generated", "Ids", "Output", "Wire"],
         ["Values"] = [],
         ["Tables"] = ["Actions", "Generated", "Ids", "Wire"],
+        ["Binding"] = ["Tables"],
         ["Divergence"] = ["Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Values", "Wire"],
         ["Access"] = ["History", "Ids", "Wire"],
         ["Upgrades"] = ["Access", "Actions", "Cuts", "Divergence", "Encryption", "Events", "Generated", "History", "Ids", "Output", "Wire"],
@@ -65,8 +66,8 @@ public sealed class FolderTests
         ],
         ["Sync"] =
         [
-            "Actions", "Archives", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs",
-            "Modules", "Order", "Ports", "Reasons", "Replica", "Wire",
+            "Actions", "Archives", "Audit", "Binding", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids",
+            "Jobs", "Modules", "Order", "Ports", "Reasons", "Replica", "Wire",
         ],
         ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
         ["Audit"] =
@@ -83,8 +84,9 @@ public sealed class FolderTests
         ],
         ["Store"] =
         [
-            "Actions", "Archives", "Attachments", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting", "HotReload",
-            "Ids", "Options", "Output", "Ports", "Presence", "Probation", "Replica", "Saving", "Sync", "Tables", "Telemetry", "Wire",
+            "Actions", "Archives", "Attachments", "Binding", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting",
+            "HotReload", "Ids", "Options", "Output", "Ports", "Presence", "Probation", "Replica", "Saving", "Sync", "Tables", "Telemetry",
+            "Wire",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire"],
     };
