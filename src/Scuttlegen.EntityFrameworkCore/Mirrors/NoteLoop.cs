@@ -1,5 +1,5 @@
-using System.Collections.Concurrent;
 using Microsoft.EntityFrameworkCore;
+using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
@@ -15,7 +15,7 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(100), LongestRest = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
-    private readonly ConcurrentDictionary<string, Exception> _failures = [];
+    private readonly Failures<string, Exception> _failures = new(reader.Host.Parts.Time, backoff: default);
     private readonly RoomHost<TState> _host = reader.Host;
     private Task _reading = Task.CompletedTask, _all = Task.CompletedTask;
     private bool _isWoken, _isReading, _hasLearned;
@@ -30,7 +30,7 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     public Task Running => Task.WhenAll(_reading, _all);
 
     /// <summary>Why the last reading of notes, or the last check of all rooms, has failed.</summary>
-    public Exception? Failure => _failures.Values.FirstOrDefault();
+    public Exception? Failure => _failures.Oldest?.Why;
 
     /// <param name="lacksNote">Whether rows have changed without a note.</param>
     /// <param name="stop">Ends the work.</param>
@@ -112,12 +112,12 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
         try
         {
             await work(stop).ConfigureAwait(false);
-            _failures.TryRemove(name, out _);
+            _failures.Forget(name);
             rest = new TimeSpan(Math.Clamp(time.GetElapsedTime(began).Ticks, ShortestRest.Ticks, LongestRest.Ticks));
         }
         catch (Exception failure)
         {
-            _failures[name] = failure;
+            _failures.Note(name, failure);
             if (!stop.IsCancellationRequested) _host.Parts.Logger.NotesNotRead(failure, reader.Signals.Context.Name);
         }
 

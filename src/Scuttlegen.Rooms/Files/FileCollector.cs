@@ -1,5 +1,5 @@
-using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
+using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
 
@@ -13,17 +13,17 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    // The rooms whose last scan has failed, and when.
-    private readonly ConcurrentDictionary<string, (Exception Failure, long At)> _failed = [];
+    // A failing scan is repeated within the hour. An older failure is of a room that has no files left, or that another instance took.
+    private static readonly TimeSpan Remembered = TimeSpan.FromSeconds(2 * RetrySeconds);
+
+    private readonly Failures<string, Exception> _failed = new(host.Parts.Time, new Backoff(Remembered, Remembered));
 
     /// <summary>Does all that is due. Then throws while the scan of a room keeps failing, so that the health check names the job.</summary>
     public async Task CollectAndReportAsync(CancellationToken stop)
     {
         await CollectAsync(stop).ConfigureAwait(false);
-
-        // A failing scan is repeated within the hour. An older failure is of a room that has no files left, or that another instance took.
-        foreach (var old in _failed.Where(room => room.Value.At < files.Now - (2 * RetrySeconds))) _failed.TryRemove(old);
-        if (_failed.Values.FirstOrDefault().Failure is { } lasting) ExceptionDispatchInfo.Throw(lasting);
+        _failed.Forget((room, _) => _failed.IsDue(room));
+        if (_failed.Oldest is { } lasting) ExceptionDispatchInfo.Throw(lasting.Why);
     }
 
     /// <summary>Does all that is due.</summary>
@@ -45,11 +45,11 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
         try
         {
             await ScanAsync(scan, stop).ConfigureAwait(false);
-            _failed.TryRemove(scan.Room, out _);
+            _failed.Forget(scan.Room);
         }
         catch (Exception failure)
         {
-            _failed[scan.Room] = (failure, files.Now);
+            _failed.Note(scan.Room, failure);
             throw;
         }
     }

@@ -19,6 +19,9 @@ internal sealed class Failures<TKey, TWhy>(TimeProvider time, Backoff backoff)
 
     public IEnumerable<KeyValuePair<TKey, Failure<TWhy>>> All => _failures;
 
+    /// <summary>The failure that has lasted longest.</summary>
+    public Failure<TWhy>? Oldest => _failures.Values.MinBy(static failure => failure.Since);
+
     public Failure<TWhy>? Find(TKey key) => _failures.GetValueOrDefault(key);
 
     /// <summary>Whether the work may be tried now: it has not failed, or its pause is over.</summary>

@@ -96,6 +96,20 @@ public sealed class MirrorTests(PostgreSqlServer server) : AccountRig
     }
 
     [Fact]
+    public async Task Health_names_notes_that_cannot_be_read_until_they_can()
+    {
+        Time = new Scuttlegen.Tests.RunningClock { TimerSpeed = 20 };
+        await DeployAsync(static rooms => MirrorInvoices(rooms.Configure(static o => o with { StuckAfter = TimeSpan.FromSeconds(1) })));
+
+        await RunSqlAsync("ALTER TABLE MirrorNote RENAME TO Away");
+        await Waiting.UntilAsync(() => FindFailingJobs().Any(static job => job.StartsWith("Reading the notes", StringComparison.Ordinal)));
+        await RunSqlAsync("ALTER TABLE Away RENAME TO MirrorNote");
+        await Waiting.UntilAsync(() => !FindFailingJobs().Any());
+
+        IEnumerable<string> FindFailingJobs() => Host.Parts.Supervisor.FindFailing(Host.Parts.Options.StuckAfter);
+    }
+
+    [Fact]
     public async Task A_refresh_opens_only_rooms_that_differ_and_a_note_outlasts_the_process()
     {
         Time = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(DateTimeOffset.UtcNow);
