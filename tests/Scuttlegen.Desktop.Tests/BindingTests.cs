@@ -81,6 +81,51 @@ public sealed class BindingTests
             Assert.Same(rows.Selected, list.SelectedItem);
         }
     }
+
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_row_can_be_selected_right_after_it_was_dispatched()
+    {
+        await using var store = await ShopStore.OpenAsync(null, Cancel);
+        using var rows = store.BindRows(static shop => shop.Products.ByName());
+        var list = new ListBox
+        {
+            DataContext = rows,
+            ItemsSource = rows,
+            [!SelectingItemsControl.SelectedItemProperty] = new Binding("Selected"),
+        };
+        var added = new Product(2, "nut", []);
+        store.Dispatch(new Product(1, "bolt", []).PrepareAdd(), added.PrepareAdd());
+
+        rows.Selected = added with { Name = "an older version" };
+        Assert.Equal((1, "nut"), (list.SelectedIndex, rows.Selected.Name));
+
+        rows.Selected = added with { Id = 3 };
+        Assert.Equal((-1, null), (list.SelectedIndex, rows.Selected));
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_bound_form_follows_its_row_and_keeps_unsaved_text_while_the_row_is_missing()
+    {
+        await using var store = await ShopStore.OpenAsync(null, Cancel);
+        using var form = store.BindForm(static shop => shop.Products.Find(1), static product => product.Edit());
+        var box = new TextBox { DataContext = form, [!TextBox.TextProperty] = new Binding("Value.Name") };
+        var bolt = new Product(1, "bolt", []);
+        Assert.Null(form.Value);
+
+        await Task.Run(() => store.Dispatch(bolt.PrepareAdd()), Cancel);
+        await ShowsAsync(() => box.Text == "bolt");
+        box.SetCurrentValue(TextBox.TextProperty, "screw");
+        store.Dispatch(bolt.PreparePatch(new(1, "nut", [7])));
+        await ShowsAsync(() => form.Value!.Prices is [7]);
+        Assert.Equal("screw", box.Text);
+
+        store.Dispatch(bolt.PrepareRemove());
+        await ShowsAsync(() => form.Value is null);
+        store.Dispatch(bolt.PrepareAdd());
+        await ShowsAsync(() => form.Value is not null);
+        Assert.Null(await store.SaveAsync(form.Value!, Cancel));
+        Assert.Equal(("screw", "screw"), (box.Text, store.State.Products[1].Name));
+    }
 }
 
 /// <summary>An application without a screen.</summary>

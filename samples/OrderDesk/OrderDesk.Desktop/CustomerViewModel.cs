@@ -11,7 +11,6 @@ namespace OrderDesk.Desktop;
 public sealed partial class CustomerViewModel : ObservableObject, IDisposable
 {
     private readonly CustomerStore _store;
-    private readonly IDisposable[] _subscriptions;
 
     public CustomerViewModel(CustomerStore store, CatalogueViewModel catalogue)
     {
@@ -19,11 +18,7 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
         var newestFirst = new TableView<Order>((one, other) => (other.Number ?? int.MaxValue).CompareTo(one.Number ?? int.MaxValue));
         Orders = store.BindRows(customer => newestFirst.RowsOf(customer.Orders));
         Orders.Selected = Orders.FirstOrDefault();
-        _subscriptions = [Orders, Status, store.Subscribe(DetailsOf, Follow)];
-        Follow(DetailsOf(store.State));
-
-        static Details? DetailsOf(Customer customer) => customer.Details.FirstOrDefault();
-        void Follow(Details? stored) => (Form ??= stored?.Edit())?.Follow(stored);
+        Form = store.BindForm(customer => customer.Details.FirstOrDefault(), details => details.Edit());
     }
 
     public CatalogueViewModel Catalogue { get; }
@@ -32,7 +27,7 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
 
     public BoundValue<SyncStatus> Status { get; }
 
-    [ObservableProperty] public partial Details.FormModel? Form { get; private set; }
+    public BoundValue<Details.FormModel?> Form { get; }
 
     [ObservableProperty] public partial ImmutableList<Line> Basket { get; private set; } = [];
 
@@ -43,7 +38,12 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
     /// <summary>Why this device has refused the last order or edit. The office's rejections are in <see cref="Status"/>.</summary>
     [ObservableProperty] public partial UnappliedCause? Refusal { get; private set; }
 
-    public void Dispose() => Array.ForEach(_subscriptions, subscription => subscription.Dispose());
+    public void Dispose()
+    {
+        Orders.Dispose();
+        Status.Dispose();
+        Form.Dispose();
+    }
 
     partial void OnTabChanged(int value) => Refusal = null;
 
@@ -64,8 +64,7 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
         if (Refusal is not null) return;
         await _store.DispatchAsync(order);
         (Basket, Tab) = ([], 0);
-        Orders.Refresh();
-        Orders.Selected = Orders.FirstOrDefault(row => row.Id == order.Id);
+        Orders.Selected = _store.State.Orders.Find(order.Id);
     }
 
     [RelayCommand]

@@ -5,8 +5,6 @@ using Scuttlegen.Rooms;
 
 namespace OrderDesk.Desktop;
 
-public sealed record CustomerItem(string Id, string Name, string City, int Rejected);
-
 /// <summary>Lists a user's customers from their summaries. Only the catalogue and the chosen customer are open.</summary>
 public sealed partial class DeskViewModel : ObservableObject
 {
@@ -18,6 +16,8 @@ public sealed partial class DeskViewModel : ObservableObject
         Catalogue = desk.Catalogues.Bind(store => new CatalogueViewModel(store));
         Catalogue.Name = OrderDesk.Catalogue.Room;
         Customer = Rooms.Bind(store => new CustomerViewModel(store, Catalogue.Value!));
+        Customers = desk.Overviews.Bind(overview => overview.Name);
+        Customers.RoomSelected += (_, room) => Customer.Name = room;
     }
 
     public string User { get; }
@@ -29,37 +29,21 @@ public sealed partial class DeskViewModel : ObservableObject
 
     public BoundRoom<CustomerViewModel> Customer { get; }
 
-    [ObservableProperty] public partial string Hint { get; private set; } = "";
+    public BoundSummaries<Overview> Customers { get; }
 
-    [ObservableProperty] public partial IReadOnlyList<CustomerItem> Customers { get; private set; } = [];
+    [ObservableProperty] public partial string? Failure { get; private set; }
 
-    [ObservableProperty] public partial CustomerItem? Chosen { get; set; }
-
-    /// <summary>Runs until the user signs out or the application ends.</summary>
+    /// <summary>Fetches the user's customers, and keeps them up to date until the user signs out.</summary>
     [RelayCommand]
-    private async Task RunAsync()
+    private async Task FollowAsync()
     {
         try
         {
             await Rooms.FollowListedAsync();
-            await foreach (var overviews in _desk.Overviews.WatchAsync())
-            {
-                var items = overviews.Select(o => new CustomerItem(o.Key, o.Value.Name, o.Value.City, o.Value.Rejected))
-                    .OrderBy(item => item.Name, StringComparer.CurrentCulture).ToList();
-                if (!items.SequenceEqual(Customers)) Customers = items;
-                Chosen = Customers.FirstOrDefault(item => item.Id == Customer.Name);
-                Hint = items.Count == 0 ? "No customers are on this device yet." : "Choose a customer.";
-            }
         }
         catch (Exception failure) when (failure is IOException or ObjectDisposedException)
         {
-            Hint = failure.Message;
+            Failure = failure.Message;
         }
-    }
-
-    // A list box clears its selection when it gets a new list. That must not close the customer.
-    partial void OnChosenChanged(CustomerItem? value)
-    {
-        if (value is not null) Customer.Name = value.Id;
     }
 }

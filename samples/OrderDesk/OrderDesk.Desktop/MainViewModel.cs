@@ -26,7 +26,7 @@ public sealed partial class MainViewModel : ObservableObject, IAsyncDisposable
     private void Begin(string user)
     {
         Desk = new DeskViewModel(user, _device.CreateDesk(user));
-        Desk.RunCommand.Execute(null);
+        Desk.FollowCommand.Execute(null);
     }
 
     /// <summary>Also renews an expired sign-in. The open rooms then connect with the new cookie.</summary>

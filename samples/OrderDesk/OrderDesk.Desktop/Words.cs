@@ -21,6 +21,9 @@ public static class Words
 
     public static FuncMultiValueConverter<object, string?> FirstText { get; } = new(values => values.OfType<string>().FirstOrDefault());
 
+    public static FuncValueConverter<int, string> Hint { get; } = new(customers =>
+        customers == 0 ? "No customers are on this device yet." : "Choose a customer.");
+
     public static FuncValueConverter<UnappliedCause, string?> Reason { get; } = new(cause =>
         cause is null ? null : cause.As<BrokenRule>()?.GetMessage<Details>() ?? English.Explain(cause));
 

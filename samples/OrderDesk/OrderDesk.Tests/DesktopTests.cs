@@ -66,7 +66,7 @@ public sealed class DesktopTests : IAsyncDisposable
         await FindAsync("1 rejected");
         await FindAsync("10 × Hex bolts");
         Assert.Equal(7, Assert.IsType<Order>(Named<ListBox>("Orders")?.SelectedItem).Number);
-        Assert.Equal(Boatyard, Assert.IsType<CustomerItem>(Named<ListBox>("Customers")?.SelectedItem).Id);
+        Assert.Equal(Boatyard, Assert.IsType<KeyValuePair<string, Overview>>(Named<ListBox>("Customers")?.SelectedItem).Key);
         await ClickAsync("Dismiss");
         await UntilAsync(() => !Shows("Rejected") && !Shows("1 rejected") && !Shows("1 change"));
         Assert.Equal("24235", (await _company.QueryAsync(db => db.Accounts.SingleAsync(a => a.Id == Boatyard, Soon))).Postcode);

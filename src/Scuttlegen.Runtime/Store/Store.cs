@@ -223,6 +223,34 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     }
 
     /// <summary>
+    /// Creates an object for data binding that holds the form of a row: <c>store.BindForm(shop =&gt; shop.Products.Find(id), product =&gt;
+    /// product.Edit())</c>. The form shows other people's changes, except in the members that its user has changed. Call this method and
+    /// use the form on the thread of the user interface.
+    /// </summary>
+    /// <param name="selector">Returns the row, or <see langword="null"/>. It is called with each new state.</param>
+    /// <param name="edit">Creates the form. It is called once, when there first is a row.</param>
+    /// <returns>
+    /// An object whose value is <see langword="null"/> while there is no row. If the row comes back, so do the unsaved changes.
+    /// </returns>
+    /// <exception cref="ArgumentNullException">An argument is <see langword="null"/>.</exception>
+    public BoundValue<TForm?> BindForm<TRow, TForm>(Func<TState, TRow?> selector, Func<TRow, TForm> edit)
+        where TRow : class, Tables.IRow<TRow>
+        where TForm : class, Tables.IRowForm<TRow>
+    {
+        ArgumentNullException.ThrowIfNull(selector);
+        ArgumentNullException.ThrowIfNull(edit);
+        TForm? form = null;
+
+        // A state that waits for its delivery may be older than the form's last save, so this reads the newest one.
+        return Bind(_ =>
+        {
+            if (selector(State) is not { } row) return null;
+            (form ??= edit(row)).Follow(row);
+            return form;
+        });
+    }
+
+    /// <summary>
     /// Gives <paramref name="observer"/> the newest state after each change, as <see cref="Subscribe(Action{TState})"/> does. When the
     /// store is disposed, the store calls <see cref="IObserver{T}.OnCompleted"/>. If the store had stopped because of a failure, it calls
     /// <see cref="IObserver{T}.OnError"/> with the <see cref="StoreFaultedException"/> instead.

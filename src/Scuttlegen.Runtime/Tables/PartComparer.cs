@@ -5,8 +5,7 @@ namespace Scuttlegen.Tables;
 
 /// <summary>
 /// Decides whether a selected part of a state has changed. <c>Equals</c> alone overlooks changes that a user sees: the offset of a time,
-/// and
-/// the scale of a decimal.
+/// and the scale of a decimal.
 /// </summary>
 internal sealed class PartComparer<T> : IEqualityComparer<T>
 {

@@ -9,7 +9,7 @@ namespace Scuttlegen.Tables;
 /// <typeparam name="TKey">The row's key.</typeparam>
 /// <typeparam name="TRow">The row.</typeparam>
 /// <param name="row">The row to begin with.</param>
-public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
+public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged, IRowForm<TRow>
     where TKey : notnull
     where TRow : class, IRow<TRow>
 {
@@ -52,6 +52,8 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged
 
     /// <summary>Discards the user's changes.</summary>
     public void Reset() => Show(_original, Patch<TRow>.Empty);
+
+    void IRowForm<TRow>.Follow(TRow newer) => Follow(newer);
 
     internal void Save(Action dispatch)
     {

@@ -51,8 +51,8 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
 
     /// <summary>
     /// The selected row: bind a control's <c>SelectedItem</c> to it. Controls deselect a row that changes or moves, and this property
-    /// selects
-    /// its new version. It becomes <see langword="null"/> when the row leaves the list.
+    /// selects its new version. It becomes <see langword="null"/> when the row leaves the list. Your code may set any version of a row,
+    /// also one that it has just dispatched: the list then catches up first.
     /// </summary>
     public TRow? Selected
     {
@@ -61,10 +61,13 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
         {
             // While the list changes, a control clears its selection.
             if ((_isChanging && value is null) || ReferenceEquals(_selected, value)) return;
-            _selected = value;
+            if (!_isChanging && !ReferenceEquals(Rows.FindWithKeyOf(value), value)) Refresh();
+            _selected = _isChanging ? value : Rows.FindWithKeyOf(value);
             _propertyChanged?.Invoke(this, new(nameof(Selected)));
         });
     }
+
+    private FollowedRows<TRow> Rows => (FollowedRows<TRow>)Items;
 
     /// <summary>
     /// Selects the range again. Call it after a change of something else that the selector reads, such as a filter. In a handler of this
@@ -101,13 +104,12 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     private void Show()
     {
         (_isChanging, _isOutdated) = (true, false);
-        var range = _read();
-        ((FollowedRows<TRow>)Items).Show(range);
+        Rows.Show(_read());
 
         // Handlers of Selected may select another row, or refresh the list.
         _isChanging = false;
         var before = _selected;
-        _selected = before is not null && range.IndexOfKey(before) is >= 0 and var index ? this[index] : null;
+        _selected = Rows.FindWithKeyOf(before);
         if (!ReferenceEquals(before, _selected)) OnPropertyChanged(new(nameof(Selected)));
     }
 

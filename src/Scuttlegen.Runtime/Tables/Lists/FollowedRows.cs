@@ -27,6 +27,9 @@ internal sealed class FollowedRows<TRow> : ObservableCollection<TRow>
         _shown = range;
     }
 
+    /// <summary>The list's version of the row that has the key of another; <see langword="null"/> if it has none.</summary>
+    public TRow? FindWithKeyOf(TRow? row) => row is not null && _shown?.IndexOfKey(row) is >= 0 and var index ? this[index] : null;
+
     private bool TryFollow(RowRange<TRow> range, List<RowChange<TRow>> changes)
     {
         var order = Comparer<TRow>.Create(range.Compare);

@@ -11,7 +11,7 @@ namespace Scuttlegen.Rooms;
 /// is listed from its first sync until the device forgets it. Any thread may call the members.
 /// </summary>
 /// <typeparam name="TSummary">The summary of one room.</typeparam>
-public sealed class RoomSummaries<TSummary>
+public sealed partial class RoomSummaries<TSummary>
 {
     private readonly Summarizer _summarizer;
     private readonly Func<CancellationToken, Task<Dictionary<string, string>>> _read;

@@ -1,0 +1,11 @@
+using System.ComponentModel;
+
+namespace Scuttlegen.Tables;
+
+/// <summary>A <see cref="RowForm{TKey, TRow}"/>, for code that does not know the type of the row's key.</summary>
+/// <typeparam name="TRow">The row.</typeparam>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public interface IRowForm<in TRow>
+{
+    internal void Follow(TRow newer);
+}
