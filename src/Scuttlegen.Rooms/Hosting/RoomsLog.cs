@@ -61,7 +61,7 @@ internal static partial class RoomsLog
     [LoggerMessage(
         4116,
         LogLevel.Error,
-        "Effects get no old actions through upcasts, because the store '{Store}' was built with 0.3.0. Build it again.")]
+        "Effects get no old actions through upcasts, because the store '{Store}' was built with an older release. Build it again.")]
     public static partial void UpcastsUnknown(this ILogger logger, string store);
 
     [LoggerMessage(4117, LogLevel.Debug, "The room '{Room}' was not opened for its unfinished work. It is tried again.")]

@@ -54,8 +54,8 @@ public sealed class GossipStoreAttribute : Attribute
     /// can then win against a later edit.
     /// </summary>
     /// <remarks>
-    /// An existing store can be switched on. It cannot be switched off again. Peers whose build lacks the switch, and keepers of 0.2.0,
-    /// need a <see cref="StoreOptions.MaxClockLead"/> of <c>100_000UL &lt;&lt; 30</c>. An update waits while it is more than some 12 hours
+    /// An existing store can be switched on. It cannot be switched off again. Peers whose build lacks the switch, and some older relays,
+    /// need a <see cref="StoreOptions.MaxClockLead"/> of <c>100_000UL &lt;&lt; 30</c>. An update waits while it is more than about 12 hours
     /// ahead of the receiver's clock. In an encrypted room, anybody who sees a batch learns when it was written.
     /// </remarks>
     public bool OrdersByClock { get; init; }
@@ -67,7 +67,7 @@ public sealed class GossipStoreAttribute : Attribute
     public bool RequireRights { get; init; }
 
     /// <summary>
-    /// The first <see cref="Version"/> whose updates are also checked by the rights and validation rules that Scuttlegen 0.4.0 missed or
+    /// The first <see cref="Version"/> whose updates are also checked by the rights and validation rules that an earlier release missed or
     /// misread. The build reports each of them until this is set. Set it to 1 in a store that is not released. Otherwise raise
     /// <see cref="Version"/> and set it to that, so that logged updates keep their effect.
     /// </summary>

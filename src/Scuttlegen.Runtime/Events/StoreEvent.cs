@@ -65,8 +65,8 @@ public sealed record TransportDisconnected(string Reason) : StoreEvent
 }
 
 /// <summary>
-/// The transport's largest frame is smaller than the largest batch. The store sends longer frames in fragments, which peers with Scuttlegen
-/// 0.1.0 cannot read.
+/// The transport's largest frame is smaller than the largest batch. The store sends longer frames in fragments, which peers of the first
+/// release cannot read.
 /// </summary>
 /// <param name="MaxFrameBytes">The largest frame that the transport carries, in bytes.</param>
 public sealed record TransportTooNarrow(int MaxFrameBytes) : StoreEvent

@@ -120,7 +120,7 @@ public sealed record StoreOptions
     /// How far the logical time of a batch (<see cref="Stamp.Time"/>) may be ahead of the highest logical time that this peer knows. A
     /// batch that is further ahead must wait until other updates have caught up. Otherwise one peer could exhaust the logical clocks of all
     /// peers. With <see cref="GossipStoreAttribute.OrdersByClock"/>, the lead counts from this peer's clock instead, and 100,000 are one
-    /// second. Default 2³², which is then some 12 hours; at least 1.
+    /// second. Default 2³², which is then about 12 hours; at least 1.
     /// </summary>
     public ulong MaxClockLead { get; init; } = 1UL << 32;
 

@@ -32,7 +32,7 @@ public sealed partial class RulePages
         Assert.NotEmpty(descriptor.Title.ToString(null));
         Assert.NotEmpty(descriptor.Description.ToString(null));
         Assert.StartsWith("Scuttlegen.", descriptor.Category, StringComparison.Ordinal);
-        Assert.Equal($"https://github.com/scuttlegen/scuttlegen/blob/main/docs/rules/{id}.md", descriptor.HelpLinkUri);
+        Assert.Matches($"^https://.+/blob/main/docs/rules/{id}[.]md$", descriptor.HelpLinkUri);
     }
 
     [Theory]

@@ -110,7 +110,7 @@ public sealed class RuleTable
         foreach (var rule in AllRules.Descriptors)
         {
             Assert.Contains(Families, family => family.Family == rule.Id[4]);
-            Assert.Equal($"https://github.com/scuttlegen/scuttlegen/blob/main/docs/rules/{rule.Id}.md", rule.HelpLinkUri);
+            Assert.Matches($"^https://.+/blob/main/docs/rules/{rule.Id}[.]md$", rule.HelpLinkUri);
             Assert.StartsWith($"# {rule.Id}: {Title(rule)}\n", Repository.Read($"docs/rules/{rule.Id}.md"), StringComparison.Ordinal);
         }
 

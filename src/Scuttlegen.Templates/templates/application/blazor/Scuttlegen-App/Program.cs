@@ -3,10 +3,10 @@ using Shopping;
 using Shopping.Components;
 
 var builder = WebApplication.CreateBuilder(args);
-Directory.CreateDirectory("data");
+Directory.CreateDirectory("data/log");
 builder.Services.AddShoppingStore((_, o) => o
-    .UseSqlite("data/server.db")                                     // keeps the log in a file
-    .UseEd25519("data/server.key"));                                 // signs what the server writes
+    .UseSqlite("data/log/server.db")                                 // keeps the log in a file
+    .UseEd25519("data/server.key"));                                 // signs its updates; keep it out of the log's backups
 builder.Services.AddRazorComponents().AddInteractiveServerComponents();
 
 var app = builder.Build();
