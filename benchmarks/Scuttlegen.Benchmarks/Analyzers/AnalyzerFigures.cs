@@ -17,7 +17,7 @@ internal static class AnalyzerFigures
     private const int Rounds = 4;
     private const int WarmUps = 2;
     private const int KeyStrokeRounds = 20;
-    private const int KeyStrokeWarmUps = 5;
+    private const int KeyStrokeWarmUps = 200;
 
     private static readonly ImmutableArray<DiagnosticAnalyzer> Ours =
         [.. typeof(EffectAnalyzer).Assembly.GetTypes()
@@ -40,9 +40,9 @@ internal static class AnalyzerFigures
             $"{reducers:N0} reducers in {reducers:N0} files, {program.States} states, {program.Files.Count:N0} files, {program.Files.Sum(f => f.Text.AsSpan().Count('\n')):N0} lines; found {found.Length}: {string.Join(", ", found.GroupBy(d => d.Id).Select(g => $"{g.Key} {g.Count()}"))}"));
         if (found.FirstOrDefault(d => d.Id == "AD0001") is { } thrown) throw new InvalidOperationException(thrown.ToString());
 
+        await KeyStrokes(program, reducers);
         using (var project = new ConsumerProject(program))
             await Compilations(program, new ConsumerCompilation(program, project));
-        await KeyStrokes(program, reducers);
         await Shares(program);
     }
 
