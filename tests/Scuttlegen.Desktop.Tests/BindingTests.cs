@@ -107,7 +107,7 @@ public sealed class BindingTests
     public async Task A_bound_form_follows_its_row_and_keeps_unsaved_text_while_the_row_is_missing()
     {
         await using var store = await ShopStore.OpenAsync(null, Cancel);
-        using var form = store.BindForm(static shop => shop.Products.Find(1), static product => product.Edit());
+        using var form = store.BindForm(static shop => shop.Products, 1, static product => product.Edit());
         var box = new TextBox { DataContext = form, [!TextBox.TextProperty] = new Binding("Value.Name") };
         var bolt = new Product(1, "bolt", []);
         Assert.Null(form.Value);
@@ -125,6 +125,28 @@ public sealed class BindingTests
         await ShowsAsync(() => form.Value is not null);
         Assert.Null(await store.SaveAsync(form.Value!, Cancel));
         Assert.Equal(("screw", "screw"), (box.Text, store.State.Products[1].Name));
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task The_form_of_a_list_edits_the_selected_row_and_keeps_unsaved_text_while_that_row_changes()
+    {
+        await using var store = await ShopStore.OpenAsync(null, Cancel);
+        var (bolt, nut) = (new Product(1, "bolt", []), new Product(2, "nut", []));
+        store.Dispatch(bolt.PrepareAdd(), nut.PrepareAdd());
+        using var rows = store.BindRows(static shop => shop.Products.ByName());
+        using var form = rows.BindForm(static product => product.Edit());
+        Assert.Null(form.Value);
+
+        rows.Selected = bolt;
+        var first = form.Value!;
+        rows.Selected = nut;
+        form.Value!.Name = "washer";
+        store.Dispatch(nut.PreparePatch(nut with { Prices = [7] }));
+        await ShowsAsync(() => form.Value.Prices is [7]);
+        Assert.Null(await store.SaveAsync(form.Value, Cancel));
+
+        Assert.Equal(["bolt", "washer"], store.State.Products.Select(static product => product.Name));
+        Assert.Equal(1, first.Id);
     }
 }
 

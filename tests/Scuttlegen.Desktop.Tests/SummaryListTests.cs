@@ -23,8 +23,9 @@ public sealed class SummaryListTests
     public async Task A_room_stays_selected_while_its_summary_changes_and_other_rooms_come_and_go()
     {
         using var summaries = Bind();
-        var chosen = new List<string?>();
-        summaries.RoomSelected += (_, room) => chosen.Add(room);
+        var opened = new List<string>();
+        using var room = BindRoom(opened);
+        summaries.OpenSelectedIn(room);
         var list = new ListBox
         {
             DataContext = summaries,
@@ -39,13 +40,18 @@ public sealed class SummaryListTests
         await ChangeAsync(_all.SetItem("mill", "n"), selected: 1);
         await ChangeAsync(_all.SetItem("mill", "a"), selected: 0);
         await ChangeAsync(_all.AddRange(ManyRooms()), selected: 300);
-        await ChangeAsync(_all.RemoveRange(ManyRooms().Select(static room => room.Key)).SetItem("mill", "z"), selected: 2);
+        await ChangeAsync(_all.RemoveRange(ManyRooms().Select(static each => each.Key)).SetItem("mill", "z"), selected: 2);
         await ChangeAsync(_all.Remove("mill"), selected: -1);
-        Assert.Equal(["mill"], chosen);
+        Assert.Equal(["mill"], opened);
 
-        list.SelectedIndex = 0;
+        // Each opening ends at once, as if the room had been deleted.
+        await ChangeAsync(_all.Add("mill", "a"), selected: 0);
+        Assert.Equal(["mill", "mill"], opened);
+
+        room.Name = "yard";
+        Assert.Equal(1, list.SelectedIndex);
         list.SelectedIndex = -1;
-        Assert.Equal(["mill", "yard", null], chosen);
+        Assert.Null(room.Name);
         window.Close();
 
         static IEnumerable<KeyValuePair<string, string>> ManyRooms() =>
@@ -77,7 +83,9 @@ public sealed class SummaryListTests
     public async Task A_failure_is_shown_beside_the_last_items_until_a_later_attempt_succeeds()
     {
         using var summaries = Bind();
+        Assert.True(summaries.IsLoading);
         await ShowAsync(summaries, _all.Add("mill", "m"));
+        Assert.False(summaries.IsLoading);
 
         _lists.Writer.Complete(new IOException("The disk is gone."));
         await Eventually.Holds(() => summaries.Failure is IOException);
@@ -98,7 +106,15 @@ public sealed class SummaryListTests
 
     private Comparer<string> Order() => Comparer<string>.Create((one, other) => _direction * string.CompareOrdinal(one, other));
 
-    private BoundSummaries<string> Bind() => new(token => _lists.Reader.ReadAllAsync(token), Order(), _time);
+    private BoundSummaries<string> Bind() => new(token => _lists.Reader.ReadAllAsync(token), static () => true, Order(), _time);
+
+    private BoundRoom<string> BindRoom(List<string> opened) => new(
+        (room, _, _, _) =>
+        {
+            opened.Add(room);
+            throw new ObjectDisposedException(room);
+        },
+        _time);
 
     private Task ShowAsync(BoundSummaries<string> summaries, ImmutableSortedDictionary<string, string> all)
     {

@@ -12,13 +12,13 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
 {
     private readonly CustomerStore _store;
 
-    public CustomerViewModel(CustomerStore store, CatalogueViewModel catalogue)
+    public CustomerViewModel(CustomerStore store, string id, CatalogueViewModel catalogue)
     {
         (_store, Catalogue, Status) = (store, catalogue, store.Sync.Bind());
         var newestFirst = new TableView<Order>((one, other) => (other.Number ?? int.MaxValue).CompareTo(one.Number ?? int.MaxValue));
         Orders = store.BindRows(customer => newestFirst.RowsOf(customer.Orders));
         Orders.Selected = Orders.FirstOrDefault();
-        Form = store.BindForm(customer => customer.Details.FirstOrDefault(), details => details.Edit());
+        Form = store.BindForm(customer => customer.Details, id, details => details.Edit());
     }
 
     public CatalogueViewModel Catalogue { get; }

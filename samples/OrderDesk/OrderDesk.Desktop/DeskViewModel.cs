@@ -15,9 +15,8 @@ public sealed partial class DeskViewModel : ObservableObject
         (User, _desk) = (user, desk);
         Catalogue = desk.Catalogues.Bind(store => new CatalogueViewModel(store));
         Catalogue.Name = OrderDesk.Catalogue.Room;
-        Customer = Rooms.Bind(store => new CustomerViewModel(store, Catalogue.Value!));
-        Customers = desk.Overviews.Bind(overview => overview.Name);
-        Customers.RoomSelected += (_, room) => Customer.Name = room;
+        Customer = Rooms.Bind(store => new CustomerViewModel(store, Customer!.Name!, Catalogue.Value!));
+        Customers = desk.Overviews.Bind(overview => overview.Name).OpenSelectedIn(Customer);
     }
 
     public string User { get; }

@@ -21,6 +21,8 @@ public static class Words
 
     public static FuncMultiValueConverter<object, string?> FirstText { get; } = new(values => values.OfType<string>().FirstOrDefault());
 
+    public static FuncValueConverter<bool, string?> Loading { get; } = new(isLoading => isLoading ? "Loading the customers…" : null);
+
     public static FuncValueConverter<int, string> Hint { get; } = new(customers =>
         customers == 0 ? "No customers are on this device yet." : "Choose a customer.");
 

@@ -223,31 +223,29 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     }
 
     /// <summary>
-    /// Creates an object for data binding that holds the form of a row: <c>store.BindForm(shop =&gt; shop.Products.Find(id), product =&gt;
-    /// product.Edit())</c>. The form shows other people's changes, except in the members that its user has changed. Call this method and
-    /// use the form on the thread of the user interface.
+    /// Creates an object for data binding that holds the form of one row:
+    /// <c>store.BindForm(shop =&gt; shop.Products, id, product =&gt; product.Edit())</c>. The form shows other people's changes, except in
+    /// the members that its user has changed. Call this method and use the form on the thread of the user interface.
     /// </summary>
-    /// <param name="selector">Returns the row, or <see langword="null"/>. It is called with each new state.</param>
-    /// <param name="edit">Creates the form. It is called once, when there first is a row.</param>
+    /// <param name="table">Returns the table. It is called with each new state.</param>
+    /// <param name="key">The row's key.</param>
+    /// <param name="edit">Creates the form. It is called once, when the table first has the row.</param>
     /// <returns>
-    /// An object whose value is <see langword="null"/> while there is no row. If the row comes back, so do the unsaved changes.
+    /// An object whose value is <see langword="null"/> while there is no such row. If the row comes back, so do the unsaved changes.
     /// </returns>
     /// <exception cref="ArgumentNullException">An argument is <see langword="null"/>.</exception>
-    public BoundValue<TForm?> BindForm<TRow, TForm>(Func<TState, TRow?> selector, Func<TRow, TForm> edit)
+    public BoundValue<TForm?> BindForm<TKey, TRow, TForm>(Func<TState, Tables.Table<TKey, TRow>> table, TKey key, Func<TRow, TForm> edit)
+        where TKey : notnull
         where TRow : class, Tables.IRow<TRow>
-        where TForm : class, Tables.IRowForm<TRow>
+        where TForm : Tables.RowForm<TKey, TRow>
     {
-        ArgumentNullException.ThrowIfNull(selector);
+        ArgumentNullException.ThrowIfNull(table);
+        ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(edit);
-        TForm? form = null;
+        var forms = new FormFollower<TRow, TForm>(edit);
 
         // A state that waits for its delivery may be older than the form's last save, so this reads the newest one.
-        return Bind(_ =>
-        {
-            if (selector(State) is not { } row) return null;
-            (form ??= edit(row)).Follow(row);
-            return form;
-        });
+        return Bind(_ => forms.Follow(table(State).Find(key)));
     }
 
     /// <summary>

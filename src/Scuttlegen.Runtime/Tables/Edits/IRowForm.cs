@@ -7,5 +7,6 @@ namespace Scuttlegen.Tables;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IRowForm<in TRow>
 {
-    internal void Follow(TRow newer);
+    /// <returns>Whether the row has the key of the form. If not, the form stays as it is.</returns>
+    internal bool TryFollow(TRow newer);
 }

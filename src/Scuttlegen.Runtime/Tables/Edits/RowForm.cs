@@ -53,7 +53,12 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged, IR
     /// <summary>Discards the user's changes.</summary>
     public void Reset() => Show(_original, Patch<TRow>.Empty);
 
-    void IRowForm<TRow>.Follow(TRow newer) => Follow(newer);
+    bool IRowForm<TRow>.TryFollow(TRow newer)
+    {
+        var hasKey = TRow.Schema.Members[0].IsSameIn(_original, newer);
+        if (hasKey) Show(newer, _changes);
+        return hasKey;
+    }
 
     internal void Save(Action dispatch)
     {

@@ -18,40 +18,52 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
     private readonly CancellationTokenSource _disposal = new();
+    private readonly Func<bool> _isComplete;
     private readonly IComparer<TSummary> _order;
-    private KeyValuePair<string, TSummary>? _selected;
+    private Action<string?>? _open;
     private bool _isChanging;
 
-    internal BoundSummaries(Watcher watch, IComparer<TSummary> order, TimeProvider time)
+    // The name of the selected room. It outlasts the room's item, because a room may be open before it is listed.
+    private string? _room;
+
+    internal BoundSummaries(Watcher watch, Func<bool> isComplete, IComparer<TSummary> order, TimeProvider time)
         : base(new Entries())
     {
-        _order = order;
+        (_isComplete, _order) = (isComplete, order);
         _ = FollowAsync(watch, time, _disposal.Token);
     }
 
     internal delegate IAsyncEnumerable<ImmutableSortedDictionary<string, TSummary>> Watcher(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Raised when <see cref="Selected"/> is set to another room, or to none. Pass the name on to <see cref="BoundRoom{T}.Name"/>. It is
-    /// not raised when the selected room leaves the list, so that the bound room can say why it has closed.
-    /// </summary>
-    public event EventHandler<string?>? RoomSelected;
-
-    /// <summary>
     /// The selected item: bind a control's <c>SelectedItem</c> to it. A room stays selected while its summary changes or moves. This
-    /// property becomes <see langword="null"/> when the room leaves the list.
+    /// property is <see langword="null"/> while the selected room is not in the list.
     /// </summary>
     public KeyValuePair<string, TSummary>? Selected
     {
-        get => _selected;
+        get => this.FirstOrDefault(entry => entry.Key == _room) is { Key: not null } found ? found : null;
         set
         {
             // While the list changes, a control clears its selection.
-            if (_isChanging || value?.Key == _selected?.Key) return;
+            if (_isChanging || value?.Key == Selected?.Key) return;
             Select(value?.Key);
-            RoomSelected?.Invoke(this, value?.Key);
+            _open?.Invoke(value?.Key);
         }
     }
+
+    /// <summary>
+    /// Whether the device has rooms that are not listed yet. After a new build, the first list may have to open each room.
+    /// </summary>
+    public bool IsLoading
+    {
+        get;
+        private set
+        {
+            if (field == value) return;
+            field = value;
+            OnPropertyChanged(new PropertyChangedEventArgs(nameof(IsLoading)));
+        }
+    } = true;
 
     /// <summary>
     /// Why the summaries could not be read or shown, or else <see langword="null"/>. The list keeps its items meanwhile, and tries again at
@@ -68,8 +80,34 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
         }
     }
 
-    /// <summary>Stops following the summaries. The list no longer changes.</summary>
-    public void Dispose() => _disposal.Cancel();
+    /// <summary>
+    /// Opens the selected room in a bound room. If your code sets the <see cref="BoundRoom{T}.Name"/> of that, the selection follows.
+    /// </summary>
+    /// <typeparam name="T">The view model of an open room.</typeparam>
+    /// <param name="room">The bound room. Dispose of this list first.</param>
+    /// <returns>This list.</returns>
+    public BoundSummaries<TSummary> OpenSelectedIn<T>(BoundRoom<T> room)
+        where T : class
+    {
+        ArgumentNullException.ThrowIfNull(room);
+        _open += name => room.Name = name;
+        room.PropertyChanged += Follow;
+        _disposal.Token.Register(() => room.PropertyChanged -= Follow);
+        Select(room.Name);
+        return this;
+
+        void Follow(object? sender, PropertyChangedEventArgs change)
+        {
+            if (room.Name != _room) Select(room.Name);
+        }
+    }
+
+    /// <summary>Stops following the summaries. The list no longer changes, and opens no room.</summary>
+    public void Dispose()
+    {
+        _open = null;
+        _disposal.Cancel();
+    }
 
     private async Task FollowAsync(Watcher watch, TimeProvider time, CancellationToken disposal)
     {
@@ -80,12 +118,12 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
                 await foreach (var all in watch(disposal).ConfigureAwait(continueOnCapturedContext: true))
                 {
                     disposal.ThrowIfCancellationRequested();
-                    Show(all);
+                    Show(all, _isComplete());
                     pause = Retries.First;
                 }
 
                 disposal.ThrowIfCancellationRequested();
-                Show(ImmutableSortedDictionary<string, TSummary>.Empty);
+                Show(ImmutableSortedDictionary<string, TSummary>.Empty, isComplete: true);
                 return;
             }
             catch (Exception failure)
@@ -97,8 +135,9 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
         }
     }
 
-    private void Show(ImmutableSortedDictionary<string, TSummary> all)
+    private void Show(ImmutableSortedDictionary<string, TSummary> all, bool isComplete)
     {
+        var wasListed = Selected is not null;
         _isChanging = true;
         try
         {
@@ -109,13 +148,16 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
             _isChanging = false;
         }
 
-        if (_selected is { Key: var room }) Select(room);
-        Failure = null;
+        if (_room is not null) Select(_room);
+        (Failure, IsLoading) = (null, !isComplete);
+
+        // The room may have been deleted and created again.
+        if (!wasListed && Selected is not null) _open?.Invoke(_room);
     }
 
     private void Select(string? room)
     {
-        _selected = this.FirstOrDefault(entry => entry.Key == room) is { Key: not null } found ? found : null;
+        _room = room;
         OnPropertyChanged(new PropertyChangedEventArgs(nameof(Selected)));
     }
 

@@ -19,6 +19,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     private readonly Lock _gate = new();
     private NotifyCollectionChangedEventHandler? _collectionChanged;
     private PropertyChangedEventHandler? _propertyChanged;
+    private Action? _followSelection;
     private ExceptionDispatchInfo? _failure;
     private TRow? _selected;
     private bool _isChanging;
@@ -52,7 +53,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     /// <summary>
     /// The selected row: bind a control's <c>SelectedItem</c> to it. Controls deselect a row that changes or moves, and this property
     /// selects its new version. It becomes <see langword="null"/> when the row leaves the list. Your code may set any version of a row,
-    /// also one that it has just dispatched: the list then catches up first.
+    /// also one that it has just dispatched: the list then catches up first. If it lacks that row, none is selected.
     /// </summary>
     public TRow? Selected
     {
@@ -63,6 +64,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
             if ((_isChanging && value is null) || ReferenceEquals(_selected, value)) return;
             if (!_isChanging && !ReferenceEquals(Rows.FindWithKeyOf(value), value)) Refresh();
             _selected = _isChanging ? value : Rows.FindWithKeyOf(value);
+            _followSelection?.Invoke();
             _propertyChanged?.Invoke(this, new(nameof(Selected)));
         });
     }
@@ -91,6 +93,20 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
         }
     }
 
+    /// <summary>
+    /// Creates an object for data binding that holds the form of the <see cref="Selected"/> row, or <see langword="null"/> while none is
+    /// selected. The form shows other people's changes, except in the members that its user has changed.
+    /// </summary>
+    /// <typeparam name="TForm">The row's form.</typeparam>
+    /// <param name="edit">Creates a form: <c>row =&gt; row.Edit()</c>. Each other row gets a new one, without the unsaved changes.</param>
+    public BoundValue<TForm?> BindForm<TForm>(Func<TRow, TForm> edit)
+        where TForm : class, IRowForm<TRow>
+    {
+        ArgumentNullException.ThrowIfNull(edit);
+        var forms = new FormFollower<TRow, TForm>(edit);
+        lock (_gate) return new(set => new Follower(this, () => set(forms.Follow(_selected))), () => forms.Follow(_selected));
+    }
+
     /// <summary>Ends the subscription. The list no longer changes.</summary>
     public void Dispose() => _subscription.Dispose();
 
@@ -110,6 +126,9 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
         _isChanging = false;
         var before = _selected;
         _selected = Rows.FindWithKeyOf(before);
+
+        // Also if the row is the same: a form that was saved shows its own values, although the update may have been rejected since.
+        Raise(_followSelection, static follow => follow());
         if (!ReferenceEquals(before, _selected)) OnPropertyChanged(new(nameof(Selected)));
     }
 
@@ -132,5 +151,19 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
                 _failure ??= ExceptionDispatchInfo.Capture(failure);
             }
         }
+    }
+
+    private sealed class Follower : IDisposable
+    {
+        private readonly BoundRows<TRow> _rows;
+        private readonly Action _follow;
+
+        public Follower(BoundRows<TRow> rows, Action follow)
+        {
+            (_rows, _follow) = (rows, follow);
+            rows.Change(() => rows._followSelection += follow);
+        }
+
+        public void Dispose() => _rows.Change(() => _rows._followSelection -= _follow);
     }
 }
