@@ -170,14 +170,12 @@ public sealed class ClusterTrials(PostgreSqlServer shared, ITestOutputHelper out
         var before = await OwnServer.RunSqlAsync(_server.Database, "SELECT count(*) FROM scuttlegen.room WHERE updates > 1e18");
         Assert.Equal([(long)_rooms.Length], before);
         var users = Enumerable.Range(0, Devices).Select(static device => $"user{device}-phone");
-        foreach (var name in users.Append($"visitor{_visitors - 1}-phone"))
+        foreach (var (index, name) in users.Append($"visitor{_visitors - 1}-phone").Index())
         {
+            // No room is up to date while it is paused, so the host has to say when it has all updates of the device.
             await using var set = _company.Device(name);
-            await Task.WhenAll((await set.ListAsync(Soon)).Select(async room =>
-            {
-                await using var lease = await set.OpenAsync(room.Room, Soon);
-                await lease.Store.Sync.WhenUpToDateAsync(Soon);
-            }));
+            await set.FollowAsync((await set.ListAsync(Soon)).Select(static room => room.Room), Soon);
+            await Waiting.UntilAsync(async () => await _instances[0].AskAsync("returned") > index);
         }
 
         await _instances[0].AskAsync("resume");

@@ -67,7 +67,12 @@ internal sealed class Instance(Company company, string office, bool isPatient) :
             if (line.Split(' ') is ["write", .. var rooms])
                 await Task.WhenAll(rooms.Select(room => company.Host.DispatchAsync(room, new Found("rust"))));
             if (line == "memory") GC.Collect(2, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-            Console.WriteLine(line == "memory" ? Environment.WorkingSet : 0);
+            Console.WriteLine(line switch
+            {
+                "memory" => Environment.WorkingSet,
+                "returned" => (await company.Host.ListReturnsAsync()).Count(static device => device.HasReturned),
+                _ => 0,
+            });
         }
     }
 
