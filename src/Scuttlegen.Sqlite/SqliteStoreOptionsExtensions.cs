@@ -5,7 +5,9 @@ namespace Scuttlegen;
 /// <summary>Configures <see cref="StoreOptions"/> to keep the store in a SQLite file.</summary>
 public static class SqliteStoreOptionsExtensions
 {
-    /// <summary>Keeps the store in a SQLite file of its own, which is created if it is missing. To share a file, also pass a name.</summary>
+    /// <summary>
+    /// Keeps the store in a SQLite file of its own, which is created if it is missing. To share a file, also pass a name.
+    /// </summary>
     /// <param name="options">The store's options.</param>
     /// <param name="path">The file, absolute or relative to the current folder of this moment. Its folder must exist when the store opens.</param>
     /// <exception cref="ArgumentException"><paramref name="path"/> is empty, names a folder, or is no path.</exception>
