@@ -15,7 +15,7 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(100), LongestRest = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
-    private readonly Failures<string, Exception> _failures = new(reader.Host.Parts.Time, backoff: default);
+    private readonly Failures<string, Exception> _failures = new(reader.Host.Parts.Time);
     private readonly RoomHost<TState> _host = reader.Host;
     private Task _reading = Task.CompletedTask, _all = Task.CompletedTask;
     private bool _isWoken, _isReading, _hasLearned;

@@ -10,7 +10,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class Supervisor(TimeProvider time, TimeProvider watchdog, int roomsAtOnce = 1)
 {
     // A job runs again after its interval, so it needs no pause.
-    private readonly Failures<PeriodicJob, Exception> _failures = new(time, backoff: default);
+    private readonly Failures<PeriodicJob, Exception> _failures = new(time);
 
     /// <summary>Describes the jobs that have not succeeded for some time.</summary>
     public IEnumerable<string> FindFailing(TimeSpan duration) =>

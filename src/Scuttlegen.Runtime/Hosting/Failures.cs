@@ -15,6 +15,12 @@ internal sealed class Failures<TKey, TWhy>(TimeProvider time, Backoff backoff)
 {
     private readonly ConcurrentDictionary<TKey, Failure<TWhy>> _failures = new(concurrencyLevel: 1, capacity: 0);
 
+    /// <summary>For work that is repeated by other means, and so needs no pause.</summary>
+    public Failures(TimeProvider time)
+        : this(time, backoff: default)
+    {
+    }
+
     public bool IsEmpty => _failures.IsEmpty;
 
     public IEnumerable<KeyValuePair<TKey, Failure<TWhy>>> All => _failures;
