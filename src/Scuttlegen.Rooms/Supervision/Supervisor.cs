@@ -97,8 +97,8 @@ internal sealed class Supervisor(TimeProvider time, TimeProvider watchdog, int r
         }
         catch (Exception failure)
         {
-            // Libraries report a cancelled call in different ways.
-            if (!ending.IsCancellationRequested) report(failure);
+            // Libraries report a cancelled call in different ways. Work that has the outer token may end before the linked one is set.
+            if (!ending.IsCancellationRequested && !stop.IsCancellationRequested) report(failure);
             return false;
         }
     }

@@ -34,6 +34,20 @@ public sealed class SupervisorTests : IDisposable
     }
 
     [Fact]
+    public Task A_job_that_learns_of_the_end_before_the_supervisor_has_not_failed() => Task.Run(async () =>
+    {
+        var work = new TaskCompletionSource();
+        var running = _supervisor.RunAsync([Job("Polling", _ => work.Task) with { StartsAtOnce = true }], _stop.Token);
+
+        // A token calls its newest callback first.
+        await using var ending = _stop.Token.Register(work.SetCanceled);
+        await _stop.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        Assert.Empty(_logged);
+    });
+
+    [Fact]
     public async Task A_hanging_job_is_cancelled_at_its_limit_and_holds_up_no_other()
     {
         var (hanging, others) = (new ConcurrentQueue<CancellationToken>(), 0);
