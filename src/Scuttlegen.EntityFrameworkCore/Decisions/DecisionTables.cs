@@ -162,9 +162,10 @@ internal sealed class DecisionTables : IDecisionTables
         var token = Guid.NewGuid();
         await Claims(db).Where(row => row.Room == room)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.Token, token), cancellationToken).ConfigureAwait(false);
-        return await Decisions(db, room).Where(static row => row.Content != null || row.Mismatch != null).ExecuteUpdateAsync(
-            set => set.SetProperty(row => row.Content, (byte[]?)null).SetProperty(row => row.Mismatch, (string?)null), cancellationToken)
+        await Decisions(db, room).Where(static row => row.Mismatch != null)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.Mismatch, DecisionReport.Deleted), cancellationToken)
             .ConfigureAwait(false);
+        return await EraseAsync(Decisions(db, room), cancellationToken).ConfigureAwait(false);
     });
 
     private static Task<int> EraseAsync(IQueryable<StoredDecision> rows, CancellationToken cancellationToken) => rows

@@ -7,6 +7,10 @@ internal static class DecisionReport
 {
     public const string WhatToDo = "Make up for that, and then call SkipAsync.";
 
+    /// <summary>Replaces an open report when its room is deleted, because a report names a device and a time.</summary>
+    public const string Deleted = "The room and the database disagreed about an update or its answer before the room was deleted. "
+        + $"The details were deleted too, so compare the restored room with the database. {WhatToDo}";
+
     private const int MostNamedUpdates = 50;
 
     public static string Describe(string? kind, Stamp stamp, DateTimeOffset decidedAt) => $"{kind} {stamp:S} of {decidedAt:u}";

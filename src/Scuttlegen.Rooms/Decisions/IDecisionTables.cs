@@ -47,7 +47,10 @@ internal interface IDecisionTables
     /// <summary>Deletes the rows before a position, with their keys.</summary>
     Task ForgetAsync(string room, long before, CancellationToken cancellationToken);
 
-    /// <summary>Ends all claims, and deletes all content and reports. Keys and verdicts stay: a backup may bring the room back.</summary>
+    /// <summary>
+    /// Ends all claims, and deletes all content. A backup may bring the room back, so keys and verdicts stay, and each open report becomes
+    /// <see cref="DecisionReport.Deleted"/>.
+    /// </summary>
     Task DeleteAsync(string room, CancellationToken cancellationToken);
 }
 

@@ -64,7 +64,7 @@ public abstract class AccountRig(string? folder = null) : IAsyncDisposable
 
     protected void Restore(string from, string to)
     {
-        Directory.Move(PathOf(to), PathOf(to + ".lost"));
+        Directory.Move(PathOf(to), PathOf($"{to}.lost-{Guid.NewGuid():N}"));
         Company.Copy(from, to);
     }
 

@@ -146,6 +146,32 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
         await WhenHealthyAsync();
     }
 
+    [Fact]
+    public async Task A_report_outlives_the_deletion_of_its_room_without_its_details_until_it_is_dismissed()
+    {
+        await DeployAsync(Decide);
+        await Host.DispatchAsync(Room, new Quoted("before", default), Soon);
+        await BackUpAsync();
+        await DeployAsync(Decide);
+        await Host.DispatchAsync(Room, new Quoted("a gap", default), Soon);
+        await Host.DispatchAsync(Room, new Placed("a"), Soon);
+        await RestoreAsync(Decide);
+        var report = await WhenStuckAsync("the restored room lacks: Placed");
+
+        await Host.DeleteAsync(Room, Soon);
+        await WhenHealthyAsync();
+        await RestoreAsync(Decide);
+        var returned = await WhenStuckAsync("before the room was deleted");
+        Assert.Equal(report.Key, returned.Key);
+        Assert.DoesNotContain("Placed", returned.Problem, StringComparison.Ordinal);
+
+        Assert.True(await Host.SkipAsync(Room, returned.Key!, Soon));
+        await Host.DeleteAsync(Room, Soon);
+        await RestoreAsync(Decide);
+        await Host.DispatchAsync(Room, new Placed("b"), Soon);
+        await WhenHealthyAsync();
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

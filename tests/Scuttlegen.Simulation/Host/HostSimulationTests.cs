@@ -50,6 +50,8 @@ public sealed class HostSimulationTests
     [InlineData("--decisions", 1350100140)]
     [InlineData("--decisions", 1350100527)]
     [InlineData("--decisions", 1450100266)] // A snapshot covers a rejected update that is in no feed.
+    [InlineData("--decisions", 1760100679)] // A room with an open report is deleted and restored.
+    [InlineData("--decisions", 1760100983)]
     [InlineData("--decisions", 120)] // A build without handlers takes the position of an unlogged decision.
     [InlineData("--decisions", 142)] // A lost cut returns, and replaces the chain with a scheduled decision.
     public async Task A_seed_that_has_failed_passes(string mode, int seed) =>

@@ -171,8 +171,8 @@ internal sealed class Ledger(World world)
         public Task EraseAsync(string room, long before, CancellationToken cancellationToken) =>
             EraseAsync(row => !(row.Position >= before));
 
-        public Task DeleteAsync(string room, CancellationToken cancellationToken) =>
-            ChangeAsync(static rows => rows.ConvertAll(static row => row with { Content = null, Mismatch = null }));
+        public Task DeleteAsync(string room, CancellationToken cancellationToken) => ChangeAsync(static rows =>
+            rows.ConvertAll(static row => row with { Content = null, Mismatch = row.Mismatch is null ? null : DecisionReport.Deleted }));
 
         private static ImmutableList<StoredDecision> Write(ImmutableList<StoredDecision> rows, List<StoredDecision> written) =>
             rows.RemoveAll(row => written.Exists(other => (other.Room, other.Key) == (row.Room, row.Key))).AddRange(written);

@@ -149,9 +149,9 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         Assert.True(_mayUseRelease || !isMissed, "A build without the handler has accepted an update.");
         string[] undecided = ["has no decision for", "may have accepted some", "lacks the decisions on", "may lack decisions"];
         ExpectReport(isMissed, "a missed decision", undecided);
-        ExpectReport(sold.Except(desk.Orders).Any(), "an order that the room lacks", "the restored room lacks");
+        ExpectReport(sold.Except(desk.Orders).Any(), "an order that the room lacks", "the restored room lacks", DecisionReport.Deleted);
         var isUnanswered = desk.Orders.Intersect(sold).Except(desk.Sales.Select(static sale => sale.Order)).Any();
-        ExpectReport(isUnanswered, "a lost answer", ["answer to it was erased", .. undecided]);
+        ExpectReport(isUnanswered, "a lost answer", ["answer to it was erased", DecisionReport.Deleted, .. undecided]);
         await Task.WhenAll(_sessions.Where(static session => session.IsFaulted));
 
         void ExpectReport(bool isNeeded, string what, params string[] texts)
