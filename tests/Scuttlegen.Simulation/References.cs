@@ -17,8 +17,8 @@ internal static class References
             .SelectMany(peer => peer.Events).OfType<FeedFrozen>()
             .GroupBy(frozen => frozen.Source)
             .ToDictionary(group => group.Key, group => group.Min(frozen => frozen.Sequence));
-        var reissues = peers.SelectMany(peer => peer.Events).OfType<UpdatesReissued>();
-        foreach (var (former, kept) in reissues.SelectMany(reissued => reissued.Updates))
+        var reissues = peers.SelectMany(peer => peer.Events).OfType<UpdatesReissued>().SelectMany(told => told.Updates).ToList();
+        foreach (var (former, kept) in reissues)
         {
             if (former != kept) continue;
             world.See("an update that keeps its place");
@@ -29,6 +29,11 @@ internal static class References
             {
                 continue;
             }
+
+            // An update that was once written again under a new stamp has had two places, and twins may each claim one of them. It must
+            // count only once, so only one claim can succeed.
+            if (HasTwins(kept.Source) && PlacesOf(kept).Any(other => stamps.Contains(other) && reissues.Contains(new(other, other))))
+                continue;
 
             throw new InvalidOperationException(
                 $"The history has no update at {kept:S}, although the update there was written again to keep its place.");
@@ -57,6 +62,18 @@ internal static class References
                 throw new InvalidOperationException(
                     $"{action} touches the card that action {touched} made, not the one that it refers to.");
             }
+        }
+
+        List<Stamp> PlacesOf(Stamp stamp)
+        {
+            List<Stamp> places = [stamp];
+            for (var i = 0; i < places.Count; i++)
+            {
+                var moves = reissues.FindAll(move => move.Old == places[i] || move.New == places[i]);
+                places.AddRange([.. moves.SelectMany(static move => (Stamp[])[move.Old, move.New]).Except(places)]);
+            }
+
+            return places;
         }
 
         // A disk that was restored twice is like two clones: after each time, the peer writes the same updates again.

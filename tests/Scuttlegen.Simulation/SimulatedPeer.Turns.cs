@@ -160,7 +160,12 @@ internal sealed partial class SimulatedPeer
     private void Tell(List<StoreEvent> events)
     {
         foreach (var happened in events.Where(happened => _world.IsTraced && happened is not ReducerThrew))
+        {
             _world.Trace($"{this} says: {happened}");
+            if (happened is UpdatesReissued reissued)
+                _world.Trace($"  {string.Join(", ", reissued.Updates.Select(static each => $"{each.Old:S} is at {each.New:S}"))}");
+        }
+
         foreach (var left in events.OfType<UpdatesLeftBehind>()) _dispatches.LeftBehind(left);
         Events.AddRange(events);
         _unstoredReissues.AddRange(events.OfType<UpdatesReissued>());

@@ -238,6 +238,35 @@ public class FormerPlaceTests
             Lab.Store, forked, ChainHash.StartOf(Lab.Store, forked), ForkBranch.Of([first]), ForkBranch.Of([BatchOf(1, 6, 1)])));
     }
 
+    /// <summary>The update had a second place, because it was once written again without its first.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_update_for_which_clones_claim_different_places_stands_once_at_that_of_the_earlier_claim(bool isReversed)
+    {
+        var lab = new Lab(1);
+        var (first, sender) = (Lab.SourceOf(1), Lab.SourceOf(9));
+        var second = first with { Incarnation = 10 };
+        Feed[] clones = [new(Lab.Store, first with { Incarnation = 11 }, 0), new(Lab.Store, first with { Incarnation = 12 }, 0)];
+        clones[0].Append(BatchOf(1, 20, 42, new Origin(first, 1, 1), new FormerPlace(second, 1, 8)));
+        clones[1].Append(BatchOf(1, 21, 42, new Origin(first, 1, 1), new FormerPlace(first, 1, 5)));
+        if (isReversed) Array.Reverse(clones);
+        var reader = lab.Add(2).Replica;
+
+        var claims = clones.Select(feed => LiveMessage.ToFrame(Lab.Store, sender, new FeedSection(feed, 0, 1)));
+        foreach (var frame in (byte[][])[ProofOf(first), ProofOf(second), .. claims])
+        {
+            reader.Receive(frame, lab.Now);
+            lab.Run(0.2);
+        }
+
+        var shown = reader.GetHistory().Where(static update => update.Action is not null);
+        Assert.Equal($"8-{second} 1 {new Added(42)}", Lab.Describe(Assert.Single(shown)));
+
+        byte[] ProofOf(Source feed) => ProofMessage.ToFrame(Lab.Store, sender, ForkProof.Create(
+            Lab.Store, feed, ChainHash.StartOf(Lab.Store, feed), ForkBranch.Of([BatchOf(1, 5, 42)]), ForkBranch.Of([BatchOf(1, 6, 1)])));
+    }
+
     [Fact]
     public void A_batch_with_an_invalid_former_place_is_refused()
     {
