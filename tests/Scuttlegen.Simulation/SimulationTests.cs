@@ -45,6 +45,8 @@ public class SimulationTests
     [InlineData(8000741, nameof(Extras.Copies))]
     [InlineData(940008619, nameof(Extras.Copies))]
     [InlineData(1210101204, nameof(Extras.Copies))]
+    [InlineData(1770100615, nameof(Extras.Copies))]
+    [InlineData(1770101503, nameof(Extras.Copies))]
     [InlineData(5520276, nameof(Extras.Cuts))]
     [InlineData(1230107335, nameof(Extras.Cuts))]
     public void A_seed_that_once_failed_passes(int seed, string extras) =>

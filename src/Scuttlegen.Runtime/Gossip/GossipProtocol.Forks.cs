@@ -108,8 +108,12 @@ internal sealed partial class GossipProtocol
         else if (feed.BatchCount > 0 && ++_probes <= MaxProbesPerTurn) SendProbe(with, Bisection.Begin(feed));
     }
 
-    private void SendProbe(Source peer, ProbeMessage probe) =>
-        Send(peer, (probe with { Token = _addresses.TokenFrom(peer) }).ToFrame(_store, Self));
+    /// <summary>If clones share the address, any of them may hold the other branch, so each gets the probe.</summary>
+    private void SendProbe(Source peer, ProbeMessage probe)
+    {
+        if (!_addresses.IsProven(peer)) _requests.Greet(peer, shown: null, asks: true);
+        foreach (var token in _addresses.TokensFrom(peer)) Send(peer, (probe with { Token = token }).ToFrame(_store, Self));
+    }
 
     /// <summary>
     /// Receives a heartbeat under this peer's own source. If it names another session, this peer concludes that another process uses the

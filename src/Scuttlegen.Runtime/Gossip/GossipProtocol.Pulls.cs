@@ -261,14 +261,13 @@ internal sealed partial class GossipProtocol
         var message = Pulls.Ask(
             _feeds, request, _window.Bytes, scope.First, _excluded, _evidenceHints, wanted, MaxFrameBytes, sources, scope.Parts) with
         {
-            Token = _addresses.TokenFrom(from),
             OnlyNamed = scope.OnlyNamed,
             Cut = _cutHash,
         };
         var evidence = Members.TryGet(from, out var member) ? (member!.EvidenceHash, HashOfWantedEvidence()) : default;
         _pull = new PullUnderWay(from, request, scope, message.End, evidence, now) { IsRestarted = isRestarted };
         PullsStarted++;
-        Send(from, message.ToFrame(_store, Self));
+        foreach (var token in _addresses.TokensFrom(from)) Send(from, (message with { Token = token }).ToFrame(_store, Self));
     }
 
     /// <inheritdoc cref="PullPlanner.PlanPull(Source?, TimeSpan)"/>

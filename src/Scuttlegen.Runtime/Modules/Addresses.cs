@@ -11,9 +11,12 @@ namespace Scuttlegen.Gossip;
 /// </summary>
 internal sealed class Addresses
 {
-    // If a storage was copied, two processes may use the same address. Each of them gives this peer a different token in its greetings. If
-    // this many greetings in a row repeat one token, this peer assumes that the process with the other token has stopped.
+    // If a storage was copied, several processes may use the same address. Each of them gives this peer a different token in its greetings.
+    // If this many greetings in a row repeat one token, this peer assumes that the other processes have stopped.
     private const int GreetingsUntilAlone = 4;
+
+    // Each pull is sent once for each token, so this bounds what an address can make this peer send.
+    private const int MaxTokens = 4;
 
     private readonly byte[] _secret;
     private readonly int _capacity;
@@ -49,14 +52,19 @@ internal sealed class Addresses
     }
 
     /// <summary>
-    /// The token that an address gave to this peer; <see langword="null"/> if it gave none yet, or has not shown this peer's token. If two
-    /// processes use the address, because a storage was copied, each call returns the token of a random one. So this peer soon asks both,
-    /// and finds that they write different updates.
+    /// The token that an address gave to this peer; <see langword="null"/> if it gave none yet, or has not shown this peer's token. If
+    /// several processes use the address, each call returns the token of a random one, so that a repeated request soon reaches each.
     /// </summary>
-    public ulong? TokenFrom(Source peer) =>
-        !_tokens.TryGetValue(peer, out var given) ? null
-        : given.AreBothInUse && _random.Next(2) == 0 ? given.Former
-        : given.Newest;
+    public ulong? TokenFrom(Source peer) => TokensFrom(peer) switch
+    {
+        [] => null,
+        [var only] => only,
+        var several => several[_random.Next(several.Length)],
+    };
+
+    /// <summary>The token of each process that uses an address. There are several only if a storage was copied.</summary>
+    public ReadOnlySpan<ulong> TokensFrom(Source peer) =>
+        _tokens.TryGetValue(peer, out var given) ? given.Tokens.AsSpan(0, given.InUse) : [];
 
     /// <summary>
     /// Whether the peer at an address has shown this peer's token. It has then also given its own token, so this peer can ask it for
@@ -73,17 +81,24 @@ internal sealed class Addresses
     /// <returns>Whether the token differs from the last one that the address gave.</returns>
     public bool Note(Source peer, ulong token)
     {
-        var isKnown = _tokens.TryGetValue(peer, out var given);
-        if (!isKnown && _tokens.Count >= _capacity) _tokens.Remove(_tokens.Keys.ElementAt(_random.Next(_tokens.Count)));
-        if (isKnown && given.Newest == token)
+        if (!_tokens.TryGetValue(peer, out var given))
         {
-            if (given.AreBothInUse) _tokens[peer] = given with { Repeated = given.Repeated + 1 };
+            if (_tokens.Count >= _capacity) _tokens.Remove(_tokens.Keys.ElementAt(_random.Next(_tokens.Count)));
+            given = new Given([], InUse: 1, Repeated: 0);
+        }
+
+        var age = Array.IndexOf(given.Tokens, token);
+        if (age == 0)
+        {
+            var repeated = given.Repeated + 1;
+            _tokens[peer] = repeated < GreetingsUntilAlone ? given with { Repeated = repeated } : given with { InUse = 1 };
             return false;
         }
 
-        // A store that was closed and opened again never gives its former token again. So if the former token comes back, two processes use
-        // the address.
-        _tokens[peer] = new Given(token, given.Newest, given.AreBothInUse || (isKnown && given.Former == token), 0);
+        // A store that was closed and opened again never gives a former token again. So if one comes back, its process has run beside those
+        // that gave the later ones.
+        ulong[] tokens = [token, .. given.Tokens.Where(other => other != token).Take(MaxTokens - 1)];
+        _tokens[peer] = new Given(tokens, Math.Max(given.InUse, age + 1), Repeated: 0);
         return true;
     }
 
@@ -94,12 +109,8 @@ internal sealed class Addresses
     public void Clear() => _tokens.Clear();
 
     /// <summary>The tokens that an address gave to this peer.</summary>
-    /// <param name="Newest">The newest token.</param>
-    /// <param name="Former">The one before; 0 if there was none.</param>
-    /// <param name="HasGivenBoth">Whether the address has given the two tokens in turns.</param>
-    /// <param name="Repeated">How often in a row the address has repeated the newest token while both were in use.</param>
-    private readonly record struct Given(ulong Newest, ulong Former, bool HasGivenBoth, int Repeated)
-    {
-        public bool AreBothInUse => HasGivenBoth && Repeated < GreetingsUntilAlone;
-    }
+    /// <param name="Tokens">The last ones, the newest first.</param>
+    /// <param name="InUse">How many of these belong to running processes.</param>
+    /// <param name="Repeated">How often in a row the address has repeated the newest token.</param>
+    private readonly record struct Given(ulong[] Tokens, int InUse, int Repeated);
 }

@@ -143,10 +143,38 @@ public class AddressTests
         lab.AssertAgree();
     }
 
+    /// <summary>The clone's branch is longer, so its own pulls show no fork. The peer in the middle must ask it.</summary>
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 1)]
+    [InlineData(true, 2)]
+    public void A_fork_between_clones_that_cannot_hear_each_other_is_found_within_a_few_heartbeats(bool compares, int clones)
+    {
+        for (var seed = 0; seed < 20; seed++)
+        {
+            var lab = new Lab(seed, isSigned: true) { ComparesAlways = compares };
+            var (middle, original) = (lab.Add(1), lab.Add(2));
+            original.Write(Enumerable.Repeat(1L, 40));
+            var backup = original.Disk.Copy();
+            original.Write(Enumerable.Repeat(2L, 40));
+            lab.Run(1);
+            Lab.Peer[] twins = [lab.Add(backup), original, .. Enumerable.Range(1, clones - 1).Select(_ => lab.Add(original.Disk.Copy()))];
+            foreach (var twin in twins) Array.ForEach(twins, other => lab.Cut(twin, other));
+
+            // The restart drops the frames that would announce the new batches.
+            twins[0].Write(Enumerable.Repeat(3L, 50));
+            twins[0].Start();
+            lab.Run(3);
+            Assert.True(middle.Count<FeedFrozen>() > 0, $"Seed {seed} has found no fork.");
+        }
+    }
+
     [Theory]
     [InlineData(new ulong[] { 1, 2 }, new ulong[] { 2 })]
     [InlineData(new ulong[] { 1, 2, 1 }, new ulong[] { 1, 2 })]
-    public void Both_processes_at_one_address_are_asked(ulong[] given, ulong[] shown)
+    [InlineData(new ulong[] { 9, 1, 2, 3, 1 }, new ulong[] { 1, 2, 3 })]
+    [InlineData(new ulong[] { 1, 2, 1, 1, 1, 1, 1 }, new ulong[] { 1 })]
+    public void All_running_processes_at_one_address_are_asked(ulong[] given, ulong[] shown)
     {
         var addresses = new Scuttlegen.Gossip.Addresses(new byte[32], capacity: 10, new Random(1));
         foreach (var token in given) addresses.Note(Victim, token);
