@@ -16,6 +16,19 @@ internal sealed class SearchFolding(CultureInfo culture)
 
     private readonly ConcurrentDictionary<char, string> _letters = [];
 
+    /// <summary>A bit for each ASCII letter and digit that a folded text contains.</summary>
+    public static ulong LettersOf(string folded)
+    {
+        var letters = 0UL;
+        foreach (var letter in folded)
+        {
+            if (letter is >= 'a' and <= 'z') letters |= 1UL << (letter - 'a');
+            else if (letter is >= '0' and <= '9') letters |= 1UL << (letter - '0' + 26);
+        }
+
+        return letters;
+    }
+
     public string Fold(string text)
     {
         if (Ascii.IsValid(text) && !text.Contains('I', StringComparison.Ordinal)) return text.ToLowerInvariant();

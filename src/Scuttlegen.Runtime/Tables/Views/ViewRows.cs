@@ -75,18 +75,9 @@ internal sealed class ViewRows<TRow>(
         BlockTree<ViewEntry<TRow>, ViewEntry<TRow>> all, ViewOrder<TRow> order, ViewFilter<TRow> filter)
     {
         if (filter.PassesAll) return all;
-
-        // This runs for each key stroke, also in a browser's interpreter, where LINQ would take longer than the search.
         var passed = new ViewEntry<TRow>[all.Count];
         var count = 0;
-        foreach (var block in all.Blocks)
-        {
-            foreach (var entry in block)
-            {
-                if (filter.Passes(entry)) passed[count++] = entry;
-            }
-        }
-
+        foreach (var block in all.Blocks) count = filter.Copy(block, passed, count);
         return new(order.Format, passed[..count]);
     }
 
