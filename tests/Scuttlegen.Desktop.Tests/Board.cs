@@ -23,6 +23,9 @@ public sealed partial class BoardStore;
 [Row, SortedBy(nameof(Name))]
 public sealed partial record Product(int Id, string Name, ImmutableList<int> Prices);
 
+[Row]
+public sealed partial record Order(int Id, int Product, int? Spare, string? Label);
+
 public sealed record Shop([EditedBy(AccessRole.Writer)] Table<int, Product> Products);
 
 [GossipStore(typeof(Shop))]

@@ -22,7 +22,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     private Action? _followSelection;
     private ExceptionDispatchInfo? _failure;
     private TRow? _selected;
-    private bool _isChanging;
+    private ListTransition<TRow>? _transition;
     private bool _isOutdated;
 
     internal BoundRows(Func<Action, IDisposable> subscribe, Func<RowRange<TRow>> read)
@@ -55,15 +55,21 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     /// selects its new version. It becomes <see langword="null"/> when the row leaves the list. Your code may set any version of a row,
     /// also one that it has just dispatched: the list then catches up first. If it lacks that row, none is selected.
     /// </summary>
+    /// <remarks>While the selected row stays in the list, a handler of a change can select only the row that is being added.</remarks>
     public TRow? Selected
     {
         get => _selected;
         set => Change(() =>
         {
-            // While the list changes, a control clears its selection.
-            if ((_isChanging && value is null) || ReferenceEquals(_selected, value)) return;
-            if (!_isChanging && !ReferenceEquals(Rows.FindWithKeyOf(value), value)) Refresh();
-            _selected = _isChanging ? value : Rows.FindWithKeyOf(value);
+            if (ReferenceEquals(_selected, value)) return;
+            if (_transition is { } transition)
+            {
+                transition.Select(value);
+                return;
+            }
+
+            if (!ReferenceEquals(Rows.FindWithKeyOf(value), value)) Refresh();
+            _selected = Rows.FindWithKeyOf(value);
             _followSelection?.Invoke();
             _propertyChanged?.Invoke(this, new(nameof(Selected)));
         });
@@ -80,7 +86,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
         lock (_gate)
         {
             _isOutdated = true;
-            if (_isChanging) return;
+            if (_transition is not null) return;
             try
             {
                 while (_isOutdated) Show();
@@ -88,7 +94,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
             }
             finally
             {
-                (_isChanging, _failure) = (false, null);
+                (_transition, _failure) = (null, null);
             }
         }
     }
@@ -98,7 +104,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     /// selected. The form shows other people's changes, except in the members that its user has changed.
     /// </summary>
     /// <typeparam name="TForm">The row's form.</typeparam>
-    /// <param name="edit">Creates a form: <c>row =&gt; row.Edit()</c>. Each other row gets a new one, without the unsaved changes.</param>
+    /// <param name="edit">Creates a form: <c>row =&gt; row.Edit()</c>. One with unsaved changes comes back with its row.</param>
     public BoundValue<TForm?> BindForm<TForm>(Func<TRow, TForm> edit)
         where TForm : class, IRowForm<TRow>
     {
@@ -112,24 +118,27 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
 
     /// <inheritdoc/>
     protected override void OnCollectionChanged(NotifyCollectionChangedEventArgs args) =>
-        Raise(_collectionChanged, handler => handler(this, args));
+        _transition!.Raise(args, () => Raise(_collectionChanged, handler => handler(this, args)));
 
     /// <inheritdoc/>
     protected override void OnPropertyChanged(PropertyChangedEventArgs args) => Raise(_propertyChanged, handler => handler(this, args));
 
     private void Show()
     {
-        (_isChanging, _isOutdated) = (true, false);
-        Rows.Show(_read());
+        _isOutdated = false;
+        var range = _read();
+        var transition = _transition = new ListTransition<TRow>(range, _selected);
+        Rows.Show(range);
 
         // Handlers of Selected may select another row, or refresh the list.
-        _isChanging = false;
+        _transition = null;
         var before = _selected;
-        _selected = Rows.FindWithKeyOf(before);
+        _selected = Rows.FindWithKeyOf(transition.Selected);
 
         // Also if the row is the same: a form that was saved shows its own values, although the update may have been rejected since.
         Raise(_followSelection, static follow => follow());
-        if (!ReferenceEquals(before, _selected)) OnPropertyChanged(new(nameof(Selected)));
+        if (transition.IsSelectionSet || !ReferenceEquals(before, _selected)) OnPropertyChanged(new(nameof(Selected)));
+        Raise(transition.Lookups.Reselect, static reselect => reselect());
     }
 
     private void Change(Action change)

@@ -7,6 +7,8 @@ namespace Scuttlegen.Tables;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IRowForm<in TRow>
 {
+    internal bool IsModified { get; }
+
     /// <returns>Whether the row has the key of the form. If not, the form stays as it is.</returns>
     internal bool TryFollow(TRow newer);
 }

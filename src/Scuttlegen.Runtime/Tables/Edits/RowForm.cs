@@ -26,6 +26,8 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged, IR
     /// <summary>Whether the user has changed a member, and the row that the form follows does not have that value yet.</summary>
     public bool IsModified => !_changes.IsEmpty;
 
+    bool IRowForm<TRow>.IsModified => IsModified;
+
     /// <summary>The row as the form shows it. To add it to a table, dispatch <c>form.ToRow().PrepareAdd()</c>.</summary>
     public TRow ToRow() => _shown;
 
@@ -80,7 +82,13 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged, IR
     }
 
     /// <summary>Sets a member. For generated code.</summary>
-    protected void SetMember(string member, object? value) => Show(_original, _changes.With(member, value));
+    protected void SetMember(string member, object? value)
+    {
+        // A control selects a kept value again only if it sees that value change. So show null for now, but do not count it as an edit.
+        var cleared = value is null ? TRow.Schema.Members.Find(each => each.Name == member) : null;
+        if (LookupChange.Keeps(cleared?.Get(_shown), () => Show(_original, _changes))) _shown = cleared!.Set(_shown, null);
+        else Show(_original, _changes.With(member, value));
+    }
 
     private void Show(TRow original, Patch<TRow> changes)
     {

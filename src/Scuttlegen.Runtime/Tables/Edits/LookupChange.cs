@@ -1,0 +1,41 @@
+namespace Scuttlegen.Tables;
+
+/// <summary>
+/// One change of a bound list, as forms see it. A combo box over the list deselects a row that changes or moves, and writes
+/// <see langword="null"/> into the form that holds its selected value. The user has not made that edit, so the form must not save it.
+/// </summary>
+/// <remarks>Only the control knows both list and form. It writes from within the list's event, so the thread connects the two.</remarks>
+/// <param name="isListed">Whether a row of the changed list has a value.</param>
+internal sealed class LookupChange(Predicate<object> isListed)
+{
+    [ThreadStatic]
+    private static LookupChange? _current;
+
+    /// <summary>Makes the controls select the kept values again. Call it once the list has changed.</summary>
+    public Action? Reselect { get; private set; }
+
+    /// <summary>Whether a form must keep a value that is being cleared. If so, <paramref name="restore"/> is called later.</summary>
+    public static bool Keeps(object? value, Action restore) => value is not null && _current?.TryKeep(value, restore) == true;
+
+    /// <summary>Raises an event of the list.</summary>
+    public void Run(Action raise)
+    {
+        var outer = _current;
+        _current = this;
+        try
+        {
+            raise();
+        }
+        finally
+        {
+            _current = outer;
+        }
+    }
+
+    private bool TryKeep(object value, Action restore)
+    {
+        if (!isListed(value)) return false;
+        Reselect += restore;
+        return true;
+    }
+}
