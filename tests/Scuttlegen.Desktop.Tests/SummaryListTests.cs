@@ -12,8 +12,9 @@ using Scuttlegen.Tests;
 namespace Scuttlegen.Desktop.Tests;
 
 /// <summary>A list box shows the summaries of rooms. Here, a summary is a text.</summary>
-public sealed class SummaryListTests
+public sealed class SummaryListTests : IDisposable
 {
+    private readonly CancellationTokenSource _signOut = new();
     private readonly FakeTimeProvider _time = new();
     private Channel<ImmutableSortedDictionary<string, string>> _lists = CreateChannel();
     private ImmutableSortedDictionary<string, string> _all = ImmutableSortedDictionary<string, string>.Empty;
@@ -42,11 +43,8 @@ public sealed class SummaryListTests
         await ChangeAsync(_all.AddRange(ManyRooms()), selected: 300);
         await ChangeAsync(_all.RemoveRange(ManyRooms().Select(static each => each.Key)).SetItem("mill", "z"), selected: 2);
         await ChangeAsync(_all.Remove("mill"), selected: -1);
-        Assert.Equal(["mill"], opened);
-
-        // Each opening ends at once, as if the room had been deleted.
         await ChangeAsync(_all.Add("mill", "a"), selected: 0);
-        Assert.Equal(["mill", "mill"], opened);
+        Assert.Equal(["mill"], opened);
 
         room.Name = "yard";
         Assert.Equal(1, list.SelectedIndex);
@@ -101,12 +99,78 @@ public sealed class SummaryListTests
         await Eventually.Holds(() => summaries.Count == 0);
     }
 
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_sign_out_empties_a_list_that_waits_for_its_next_attempt()
+    {
+        using var summaries = Bind();
+        await ShowAsync(summaries, _all.Add("mill", "m"));
+        _lists.Writer.Complete(new IOException("The disk is gone."));
+        await Eventually.Holds(() => summaries.Failure is IOException);
+
+        _lists = CreateChannel();
+        _lists.Writer.Complete();
+        await _signOut.CancelAsync();
+        await Eventually.Holds(() => summaries.Count == 0);
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task The_open_room_is_the_one_that_tabs_show()
+    {
+        using var summaries = Bind();
+        var opened = new List<string>();
+        using var room = BindRoom(opened);
+        var tabs = new TabControl
+        {
+            DataContext = summaries.OpenSelectedIn(room),
+            ItemsSource = summaries,
+            [!SelectingItemsControl.SelectedItemProperty] = new Binding("Selected"),
+        };
+        await ShowAsync(summaries, _all.Add("mill", "m").Add("yard", "b"));
+        tabs.SelectedIndex = 1;
+        await ShowAsync(summaries, _all.SetItem("mill", "n"));
+        Assert.Equal((1, "mill"), (tabs.SelectedIndex, room.Name));
+
+        await ShowAsync(summaries, _all.Remove("mill"));
+        Assert.Equal(["yard", "mill", "yard"], opened);
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_refusal_stays_while_the_next_attempt_waits_for_its_connection()
+    {
+        var shown = new List<string>();
+        using var room = new BoundRoom<string>(
+            (_, progress, delays, left) =>
+            {
+                if (shown is [_]) throw new UnauthorizedAccessException();
+                delays.Report((Sync.SyncCause.None, ""));
+                progress.Report(0.5);
+                return new TaskCompletionSource<RoomLease<Func<string>>>().Task.WaitAsync(left);
+            },
+            static (_, _) => Task.CompletedTask,
+            _time);
+        room.PropertyChanged += (_, change) =>
+        {
+            if (change.PropertyName == nameof(room.Placeholder)) shown.Add(room.Placeholder!.Message.Split(' ')[0]);
+        };
+
+        room.Name = "mill";
+        _time.Advance(TimeSpan.FromMinutes(1));
+        await Eventually.Holds(() => room.Placeholder?.Progress is not null);
+        Assert.Equal(["Loading…", "This", "Loading:"], shown);
+    }
+
+    public void Dispose() => _signOut.Dispose();
+
     private static Channel<ImmutableSortedDictionary<string, string>> CreateChannel() =>
         Channel.CreateUnbounded<ImmutableSortedDictionary<string, string>>();
 
     private Comparer<string> Order() => Comparer<string>.Create((one, other) => _direction * string.CompareOrdinal(one, other));
 
-    private BoundSummaries<string> Bind() => new(token => _lists.Reader.ReadAllAsync(token), static () => true, Order(), _time);
+    private BoundSummaries<string> Bind() => new(
+        token => _lists.Reader.ReadAllAsync(token).Select(static all => new SummaryList<string>(all, IsComplete: true, Failure: null)),
+        Order(),
+        _time,
+        _signOut.Token);
 
     private BoundRoom<string> BindRoom(List<string> opened) => new(
         (room, _, _, _) =>
@@ -114,6 +178,7 @@ public sealed class SummaryListTests
             opened.Add(room);
             throw new ObjectDisposedException(room);
         },
+        static (_, _) => Task.CompletedTask,
         _time);
 
     private Task ShowAsync(BoundSummaries<string> summaries, ImmutableSortedDictionary<string, string> all)

@@ -22,6 +22,7 @@ internal sealed partial class DeviceRoom<TStore>(
     private volatile RoomRecord? _record;
     private readonly Lock _recordGate = new();
     private long _recordAt;
+    private TaskCompletionSource? _held;
 
     // The marks of tabs that have ended, and whether this tab or another open one has marked the room.
     private ImmutableHashSet<string> _leftMarks = [];
@@ -61,7 +62,24 @@ internal sealed partial class DeviceRoom<TStore>(
         lock (_recordGate)
         {
             if (at > _recordAt) (_record, _recordAt) = (record, at);
+            if (_record is null) return;
+            _held?.SetResult();
+            _held = null;
         }
+    }
+
+    /// <summary>Waits until the device holds the room. If it is being forgotten, the outcome of that counts.</summary>
+    public async Task WhenHeldAsync(CancellationToken cancellationToken)
+    {
+        await InTurnAsync(static () => Task.CompletedTask).WaitAsync(cancellationToken).ConfigureAwait(false);
+        Task held;
+        lock (_recordGate)
+        {
+            if (_record is not null) return;
+            held = (_held ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+        }
+
+        await held.WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Notes the mark of another tab, with its key if that tab has ended.</summary>

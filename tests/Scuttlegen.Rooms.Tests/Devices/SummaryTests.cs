@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Collections.Specialized;
 using System.Text.Json.Serialization;
 using Scuttlegen.Rooms.Tests.Deleting;
 
@@ -92,6 +93,48 @@ public sealed partial class SummaryTests : DeletionRig
         Assert.Matches($"'mill'.*{problem}", failure.Message);
         Assert.Equal([("mill", 0, 0)], await device.ListAsync(Soon));
         Assert.Throws<InvalidOperationException>(() => Summarize(device));
+    }
+
+    [Fact]
+    public async Task A_bound_list_goes_on_without_a_room_whose_summary_fails()
+    {
+        await FillAsync();
+        await using var device = Start();
+        var summaries = device.Summarize(
+            static store => store.State.Findings[^1].Text is not "rust" and var last ? last : throw new FormatException(),
+            Json.Default.String,
+            version: "2");
+        using var list = summaries.Bind(static text => text);
+        await Waiting.UntilAsync(() => !list.IsLoading);
+        Assert.Contains("'mill'", list.Failure?.Message, StringComparison.Ordinal);
+        var shown = "";
+        ((INotifyCollectionChanged)list).CollectionChanged +=
+            (_, _) => Volatile.Write(ref shown, string.Join(' ', list.Select(static room => room.Value)));
+
+        (await device.OpenAsync("harbour", Soon)).Store.Dispatch(new Found("crack"));
+        await Waiting.UntilAsync(() => Volatile.Read(ref shown) == "crack");
+        Assert.Equal(3, _openings);
+
+        (await device.OpenAsync("mill", Soon)).Store.Dispatch(new Found("paint"));
+        await Waiting.UntilAsync(() => Volatile.Read(ref shown) == "crack paint" && list.Failure is null);
+    }
+
+    [Fact]
+    public async Task A_bound_room_that_was_forgotten_opens_again_once_the_device_holds_it()
+    {
+        await StartAsync();
+        await using var device = Start();
+        using var room = device.Bind(static store => store);
+        room.Name = "mill";
+        await Waiting.UntilAsync(() => room.Value is not null);
+
+        await device.ForgetAsync("mill", UnsentWork.Discard, Soon);
+        await Waiting.UntilAsync(() => room.Placeholder is { IsGone: true });
+        await VisitAsync(device, "harbour");
+        Assert.Equal([("harbour", 0, 0)], await device.ListAsync(Soon));
+
+        await device.FollowAsync(["mill"], Soon);
+        await Waiting.UntilAsync(() => room.Value is not null);
     }
 
     [Theory]

@@ -14,6 +14,7 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
     private readonly Opener _open;
+    private readonly Func<string, CancellationToken, Task> _whenHeld;
     private readonly TimeProvider _time;
     private readonly Lock _gate = new();
 
@@ -21,7 +22,8 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
     private CancellationTokenSource? _visit;
     private bool _isDisposed;
 
-    internal BoundRoom(Opener open, TimeProvider time) => (_open, _time) = (open, time);
+    internal BoundRoom(Opener open, Func<string, CancellationToken, Task> whenHeld, TimeProvider time) =>
+        (_open, _whenHeld, _time) = (open, whenHeld, time);
 
     /// <summary>Opens a room. The lease holds a function that creates the view model.</summary>
     internal delegate Task<RoomLease<Func<T>>> Opener(
@@ -32,7 +34,7 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
 
     /// <summary>
     /// The room to show, or <see langword="null"/> for none. Another name closes the former room. The same name changes nothing, unless
-    /// the room <see cref="RoomPlaceholder.IsGone"/>: it is then opened again.
+    /// the room <see cref="RoomPlaceholder.IsGone"/>: it is then opened again. So is a room that comes back to the device.
     /// </summary>
     /// <exception cref="ObjectDisposedException">This object was disposed.</exception>
     public string? Name
@@ -81,17 +83,12 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
     {
         try
         {
-            var lease = await OpenAsync(room, left).ConfigureAwait(continueOnCapturedContext: true);
-            await using (lease.ConfigureAwait(continueOnCapturedContext: true))
+            while (true)
             {
-                left.ThrowIfCancellationRequested();
-                var model = lease.Store();
+                await ShowWhileOpenAsync(room, left).ConfigureAwait(continueOnCapturedContext: true);
 
-                // Other leases share the store.
-                using var owned = model is IGossipStore ? null : model as IDisposable;
-                Show(model, placeholder: null, left);
-                await lease.Ended.WaitAsync(left).ConfigureAwait(continueOnCapturedContext: true);
-                Show(model: null, new RoomPlaceholder { IsGone = true }, left);
+                // Opening it at once would fetch a room that the device has just forgotten.
+                await _whenHeld(room, left).ConfigureAwait(continueOnCapturedContext: true);
             }
         }
         catch (Exception closed) when (closed is OperationCanceledException or ObjectDisposedException)
@@ -102,6 +99,22 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
         catch (Exception failure)
         {
             Show(model: null, new RoomPlaceholder { Failure = failure }, left);
+        }
+    }
+
+    private async Task ShowWhileOpenAsync(string room, CancellationToken left)
+    {
+        var lease = await OpenAsync(room, left).ConfigureAwait(continueOnCapturedContext: true);
+        await using (lease.ConfigureAwait(continueOnCapturedContext: true))
+        {
+            left.ThrowIfCancellationRequested();
+            var model = lease.Store();
+
+            // Other leases share the store.
+            using var owned = model is IGossipStore ? null : model as IDisposable;
+            Show(model, placeholder: null, left);
+            await lease.Ended.WaitAsync(left).ConfigureAwait(continueOnCapturedContext: true);
+            Show(model: null, new RoomPlaceholder { IsGone = true }, left);
         }
     }
 
@@ -135,7 +148,9 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
             {
                 lock (_gate)
                 {
-                    if (!isOver) Show(model: null, placeholder, left);
+                    // Each attempt begins without a connection. The host's last refusal says more than that.
+                    var isRefused = Placeholder?.Failure is UnauthorizedAccessException && placeholder.Delay is (SyncCause.None, _);
+                    if (!isOver && !isRefused) Show(model: null, placeholder, left);
                 }
             }
         }

@@ -18,22 +18,24 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
     private readonly CancellationTokenSource _disposal = new();
-    private readonly Func<bool> _isComplete;
     private readonly IComparer<TSummary> _order;
     private Action<string?>? _open;
     private bool _isChanging;
 
+    // The room that a control has selected by itself during a change.
+    private string? _fallback;
+
     // The name of the selected room. It outlasts the room's item, because a room may be open before it is listed.
     private string? _room;
 
-    internal BoundSummaries(Watcher watch, Func<bool> isComplete, IComparer<TSummary> order, TimeProvider time)
+    internal BoundSummaries(Watcher watch, IComparer<TSummary> order, TimeProvider time, CancellationToken stop)
         : base(new Entries())
     {
-        (_isComplete, _order) = (isComplete, order);
-        _ = FollowAsync(watch, time, _disposal.Token);
+        _order = order;
+        _ = FollowAsync(watch, time, stop, _disposal.Token);
     }
 
-    internal delegate IAsyncEnumerable<ImmutableSortedDictionary<string, TSummary>> Watcher(CancellationToken cancellationToken);
+    internal delegate IAsyncEnumerable<SummaryList<TSummary>> Watcher(CancellationToken cancellationToken);
 
     /// <summary>
     /// The selected item: bind a control's <c>SelectedItem</c> to it. A room stays selected while its summary changes or moves. This
@@ -44,7 +46,8 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
         get => this.FirstOrDefault(entry => entry.Key == _room) is { Key: not null } found ? found : null;
         set
         {
-            // While the list changes, a control clears its selection.
+            // While the list changes, a control clears its selection, or selects its first item.
+            if (_isChanging) _fallback = value?.Key;
             if (_isChanging || value?.Key == Selected?.Key) return;
             Select(value?.Key);
             _open?.Invoke(value?.Key);
@@ -66,8 +69,8 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
     } = true;
 
     /// <summary>
-    /// Why the summaries could not be read or shown, or else <see langword="null"/>. The list keeps its items meanwhile, and tries again at
-    /// least once a minute.
+    /// Why the summaries could not be read or shown, or else <see langword="null"/>. If one room fails, the list goes on without
+    /// it. After other failures, the list keeps its items. It tries again at least once a minute.
     /// </summary>
     public Exception? Failure
     {
@@ -109,50 +112,51 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
         _disposal.Cancel();
     }
 
-    private async Task FollowAsync(Watcher watch, TimeProvider time, CancellationToken disposal)
+    private async Task FollowAsync(Watcher watch, TimeProvider time, CancellationToken stop, CancellationToken disposal)
     {
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, disposal);
         for (var pause = Retries.First; !disposal.IsCancellationRequested; pause = Retries.After(pause))
         {
+            // A sign-out ends one pause, so that the next attempt empties the list at once.
+            var hasStopped = stop.IsCancellationRequested;
             try
             {
-                await foreach (var all in watch(disposal).ConfigureAwait(continueOnCapturedContext: true))
+                await foreach (var list in watch(disposal).ConfigureAwait(continueOnCapturedContext: true))
                 {
                     disposal.ThrowIfCancellationRequested();
-                    Show(all, _isComplete());
+                    Show(list);
                     pause = Retries.First;
                 }
 
                 disposal.ThrowIfCancellationRequested();
-                Show(ImmutableSortedDictionary<string, TSummary>.Empty, isComplete: true);
+                Show(new(ImmutableSortedDictionary<string, TSummary>.Empty, IsComplete: true, Failure: null));
                 return;
             }
             catch (Exception failure)
             {
-                var pausing = Task.Delay(pause, time, disposal);
+                var pausing = Task.Delay(pause, time, hasStopped ? disposal : ending.Token);
                 if (!disposal.IsCancellationRequested) Failure = failure;
                 await pausing.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
             }
         }
     }
 
-    private void Show(ImmutableSortedDictionary<string, TSummary> all, bool isComplete)
+    private void Show(SummaryList<TSummary> list)
     {
-        var wasListed = Selected is not null;
-        _isChanging = true;
+        var isUnselected = _room is null || (Selected is not null && !list.All.ContainsKey(_room));
+        (_isChanging, _fallback) = (true, null);
         try
         {
-            ((Entries)Items).Show([.. all.OrderBy(static entry => entry.Value, _order)]);
+            ((Entries)Items).Show([.. list.All.OrderBy(static entry => entry.Value, _order)]);
         }
         finally
         {
             _isChanging = false;
         }
 
-        if (_room is not null) Select(_room);
-        (Failure, IsLoading) = (null, !isComplete);
-
-        // The room may have been deleted and created again.
-        if (!wasListed && Selected is not null) _open?.Invoke(_room);
+        if (isUnselected && _fallback is { } room && list.All.TryGetValue(room, out var summary)) Selected = new(room, summary);
+        else if (_room is not null) Select(_room);
+        (Failure, IsLoading) = (list.Failure, !list.IsComplete);
     }
 
     private void Select(string? room)

@@ -25,7 +25,8 @@ public sealed record RoomPlaceholder
     public string Message => this switch
     {
         { IsGone: true } => "This is no longer available.",
-        { Failure: UnauthorizedAccessException or ArgumentException } => "This does not exist, or you are not allowed to open it.",
+        { Failure: UnauthorizedAccessException or ArgumentException } =>
+            "This does not exist, or you are not allowed to open it. You may have to sign in again.",
         { Failure: { } failure } => failure.Message,
         { Delay: (SyncCause.None, _) } => "Waiting for the server. This is not on this device yet, so it needs a connection.",
         { Delay: (SyncCause.ServerFull, _) } => "Waiting for the server. It is busy.",

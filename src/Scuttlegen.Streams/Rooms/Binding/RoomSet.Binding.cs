@@ -16,6 +16,7 @@ public sealed partial class RoomSet<TStore>
                 var lease = await OpenAsync(room, progress, delays, cancellationToken).ConfigureAwait(false);
                 return new(() => create(lease.Store), lease.Ended, () => lease.DisposeAsync().AsTask());
             },
+            (room, cancellationToken) => _rooms[room].WhenHeldAsync(cancellationToken),
             _indexOptions.TimeProvider);
     }
 }

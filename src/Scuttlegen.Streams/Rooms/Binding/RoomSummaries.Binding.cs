@@ -22,6 +22,6 @@ public sealed partial class RoomSummaries<TSummary>
     public BoundSummaries<TSummary> Bind(Comparison<TSummary> compare)
     {
         ArgumentNullException.ThrowIfNull(compare);
-        return new BoundSummaries<TSummary>(WatchAsync, () => IsComplete, Comparer<TSummary>.Create(compare), _summarizer.Time);
+        return new(disposal => FollowAsync(failed: [], disposal), Comparer<TSummary>.Create(compare), _summarizer.Time, _stop);
     }
 }

@@ -11,16 +11,21 @@ internal sealed partial class DeviceRoom<TStore>
 
     public Summarizer? Summarizer { get; init; }
 
+    /// <summary>Whether <see cref="ReadSummaryAsync"/> has to open the room.</summary>
+    public bool MustOpenForSummary => _store is null && _record is { CopyVersion: null } record && !HasSummary(record);
+
     /// <summary>Opens the room only if its stored summary cannot be trusted.</summary>
     /// <returns><see langword="null"/> if the device does not hold the room, or has only its copy.</returns>
     public async ValueTask<StoredSummary?> ReadSummaryAsync(CancellationToken cancellationToken)
     {
         if (_store is { } store) return Summarizer!.Compute(name, store);
         if (_record is not { CopyVersion: null } record) return null;
-        if (!IsUncounted && record.Summary?.Version == Summarizer!.Version) return record.Summary;
+        if (HasSummary(record)) return record.Summary;
         if (await TryLeaseHeldAsync(cancellationToken).ConfigureAwait(false) is not { } lease) return null;
         await using (lease.ConfigureAwait(false)) return Summarizer!.Compute(name, lease.Store);
     }
+
+    private bool HasSummary(RoomRecord record) => !IsUncounted && record.Summary?.Version == Summarizer!.Version;
 
     private void FollowSummary(TStore store)
     {

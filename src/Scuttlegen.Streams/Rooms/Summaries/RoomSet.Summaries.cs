@@ -42,7 +42,8 @@ public sealed partial class RoomSet<TStore>
         string ToJson(IGossipStore store) => JsonSerializer.Serialize(summarize((TStore)store), json);
     }
 
-    private async Task<Dictionary<string, string>> ReadSummariesAsync(CancellationToken cancellationToken)
+    private async Task<Dictionary<string, string>> ReadSummariesAsync(
+        Dictionary<string, Exception>? failed, CancellationToken cancellationToken)
     {
         await StartAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
         await _rooms.LoadMarksAsync(alsoOfOpenTabs: false).ConfigureAwait(false);
@@ -51,8 +52,19 @@ public sealed partial class RoomSet<TStore>
         foreach (var room in _rooms.Loaded)
         {
             if (room.Record?.CopyVersion is not null) _background.Check(room.Name);
-            if (await room.ReadSummaryAsync(cancellationToken).ConfigureAwait(false) is { Json: not "" and var json })
-                all[room.Name] = json;
+
+            // Each opening causes another list, so a room that keeps failing would be opened without end.
+            if (failed?.ContainsKey(room.Name) == true && room.MustOpenForSummary) continue;
+            try
+            {
+                if (await room.ReadSummaryAsync(cancellationToken).ConfigureAwait(false) is { Json: not "" and var json })
+                    all[room.Name] = json;
+                failed?.Remove(room.Name);
+            }
+            catch (Exception failure) when (failed is not null && failure is not (OperationCanceledException or ObjectDisposedException))
+            {
+                failed.TryAdd(room.Name, failure);
+            }
         }
 
         return all;
