@@ -193,6 +193,14 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
 
         Accidents.AfterSale = null;
         Accidents.IsDown = false;
+
+        // Until the room has compared its log with the database, neither pruning nor an erasure may delete the decision's content.
+        Accidents.FailingQuery = "\"Position\" <";
+        await DeployAsync(Charge);
+        await Assert.ThrowsAsync<IOException>(() => Host.CutAsync(Room, erases ? new CutOptions() : Erasure, Soon));
+        Assert.Single(await QueryAsync<string>("""SELECT "Key" FROM "RoomDecision" WHERE "Content" IS NOT NULL"""));
+
+        Accidents.FailingQuery = null;
         await DeployAsync(Charge);
         await Waiting.UntilAsync(async () => (await LinesAsync()).Contains("1"));
         Assert.Single(await SalesAsync());

@@ -84,6 +84,9 @@ internal sealed class Accidents : DbTransactionInterceptor, IDbCommandIntercepto
 
     public bool IsDown { get; set; }
 
+    /// <summary>Queries that contain this text fail.</summary>
+    public string? FailingQuery { get; set; }
+
     public Action? BeforeSale { get; set; }
 
     public Action? AfterSale { get; set; }
@@ -114,6 +117,8 @@ internal sealed class Accidents : DbTransactionInterceptor, IDbCommandIntercepto
         InterceptionResult<DbDataReader> result,
         CancellationToken cancellationToken = default)
     {
+        if (FailingQuery is { } text && command.CommandText.Contains(text, StringComparison.Ordinal))
+            throw new IOException("The query has failed.");
         if (BeforeItems is { } before && command.CommandText.Contains("FROM \"Items\"", StringComparison.Ordinal))
             await before(cancellationToken);
         return result;
