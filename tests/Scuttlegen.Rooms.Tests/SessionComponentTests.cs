@@ -58,6 +58,36 @@ public sealed class SessionComponentTests : IAsyncDisposable
         await Waiting.UntilAsync(async () => (await _company.Host.ReadAsync("harbour", Soon)).Findings.Count == 1);
     }
 
+    [Fact]
+    public async Task The_sign_in_ends_when_the_server_is_back_so_the_same_user_can_sign_in_again()
+    {
+        await _company.StartAsync("harbour");
+        await LoadAsync("ann in harbour");
+        _isOffline = true;
+        await _page.InvokeAsync(() => Session.SignOutAsync(UnsentWork.Discard));
+        Assert.Equal("ann", _cookie);
+
+        _isOffline = false;
+        await Waiting.UntilAsync(() => _page.InvokeAsync(() => _cookie is null));
+        _cookie = "ann";
+        await LoadAsync("ann in harbour");
+    }
+
+    [Fact]
+    public async Task The_next_user_is_not_told_that_the_last_ones_work_was_kept()
+    {
+        await _company.StartAsync("harbour");
+        await LoadAsync("ann in harbour");
+        await _company.StopAsync();
+        await _shown!.DispatchAsync(new Found("rust"), Soon);
+
+        _cookie = "bob";
+        await LoadAsync("SignedIn");
+        Assert.Equal(("bob", false), (Session.User, Session.HasKeptRooms));
+        await using var former = _company.Device("ann");
+        Assert.True(await former.HasUnsentWorkAsync(Soon));
+    }
+
     [Theory]
     [InlineData(false, "SignedOut")]
     [InlineData(true, "ann in harbour")]

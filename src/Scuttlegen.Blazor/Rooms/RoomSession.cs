@@ -20,9 +20,13 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
     // After this time without an answer of the server, the last user goes on.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
+    // Until the old sign-in has ended, a new one of the same user cannot be told from it, and would be ended too.
+    private static readonly TimeSpan EndingInterval = TimeSpan.FromSeconds(2);
+
     private RememberedUser _remembered = null!;
     private AuthenticationStateProvider? _provider;
     private CancellationTokenSource? _sending;
+    private ITimer? _ending;
 
     // Changes of the user take turns.
     private Task _turn = Task.CompletedTask;
@@ -48,7 +52,7 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
 
     /// <summary>
     /// Ends the application's own sign-in, after the rooms are deleted. If it throws an <see cref="HttpRequestException"/>, or returns
-    /// a response that is no success, the user is still signed out here, and the next start calls it again.
+    /// a response that is no success, the user is still signed out here, and the session tries again until the server answers.
     /// </summary>
     [Parameter]
     [EditorRequired]
@@ -78,7 +82,7 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
     /// <summary>The user's rooms, which the session disposes; <see langword="null"/> while it starts, and after a sign-out.</summary>
     public RoomSet<TStore>? Rooms { get; private set; }
 
-    /// <summary>Whether the last sign-out has left rooms on the device, for their unsent work or after a <see cref="Failure"/>.</summary>
+    /// <summary>Whether a sign-out in this tab has left rooms on the device, for unsent work or after a <see cref="Failure"/>.</summary>
     public bool HasKeptRooms { get; private set; }
 
     /// <summary>Why the user's storage could not be opened, or a sign-out could not delete some rooms.</summary>
@@ -137,6 +141,7 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
 
         _question++;
         await InTurnAsync(() => LeaveAsync(rooms, user));
+        await InTurnAsync(PlanEndingAsync);
     }
 
     /// <summary>Gives up a sign-out that is asking or sending.</summary>
@@ -150,6 +155,7 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _isDisposed = true;
+        _ending?.Dispose();
         _provider?.AuthenticationStateChanged -= OnProviderChanged;
         if (Rooms is { } rooms) await rooms.DisposeAsync();
     }
@@ -196,13 +202,37 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
         }
     }
 
-    private void OnProviderChanged(Task<AuthenticationState> state) => _ = InvokeAsync(async () =>
+    private void OnProviderChanged(Task<AuthenticationState> state) => Start(async () =>
+        await (Phase == SessionPhase.SignedOut && (await state).User.Identity?.IsAuthenticated == true
+            ? NoteSignInAsync()
+            : FollowServerAsync()));
+
+    /// <summary>Asks the server again soon, if it may still have the sign-in of a user who has signed out.</summary>
+    private async Task PlanEndingAsync()
+    {
+        var isOwed = EndSignIn is not null && await _remembered.Leaving.ReadAsync() is not null;
+        _ending?.Dispose();
+        if (isOwed && !_isDisposed)
+            _ending = Time.CreateTimer(_ => Start(RetryEndingAsync), state: null, EndingInterval, Timeout.InfiniteTimeSpan);
+    }
+
+    /// <summary>Never opens rooms: another tab may have ended the sign-in since the server, or a provider's cache, has named it.</summary>
+    private async Task RetryEndingAsync()
+    {
+        var (hasAnswered, user) = await SignIn.AskAsync();
+        await InTurnAsync(async () =>
+        {
+            if (await _remembered.Leaving.ReadAsync() is not { } leaving || (hasAnswered && user != leaving)) return;
+            if (hasAnswered && await SignIn.TryEndAsync()) await _remembered.Leaving.WriteAsync(null);
+            await PlanEndingAsync();
+        });
+    }
+
+    private void Start(Func<Task> work) => _ = InvokeAsync(async () =>
     {
         try
         {
-            await (Phase == SessionPhase.SignedOut && (await state).User.Identity?.IsAuthenticated == true
-                ? NoteSignInAsync()
-                : FollowServerAsync());
+            await work();
         }
         catch (Exception failure)
         {
@@ -219,6 +249,7 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
         if (!asking.IsCompleted) await InTurnIfLatestAsync(() => GoOnAsLastUserAsync(isFinal: false));
         var (hasAnswered, user) = await asking;
         await InTurnIfLatestAsync(() => hasAnswered ? FollowAnswerAsync(user) : GoOnAsLastUserAsync(isFinal: true));
+        await InTurnIfLatestAsync(PlanEndingAsync);
 
         Task InTurnIfLatestAsync(Func<Task> change) => InTurnAsync(() => question == _question ? change() : Task.CompletedTask);
     }
@@ -246,11 +277,12 @@ public sealed class RoomSession<TStore> : ComponentBase, IAsyncDisposable
         if (user != User)
         {
             await CloseAsync(SessionPhase.Starting);
-            (HasKeptRooms, Failure) = (false, null);
+            Failure = null;
 
-            // No tab may go on as the last user. That user's unsent work stays.
+            // No tab may go on as the last user. That user's unsent work stays, which the next user is not told.
             if (last is not null && last != user && await TryCreateAsync(last) is { } former)
                 await using (former) await DeleteAsync(former, UnsentWork.Keep, CancellationToken.None);
+            HasKeptRooms = false;
         }
 
         await _remembered.Last.WriteAsync(user);
