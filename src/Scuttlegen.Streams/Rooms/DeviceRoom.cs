@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Threading.Channels;
 using System.Diagnostics.CodeAnalysis;
 
 namespace Scuttlegen.Rooms;
@@ -22,7 +23,6 @@ internal sealed partial class DeviceRoom<TStore>(
     private volatile RoomRecord? _record;
     private readonly Lock _recordGate = new();
     private long _recordAt;
-    private TaskCompletionSource? _held;
 
     // The marks of tabs that have ended, and whether this tab or another open one has marked the room.
     private ImmutableHashSet<string> _leftMarks = [];
@@ -42,6 +42,8 @@ internal sealed partial class DeviceRoom<TStore>(
     /// <summary>Raised after the store has closed, and after the room was forgotten.</summary>
     public event Action? Closed;
 
+    private event EventHandler<string>? Arrived;
+
     public string Name => name;
 
     /// <summary>The stored record; <see langword="null"/> if it was not read yet, or the room was never open here.</summary>
@@ -56,30 +58,43 @@ internal sealed partial class DeviceRoom<TStore>(
     /// <summary>The open store, if there is one.</summary>
     public TStore? Store => _store;
 
+    // Tells all tabs that the room has arrived. A message with a space would ask them to close a room.
+    private string Announcement => $"arrived/{Uri.EscapeDataString(name)}";
+
     /// <summary>Takes a copy of the record, unless the present one has a later <see cref="RoomIndex.Tick"/>.</summary>
     public void Note(RoomRecord? record, long at)
     {
         lock (_recordGate)
         {
             if (at > _recordAt) (_record, _recordAt) = (record, at);
-            if (_record is null) return;
-            _held?.SetResult();
-            _held = null;
         }
     }
 
-    /// <summary>Waits until the device holds the room. If it is being forgotten, the outcome of that counts.</summary>
+    /// <summary>Waits until the device holds the room, through any tab. If it is being forgotten, the outcome of that counts.</summary>
     public async Task WhenHeldAsync(CancellationToken cancellationToken)
     {
-        await InTurnAsync(static () => Task.CompletedTask).WaitAsync(cancellationToken).ConfigureAwait(false);
-        Task held;
-        lock (_recordGate)
+        var news = Channel.CreateBounded<bool>(1);
+        Arrived += Hear;
+        index.Shared?.Heard += Hear;
+        try
         {
-            if (_record is not null) return;
-            held = (_held ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+            while (true)
+            {
+                await InTurnAsync(() => _isDisposed ? Task.CompletedTask : LoadAsync()).WaitAsync(cancellationToken).ConfigureAwait(false);
+                if (_record is not null) return;
+                await news.Reader.ReadAsync(cancellationToken).ConfigureAwait(false);
+            }
+        }
+        finally
+        {
+            Arrived -= Hear;
+            index.Shared?.Heard -= Hear;
         }
 
-        await held.WaitAsync(cancellationToken).ConfigureAwait(false);
+        void Hear(object? sender, string message)
+        {
+            if (message == Announcement) news.Writer.TryWrite(true);
+        }
     }
 
     /// <summary>Notes the mark of another tab, with its key if that tab has ended.</summary>
@@ -268,8 +283,12 @@ internal sealed partial class DeviceRoom<TStore>(
 
     private async Task WriteAsync(RoomRecord record)
     {
+        var isNew = _record is null;
         await index.WriteAsync(name, record).ConfigureAwait(false);
         Note(record, index.Tick());
+        if (!isNew) return;
+        Arrived?.Invoke(this, Announcement);
+        index.Shared?.Broadcast(Announcement);
     }
 
     private async Task InTurnAsync(Func<Task> change)
