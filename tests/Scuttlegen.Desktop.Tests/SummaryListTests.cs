@@ -135,6 +135,26 @@ public sealed class SummaryListTests : IDisposable
     }
 
     [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_combo_box_keeps_the_room_in_a_form_while_its_summary_changes_or_is_missing()
+    {
+        using var summaries = Bind();
+        await ShowAsync(summaries, _all.Add("mill", "m").Add("yard", "b"));
+        var form = new Order(1, Product: 1, Spare: null, Label: "mill").Edit();
+        var box = new ComboBox
+        {
+            DataContext = form,
+            ItemsSource = summaries,
+            SelectedValueBinding = new Binding("Key"),
+            [!SelectingItemsControl.SelectedValueProperty] = new Binding("Label"),
+        };
+
+        await ShowAsync(summaries, _all.SetItem("mill", "a"));
+        Assert.Equal(("mill", false, 0), (form.Label, form.IsModified, box.SelectedIndex));
+        await ShowAsync(summaries, _all.Remove("mill"));
+        Assert.Equal(("mill", false, -1), (form.Label, form.IsModified, box.SelectedIndex));
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
     public async Task A_refusal_stays_while_the_next_attempt_waits_for_its_connection()
     {
         var shown = new List<string>();

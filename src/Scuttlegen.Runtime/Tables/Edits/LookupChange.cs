@@ -1,12 +1,18 @@
+using System.ComponentModel;
+
 namespace Scuttlegen.Tables;
 
 /// <summary>
 /// One change of a bound list, as forms see it. A combo box over the list deselects a row that changes or moves, and writes
 /// <see langword="null"/> into the form that holds its selected value. The user has not made that edit, so the form must not save it.
 /// </summary>
-/// <remarks>Only the control knows both list and form. It writes from within the list's event, so the thread connects the two.</remarks>
+/// <remarks>
+/// Only the control knows both list and form. It writes from within the list's event, so the thread connects the two. This class is public
+/// for the lists of other packages.
+/// </remarks>
 /// <param name="isListed">Whether a row of the changed list has a value.</param>
-internal sealed class LookupChange(Predicate<object> isListed)
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class LookupChange(Predicate<object> isListed)
 {
     [ThreadStatic]
     private static LookupChange? _current;
@@ -15,11 +21,12 @@ internal sealed class LookupChange(Predicate<object> isListed)
     public Action? Reselect { get; private set; }
 
     /// <summary>Whether a form must keep a value that is being cleared. If so, <paramref name="restore"/> is called later.</summary>
-    public static bool Keeps(object? value, Action restore) => value is not null && _current?.TryKeep(value, restore) == true;
+    internal static bool Keeps(object? value, Action restore) => value is not null && _current?.TryKeep(value, restore) == true;
 
-    /// <summary>Raises an event of the list.</summary>
+    /// <summary>Raises events of the list.</summary>
     public void Run(Action raise)
     {
+        ArgumentNullException.ThrowIfNull(raise);
         var outer = _current;
         _current = this;
         try

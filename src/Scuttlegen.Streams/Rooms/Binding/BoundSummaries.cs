@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.Collections.Specialized;
 using System.ComponentModel;
+using Scuttlegen.Tables;
 
 namespace Scuttlegen.Rooms;
 
@@ -144,14 +145,18 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
     private void Show(SummaryList<TSummary> list)
     {
         var isUnselected = _room is null || (Selected is not null && !list.All.ContainsKey(_room));
+
+        // A form may hold any part of a summary, which this class cannot look into. So forms keep all their values.
+        var lookups = new LookupChange(static _ => true);
         (_isChanging, _fallback) = (true, null);
         try
         {
-            ((Entries)Items).Show([.. list.All.OrderBy(static entry => entry.Value, _order)]);
+            lookups.Run(() => ((Entries)Items).Show([.. list.All.OrderBy(static entry => entry.Value, _order)]));
         }
         finally
         {
             _isChanging = false;
+            lookups.Reselect?.Invoke();
         }
 
         if (isUnselected && _fallback is { } room && list.All.TryGetValue(room, out var summary)) Selected = new(room, summary);
