@@ -165,7 +165,7 @@ internal sealed class SnapshotTransfer : Module
         var (from, now) = arrival;
         if (!Wants(chain, from)) return;
         _gossip.NoteBetterCut(from);
-        if (_cut is null || patch?.Length >= chain.Record.Length) patch = null;
+        if (BaseOf(chain) is null || patch?.Length >= chain.Record.Length) patch = null;
 
         // Only the cutter has the patch. If it no longer answers, take what this peer offers.
         if (_fetch?.Chain.Hash != chain.Hash || (_fetch is { From: null, IsComplete: false, Patch: { } wanted } && wanted != patch))
@@ -274,10 +274,21 @@ internal sealed class SnapshotTransfer : Module
         if (fetch.Patch is not null && fetch.Take() is var (_, patch)) ApplyPatch(fetch, patch, from);
     }
 
+    /// <summary>
+    /// This peer's snapshot, if the patch to a cut was made from it. An offer may answer the pull of a clone, or one from before this
+    /// peer's last cut.
+    /// </summary>
+    private HeldSnapshot? BaseOf(CutChain next) => _cut?.Chain.Hash == next.Record.Previous ? _cut : null;
+
     /// <summary>Computes the snapshot in a job. If that fails, fetches the whole snapshot.</summary>
     private void ApplyPatch(SnapshotFetch fetch, ReadOnlyMemory<byte> patch, Source from)
     {
-        var old = _cut!;
+        if (BaseOf(fetch.Chain) is not { } old)
+        {
+            Applied(null);
+            return;
+        }
+
         _context.Jobs.Add(new Job<byte[]?>(
             job => SnapshotPatch.ApplyAsync(_context.Encryption, old, fetch.Chain.Record, patch, Hasher, job), Applied, Failed));
 

@@ -81,6 +81,24 @@ public sealed class CheckpointTests
         _lab.AssertAgree();
     }
 
+    /// <summary>The offer answers the pull of a clone, which has the checkpoint between the two.</summary>
+    [Fact]
+    public void A_patch_from_another_checkpoint_is_not_applied_and_the_host_is_not_blamed()
+    {
+        var ann = AddDevice();
+        Fill(kilobytes: 100);
+        _lab.Cut(ann, Host);
+        Fill(kilobytes: 60);
+        Fill(kilobytes: 60);
+        var patch = new ChunkedBytes(Host.Replica.Cuts.Current!.Patch!.ToArray());
+        var offer = CutMessage.ToFrame(Lab.Store, Host.Replica.Self, Host.Replica.Cut!, new(patch.Hashes[0], patch.Bytes.Length));
+
+        _lab.Heal();
+        ann.Replica.Receive(offer, _lab.Now);
+        _lab.Run(5);
+        Assert.Equal((3U, 0), (ann.Replica.Cut!.Record.Number, ann.Count<FrameRefused>()));
+    }
+
     [Fact]
     public async Task A_slow_download_goes_on_after_a_restart_and_holds_the_next_checkpoint_back()
     {
