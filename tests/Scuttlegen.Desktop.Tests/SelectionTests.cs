@@ -70,6 +70,18 @@ public sealed class SelectionTests
     }
 
     [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_form_keeps_a_value_that_two_controls_clear_in_one_change()
+    {
+        await using var store = await OpenAsync();
+        using var rows = store.BindRows(static shop => shop.Products.ByName());
+        var form = new Order(1, Product: 2, Spare: 2, Label: null).Edit();
+        for (var control = 0; control < 2; control++) ((INotifyCollectionChanged)rows).CollectionChanged += (_, _) => form.Spare = null;
+
+        foreach (var change in ChangeSecondProduct(store, rows, moves: true))
+            Assert.Equal((change, 2, false), (change, form.Spare, form.IsModified));
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
     public async Task A_handler_can_select_an_added_row_and_clear_a_value_that_the_list_lacks()
     {
         await using var store = await OpenAsync();

@@ -86,7 +86,8 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged, IR
     {
         // A control selects a kept value again only if it sees that value change. So show null for now, but do not count it as an edit.
         var cleared = value is null ? TRow.Schema.Members.Find(each => each.Name == member) : null;
-        if (LookupChange.Keeps(cleared?.Get(_shown), () => Show(_original, _changes))) _shown = cleared!.Set(_shown, null);
+        var held = cleared?.Get(_changes.ApplyTo(_original));
+        if (LookupChange.Keeps(held, () => Show(_original, _changes))) _shown = cleared!.Set(_shown, null);
         else Show(_original, _changes.With(member, value));
     }
 
