@@ -120,9 +120,11 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         var cursor = lease.Cursor;
         var position = chain.FindShared(cursor.Hash, cursor.Position);
         if (position < chain.Start.Position) return lease.Reached ?? Time.GetUtcNow();
-        return chain.KeptAfter(position).FirstOrDefault() is { } next
-            ? DateTimeOffset.FromUnixTimeMilliseconds(next.WallClock)
-            : cursor.Next < chain.Start.Position ? Time.GetUtcNow() : null;
+        if (chain.KeptAfter(position).FirstOrDefault() is { } next) return DateTimeOffset.FromUnixTimeMilliseconds(next.WallClock);
+
+        // The chain gets a confirmation only after it is stored, and never if the store closes first.
+        var written = replica.Authority?.Confirmer is { HasUnread: true } confirmer ? confirmer.WrittenPosition : 0;
+        return cursor.Next < Math.Max(chain.Start.Position, written) ? Time.GetUtcNow() : null;
     });
 
     /// <summary>Fetches all that a peer holds. Completes when that is durable here.</summary>
