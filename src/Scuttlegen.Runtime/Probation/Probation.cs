@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Gossip;
 using Scuttlegen.Storage;
@@ -18,6 +20,13 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
 
     // The fatal update may not have been stored. Its author needs time to connect and to send it again.
     private static readonly TimeSpan Duration = TimeSpan.FromMinutes(10);
+
+    // The stores of a process share a clock. A simulated process has its own.
+    private static readonly ConditionalWeakTable<TimeProvider, ConcurrentDictionary<StoreId, ImmutableList<Origin>>> Processes = [];
+
+    // The notes that this process could not write. Their storages still name an attempt that the process has survived.
+    private readonly ConcurrentDictionary<StoreId, ImmutableList<Origin>> _unwritten =
+        Processes.GetValue(context.Options.TimeProvider, static _ => []);
 
     private volatile ImmutableList<Origin> _crashed = [];
 
@@ -85,7 +94,7 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
         }
         finally
         {
-            await WriteAsync(NoteKey, _crashed, cancellationToken).ConfigureAwait(false);
+            await WriteCrashesAsync(cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -120,6 +129,12 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
         var run = note is null ? null : await storage.ReadValueAsync(RunKey, cancellationToken).ConfigureAwait(false);
         (_endsAt, _crashed) = Read(note);
         _crashedRun = Read(run).Updates;
+        if (_unwritten.TryGetValue(context.Store, out var crashed))
+        {
+            _crashed = crashed;
+            await WriteCrashesAsync(cancellationToken).ConfigureAwait(false);
+        }
+
         if (context.Options.Hosting?.WasInterrupted ?? await MarkOpenAsync(cancellationToken).ConfigureAwait(false))
         {
             LogInterrupted(logger);
@@ -164,6 +179,20 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
         }
 
         return read;
+    }
+
+    private async ValueTask WriteCrashesAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await WriteAsync(NoteKey, _crashed, cancellationToken).ConfigureAwait(false);
+            _unwritten.TryRemove(context.Store, out _);
+        }
+        catch
+        {
+            _unwritten[context.Store] = _crashed;
+            throw;
+        }
     }
 
     private ValueTask WriteAsync(string key, ImmutableList<Origin> attempts, CancellationToken cancellationToken)

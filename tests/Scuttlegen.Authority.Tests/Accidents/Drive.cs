@@ -51,6 +51,9 @@ internal static class Machine
         StoreOptions WithClock(StoreOptions options) => options with { TimeProvider = new Clock(options.TimeProvider, strain) };
     }
 
+    /// <summary>Returns the clock for several openings in one process.</summary>
+    public static TimeProvider StartProcess(Action strain) => new Clock(TimeProvider.System, strain);
+
     /// <summary>The store's loop and jobs inherit no ambient value. They read the clock before they run reducers, so it sets one.</summary>
     private sealed class Clock(TimeProvider inner, Action strain) : TimeProvider
     {

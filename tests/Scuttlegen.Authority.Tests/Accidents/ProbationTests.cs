@@ -2,7 +2,7 @@ using Scuttlegen.Tests;
 
 namespace Scuttlegen.Authority.Tests.Accidents;
 
-/// <summary>An authority finds a backlog after an unclean exit. A process dies here when its storage stops taking writes.</summary>
+/// <summary>An authority after an unclean exit. A process dies here when its writes fail, and the next opening has another clock.</summary>
 public sealed class ProbationTests : IAsyncDisposable
 {
     private const int Backlog = 640;
@@ -51,6 +51,36 @@ public sealed class ProbationTests : IAsyncDisposable
 
         Assert.Null(await ann.Sync.WhenConfirmedAsync(stamps[^1], Cancel));
         Assert.Equal(isRejected ? [stamps[100]] : [], ann.Sync.Status.Rejected.Select(static rejected => rejected.Update.Stamp));
+    }
+
+    [Fact]
+    public async Task A_storage_that_fails_while_an_update_is_judged_counts_as_no_crash()
+    {
+        await CrashAsync();
+        await using var ann = await DriveStore.OpenAsync(_room.Join(2), Cancel);
+        var stamp = ann.Dispatch(new Strained());
+        TaskCompletionSource? outage = null;
+        var process = Machine.StartProcess(() =>
+        {
+            if (outage is not null) Die(outage);
+        });
+        for (var count = 0; count < 2; count++)
+        {
+            outage = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            await using (await OpenAsync()) await outage.Task.WaitAsync(Cancel);
+            Restart();
+        }
+
+        outage = null;
+        await using var server = await OpenAsync();
+
+        Assert.Null(await ann.Sync.WhenConfirmedAsync(stamp, Cancel));
+
+        async Task<DriveStore> OpenAsync()
+        {
+            var join = _room.Join(Room.Server, _storage);
+            return await DriveStore.OpenAsync(o => join(o) with { TimeProvider = process }, Cancel);
+        }
     }
 
     private async Task CrashAsync()
