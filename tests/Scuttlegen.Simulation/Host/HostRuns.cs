@@ -1,3 +1,5 @@
+using System.Diagnostics.Metrics;
+
 namespace Scuttlegen.Simulation.Host;
 
 /// <summary>
@@ -47,6 +49,21 @@ internal static class HostRuns
         {
             return Describe(seed, decides, $"{failure}");
         }
+        finally
+        {
+            ReleaseHosts();
+        }
+    }
+
+    /// <summary>A killed host disposes nothing, so its meter would keep the whole world of its seed in memory.</summary>
+    private static void ReleaseHosts()
+    {
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = static (instrument, _) =>
+        {
+            if (instrument.Name == "scuttlegen.rooms.open") instrument.Meter.Dispose();
+        };
+        listener.Start();
     }
 
     private static string Describe(int seed, bool decides, string failure) =>
