@@ -12,16 +12,8 @@ internal sealed class HostDisk : IDisposable
 
     private readonly SqliteConnection _tables = new("Data Source=:memory:");
     private readonly Dictionary<string, StrongBox<LogContent>> _logs = [];
-    private readonly StrongBox<int> _unfinishedNotes;
 
-    private HostDisk(StrongBox<int> unfinishedNotes)
-    {
-        _unfinishedNotes = unfinishedNotes;
-        _tables.Open();
-    }
-
-    /// <summary>How often a process has died while it wrote a note of its probation, to this disk or to a copy.</summary>
-    public int CrashesWhileJudging => _unfinishedNotes.Value;
+    private HostDisk() => _tables.Open();
 
     public bool IsFull { get; set; }
 
@@ -32,7 +24,7 @@ internal sealed class HostDisk : IDisposable
 
     public static async Task<HostDisk> CreateAsync(SimulatedProcess installer, IEnumerable<string> rooms)
     {
-        var disk = new HostDisk(new());
+        var disk = new HostDisk();
         await disk._tables.ExecuteAsync(SqliteFolder.Schema + HostTables.Create(HostTables.Added));
         foreach (var room in rooms)
         {
@@ -50,7 +42,7 @@ internal sealed class HostDisk : IDisposable
     /// <summary>Takes a snapshot, and marks it as the guide on restoring says.</summary>
     public async Task<HostDisk> BackUpAsync()
     {
-        var copy = new HostDisk(_unfinishedNotes);
+        var copy = new HostDisk();
         _tables.BackupDatabase(copy._tables);
         await RestoreList.NoteRestoredAsync(copy._tables, hasTable: true);
         foreach (var room in _logs.Keys) copy._logs[room] = new(LogOf(room) with { IsCopy = true });
@@ -70,8 +62,7 @@ internal sealed class HostDisk : IDisposable
         public override IFeedStorage CreateLog(ListedRoom room, Action<Exception> lost) => new LogFile(
             disk._logs[room.Name],
             () => disk.IsFull ? throw new IOException("The disk is full.")
-                : disk.IsShared ? WorkIfLastAsync(room, lost) : process.WorkAsync(),
-            disk._unfinishedNotes);
+                : disk.IsShared ? WorkIfLastAsync(room, lost) : process.WorkAsync());
 
         public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>
             throw new NotSupportedException();

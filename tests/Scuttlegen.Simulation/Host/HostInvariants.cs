@@ -1,13 +1,12 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Scuttlegen.Sync;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Simulation.Host;
 
 /// <summary>Compares what host and devices say with the host's disk, and with what has reached the back office.</summary>
 internal sealed class HostInvariants(SimulatedProcess observer, BackOffice office, IReadOnlyList<SimulatedDevice<ShopStore>> devices)
 {
-    public const int OrderInFullRoom = -1;
-
     // How long a device may take to notice that it lacks something, and a starting host to open its rooms.
     private static readonly TimeSpan DeviceGrace = TimeSpan.FromSeconds(45), StartGrace = TimeSpan.FromSeconds(5);
 
@@ -15,6 +14,10 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
 
     // When each order was first seen on the disk as accepted.
     private readonly Dictionary<int, TimeSpan> _acceptedAt = [];
+
+    // The unfinished attempts to judge that the last host has found in each room.
+    private readonly Dictionary<string, List<Origin>> _attempts = [];
+    private int _deathsWhileJudging;
 
     /// <summary>The valid orders that were durable on a device, with their rooms.</summary>
     public Dictionary<int, string> Placed { get; } = [];
@@ -47,13 +50,30 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
             foreach (var order in state.Orders) _acceptedAt.TryAdd(order, World.Now);
             _rooms[room] = (log, state);
             RequireNone(state.Bills.Where((order, index) => state.Bills.IndexOf(order) < index), "Billed twice");
-            RequireNone(state.Orders.Intersect([OrderInFullRoom]), "Accepted in a full room");
+            RequireNone(state.Orders.Intersect([Shop.OrderInFullRoom]), "Accepted in a full room");
         }
     }
 
     /// <summary>Notes the rooms with orders without mail that a host has accepted before it is rolled back.</summary>
     public void NoteRollback(SimulatedHost stopped) => LeftByRollback.UnionWith(_rooms.Keys.Where(room =>
         Unhandled(BackOffice.Mail, StateOf(room).Orders).Any(order => _acceptedAt[order] > stopped.StartedAt)));
+
+    /// <summary>
+    /// Counts the rooms in which the last process has left a new note of its probation. A starting host cannot tell whether the update has
+    /// killed that process, or whether a crash, a backup or a full disk came between the two notes about it.
+    /// </summary>
+    public void NoteStart(HostDisk disk, IEnumerable<string> rooms)
+    {
+        foreach (var room in rooms)
+        {
+            var attempts = new List<Origin>();
+            var note = new CborReader(disk.LogOf(room).Values.GetValueOrDefault("order/probation", [0]));
+            note.ReadInt64();
+            while (!note.IsAtEnd) attempts.Add(new Origin(note.ReadSource(), note.ReadHash64(), note.ReadUInt64()));
+            if (attempts.Count > 0 && !attempts.SequenceEqual(_attempts.GetValueOrDefault(room, []))) _deathsWhileJudging++;
+            _attempts[room] = attempts;
+        }
+    }
 
     /// <summary>Whenever health or a device's status says that all is well, it is.</summary>
     public async Task CheckClaimsAsync(SimulatedHost host)
@@ -96,16 +116,13 @@ internal sealed class HostInvariants(SimulatedProcess observer, BackOffice offic
 
     public List<int> FindUnaccepted() => [.. Placed.Keys.Where(order => !StateOf(Placed[order]).Orders.Contains(order))];
 
-    /// <summary>
-    /// A valid order is only rejected in a full room, or after two crashes while it was judged. Its device then lists it. The host cannot
-    /// tell a crash between its two notes about an update from a crash that the update has caused.
-    /// </summary>
-    public void CheckHandedBack(List<int> unaccepted, int crashesWhileJudging)
+    /// <summary>A valid order is only rejected in a full room, or after two deaths while it was judged. Its device then lists it.</summary>
+    public void CheckHandedBack(List<int> unaccepted)
     {
         var all = devices.SelectMany(static device => device.OpenRooms).SelectMany(static open => open.Store.Sync.Status.Rejected).ToList();
         var listed = all.Where(static rejected => rejected.Cause.Message.Contains("the room is full", StringComparison.Ordinal))
             .Concat(all.Where(static rejected => rejected.Cause.Message.Contains("died twice", StringComparison.Ordinal))
-                .Take(crashesWhileJudging / 2))
+                .Take(_deathsWhileJudging / 2))
             .SelectMany(static rejected => rejected.Update.GetParts())
             .Select(static part => (part.Action as Noted)?.Order ?? (part.Action as Ordered)?.Order ?? 0);
         RequireNone(unaccepted.Except(listed), "Never accepted");

@@ -101,7 +101,7 @@ internal sealed class HostScenario : IDisposable
         await _invariants.CheckEndAsync(_host!);
         var unaccepted = _invariants.FindUnaccepted();
         await OpenEverythingAsync();
-        _invariants.CheckHandedBack(unaccepted, _disk.CrashesWhileJudging);
+        _invariants.CheckHandedBack(unaccepted);
         foreach (var (room, store) in _devices.SelectMany(static device => device.OpenRooms))
         {
             Assert.Equal(SyncPhase.UpToDate, store.Sync.Status.Phase);
@@ -158,7 +158,7 @@ internal sealed class HostScenario : IDisposable
         var store = await _devices[1].OpenAsync(Rooms[0]);
         var text = new string('x', SimulatedHost.MaxStateBytes);
         store.Dispatch(new Pasted(text, IsKept: true));
-        store.Dispatch(new Noted(HostInvariants.OrderInFullRoom));
+        store.Dispatch(new Noted(Shop.OrderInFullRoom));
         await store.DispatchAsync([new Pasted("", IsKept: true)]);
     }
 
@@ -215,6 +215,7 @@ internal sealed class HostScenario : IDisposable
         var hasCheckpoints = _world.Chance(_chanceOfCheckpoints);
         if (hasCheckpoints) Note("a host with checkpoints");
         _mayHaveGaps |= hasCheckpoints && _isOld;
+        _invariants.NoteStart(_disk, Rooms);
         _host = await SimulatedHost.StartAsync(_world, _disk, _office, _isOld, hasCheckpoints);
     }
 

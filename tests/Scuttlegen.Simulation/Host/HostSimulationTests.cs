@@ -42,6 +42,10 @@ public sealed class HostSimulationTests
     [InlineData("--host", 5520096)] // A checkpoint is due, but covers nothing.
     [InlineData("--host", 910000022)] // A failed room opens during a health check.
     [InlineData("--host", 911000428)] // Two crashes while one order is judged.
+    [InlineData("--host", 1820100853)] // A full disk keeps a note of the probation until the next crash.
+    [InlineData("--host", 1820100904)] // Two crashes while the text is judged that would fill the room.
+    [InlineData("--host", 1820100972)] // A room closes in the turn that stores a confirmation, and the effect is removed.
+    [InlineData("--host", 1900200390)]
     [InlineData("--decisions", 147210166)] // A first opening meets a room that has just failed.
     [InlineData("--decisions", 147210000)] // A frozen instance opens a room after its successor has.
     [InlineData("--decisions", 1230000607)] // A superseded opening writes only local values.

@@ -25,7 +25,7 @@ internal sealed record LogContent(Source Self)
 }
 
 /// <summary>A process's access to a log. A write takes time before and after it is durable, and the process may die in both.</summary>
-internal sealed class LogFile(StrongBox<LogContent> file, Func<Task> work, StrongBox<int>? unfinishedNotes = null)
+internal sealed class LogFile(StrongBox<LogContent> file, Func<Task> work)
     : IFeedStorage, ICutStorage, IKeyValueStorage, ISavedStates, ICopyAware, IBatchLookup
 {
     private LogContent Content => file.Value!;
@@ -100,19 +100,8 @@ internal sealed class LogFile(StrongBox<LogContent> file, Func<Task> work, Stron
            select batch,
     ];
 
-    public async ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken)
-    {
-        var unfinished = key == "order/probation" ? unfinishedNotes : null;
-        unfinished?.Value += 1;
-        try
-        {
-            await WriteAsync(log => log with { Values = log.Values.SetItem(key, value.ToArray()) });
-        }
-        finally
-        {
-            unfinished?.Value -= 1;
-        }
-    }
+    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken) =>
+        WriteAsync(log => log with { Values = log.Values.SetItem(key, value.ToArray()) });
 
     public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken) =>
         WriteAsync(log => log with { Values = log.Values.Remove(key) });

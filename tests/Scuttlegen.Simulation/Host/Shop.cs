@@ -28,9 +28,15 @@ public sealed partial record Pasted(string Text, bool IsKept)
 
 public sealed record Shop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills, string Text = "")
 {
+    /// <summary>Follows a text that fills the room, so the host has to reject it.</summary>
+    public const int OrderInFullRoom = -1;
+
     public static Shop Initial { get; } = new(AccessControl.Initial, [], []);
 
     public static bool Accepts(int order) => order % 7 != 0;
+
+    /// <summary>The text may itself be rejected, after two crashes. The room is not full then, and the order would prove nothing.</summary>
+    public static bool AcceptsAfter(string text, int order) => order == OrderInFullRoom ? text.Length > 0 : Accepts(order);
 }
 
 public sealed record OldShop(AccessControl Access, ImmutableList<int> Orders, ImmutableList<int> Bills, string Text = "")
@@ -45,7 +51,7 @@ public sealed partial class ShopStore
     public static Ordered ToOrdered(Noted old) => new(old.Order);
 
     [Guard]
-    public static bool IsValid(Shop shop, Ordered action) => Shop.Accepts(action.Order);
+    public static bool IsValid(Shop shop, Ordered action) => Shop.AcceptsAfter(shop.Text, action.Order);
 
     [Reducer]
     public static Shop Order(Shop shop, Ordered action) => shop with { Orders = shop.Orders.Add(action.Order) };
@@ -65,7 +71,7 @@ public sealed partial class ShopStore
 public sealed partial class OldShopStore
 {
     [Guard]
-    public static bool IsValid(OldShop shop, Noted action) => Shop.Accepts(action.Order);
+    public static bool IsValid(OldShop shop, Noted action) => Shop.AcceptsAfter(shop.Text, action.Order);
 
     [Reducer]
     public static OldShop Order(OldShop shop, Noted action) => shop with { Orders = shop.Orders.Add(action.Order) };
