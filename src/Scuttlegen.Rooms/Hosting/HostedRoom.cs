@@ -81,6 +81,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <param name="name">A room that exists.</param>
     /// <param name="changed">Gets the name after each write.</param>
     /// <param name="cause">The trace of the caller that needs the room, if any.</param>
+    /// <param name="failed">How the last opening here has failed, if it has.</param>
     /// <param name="beforeWork">The room's work waits for it. The caller has to observe its failure.</param>
     /// <param name="stop">Gives up reading and folding the log.</param>
     public static async Task<HostedRoom<TState>> OpenAsync(
@@ -88,6 +89,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         string name,
         Action<string> changed,
         ActivityContext? cause,
+        RoomFailure? failed,
         Func<HostedRoom<TState>, Task>? beforeWork,
         CancellationToken stop)
     {
@@ -118,6 +120,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         };
         try
         {
+            if (failed is not null) work.Consumers.Runner.Backdate(failed.WaitingSince);
             await room.StartAsync(lost.Task, beforeWork).ConfigureAwait(false);
             return room;
         }

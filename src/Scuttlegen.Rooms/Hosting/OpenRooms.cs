@@ -33,7 +33,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     private readonly Dictionary<string, Slot> _slots = [];
 
     // The rooms that have failed to open or while they were open, until they have closed well or opened elsewhere.
-    private readonly Failures<string, Exception> _failures = new(host.Time, new Backoff(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5)));
+    private readonly Failures<string, RoomFailure> _failures =
+        new(host.Time, new Backoff(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5)));
     private readonly CancellationTokenSource _stop = new();
 
     public bool IsStopped => _stop.IsCancellationRequested;
@@ -65,7 +66,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             var opening = _slots.Values.Where(slot => slot is { Room: null, Closing: null } && _failures.Find(slot.Name) is null);
             return new(
                 List(includesClosing: true),
-                [.. closed.Select(static each => (each.Key, each.Value.Why, each.Value.Since))],
+                [.. closed.Select(static each => (each.Key, each.Value.Why.Cause, each.Value.Since))],
                 [.. opening.Select(static slot => (slot.Name, slot.CreatedAt))]);
         }
     }
@@ -223,7 +224,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
             ObjectDisposedException.ThrowIf(_stop.IsCancellationRequested, typeof(RoomHost<TState>));
             if (!_slots.TryGetValue(name, out var slot))
             {
-                if (_failures.Find(name) is { Why: var why } && !_failures.IsDue(name))
+                if (_failures.Find(name) is { Why.Cause: var why } && !_failures.IsDue(name))
                     throw new IOException($"The room '{name}' has failed a moment ago: {why.Message}", why);
                 if (_slots.Count >= host.Options.MaxOpenRooms) return (null, MakeRoom());
                 _slots.Add(name, slot = new Slot(name, host.Time.GetUtcNow()));
@@ -253,7 +254,8 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     {
         try
         {
-            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged, cause, beforeWork, _stop.Token)
+            var failed = _failures.Find(slot.Name)?.Why;
+            var room = await HostedRoom<TState>.OpenAsync(host, slot.Name, sessions.NoteChanged, cause, failed, beforeWork, _stop.Token)
                 .ConfigureAwait(false);
             lock (_gate) (slot.Room, slot.UsedAt) = (room, host.Time.GetTimestamp());
             _ = CloseAfterFailureAsync(slot, room);
@@ -283,6 +285,9 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
     private void Fail(Slot slot, Exception cause)
     {
         host.Logger.RoomFailed(cause, slot.Name);
+        var failure = slot.Room is { } room ? new RoomFailure(cause, host.Time.GetUtcNow(), room.Progress.Find())
+            : _failures.Find(slot.Name)?.Why is { } earlier ? earlier with { Cause = cause }
+            : new RoomFailure(cause, slot.CreatedAt, Unfinished: []);
         lock (_gate)
         {
             // A room that has worked for a while since its last failure begins with the shortest pause again.
@@ -292,7 +297,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
                 _failures.Forget(slot.Name);
             }
 
-            _failures.Note(slot.Name, cause);
+            _failures.Note(slot.Name, failure);
             slot.HasFailed = true;
             Close(slot);
         }

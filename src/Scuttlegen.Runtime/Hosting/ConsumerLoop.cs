@@ -43,6 +43,12 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
         return new Backlog(consumer.Id, since, problem, HasFailed: false) { Key = _running?.Key ?? known?.Key };
     }
 
+    /// <summary>Lets unfinished work count as waiting since an earlier time, until there is progress. Call it before running.</summary>
+    public void Backdate(DateTimeOffset since)
+    {
+        if (FindBacklog() is { } backlog && since < backlog.Since) _known = backlog with { Since = since };
+    }
+
     /// <summary>Ends the pause after a failure. Gives up a call that has run for some time, and begins it again.</summary>
     public void Retry(TimeSpan patience)
     {

@@ -39,6 +39,13 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
         .Concat(Effects.SelectMany(static effect => new[] { effect.FindGap(), effect.FindDoubt() })).OfType<Backlog>()
         .Concat(log.Leases.Absent.Backlogs);
 
+    /// <inheritdoc cref="ConsumerLoop.Backdate"/>
+    /// <param name="waitingSince">Gives the time for a <see cref="Consumer.Id"/>.</param>
+    public void Backdate(Func<string, DateTimeOffset> waitingSince)
+    {
+        foreach (var loop in _loops) loop.Backdate(waitingSince(loop.Consumer.Id));
+    }
+
     /// <summary>Runs until <paramref name="stop"/> is cancelled, and then stores the leases.</summary>
     /// <exception cref="IOException">The leases cannot be stored.</exception>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>

@@ -136,6 +136,35 @@ public sealed class StuckWorkTests : HostWithClock
         await Company.HealthSaysAsync("Healthy");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_projection_stays_behind_through_a_failure_of_its_room_until_it_has_written(bool hangsBefore)
+    {
+        var database = new TaskCompletionSource();
+        var hangs = hangsBefore;
+        await DeployAsync(rooms => Project(rooms, _ => hangs ? database.Task : Task.CompletedTask));
+        var opened = Time.GetUtcNow();
+        using (var use = await Host.Rooms.UseAsync(Room, isVisit: true, Soon))
+        {
+            await Waiting.UntilAsync(() => hangsBefore ? use.Room.State == WorkState.Busy : use.Room.IsDone);
+            Time.Advance(TimeSpan.FromMinutes(1));
+            hangs = true;
+            await use.Room.Store.DisposeAsync();
+            await Waiting.UntilAsync(() => Host.Rooms.CannotServe(Room));
+        }
+
+        var failed = Time.GetUtcNow();
+        Time.Advance(TimeSpan.FromMinutes(5));
+        await OpenStoreAsync();
+
+        var stuck = Assert.Single(await Host.ListStuckAsync(Soon));
+        Assert.StartsWith("A projection is behind", stuck.Problem, StringComparison.Ordinal);
+        Assert.Equal(hangsBefore ? opened : failed, stuck.Since);
+        database.SetResult();
+        await Company.HealthSaysAsync("Healthy");
+    }
+
     [Fact]
     public async Task Only_a_few_rooms_write_to_a_projection_at_a_time()
     {

@@ -46,6 +46,7 @@ public sealed class HostSimulationTests
     [InlineData("--host", 1820100904)] // Two crashes while the text is judged that would fill the room.
     [InlineData("--host", 1820100972)] // A room closes in the turn that stores a confirmation, and the effect is removed.
     [InlineData("--host", 1900200390)]
+    [InlineData("--host", 1910100341)] // A room keeps failing while its projection hangs.
     [InlineData("--decisions", 147210166)] // A first opening meets a room that has just failed.
     [InlineData("--decisions", 147210000)] // A frozen instance opens a room after its successor has.
     [InlineData("--decisions", 1230000607)] // A superseded opening writes only local values.
