@@ -317,6 +317,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
             HasBegun = () => chain.End.Writer is not null,
             MayConfirm = author => MayConfirm?.Invoke(author) != false,
             MayBeRejected = stamp => _view.Rejections.ContainsKey(stamp) || _saved?.MayOmitRejection(stamp) == true,
+            FoundConfirmation = OwnVerdicts.Forget,
         };
         return (chain, decided, pending, reader);
     }

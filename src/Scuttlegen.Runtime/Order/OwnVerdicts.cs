@@ -28,6 +28,12 @@ internal sealed class OwnVerdicts
         if (_awaited.TryAdd(key, update)) _stamps.Add(update.Stamp);
     }
 
+    /// <summary>Stops waiting for an update that needs no verdict.</summary>
+    public void Forget(Origin key)
+    {
+        if (_awaited.Remove(key, out var update)) _stamps.Remove(update.Stamp);
+    }
+
     /// <summary>Notes that an update was decided.</summary>
     public void Note(Origin key, Rejection? rejection)
     {

@@ -39,6 +39,9 @@ internal sealed class PendingUpdates<TState>(
     /// <summary>Whether a decided update was rejected, or may have been.</summary>
     public required Func<Stamp, bool> MayBeRejected { get; init; }
 
+    /// <summary>Gets the key of each decrypted confirmation. Without its room key, it looked like a pending update.</summary>
+    public required Action<Origin> FoundConfirmation { get; init; }
+
     /// <summary>The ready updates of each feed that has some, in feed order.</summary>
     public IReadOnlyDictionary<Feed, Queue<PendingUpdate>> Ready => _ready;
 
@@ -224,9 +227,11 @@ internal sealed class PendingUpdates<TState>(
         {
             var hasBytes = opened.IsOpen && updates.MoveNext();
             var key = first with { Sequence = first.Sequence + (uint)index };
+            var isConfirmation = ReferenceEquals(entry.Action, UnappliedCause.Confirmation);
+            if (isConfirmation) FoundConfirmation(key);
 
             // A re-issue has no effect while a feed holds its original.
-            if (ReferenceEquals(entry.Action, UnappliedCause.Confirmation) || (header.Origin is not null && feeds.Holds(key))) continue;
+            if (isConfirmation || (header.Origin is not null && feeds.Holds(key))) continue;
             var (kind, payload) = hasBytes ? (updates.Kinds[updates.Kind], updates.Payload.ToArray()) : default;
             cursor.Waiting.Enqueue(new PendingUpdate(key, entry, header, kind, payload));
         }

@@ -35,6 +35,7 @@ public class AuthorityTests
     [InlineData(930000851)]
     [InlineData(930002590)]
     [InlineData(1220101483)]
+    [InlineData(1920109246)]
     public void A_seed_that_once_failed_passes(int seed) => Assert.Null(Runs.Run(seed, Extras.Authority, trace: null, out _));
 
     /// <summary>A fault that never happens would not be tested.</summary>

@@ -166,7 +166,7 @@ internal sealed class PeerWatch
             _world.See("stamps taken back");
         if (Order is not { } order) return;
         Require(_allowed.Copies || !_peer.Events.Exists(static happened => happened is IncarnationChanged), $"has changed its source");
-        Require(order.OwnVerdicts.Awaited.Count == 0, $"still awaits {order.OwnVerdicts.Awaited.Count} verdicts");
+        Require(order.OwnVerdicts.Awaited.Count == 0, $"still awaits the verdict on {order.OwnVerdicts.Awaited.FirstOrDefault()}");
         Require(_awaited.Count == 0, $"was never told the verdict on {_awaited.FirstOrDefault()}");
     }
 
