@@ -51,8 +51,9 @@ public sealed class OwnRefusalTests
     {
         var network = new InMemoryNetwork();
         var connection = network.Connect();
-        await using var host = await HouseStore.OpenAsync(o => o.AllowUnsigned().UseTransport(connection), Cancel);
-        await using var guest = await HouseStore.OpenAsync(o => o.AllowUnsigned().UseTransport(network.Connect()), Cancel);
+        var clock = new FixedDate();
+        await using var host = await HouseStore.OpenAsync(o => Join(o, connection), Cancel);
+        await using var guest = await HouseStore.OpenAsync(o => Join(o, network.Connect()), Cancel);
         var told = new ConcurrentQueue<StoreEvent>();
         using var subscription = guest.SubscribeToEvents(happened =>
         {
@@ -71,11 +72,21 @@ public sealed class OwnRefusalTests
         Assert.Equal([new UpdateRefused(stamp, "Entered", "HouseRules.IsOpen"), new UpdateNoLongerRefused(stamp, "Entered")], told);
         Assert.Equal("Ann ", guest.State.Guests);
         Assert.Empty(guest.History.Unapplied());
+
+        StoreOptions Join(StoreOptions o, InMemoryTransport link) => o.AllowUnsigned().UseTransport(link) with { TimeProvider = clock };
     }
 
     /// <summary>Random late updates: what was told is always what folding everything from the start says.</summary>
     [Fact]
     public void What_was_told_is_what_a_fold_from_the_start_says() => Parallel.For(0, 2000, static seed => new Run(seed).Check());
+
+    /// <summary>Logical times follow the date, so a pause between two dispatches would change their order. Timers still run.</summary>
+    private sealed class FixedDate : TimeProvider
+    {
+        private readonly DateTimeOffset _date = System.GetUtcNow();
+
+        public override DateTimeOffset GetUtcNow() => _date;
+    }
 
     private sealed class Run(int seed)
     {
