@@ -3,8 +3,8 @@ using Scuttlegen.Hosting;
 namespace Scuttlegen.Rooms;
 
 /// <summary>
-/// What a failed room leaves for its next opening on this instance. It cannot store its unfinished work, so each opening would otherwise
-/// take that work for new.
+/// The failure of a room, with its unfinished work. A failed room cannot store that list, so the instance keeps it in memory. The next
+/// opening then knows how long the work has waited.
 /// </summary>
 /// <param name="Cause">The last failure.</param>
 /// <param name="StoppedAt">Since when the room has not been open.</param>
