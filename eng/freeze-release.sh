@@ -1,17 +1,23 @@
 #!/usr/bin/env bash
 # Freezes a release: everything that later versions must read, and the public API that they must keep.
-#   eng/freeze-release.sh 0.5.0 [PACKAGES]
+#   eng/freeze-release.sh [--renew PATTERN]... 0.6.0 [PACKAGES]
 # Packs this checkout under that version. PACKAGES is a folder with packages that were already made of this commit: they are not packed again.
-# With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.5.0, and pages fill IndexedDB.
+# With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.6.0, and pages fill IndexedDB.
+# Only new files are kept. Recordings differ in each run, so --renew must name those whose format has changed, as in --renew 'depots-*'.
 # Then the public API, the analyzers' rules and the program's wire contract move from "unshipped" to "shipped" (docs/compatibility.md).
-# Needs nats-server, Chromium, and PostgreSQL with Debian's pg_virtualenv.
+# Needs nats-server, Chromium, zip, and PostgreSQL with Debian's pg_virtualenv.
 set -euo pipefail
+renewed=()
+while [[ "${1:-}" == --renew && $# -gt 1 ]]; do
+  renewed+=("$2")
+  shift 2
+done
 packages="${2:+$(cd "$2" && pwd)}"
 cd "$(dirname "$0")/.."
 
 version="${1:-}"
 if [[ $# -gt 2 || ! "$version" =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]]; then
-  echo "Usage: eng/freeze-release.sh VERSION [PACKAGES], for example 0.5.0." >&2
+  echo "Usage: eng/freeze-release.sh [--renew PATTERN]... VERSION [PACKAGES], for example 0.6.0." >&2
   exit 2
 fi
 
@@ -23,9 +29,9 @@ if [ -e "$released" ]; then
 fi
 
 PATH="$PATH:/usr/sbin"
-for program in nats-server pg_virtualenv; do
+for program in nats-server pg_virtualenv zip; do
   if ! command -v "$program" >/dev/null; then
-    echo "$program is not installed. On Debian, eng/install-tools.sh nats-server postgresql chromium installs what this needs." >&2
+    echo "$program is not installed. On Debian, eng/install-tools.sh nats-server postgresql chromium zip installs what this needs." >&2
     exit 1
   fi
 done
@@ -89,16 +95,32 @@ echo "Filling IndexedDB in Chromium"
 SCUTTLEGEN_RELEASE_FOLDER="$temporary/files" dotnet run --project tests/Scuttlegen.Browser.Tests --configuration Release -- \
   --filter-class '*ReleasedDatabaseTests' '*ReleasedRoomsTests' '*ReleasedDepotTests' --filter-method '*_put_back' --fail-skips on
 
+# Tests take a file that a release lacks from the last release that has it.
+is_new() {
+  local earlier pattern
+  earlier="$(find "$tests/Released" -maxdepth 2 -name "$1" | sort -V | tail -n 1)"
+  if [ -z "$earlier" ]; then return 0; fi
+  for pattern in "${renewed[@]}"; do
+    # shellcheck disable=SC2053
+    if [[ "$1" == $pattern ]]; then return 0; fi
+  done
+  case "$1" in
+    *.sqlite* | *.log.txt | *.frames.txt | *.jetstream.txt | rooms-* | depots-* | tcp.txt | indexeddb.json | export.jsonl) return 1 ;;
+    *) ! cmp -s "$earlier" "$temporary/files/$1" ;;
+  esac
+}
+
+for file in "$temporary"/files/*; do is_new "$(basename "$file")" || rm "$file"; done
+
 # Later versions run this release's own peer, host and device beside theirs.
-mkdir "$temporary/files/peer"
-cp "$temporary"/bin/{ReleaseProgram,OlderApplication,Scuttlegen.{Runtime,Crdt,Ed25519,Encryption,Nats,Sqlite,Streams}}.dll "$temporary/files/peer"
-cp "$temporary"/bin/Scuttlegen.{AspNetCore,EntityFrameworkCore,Postgres,Rooms}.dll "$temporary/files/peer"
+zip -q -9 --junk-paths "$temporary/files/peer.zip" "$temporary"/bin/{ReleaseProgram,OlderApplication}.dll \
+  "$temporary"/bin/Scuttlegen.{Runtime,Crdt,Ed25519,Encryption,Nats,Sqlite,Streams,AspNetCore,EntityFrameworkCore,Postgres,Rooms}.dll
 mv "$temporary/files" "$released"
 
 # From now on the sources that wrote these files are frozen as well. Only their index grows.
 (
   cd "$tests"
-  find "Released/$version" "Released/$version/peer" Program Program/Older -maxdepth 1 -type f \
+  find "Released/$version" Program Program/Older -maxdepth 1 -type f \
     \( -path 'Released/*' -o -name '*.cs' ! -name ReleaseFiles.cs \) |
     LC_ALL=C sort | xargs sha256sum >"$temporary/frozen"
 )
@@ -117,4 +139,4 @@ for unshipped in src/*/AnalyzerReleases.Unshipped.md; do
   fi
 done
 
-echo "$version is frozen. Review the changes, run ./test.sh Releases, commit, and raise VersionPrefix in Directory.Build.props."
+echo "$version is frozen. Review the changes, run ./test.sh Releases, and go on as docs/compatibility.md says."

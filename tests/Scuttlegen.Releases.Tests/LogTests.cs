@@ -51,6 +51,17 @@ public sealed class LogTests : IDisposable
         int Count(string prefix) => lines.Count(line => line.StartsWith(prefix, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task The_log_with_conditional_patches_holds_accepted_rejected_and_pending_ones()
+    {
+        var path = Path.Combine(_folder.FullName, ConditionalLog.Log.FileName);
+        await ConditionalLog.Log.WriteAsync(path);
+        var lines = await ConditionalLog.Log.DescribeAsync(path);
+        Assert.Equal((6, 2, 2), (Count("patch "), Count("kept "), Count("pending ")));
+
+        int Count(string prefix) => lines.Count(line => line.StartsWith(prefix, StringComparison.Ordinal));
+    }
+
     [Theory]
     [MemberData(nameof(Versions))]
     public void A_key_file_gives_its_key_and_is_written_alike(string version)

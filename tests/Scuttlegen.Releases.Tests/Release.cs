@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Scuttlegen.Releases.Tests;
 
-/// <summary>What one release left: the files in its folder.</summary>
+/// <summary>What one release left. Its folder holds only the files that were new; it shares the others with earlier releases.</summary>
 internal sealed class Release(string version)
 {
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "Released");
@@ -18,17 +18,19 @@ internal sealed class Release(string version)
     /// <summary>The releases before one.</summary>
     public static IEnumerable<string> Before(string later) => Versions.Where(version => Version.Parse(version) < Version.Parse(later));
 
-    /// <summary>The releases that have a file.</summary>
-    public static IEnumerable<string> Having(string file) => Versions.Where(version => File.Exists(Path.Combine(Folder, version, file)));
+    /// <summary>The releases that have a file, of their own or shared.</summary>
+    public static IEnumerable<string> Having(string file) => Versions.Where(version => File.Exists(new Release(version).PathOf(file)));
 
-    /// <summary>Each release with each of the names whose file it has: a later release has more of them.</summary>
+    /// <summary>Each release with each of the names whose file is its own.</summary>
     public static TheoryData<string, string> With(IEnumerable<(string Name, string File)> files) =>
         new(from version in Versions
             from file in files
             where File.Exists(Path.Combine(Folder, version, file.File))
             select (version, file.Name));
 
-    public string PathOf(string file) => Path.Combine(Folder, version, file);
+    public string PathOf(string file) => Before(version).Append(version)
+        .Select(each => Path.Combine(Folder, each, file))
+        .LastOrDefault(Path.Exists, Path.Combine(Folder, version, file));
 
     public IReadOnlyList<string> Read(string file) => File.ReadAllLines(PathOf(file));
 }

@@ -7,7 +7,9 @@ public sealed class SwitchedOnLogTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-switched-on-");
 
-    public static TheoryData<string> Versions => [.. Release.Versions];
+    public static TheoryData<string, string> Plain => With("plain");
+
+    public static TheoryData<string, string> Signed => With("signed");
 
     public static TheoryData<string, string> Workshops =>
         With("groups", "versions", "places", "saved", "saved-encrypted", "cut", "cut-forgotten", "cut-encrypted", "cut-migrated");
@@ -20,10 +22,10 @@ public sealed class SwitchedOnLogTests : IDisposable
 
     /// <summary>The log has late updates, a refused one, one whose reducer throws, and one of an unknown kind.</summary>
     [Theory]
-    [MemberData(nameof(Versions))]
-    public async Task A_board_keeps_its_state_and_rejects_the_update_that_it_cannot_read(string version)
+    [MemberData(nameof(Plain))]
+    public async Task A_board_keeps_its_state_and_rejects_the_update_that_it_cannot_read(string version, string name)
     {
-        await using var store = await SwitchOnAsync<Board>(version, "plain", async path =>
+        await using var store = await SwitchOnAsync<Board>(version, name, async path =>
             await ConfirmedBoardStore.OpenAsync(o => Log.Unsigned(o with { IsAuthority = true }).UseSqlite(path), Cancel));
         Assert.Equal(16, store.History.Count);
         Assert.Equal(
@@ -52,10 +54,10 @@ public sealed class SwitchedOnLogTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Versions))]
-    public async Task A_signed_log_without_a_genesis_cannot_get_an_authority(string version)
+    [MemberData(nameof(Signed))]
+    public async Task A_signed_log_without_a_genesis_cannot_get_an_authority(string version, string name)
     {
-        var path = Copy(new Release(version), "signed");
+        var path = Copy(new Release(version), name);
         var refusal = await Assert.ThrowsAsync<ArgumentException>(async () =>
             await ConfirmedBoardStore.OpenAsync(o => Log.Signed(o with { IsAuthority = true }).UseSqlite(path), Cancel));
         Assert.Contains("genesis", refusal.Message, StringComparison.Ordinal);

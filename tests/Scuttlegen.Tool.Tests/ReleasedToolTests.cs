@@ -22,7 +22,7 @@ public sealed class ReleasedToolTests
     public async Task The_tool_has_all_that_it_had_in_a_release(string version)
     {
         await using var nats = await NatsServer.StartAsync("""jetstream { store_dir: "." }""");
-        using var tour = new ToolTour(Path.Combine(Releases, version), RunAsync);
+        using var tour = TourOf(version);
         await SiteTour.AddFilesAsync(tour);
         var facts = await tour.TakeAsync(nats.Url);
         Assert.Equal("", string.Join('\n', File.ReadLines(tour.PathOf(ToolTour.FileName)).Except(facts)));
@@ -32,7 +32,7 @@ public sealed class ReleasedToolTests
     [MemberData(nameof(Versions))]
     public async Task An_export_has_the_values_that_it_had_in_a_release(string version)
     {
-        using var tour = new ToolTour(Path.Combine(Releases, version), RunAsync);
+        using var tour = TourOf(version);
         var released = File.ReadAllLines(tour.PathOf(ToolTour.ExportFileName));
         var exported = await LinesOfAsync(tour, ToolTour.ExportCommand);
         Assert.Equal(released.Length, exported.Length);
@@ -48,7 +48,7 @@ public sealed class ReleasedToolTests
     public async Task The_export_of_a_release_is_imported_with_all_its_actions(string version)
     {
         const string Contract = "--contract @WireContract.Shipped.txt";
-        using var tour = new ToolTour(Path.Combine(Releases, version), RunAsync);
+        using var tour = TourOf(version);
         await LinesOfAsync(tour, $"log import @new.db --input @{ToolTour.ExportFileName} {Contract} --store workshop --key @author.key");
         var imported = await LinesOfAsync(tour, $"log export @new.db {Contract}");
         Assert.Equal(File.ReadLines(tour.PathOf(ToolTour.ExportFileName)).Select(ActionOf), imported.Select(ActionOf));
@@ -58,6 +58,19 @@ public sealed class ReleasedToolTests
             var update = JsonNode.Parse(line)!;
             return $"{update["kind"]} {(update["action"] ?? update["actions"])!.ToJsonString()}";
         }
+    }
+
+    /// <summary>The folder of a release holds only the files that were new, so they are laid over those of earlier releases.</summary>
+    private static ToolTour TourOf(string version)
+    {
+        var folders = new DirectoryInfo(Releases).GetDirectories()
+            .Where(folder => Version.Parse(folder.Name) <= Version.Parse(version))
+            .OrderBy(static folder => Version.Parse(folder.Name))
+            .ToList();
+        var tour = new ToolTour(folders[0].FullName, RunAsync);
+        foreach (var file in folders.Skip(1).SelectMany(static folder => folder.EnumerateFiles()))
+            File.WriteAllBytes(tour.PathOf(file.Name), File.ReadAllBytes(file.FullName));
+        return tour;
     }
 
     private static async Task<string[]> LinesOfAsync(ToolTour tour, string command)

@@ -52,6 +52,8 @@ public static class ReleaseFiles
         .. ConfirmedLogs.All,
         .. TimedLogs.All,
         StockSamples.Log,
+        ConditionalLog.Log,
+        CopiedRooms.Log,
     ];
 
     public static IReadOnlyList<Conversation> Conversations { get; } =
