@@ -21,11 +21,13 @@ internal sealed class Release(string version)
     /// <summary>The releases that have a file, of their own or shared.</summary>
     public static IEnumerable<string> Having(string file) => Versions.Where(version => File.Exists(new Release(version).PathOf(file)));
 
+    /// <summary>The releases that have a file in their own folder.</summary>
+    public static IEnumerable<string> Owning(string file) => Versions.Where(version => File.Exists(Path.Combine(Folder, version, file)));
+
     /// <summary>Each release with each of the names whose file is its own.</summary>
     public static TheoryData<string, string> With(IEnumerable<(string Name, string File)> files) =>
-        new(from version in Versions
-            from file in files
-            where File.Exists(Path.Combine(Folder, version, file.File))
+        new(from file in files
+            from version in Owning(file.File)
             select (version, file.Name));
 
     public string PathOf(string file) => Before(version).Append(version)

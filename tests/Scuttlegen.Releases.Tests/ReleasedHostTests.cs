@@ -14,13 +14,15 @@ public abstract class ReleasedHostTests(string backup)
 
     public static TheoryData<string> Versions => [.. SitePeers.Versions];
 
+    public static TheoryData<string> Backups => [.. Release.Owning(SiteBackup.OfFolder + ".zip")];
+
     [Theory]
-    [MemberData(nameof(Versions))]
+    [MemberData(nameof(Backups))]
     public Task A_backup_opens_as_it_was_and_its_work_is_finished_as_the_release_finished_it(string version) =>
         CheckBackupAsync(new Release(version).PathOf(backup));
 
     [Theory]
-    [MemberData(nameof(Versions))]
+    [MemberData(nameof(Backups))]
     public async Task A_removed_device_and_an_erased_file_stay_refused(string version)
     {
         await using var peers = await RestoreAsync(new Release(version).PathOf(backup));
@@ -42,7 +44,7 @@ public abstract class ReleasedHostTests(string backup)
     }
 
     [Theory]
-    [MemberData(nameof(Versions))]
+    [MemberData(nameof(Backups))]
     public async Task An_absent_user_is_checked_with_the_stored_claims(string version)
     {
         await using var peers = await RestoreAsync(new Release(version).PathOf(backup));
