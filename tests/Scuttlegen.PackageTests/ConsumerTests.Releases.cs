@@ -30,4 +30,22 @@ public sealed partial class ConsumerTests
         Assert.Contains("was not shipped, because it is incompatible with an earlier release", shippedAgain.Output, StringComparison.Ordinal);
         Assert.Equal(Contract, await consumers.ReadAsync("Released", "WireContract.Shipped.txt"));
     }
+
+    [Theory]
+    [InlineData("OlderCrdt", "warning", "Scuttlegen.Crdt 0.0.1")]
+    [InlineData("OlderHost", "error", "Scuttlegen.Rooms 0.0.1")]
+    public void The_build_names_a_package_of_another_release(string consumer, string severity, string package)
+    {
+        var finding = Assert.Single(consumers.Diagnostics(consumer));
+        Assert.Contains($": {severity} ScuttlegenVersions: ", finding, StringComparison.Ordinal);
+        Assert.Contains(package, finding, StringComparison.Ordinal);
+        Assert.Equal(severity == "warning", consumers.IsBuilt(consumer));
+    }
+
+    [Fact]
+    public void A_component_of_another_project_hides_that_of_the_library_and_no_other()
+    {
+        Assert.Empty(consumers.Diagnostics("OwnComponents"));
+        Assert.True(consumers.IsBuilt("OwnComponents"), consumers.Output);
+    }
 }

@@ -21,12 +21,15 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     {
         Copy(new DirectoryInfo(Path.Combine(AppContext.BaseDirectory, "Consumers")), _folder);
         await CreateApplicationsAsync();
+        var older = _folder.CreateSubdirectory("older").FullName;
+        foreach (var package in new[] { "Scuttlegen.Crdt", "Scuttlegen.Rooms" }) packages.CopyAs(package, "0.0.1", older);
 
         // Besides the sources that the machine has.
         await File.WriteAllTextAsync(Path.Combine(_folder.FullName, "nuget.config"), $"""
             <configuration>
               <packageSources>
                 <add key="scuttlegen-packed" value="{_feed}" />
+                <add key="scuttlegen-older" value="{older}" />
               </packageSources>
             </configuration>
             """);

@@ -57,8 +57,12 @@ public sealed class PackageContentTests(Packages packages)
         "buildTransitive/net10.0/Scuttlegen.Relaxed.globalconfig",
         "buildTransitive/net10.0/Scuttlegen.Runtime.targets",
         "buildTransitive/net10.0/Scuttlegen.Strict.globalconfig",
+        "buildTransitive/net10.0/Scuttlegen.Versions.targets",
         "buildTransitive/net10.0/ShipWireContract.cs",
     ];
+
+    private static readonly string[] BlazorBuild =
+        ["buildTransitive/net10.0/Scuttlegen.Blazor.targets", "buildTransitive/net10.0/Scuttlegen.Blazor.Tasks.dll"];
 
     [Fact]
     public void These_packages_and_no_others() => Assert.Equal(
@@ -132,6 +136,7 @@ public sealed class PackageContentTests(Packages packages)
     {
         string[] expected = ["README.md", "icon.png", $"{package}.nuspec", $"lib/net10.0/{package}.dll", $"lib/net10.0/{package}.xml"];
         if (package == "Scuttlegen.Runtime") expected = [.. expected, .. Roslyn, .. Build];
+        if (package == "Scuttlegen.Blazor") expected = [.. expected, .. BlazorBuild];
         if (package == "Scuttlegen.Browser") expected = [.. expected, .. BrowserAssets, .. PropsOfAssets()];
         if (package == "Scuttlegen.Editors") expected = [.. expected, .. EditorAssets, .. PropsOfAssets()];
         Assert.Equal(expected.Order(StringComparer.Ordinal), packages.Files(package));

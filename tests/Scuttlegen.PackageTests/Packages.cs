@@ -71,6 +71,19 @@ public sealed class Packages : IAsyncLifetime
         return copy.ToArray();
     }
 
+    /// <summary>Copies a package into another feed, as if it were of another release.</summary>
+    public void CopyAs(string package, string version, string feed)
+    {
+        var path = Path.Combine(feed, $"{package}.{version}.nupkg");
+        File.Copy(Path.Combine(Feed, $"{package}.{Version}.nupkg"), path);
+        var metadata = Metadata(package);
+        metadata.SetElementValue(metadata.Name.Namespace + "version", version);
+        using var archive = ZipFile.Open(path, ZipArchiveMode.Update);
+        using var nuspec = archive.GetEntry(package + ".nuspec")!.Open();
+        nuspec.SetLength(0);
+        metadata.Document!.Save(nuspec);
+    }
+
     private static string Metadatum(string key) =>
         typeof(Packages).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == key).Value!;
 
