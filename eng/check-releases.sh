@@ -1,0 +1,135 @@
+#!/usr/bin/env bash
+# Builds the templates and samples of each release, unchanged, against the packages of this checkout. Runs their tests that need no browser.
+#   eng/check-releases.sh                        all releases in eng/releases.txt
+#   eng/check-releases.sh 0.4.0 0.5.0            only these
+#   eng/check-releases.sh --templates            without the samples
+#   eng/check-releases.sh --packages FOLDER      with packages that were already made of this checkout
+# Needs npm and the history of the repository. Tests that need nats-server or PostgreSQL are skipped if that is not installed.
+set -euo pipefail
+root="$(cd "$(dirname "$0")/.." && pwd)"
+
+commit_of() { awk -v release="$1" '$1 == release && !/^#/ { print $2 }' "$root/eng/releases.txt"; }
+
+with_samples=1 feed="" releases=()
+while [ $# -gt 0 ]; do
+  if [ "$1" = --templates ]; then
+    with_samples=0
+  elif [[ "$1" == --packages && -d "${2:-}" ]]; then
+    feed="$(cd "$2" && pwd)"
+    shift
+  elif [ -n "$(commit_of "$1")" ]; then
+    releases+=("$1")
+  else
+    echo "Usage: eng/check-releases.sh [--templates] [--packages FOLDER] [releases from eng/releases.txt]" >&2
+    exit 2
+  fi
+  shift
+done
+if [ "${#releases[@]}" -eq 0 ]; then read -ra releases <<<"$(awk '!/^#/ { printf "%s ", $1 }' "$root/eng/releases.txt")"; fi
+
+for release in "${releases[@]}"; do
+  if ! git -C "$root" cat-file -e "$(commit_of "$release")" 2>/dev/null; then
+    echo "The commit of $release is missing. This needs a clone with the whole history: run git fetch --unshallow." >&2
+    exit 1
+  fi
+done
+
+work="$(mktemp -d)"
+trap 'rm -rf "$work"' EXIT
+export MSBUILDDISABLENODEREUSE=1
+
+if [ -z "$feed" ]; then
+  echo "Packing"
+  feed="$work/feed"
+  dotnet pack "$root/src/Packages.slnf" --configuration Release -p:AnalyzeMerges=false --output "$feed" --nologo --verbosity quiet
+fi
+version="$(find "$feed" -name 'Scuttlegen.Runtime.*.nupkg' | sed -E 's/.*Scuttlegen\.Runtime\.(.*)\.nupkg/\1/')"
+if [ "$(wc -w <<<"$version")" -ne 1 ]; then
+  echo "$feed must hold exactly one version of Scuttlegen.Runtime." >&2
+  exit 1
+fi
+
+# The machine's cache may hold other packages with this version.
+export NUGET_PACKAGES="$work/packages" ScuttlegenVersion="$version"
+echo "<configuration><packageSources><add key=\"checkout\" value=\"$feed\" /></packageSources></configuration>" >"$work/nuget.config"
+
+# Tests skip themselves if they find no browser. So each folder of the PATH that has one is replaced by links to its other programs.
+IFS=: read -ra folders <<<"$PATH"
+path=""
+for folder in "${folders[@]}"; do
+  if compgen -G "$folder/*chrom*" >/dev/null; then
+    links="$(mktemp -d "$work/bin.XXXXXX")"
+    ln -s "$folder"/* "$links"
+    rm "$links"/*chrom*
+    folder="$links"
+  fi
+  path+="$folder:"
+done
+PATH="${path%:}"
+
+working=0 broken=()
+
+# Builds the solution in a folder, and runs its tests. The exit code 8 says that all tests of a project were skipped.
+check() {
+  local name="$1" folder="$2" log="$work/log" started=$SECONDS
+  # shellcheck disable=SC2094
+  if (
+    cd "$folder"
+    dotnet build --configuration Release --nologo --verbosity quiet --tl:off || exit
+    if [ -z "$(find . -name '*.Tests.csproj')" ]; then exit; fi
+    dotnet test --configuration Release --no-build --no-progress --no-ansi --timeout 30m --filter-not-trait Run=ByHand --ignore-exit-code 8 ||
+      exit
+    # The runner also ends with 0 if it was stopped.
+    grep -q '^  failed: 0' "$log"
+  ) >"$log" 2>&1; then
+    working=$((working + 1))
+    echo "$name works:$(sed -nE 's/^  (succeeded|skipped): ([0-9]+)/ \2 \1,/p' "$log" | tr -d '\n') $((SECONDS - started)) s"
+    { grep ': warning ' "$log" || true; } | sort -u
+  else
+    broken+=("$name")
+    echo "$name is broken:"
+    { grep -v '^skipped \|is not installed\|^ *from /\|^ *$' "$log" || true; } | tail -n 60
+  fi
+}
+
+# Copies files of a release into a new folder. Leaves out paths that the release does not have.
+extract() {
+  local commit="$1" folder="$2"
+  shift 2
+  mkdir "$folder"
+  git -C "$root" ls-tree --name-only "$commit" -- "$@" | xargs git -C "$root" archive "$commit" LICENSE | tar -x -C "$folder"
+}
+
+# Creates an application of each kind, as a user of that release did. Only the version of its packages differs.
+check_templates() {
+  local release="$1" source="$work/$1-templates" definition kind kinds
+  extract "$(commit_of "$release")" "$source" src/Scuttlegen.Templates
+  definition="$source/src/Scuttlegen.Templates/templates/application/.template.config/template.json"
+  if [ ! -e "$definition" ]; then return; fi
+  sed -i.released "s/PACKAGE_VERSION/$version/" "$definition"
+  kinds="$(grep -o '"choice": *"[^"]*"' "$definition" | cut -d '"' -f 4)"
+  dotnet new install "$source/src/Scuttlegen.Templates/templates" --debug:custom-hive "$source/hive" >/dev/null
+  for kind in $kinds; do
+    dotnet new scuttlegen --kind "$kind" --output "$work/$release/my-$kind" --debug:custom-hive "$source/hive" >/dev/null
+    check "The template $kind of $release" "$work/$release/my-$kind"
+  done
+}
+
+check_samples() {
+  local folder="$work/$1-samples" projects
+  extract "$(commit_of "$1")" "$folder" samples tests/Shared {,tests/}Directory.Build.props Directory.Packages.props global.json
+  cp "$root/eng/ReleasedSamples.targets" "$folder/Directory.Build.targets"
+  # A project outside of the solution would be built in Debug.
+  projects="$(cd "$folder" && find . -name '*.csproj' \( -path './samples/*' -o -name '*.TestHelpers.csproj' \))"
+  # shellcheck disable=SC2086
+  echo "<Solution>$(printf '<Project Path="%s" />' $projects)</Solution>" >"$folder/Samples.slnx"
+  check "The sample solution of $1" "$folder"
+}
+
+for release in "${releases[@]}"; do
+  check_templates "$release"
+  if [ "$with_samples" -eq 1 ]; then check_samples "$release"; fi
+done
+
+echo "$working work, ${#broken[@]} are broken"
+[ "${#broken[@]}" -eq 0 ]
