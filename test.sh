@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds and tests, and prints "N passed, N failed[, N skipped]" as its last line.
-#   ./test.sh                      the quick run: needs only the .NET SDK, and says what it left out
+#   ./test.sh                      the quick run of the toolkit: needs only the .NET SDK, and says what it left out
 #   ./test.sh --all                everything, with linters; installs the browsers, servers and tools that are missing
 #   ./test.sh Runtime Crdt         all tests of the projects whose names contain one of the words; installs only with --all
 set -euo pipefail
@@ -34,7 +34,7 @@ all_projects() {
 
 is_wanted() {
   local word
-  if [ "$quick" -eq 1 ]; then grep -qF "\\$1.csproj" tests/Portable.slnf; return; fi
+  if [ "$quick" -eq 1 ]; then grep -qF "\\$1.csproj" tests/Quick.slnf; return; fi
   for word in $words; do case "$1" in *"$word"*) return 0 ;; esac; done
   [ -z "$words" ]
 }
@@ -94,7 +94,7 @@ fi
 rm -rf "$results"
 echo "Building"
 if [ "$quick" -eq 1 ]; then
-  build tests/Portable.slnf -p:UseNpm=false
+  build tests/Quick.slnf
 elif [ -z "$words" ]; then
   eng/mutants.sh --check
   build Scuttlegen.sln
@@ -182,7 +182,7 @@ if [ "$quick" -eq 1 ]; then
   left_out "$results"/*.log | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/  - \2: \1/'
   echo "  - nine tenths of the seeds and random inputs of the long tests"
   if [ "${CI:-}" != true ]; then echo "  - linters, and the checks of the public API and of the library's own merges"; fi
-  echo "  - projects that need browsers, servers or tools:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
+  echo "  - the server, the browser, the samples and all other projects:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
 fi
 
 failed=$((failed + broken))

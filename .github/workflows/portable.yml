@@ -1,4 +1,4 @@
-# Runs the tests of the quick run, which need only the .NET SDK, on three systems.
+# Runs the tests that need only the .NET SDK on three systems, shortened as in the quick run.
 # This workflow has not yet run: it was only checked with actionlint. So far, the tests have run on Linux alone.
 name: Portable tests
 

@@ -155,10 +155,10 @@ public sealed class NatsServer : IAsyncDisposable
 
     private static NatsServer Create(string configuration)
     {
-        QuickRun.LeaveOut("need nats-server");
         var name = OperatingSystem.IsWindows() ? "nats-server.exe" : "nats-server";
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
         var program = folders.Concat(["/usr/sbin", "/usr/local/sbin", "/usr/local/bin"]).Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
+        if (program is null) QuickRun.LeaveOut("need nats-server, which is not installed");
         if (program is null) Assert.Skip("nats-server is not installed (it is looked for on PATH and in the usual places); on Debian: apt-get install nats-server.");
         return new NatsServer(program, configuration);
     }
