@@ -42,8 +42,9 @@ internal abstract class KeyQuery
                 .AsNoTracking().IgnoreQueryFilters().IgnoreAutoIncludes();
             foreach (var (index, column) in columns.Index())
             {
-                var values = Array.CreateInstance(column.ClrType, keys.Count);
-                foreach (var (place, key) in keys.Index()) values.SetValue(key[index], place);
+                var distinct = keys.Select(key => key[index]).Distinct().ToList();
+                var values = Array.CreateInstance(column.ClrType, distinct.Count);
+                foreach (var (place, value) in distinct.Index()) values.SetValue(value, place);
 
                 // EF Core makes a parameter of a field, but would compile the query again for each constant.
                 var box = Activator.CreateInstance(typeof(StrongBox<>).MakeGenericType(values.GetType()), [values]);

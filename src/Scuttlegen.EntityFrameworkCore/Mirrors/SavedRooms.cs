@@ -11,10 +11,7 @@ namespace Scuttlegen.Rooms;
 /// </summary>
 internal sealed class SavedRooms(MirrorSource source)
 {
-    private const int MostKeys = 1000, LongestPath = 4;
-
-    private static readonly EqualityComparer<object?[]> SameKey =
-        EqualityComparer<object?[]>.Create(static (x, y) => x!.SequenceEqual(y!), static key => key[0]?.GetHashCode() ?? 0);
+    private const int MostKeys = 1000, MostCombinations = 5 * MostKeys, LongestPath = 4;
 
     private readonly HashSet<string> _rooms = [];
     private readonly List<(IEntityType Type, Func<Task> Find)> _later = [];
@@ -52,6 +49,15 @@ internal sealed class SavedRooms(MirrorSource source)
 
     private static List<object?[]> ValuesOf(List<EntityEntry> entries, IReadOnlyList<IProperty> columns) =>
         entries.ConvertAll(entry => columns.Select(column => entry.Property(column).CurrentValue).ToArray());
+
+    /// <summary>Compares keys as the change tracker does.</summary>
+    private static EqualityComparer<object?[]> ComparerOf(IReadOnlyList<IProperty> columns)
+    {
+        var comparers = columns.Select(static column => column.GetKeyValueComparer()).ToList();
+        return EqualityComparer<object?[]>.Create(
+            (x, y) => comparers.Index().All(each => each.Item.Equals(x![each.Index], y![each.Index])),
+            key => key.Zip(comparers, static (value, by) => value is null ? 0 : by.GetHashCode(value)).Aggregate(0, HashCode.Combine));
+    }
 
     private static bool IsOfDatabase(Exception? failure) =>
         failure is not null && (failure is DbException or OperationCanceledException || IsOfDatabase(failure.InnerException));
@@ -167,7 +173,7 @@ internal sealed class SavedRooms(MirrorSource source)
         {
             var isParent = link.DeclaringEntityType.IsAssignableFrom(type);
             var wanted = isParent ? link.Properties : link.PrincipalKey.Properties;
-            var values = await _caller.ListAsync(KeyQuery.Of(type).Values(_caller.Db, primary, keys, wanted)).ConfigureAwait(false);
+            var values = await ListAsync(KeyQuery.Of(type).Values(_caller.Db, primary, keys, wanted), primary).ConfigureAwait(false);
             await (isParent ? FindParentsAsync(link, values, links) : ReadAsync(link.DeclaringEntityType, link.Properties, values))
                 .ConfigureAwait(false);
         }
@@ -187,12 +193,22 @@ internal sealed class SavedRooms(MirrorSource source)
         _concernsAll |= keys.Count > MostKeys;
         if (_concernsAll || keys is []) return;
         var query = KeyQuery.Of(type).Entities(_caller.Db, columns, keys, FindPaths(type, []));
-        var entities = await _caller.ListAsync(query).ConfigureAwait(false);
-        Add(type, entities);
+        Add(type, await ListAsync(query, columns).ConfigureAwait(false));
+    }
+
+    /// <summary>A query by several columns finds all combinations of their values, which may be the square of its keys.</summary>
+    private async Task<List<T>> ListAsync<T>(IQueryable<T> query, IReadOnlyList<IProperty> columns)
+    {
+        if (columns is [_]) return await _caller.ListAsync(query).ConfigureAwait(false);
+
+        // EF Core warns of a limit without an order.
+        var rows = await _caller.ListAsync(query.OrderBy(static _ => 0).Take(MostCombinations + 1)).ConfigureAwait(false);
+        _concernsAll |= rows.Count > MostCombinations;
+        return rows;
     }
 
     private List<object?[]> TakeUnseen(IReadOnlyList<IProperty> columns, List<object?[]> keys) =>
-        keys.FindAll((_found.TryGetValue(columns, out var seen) ? seen : _found[columns] = new(SameKey)).Add);
+        keys.FindAll((_found.TryGetValue(columns, out var seen) ? seen : _found[columns] = new(ComparerOf(columns))).Add);
 
     private void Add(IEntityType type, IEnumerable<object> entities) => _rooms.UnionWith(
         entities.SelectMany(_ => source.LocatorsOf(type), static (entity, locator) => locator.RoomOf(entity)).OfType<string>());
