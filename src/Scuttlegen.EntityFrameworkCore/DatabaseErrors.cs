@@ -45,6 +45,19 @@ internal static class DatabaseErrors
     /// <summary>Marks the failure of a write to Scuttlegen's own tables. The application's save may have caused that write.</summary>
     public static void MarkAsOwn(Exception failure) => failure.Data[OwnTable] = true;
 
+    /// <summary>Whether a write has failed because the connection is read-only or lacks the right, and its transaction goes on.</summary>
+    public static bool IsForbidden(Exception failure) => failure is DbException error && error.GetType().Name switch
+    {
+        "SqliteException" => Read(error, "SqliteErrorCode") is 8,
+
+        // No right, and a read-only server, transaction or engine.
+        "MySqlException" => Read(error, "Number") is 1142 or 1290 or 1792 or 1836,
+
+        // A read-only database. Other errors may have ended the transaction, if XACT_ABORT is on.
+        "SqlException" => Read(error, "Number") is 3906,
+        _ => false,
+    };
+
     // This package refers to no provider, so it reads their numbers by name.
     private static DatabaseError OfProvider(DbException error) => error.GetType().Name switch
     {

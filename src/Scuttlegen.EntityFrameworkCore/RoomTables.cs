@@ -41,6 +41,10 @@ internal static class RoomTables
 
     public static bool IsOwn(IEntityType entity) => entity.ClrType.IsAssignableTo(typeof(IOwnEntity));
 
+    /// <summary>The name of an entity's table, as SQL writes it.</summary>
+    public static string NameOf(DbContext db, IEntityType entity) =>
+        db.GetService<ISqlGenerationHelper>().DelimitIdentifier(entity.GetTableName()!, entity.GetSchema());
+
     public static IQueryable<TRow> Query<TRow>(DbContext db)
         where TRow : class => db.Set<TRow>().AsNoTracking().IgnoreQueryFilters();
 
@@ -49,7 +53,11 @@ internal static class RoomTables
         InsertAsync(new Caller(db, IsAsync: true, cancellationToken), row);
 
     /// <inheritdoc cref="InsertAsync(DbContext, object, CancellationToken)"/>
-    public static async Task InsertAsync(Caller caller, object row)
+    public static Task InsertAsync(Caller caller, object row) =>
+        InsertAsync(caller, row, static (table, columns, values) => $"INSERT INTO {table} ({columns}) VALUES ({values})");
+
+    /// <summary>Inserts a row with a statement that a function composes of the table, the list of columns, and that of values.</summary>
+    public static async Task InsertAsync(Caller caller, object row, Func<string, string, string, string> compose)
     {
         var db = caller.Db;
         var names = db.GetService<ISqlGenerationHelper>();
@@ -60,9 +68,10 @@ internal static class RoomTables
         using var command = db.Database.GetDbConnection().CreateCommand();
         var values = columns.Select((column, index) => column.GetRelationalTypeMapping().CreateParameter(
             command, $"p{index}", column.PropertyInfo?.GetValue(row) ?? column.Sentinel, column.IsNullable)).ToList();
-        var sql = $"INSERT INTO {names.DelimitIdentifier(entity.GetTableName()!, entity.GetSchema())} "
-            + $"({string.Join(", ", columns.Select(column => names.DelimitIdentifier(column.GetColumnName())))}) "
-            + $"VALUES ({string.Join(", ", columns.Select(static (_, index) => $"{{{index}}}"))})";
+        var sql = compose(
+            NameOf(db, entity),
+            string.Join(", ", columns.Select(column => names.DelimitIdentifier(column.GetColumnName()))),
+            string.Join(", ", columns.Select(static (_, index) => $"{{{index}}}")));
         try
         {
             await caller.RunAsync(() => db.Database.ExecuteSqlRaw(sql, values), token => db.Database.ExecuteSqlRawAsync(sql, values, token))

@@ -128,4 +128,11 @@ internal static partial class TablesLog
         "A write to '{Entity}' makes the host check the mirror of '{Row}' in all rooms. If that is too slow, name the entity's room with "
             + "RoomOf, and write with SaveChanges. This is logged once.")]
     public static partial void AllRoomsChecked(this ILogger logger, string entity, string row);
+
+    [LoggerMessage(
+        4176,
+        LogLevel.Warning,
+        "A connection of '{Context}' is read-only, or may not insert into MirrorNote. If its statements may have written, the host checks "
+            + "all rooms, but a crash can delay that until MirrorInterval. If they do write, grant that right. This is logged once.")]
+    public static partial void NoteForbidden(this ILogger logger, Exception? exception, string context);
 }

@@ -13,6 +13,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class MirrorNotes(Type state, string host, ConcurrentDictionary<(string Mirror, string Entity), long> fullChecks)
 {
     private readonly ConcurrentDictionary<Type, CommitSignals> _signals = [];
+    private readonly ConcurrentDictionary<Type, bool> _forbidden = [];
     private readonly Channel<CommitSignals> _added = Channel.CreateUnbounded<CommitSignals>();
 
     public Type State => state;
@@ -38,6 +39,11 @@ internal sealed class MirrorNotes(Type state, string host, ConcurrentDictionary<
     {
         if (source.IsKnown && fullChecks.AddOrUpdate((source.Row.Name, entity), 1, static (_, count) => count + 1) == 1)
             logger.AllRoomsChecked(entity, source.Row.Name);
+    }
+
+    public void LogForbidden(Caller caller, Exception? failure)
+    {
+        if (_forbidden.TryAdd(caller.Db.GetType(), true)) caller.Logger.NoteForbidden(failure, caller.Db.GetType().Name);
     }
 }
 

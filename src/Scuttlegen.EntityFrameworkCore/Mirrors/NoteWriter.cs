@@ -8,7 +8,7 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// Adds a <see cref="MirrorNote"/> to each write of one context, in the same transaction, so that a crash does not hide the change. It
-/// leaves the note out only if no mirror can depend on the write.
+/// leaves the note out only if no mirror can depend on the write. If the connection may not store a note, the readers are told in memory.
 /// </summary>
 internal sealed class NoteWriter(List<MirrorSource> sources)
 {
@@ -60,12 +60,12 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
         _saves.Clear();
         _hasBegun = false;
         var hosts = saves.Select(static save => save.Source.Notes).Distinct();
-        await WriteAsync(caller, hosts, async host =>
+        await ForEachHostAsync(caller, hosts, async host =>
         {
             HashSet<string?> rooms = [];
             foreach (var save in saves.Where(save => save.Source.Notes == host))
                 rooms.UnionWith(await save.EndAsync(caller).ConfigureAwait(false));
-            return rooms.Contains(null) ? [null] : rooms;
+            if (rooms.Count > 0) await WriteAsync(caller, host, rooms.Contains(null) ? [null] : rooms).ConfigureAwait(false);
         }).ConfigureAwait(false);
     }
 
@@ -86,10 +86,14 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
         else if (graph.IsOwn(target)) return;
         var concerned = sources.FindAll(source => source.DependsOn(graph, tables, mayDelete: true));
         if (concerned is []) return;
-        concerned.ForEach(source => source.Notes.CountFullCheck(source, target, caller.Logger));
-        var statement = _statement = new Statement(command, [.. concerned.Select(static source => source.Notes).Distinct()], isPlain)
+        var statement = _statement = new Statement(command, concerned, target, isPlain)
         {
             HasTable = isGenerated || concerned.TrueForAll(source => source.Notes.SignalsOf(db).HasTable(DatabaseId.Of(db))),
+
+            // Other statements may have to be the first of their transaction, or change rows by dropping a table.
+            WriteMark = !isPlain && SqlText.HasOnlyQueries(sql)
+                ? await NoteDialect.Of(db).ReadWriteMarkAsync(caller).ConfigureAwait(false)
+                : null,
         };
 
         // A procedure or a script may have to run outside of a transaction.
@@ -114,15 +118,8 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
         if (_statement is not { } statement || statement.Command != command) return;
         _statement = null;
         using var own = statement.Transaction;
-        if (!statement.HasTable)
-        {
-            statement.Hosts.ForEach(host => Signal(caller.Db, host, lacksNote: true));
-        }
-        else if (rows != 0 || !statement.IsPlain)
-        {
-            await WriteAsync(caller, statement.Hosts, static _ => Task.FromResult<HashSet<string?>>([null])).ConfigureAwait(false);
-        }
-
+        if (rows != 0 || !statement.IsPlain)
+            await ForEachHostAsync(caller, statement.Hosts, host => NoteStatementAsync(caller, host, statement)).ConfigureAwait(false);
         if (own is not null) await caller.RunAsync(own.Commit, own.CommitAsync).ConfigureAwait(false);
     }
 
@@ -154,17 +151,36 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
         _hasAskedForTransaction = false;
     }
 
-    private async Task WriteAsync(Caller caller, IEnumerable<MirrorNotes> hosts, Func<MirrorNotes, Task<HashSet<string?>>> findRooms)
+    private async Task NoteStatementAsync(Caller caller, MirrorNotes host, Statement statement)
+    {
+        var dialect = NoteDialect.Of(caller.Db);
+        if (statement.WriteMark is { } before && before.Equals(await dialect.ReadWriteMarkAsync(caller).ConfigureAwait(false))) return;
+        foreach (var source in statement.Sources.Where(source => source.Notes == host))
+            host.CountFullCheck(source, statement.Target, caller.Logger);
+        if (!statement.HasTable) Signal(caller.Db, host, lacksNote: true);
+        else if (await dialect.MayInsertAsync(caller).ConfigureAwait(false)) await WriteAsync(caller, host, [null]).ConfigureAwait(false);
+        else SignalForbidden(caller, host, failure: null);
+    }
+
+    private async Task WriteAsync(Caller caller, MirrorNotes host, HashSet<string?> rooms)
+    {
+        await NoteDialect.Of(caller.Db).InsertAsync(caller, [.. rooms.Select(room => new MirrorNote(Guid.NewGuid(), host.Host, room))])
+            .ConfigureAwait(false);
+        Signal(caller.Db, host, lacksNote: false);
+    }
+
+    private async Task ForEachHostAsync(Caller caller, IEnumerable<MirrorNotes> hosts, Func<MirrorNotes, Task> note)
     {
         var isInTransaction = IsInTransaction(caller.Db);
         foreach (var host in hosts)
         {
             try
             {
-                var rooms = await findRooms(host).ConfigureAwait(false);
-                foreach (var note in rooms.Select(room => new MirrorNote(Guid.NewGuid(), host.Host, room)))
-                    await RoomTables.InsertAsync(caller, note).ConfigureAwait(false);
-                if (rooms.Count > 0) Signal(caller.Db, host, lacksNote: false);
+                await note(host).ConfigureAwait(false);
+            }
+            catch (Exception failure) when (DatabaseErrors.IsForbidden(failure))
+            {
+                SignalForbidden(caller, host, failure);
             }
             catch (Exception failure) when (!isInTransaction)
             {
@@ -173,6 +189,12 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
                 Signal(caller.Db, host, lacksNote: true);
             }
         }
+    }
+
+    private void SignalForbidden(Caller caller, MirrorNotes host, Exception? failure)
+    {
+        host.LogForbidden(caller, failure);
+        Signal(caller.Db, host, lacksNote: true);
     }
 
     /// <summary>If the application commits past EF Core, the readers find the note on their timer.</summary>
@@ -184,10 +206,15 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
         if (lacksNote || !IsInTransaction(db)) signals.Signal(database, lacksNote);
     }
 
-    /// <summary>A running command that may change the mirrors of some hosts. A plain one changes nothing if it counts no rows.</summary>
-    private sealed record Statement(DbCommand Command, List<MirrorNotes> Hosts, bool IsPlain)
+    /// <summary>A running command that may change some mirrors. A plain one changes nothing if it counts no rows.</summary>
+    private sealed record Statement(DbCommand Command, List<MirrorSource> Sources, string Target, bool IsPlain)
     {
+        public List<MirrorNotes> Hosts { get; } = [.. Sources.Select(static source => source.Notes).Distinct()];
+
         public required bool HasTable { get; init; }
+
+        /// <summary>The result of <see cref="NoteDialect.ReadWriteMarkAsync"/> before the command.</summary>
+        public required object? WriteMark { get; init; }
 
         public IDbContextTransaction? Transaction { get; set; }
     }

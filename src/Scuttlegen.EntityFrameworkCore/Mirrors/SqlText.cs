@@ -25,8 +25,12 @@ internal static partial class SqlText
     [GeneratedRegex(Start + @"(INSERT|UPDATE|DELETE|MERGE|REPLACE)\b", Options)]
     private static partial Regex Write { get; }
 
+    [GeneratedRegex(Start + @"(SELECT|WITH|VALUES|CALL)\b", Options)]
+    private static partial Regex Query { get; }
+
     [GeneratedRegex(
-        Start + @"(SET|RESET|PRAGMA|BEGIN(\s+(TRAN\w*|DEFERRED|IMMEDIATE|EXCLUSIVE)\b|\s*;?\s*\z)|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|LOCK"
+        Start + @"(SET|RESET|PRAGMA|BEGIN(\s+(TRAN\w*|DEFERRED|IMMEDIATE|EXCLUSIVE|ISOLATION|READ)\b|\s*;?\s*\z)|START\s+TRANSACTION"
+        + @"|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|LOCK|SHOW|DISCARD"
         + @"|LISTEN|NOTIFY|ANALYZE|VACUUM|REINDEX|CHECKPOINT|CREATE|ALTER|GRANT|COMMENT|SELECT\s+(1|set_config|pg_\w+)"
         + @"|EXEC(UTE)?\s+(sys\.)?sp_(set_session_context|getapplock|releaseapplock))(?!\w)",
         Options)]
@@ -34,6 +38,9 @@ internal static partial class SqlText
 
     /// <summary>Whether a text is one statement that inserts, updates or deletes rows.</summary>
     public static bool IsOneWrite(string sql) => Write.IsMatch(sql) && Split(sql) is [_];
+
+    /// <summary>Whether all statements of a text are queries or calls. Only the database knows whether they write.</summary>
+    public static bool HasOnlyQueries(string sql) => Split(sql).TrueForAll(Query.IsMatch);
 
     /// <summary>Whether all statements of a text only set options, control transactions, or maintain the schema.</summary>
     public static bool ChangesNoRows(string sql) => Split(sql).TrueForAll(Harmless.IsMatch);
