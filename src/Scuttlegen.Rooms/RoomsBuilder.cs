@@ -71,6 +71,7 @@ public sealed class RoomsBuilder<TState>
     /// </summary>
     /// <param name="list">
     /// Gets the user and a scope of the application's services, and returns up to 20,000 names. If it throws, the last list stays.
+    /// Only <see cref="PrepareUserScope"/> prepares that scope.
     /// </param>
     public RoomsBuilder<TState> ListRooms(Func<ClaimsPrincipal, IServiceProvider, Task<IEnumerable<string>>> list)
     {
@@ -123,6 +124,24 @@ public sealed class RoomsBuilder<TState>
         ArgumentNullException.ThrowIfNull(prepare);
         if (Settings.PrepareScope is not null) throw new InvalidOperationException("PrepareScope was called already. Join the two hooks.");
         Settings.PrepareScope = prepare;
+        return this;
+    }
+
+    /// <summary>
+    /// Prepares the scope of <see cref="Authorize"/> and <see cref="ListRooms"/> from a user's claims. Both run outside of any request, so
+    /// set that user's tenant here. For <see cref="Authorize"/>, it runs after the hook of <see cref="PrepareScope"/>, in the same scope.
+    /// </summary>
+    /// <param name="prepare">
+    /// Gets the user and the scope's services. It runs around the function like a middleware, and calls its third argument once. If it
+    /// throws, the last answer stays and the host asks again.
+    /// </param>
+    /// <exception cref="InvalidOperationException">The host has such a hook already.</exception>
+    public RoomsBuilder<TState> PrepareUserScope(Func<ClaimsPrincipal, IServiceProvider, Func<Task>, Task> prepare)
+    {
+        ArgumentNullException.ThrowIfNull(prepare);
+        if (Settings.PrepareUserScope is not null)
+            throw new InvalidOperationException("PrepareUserScope was called already. Join the two hooks.");
+        Settings.PrepareUserScope = prepare;
         return this;
     }
 

@@ -154,11 +154,7 @@ internal sealed class SessionWatches<TState>(
     {
         try
         {
-            var list = host.Settings.ListRooms ?? throw new InvalidOperationException("Call ListRooms after AddRooms.");
-            List<string> names = [];
-            await host.InScopeAsync(async services =>
-                names = [.. (await list(user.Claims, services).ConfigureAwait(false)).Distinct().Take(RoomMessage.MaxWatched + 1)])
-                .WaitAsync(stop).ConfigureAwait(false);
+            var names = await host.Questions.ListRoomsAsync(user.Claims, RoomMessage.MaxWatched + 1).WaitAsync(stop).ConfigureAwait(false);
             var listed = names.Where(RoomMessage.IsName).Take(RoomMessage.MaxWatched).ToHashSet();
             if (listed.Count < names.Count) host.Logger.RoomsLeftOut(RoomMessage.MaxWatched, session.Remote);
             lock (_gate) SetListed(_followsList ? listed : []);

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Hosting;
@@ -41,7 +40,8 @@ internal sealed class HostParts<TState> : IDisposable
         Rates = new WriteRates(Options.BytesPerSecondPerPerson, Options.ReserveBytesPerDay, Time);
         Sending = new SendBudget(Options.MaxUnsentBytes);
         Scopes = new RoomScopes(services, settings.PrepareScope);
-        if (!Scopes.ArePrepared && services.GetService<IHttpContextAccessor>() is not null) Logger.ScopesNotPrepared(typeof(TState).Name);
+        Questions = new UserQuestions<TState>(settings, Scopes, services, Logger);
+        Questions.WarnOfMissingHooks();
         Consumers = new HostConsumers<TState>(settings, Scopes, author => Users!.FindOwnerAsync(author), Logger);
 
         // Few open rooms leave little space for those that the host opens by itself.
@@ -92,6 +92,8 @@ internal sealed class HostParts<TState> : IDisposable
     public RoomHostOptions Options => Settings.Options;
 
     public RoomScopes Scopes { get; }
+
+    public UserQuestions<TState> Questions { get; }
 
     public HostConsumers<TState> Consumers { get; }
 
@@ -170,8 +172,7 @@ internal sealed class HostParts<TState> : IDisposable
     public async Task<Decision> AuthorizeAsync(SignedInUser user, string room, CancellationToken cancellationToken)
     {
         var rechecks = Rechecks;
-        var access = await Scopes.RunAsync(room, userId: null, services => Settings.Authorize!(user.Claims, room, services))
-            .WaitAsync(cancellationToken).ConfigureAwait(false);
+        var access = await Questions.AuthorizeAsync(user.Claims, room).WaitAsync(cancellationToken).ConfigureAwait(false);
         return new Decision(user, access, rechecks);
     }
 

@@ -32,6 +32,8 @@ internal sealed record RoomSettings<TState>(
 
     public Func<RoomScope, Func<Task>, Task>? PrepareScope { get; set; }
 
+    public Func<ClaimsPrincipal, IServiceProvider, Func<Task>, Task>? PrepareUserScope { get; set; }
+
     public List<(string Name, Type Action, Func<string, EffectCall<TState>, IServiceProvider, Task> Handle)> Effects { get; } = [];
 
     public List<(string Build, Func<string, IRoomProjection<TState>> Create)> Projections { get; } = [];

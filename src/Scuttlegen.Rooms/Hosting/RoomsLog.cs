@@ -154,7 +154,21 @@ internal static partial class RoomsLog
     [LoggerMessage(
         4180,
         LogLevel.Warning,
-        "IHttpContextAccessor is registered, but Authorize and the rooms of '{State}' run outside of any request. "
-            + "If your services take a tenant or a user from it, set these with PrepareScope. Any such hook ends this warning.")]
-    public static partial void ScopesNotPrepared(this ILogger logger, string state);
+        "IHttpContextAccessor is registered, but Authorize, ListRooms and the rooms of '{State}' run outside of any request. "
+            + "If your services take a tenant or a user from it, set these with {Hooks}. Any such hook ends this warning.")]
+    public static partial void ScopesNotPrepared(this ILogger logger, string state, string hooks);
+
+    [LoggerMessage(
+        4182,
+        LogLevel.Warning,
+        "{Callback} of '{State}' has given a user no room. It runs without an HttpContext. If its services take a tenant or a user from "
+            + "IHttpContextAccessor, set these from the user's claims with PrepareUserScope. This is logged once, and not with that hook.")]
+    public static partial void RefusedWithoutRequest(this ILogger logger, string callback, string state);
+
+    [LoggerMessage(
+        4183,
+        LogLevel.Information,
+        "{Callback} of '{State}' has given a user no room. It runs outside of any request. If its services take a tenant or a user from "
+            + "an AsyncLocal, set these from the user's claims with PrepareUserScope. This is logged once, and not with that hook.")]
+    public static partial void RefusedWithoutAmbientValues(this ILogger logger, string callback, string state);
 }

@@ -32,13 +32,23 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
         var scope = services.CreateAsyncScope();
         await using var closing = scope.ConfigureAwait(false);
         if (prepare is null) return await work(scope.ServiceProvider).ConfigureAwait(false);
+        return await RunInHookAsync(
+            how => $"The hook of PrepareScope {how} for the room '{room}'.",
+            next => prepare(new RoomScope(room, userId, scope.ServiceProvider), next),
+            () => work(scope.ServiceProvider)).ConfigureAwait(false);
+    }
 
-        // The result is that of the work, even if the hook catches its exception or does not wait for it.
+    /// <summary>Returns the result of the work, even if the hook catches its exception or does not wait for it.</summary>
+    /// <param name="describe">Makes a sentence of what the hook has done wrong.</param>
+    /// <param name="hook">The application's code, which gets a function that starts the work.</param>
+    /// <param name="work">The work.</param>
+    public static async Task<T> RunInHookAsync<T>(Func<string, string> describe, Func<Func<Task>, Task> hook, Func<Task<T>> work)
+    {
         Task<T>? running = null;
         InHook.Value = true;
         try
         {
-            await prepare(new RoomScope(room, userId, scope.ServiceProvider), Next).ConfigureAwait(false);
+            await hook(Next).ConfigureAwait(false);
         }
         finally
         {
@@ -52,10 +62,9 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
         async Task<T> StartAsync()
         {
             InHook.Value = false;
-            return await work(scope.ServiceProvider).ConfigureAwait(false);
+            return await work().ConfigureAwait(false);
         }
 
-        InvalidOperationException Misused(string how) =>
-            new($"The hook of PrepareScope {how} for the room '{room}'. Call it once, or throw to keep the work from running.");
+        InvalidOperationException Misused(string how) => new($"{describe(how)} Call it once, or throw to keep the work from running.");
     }
 }
