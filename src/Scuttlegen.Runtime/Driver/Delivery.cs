@@ -7,8 +7,9 @@ namespace Scuttlegen;
 public sealed class Delivery
 {
     private readonly Action<Action>? _post;
+    private readonly SynchronizationContext? _context;
 
-    private Delivery(Action<Action>? post) => _post = post;
+    private Delivery(Action<Action>? post, SynchronizationContext? context = null) => (_post, _context) = (post, context);
 
     /// <summary>
     /// Calls the subscriber in a background loop of the store. Several changes in quick succession may lead to a single call, with the
@@ -35,7 +36,7 @@ public sealed class Delivery
     public static Delivery On(SynchronizationContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
-        return new Delivery(call => context.Post(static call => ((Action)call!)(), call));
+        return new Delivery(call => context.Post(static call => ((Action)call!)(), call), context);
     }
 
     /// <summary>
@@ -56,6 +57,9 @@ public sealed class Delivery
 
     /// <summary>Whether calls go to a synchronization context or task scheduler, instead of running on the notifying thread.</summary>
     internal bool IsPosted => _post is not null;
+
+    /// <summary>Whether calls go to the <see cref="SynchronizationContext"/> that is current now.</summary>
+    internal bool IsCurrent => _context is not null && _context == SynchronizationContext.Current;
 
     /// <summary>Posts a call. Only for deliveries that are <see cref="IsPosted"/>.</summary>
     internal void Post(Action call) => _post!(call);

@@ -16,7 +16,7 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew, Action
 
     public bool IsEmpty => _subscriptions.IsEmpty;
 
-    /// <summary>Adds a subscriber, until the result is disposed. It runs with the caller's ambient values.</summary>
+    /// <summary>Adds a subscriber, until the result is disposed. It runs in a <see cref="SubscriberContext"/> of the caller.</summary>
     /// <param name="subscriber">Called with each value. If its calls are posted, it may miss all but the newest value.</param>
     /// <param name="delivery">Determines on which thread the subscriber is called.</param>
     /// <param name="completed">
@@ -25,9 +25,7 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew, Action
     /// </param>
     public ISubscription Add(Action<T> subscriber, Delivery delivery, Action<Exception?>? completed = null)
     {
-        // An immediate call is a part of the dispatch, and keeps the dispatcher's values.
-        var context = delivery.IsImmediate ? default : CallbackContext.Capture(addValues);
-        var subscription = new Subscription(this, subscriber, delivery, completed, context);
+        var subscription = new Subscription(this, subscriber, delivery, completed, new SubscriberContext(delivery, addValues));
         ImmutableInterlocked.Update(ref _subscriptions, static (all, added) => all.Add(added), subscription);
         return subscription;
     }
@@ -49,7 +47,7 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew, Action
         ImmutableInterlocked.Update(ref _subscriptions, static (all, removed) => all.Remove(removed), subscription);
 
     private sealed class Subscription(
-        Subscriptions<T> owner, Action<T> subscriber, Delivery delivery, Action<Exception?>? completed, CallbackContext context)
+        Subscriptions<T> owner, Action<T> subscriber, Delivery delivery, Action<Exception?>? completed, SubscriberContext context)
         : ISubscription
     {
         // The newest value for which no posted call has begun yet.
@@ -99,7 +97,7 @@ internal sealed class Subscriptions<T>(Action<Exception> subscriberThrew, Action
         {
             try
             {
-                delivery.Post(CallWaiting);
+                context.Post(CallWaiting);
             }
             catch (Exception exception)
             {

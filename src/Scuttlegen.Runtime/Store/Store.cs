@@ -148,7 +148,8 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     /// <remarks>
     /// The subscriber may dispatch. If it throws, the store logs the exception, raises <see cref="SubscriberThrew"/>, and still calls the
     /// other subscribers. It runs with the culture and the <see cref="AsyncLocal{T}"/> values that are current now, but outside the trace.
-    /// With <see cref="Delivery.Immediate"/>, it runs with those of the code that dispatches.
+    /// On the thread of a user interface, it uses the present culture of that thread. With <see cref="Delivery.Immediate"/>, it runs with
+    /// the values of the code that dispatches.
     /// </remarks>
     /// <param name="subscriber">
     /// Gets the newest state. There is one call at a time, and never one with an older state after a newer one.

@@ -1,0 +1,92 @@
+using System.Globalization;
+
+namespace Scuttlegen;
+
+/// <summary>
+/// Gives one subscriber its ambient values. These are the values of the code that has subscribed, with one exception: the thread of a user
+/// interface has a language of its own, which the user can switch. A call on that thread uses its present cultures, and may change them.
+/// </summary>
+/// <param name="delivery">The subscriber's delivery. Create this object on the thread that subscribes.</param>
+/// <param name="addValues">Sets further values, which only the subscriber sees.</param>
+internal sealed class SubscriberContext(Delivery delivery, Action? addValues)
+{
+    private static readonly AsyncLocal<object?> Probe = new();
+
+    // An immediate call is a part of the dispatch, and keeps the dispatcher's values.
+    private readonly CallbackContext _values = delivery.IsImmediate ? default : CallbackContext.Capture(addValues);
+    private readonly bool _hasValues = delivery.IsPosted && HasValues();
+
+    // The thread on which the delivery's synchronization context ran at the subscription, if it did. A context that later runs on another
+    // thread, as that of a Blazor Server circuit does, only borrows its threads. Their cultures are not those of its user.
+    private readonly Thread? _thread = delivery.IsCurrent ? Thread.CurrentThread : null;
+
+    private static (CultureInfo Formats, CultureInfo Texts) Cultures
+    {
+        get => (CultureInfo.CurrentCulture, CultureInfo.CurrentUICulture);
+        set
+        {
+            // A thread without a culture of its own must go on following the default of the process.
+            if (value.Formats != CultureInfo.CurrentCulture) CultureInfo.CurrentCulture = value.Formats;
+            if (value.Texts != CultureInfo.CurrentUICulture) CultureInfo.CurrentUICulture = value.Texts;
+        }
+    }
+
+    /// <summary>
+    /// Posts an action that calls <see cref="Run"/>. Most contexts run it with the values of the code that posts. These would hide the
+    /// cultures of a user interface's thread. A thread of the pool has none, so it gets those of the subscriber.
+    /// </summary>
+    public void Post(Action action)
+    {
+        if (_thread is { IsThreadPoolThread: false })
+        {
+            using (CleanContext.ForNewWork()) delivery.Post(action);
+        }
+        else
+        {
+            _values.Run(delivery.Post, action);
+        }
+    }
+
+    public void Run<T>(Action<T> subscriber, T argument)
+    {
+        if (!delivery.IsPosted || (_thread is not null && _thread != Thread.CurrentThread)) _values.Run(subscriber, argument);
+        else if (_hasValues) RunWithPresentCultures(subscriber, argument);
+        else subscriber(argument);
+    }
+
+    // .NET has one shared context without values. Any other context becomes a new object when a value is set and removed again.
+    private static bool HasValues()
+    {
+        var before = ExecutionContext.Capture();
+        Probe.Value = Probe;
+        Probe.Value = null;
+        return ExecutionContext.Capture() != before;
+    }
+
+    private void RunWithPresentCultures<T>(Action<T> subscriber, T argument)
+    {
+        var before = Cultures;
+        var after = before;
+        try
+        {
+            _values.Run(Call, argument);
+        }
+        finally
+        {
+            if (after != before) Cultures = after;
+        }
+
+        void Call(T given)
+        {
+            Cultures = before;
+            try
+            {
+                subscriber(given);
+            }
+            finally
+            {
+                after = Cultures;
+            }
+        }
+    }
+}
