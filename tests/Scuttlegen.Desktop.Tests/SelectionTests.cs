@@ -1,4 +1,6 @@
+using System.Collections.ObjectModel;
 using System.Collections.Specialized;
+using System.ComponentModel;
 using Avalonia.Controls;
 using Avalonia.Controls.Primitives;
 using Avalonia.Data;
@@ -75,10 +77,52 @@ public sealed class SelectionTests
         await using var store = await OpenAsync();
         using var rows = store.BindRows(static shop => shop.Products.ByName());
         var form = new Order(1, Product: 2, Spare: 2, Label: null).Edit();
-        for (var control = 0; control < 2; control++) ((INotifyCollectionChanged)rows).CollectionChanged += (_, _) => form.Spare = null;
+        ComboBox[] boxes = [ChooseSpare(form, rows), ChooseSpare(form, rows)];
 
         foreach (var change in ChangeSecondProduct(store, rows, moves: true))
             Assert.Equal((change, 2, false), (change, form.Spare, form.IsModified));
+        GC.KeepAlive(boxes);
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_form_keeps_its_value_if_a_handler_passes_the_change_on_to_the_list_of_a_combo_box()
+    {
+        await using var store = await OpenAsync();
+        using var rows = store.BindRows(static shop => shop.Products.ByName());
+        var copy = new ObservableCollection<Product>(rows);
+        ((INotifyCollectionChanged)rows).CollectionChanged += (_, change) => copy[change.NewStartingIndex] = rows[change.NewStartingIndex];
+        var form = new Order(1, Product: 2, Spare: 2, Label: null).Edit();
+        var box = ChooseSpare(form, copy);
+
+        var change = ChangeSecondProduct(store, rows, moves: false).First();
+
+        Assert.Equal((change, 2, false, rows[1]), (change, form.Spare, form.IsModified, box.SelectedItem));
+    }
+
+    [AvaloniaTheory(Timeout = 60_000)]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public async Task A_handler_can_clear_a_value_that_the_list_has(bool handlesProperties, bool hasBox)
+    {
+        await using var store = await OpenAsync();
+        using var rows = store.BindRows(static shop => shop.Products.ByName());
+        var form = new Order(1, Product: 2, Spare: 2, Label: null).Edit();
+        var box = hasBox ? ChooseSpare(form, rows) : null;
+        if (handlesProperties) ((INotifyPropertyChanged)rows).PropertyChanged += (_, _) => Clear();
+        else ((INotifyCollectionChanged)rows).CollectionChanged += (_, _) => Clear();
+
+        foreach (var change in ChangeSecondProduct(store, rows, moves: true))
+        {
+            Assert.Equal((change, null, true, null), (change, form.Spare, form.IsModified, box?.SelectedItem));
+            form.Reset();
+        }
+
+        // The box may have handled the change first. The handler must still find the value in the form.
+        void Clear()
+        {
+            if (form.Spare == 2) form.Spare = null;
+        }
     }
 
     [AvaloniaFact(Timeout = 60_000)]
@@ -117,6 +161,14 @@ public sealed class SelectionTests
         rows.Selected = rows[1];
         Assert.NotSame(untouched, form.Value);
     }
+
+    private static ComboBox ChooseSpare(Order.FormModel form, IEnumerable<Product> products) => new()
+    {
+        DataContext = form,
+        ItemsSource = products,
+        SelectedValueBinding = new Binding(nameof(Product.Id)),
+        [!SelectingItemsControl.SelectedValueProperty] = new Binding(nameof(Order.Spare)),
+    };
 
     private static async Task<ShopStore> OpenAsync()
     {

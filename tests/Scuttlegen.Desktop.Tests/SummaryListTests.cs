@@ -155,6 +155,18 @@ public sealed class SummaryListTests : IDisposable
     }
 
     [AvaloniaFact(Timeout = 60_000)]
+    public async Task A_handler_can_clear_the_room_in_a_form()
+    {
+        using var summaries = Bind();
+        await ShowAsync(summaries, _all.Add("mill", "m").Add("yard", "b"));
+        var form = new Order(1, Product: 1, Spare: null, Label: "mill").Edit();
+        ((INotifyCollectionChanged)summaries).CollectionChanged += (_, _) => form.Label = null;
+
+        await ShowAsync(summaries, _all.Remove("mill"));
+        Assert.Equal((null, true), (form.Label, form.IsModified));
+    }
+
+    [AvaloniaFact(Timeout = 60_000)]
     public async Task A_refusal_stays_while_the_next_attempt_waits_for_its_connection()
     {
         var shown = new List<string>();

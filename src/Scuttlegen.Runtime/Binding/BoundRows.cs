@@ -118,7 +118,7 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
 
     /// <inheritdoc/>
     protected override void OnCollectionChanged(NotifyCollectionChangedEventArgs args) =>
-        _transition!.Raise(args, () => Raise(_collectionChanged, handler => handler(this, args)));
+        Raise(_collectionChanged, handler => _transition!.Raise(args, () => handler(this, args)));
 
     /// <inheritdoc/>
     protected override void OnPropertyChanged(PropertyChangedEventArgs args) => Raise(_propertyChanged, handler => handler(this, args));

@@ -23,6 +23,7 @@ internal sealed class ListTransition<TRow>(RowRange<TRow> range, TRow? selected)
     public LookupChange Lookups { get; } =
         new(value => range.Any(row => TRow.Schema.Members.Exists(member => value.Equals(member.Get(row)))));
 
+    /// <summary>Calls one handler. The next handler then finds the values that forms have kept.</summary>
     public void Raise(NotifyCollectionChangedEventArgs change, Action raise)
     {
         _added = change.Action == NotifyCollectionChangedAction.Add ? change.NewItems : null;

@@ -1,10 +1,13 @@
 using System.ComponentModel;
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Tables;
 
 /// <summary>
 /// One change of a bound list, as forms see it. A combo box over the list deselects a row that changes or moves, and writes
 /// <see langword="null"/> into the form that holds its selected value. The user has not made that edit, so the form must not save it.
+/// A handler of the application can still clear the value.
 /// </summary>
 /// <remarks>
 /// Only the control knows both list and form. It writes from within the list's event, so the thread connects the two. This class is public
@@ -14,16 +17,26 @@ namespace Scuttlegen.Tables;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LookupChange(Predicate<object> isListed)
 {
+    // The namespaces of Avalonia, WPF and Windows Forms, .NET MAUI, Uno, and WinUI with the code that calls its native controls.
+    private static readonly string[] Frameworks = ["Avalonia.", "System.Windows.", "Microsoft.Maui.", "Microsoft.UI.", "ABI.", "WinRT."];
+
     [ThreadStatic]
     private static LookupChange? _current;
+
+    private Action? _restore;
 
     /// <summary>Makes the controls select the kept values again. Call it once the list has changed.</summary>
     public Action? Reselect { get; private set; }
 
-    /// <summary>Whether a form must keep a value that is being cleared. If so, <paramref name="restore"/> is called later.</summary>
-    internal static bool Keeps(object? value, Action restore) => value is not null && _current?.TryKeep(value, restore) == true;
+    /// <summary>Whether a form must keep a value that is being cleared.</summary>
+    /// <param name="value">The value.</param>
+    /// <param name="restore">If so, this is called when <see cref="Run"/> ends.</param>
+    /// <param name="reselect">If so, this becomes a part of <see cref="Reselect"/>.</param>
+    internal static bool Keeps(object? value, Action restore, Action reselect) =>
+        value is not null && _current?.TryKeep(value, restore, reselect) == true;
 
     /// <summary>Raises events of the list.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public void Run(Action raise)
     {
         ArgumentNullException.ThrowIfNull(raise);
@@ -36,13 +49,32 @@ public sealed class LookupChange(Predicate<object> isListed)
         finally
         {
             _current = outer;
+            Interlocked.Exchange(ref _restore, null)?.Invoke();
         }
     }
 
-    private bool TryKeep(object value, Action restore)
+    /// <summary>
+    /// A control and a handler of the application get the same event, and call the same setter. The application may even pass the event on
+    /// to a control. So only the calls between <see cref="Run"/> and the setter tell them apart. If the stack has no names, as in some
+    /// native builds, the form keeps its value.
+    /// </summary>
+    private static bool IsCalledByControl()
     {
-        if (!isListed(value)) return false;
-        Reselect += restore;
+        foreach (var frame in new StackTrace().GetFrames())
+        {
+            if (DiagnosticMethodInfo.Create(frame) is not { DeclaringTypeName: { } type } method) continue;
+            if (type == typeof(LookupChange).FullName && method.Name == nameof(Run)) return false;
+            if (Array.Exists(Frameworks, framework => type.StartsWith(framework, StringComparison.Ordinal))) return true;
+        }
+
+        return true;
+    }
+
+    private bool TryKeep(object value, Action restore, Action reselect)
+    {
+        if (!isListed(value) || !IsCalledByControl()) return false;
+        _restore += restore;
+        Reselect += reselect;
         return true;
     }
 }
