@@ -9,6 +9,7 @@ public sealed record Desk(RoomSet<CustomerStore> Customers, RoomSet<CatalogueSto
     public static Desk Of(RoomSet<CustomerStore> set)
     {
         set.ForgetsLostRooms = true;
+        set.FetchesWithoutOpening = true;
         return new(set, set.AddKind(Catalogue.Room, CatalogueStore.OpenAsync), set.Summarize(Overview.Of, DeskJson.Default.Overview));
     }
 }

@@ -49,6 +49,8 @@ internal sealed class BackgroundSync<TStore>
         };
     }
 
+    public bool FetchesCopies { get => _copies.IsEnabled; set => _copies.IsEnabled = value; }
+
     /// <summary>Syncs a room soon, if that is due.</summary>
     public void Check(string room)
     {
@@ -174,8 +176,9 @@ internal sealed class BackgroundSync<TStore>
 
     private bool NeedsHost(DeviceRoom<TStore> room) => _connection.IsConnected && (room.MayHaveUnsentWork || HasNewVersion(room));
 
+    /// <summary>A copy from an earlier session counts only if the application wants copies. Otherwise its room has to be opened.</summary>
     private bool HasNewVersion(DeviceRoom<TStore> room) => _connection.Watched.VersionOf(room.Name) is { } version
-        && !version.AsSpan().SequenceEqual(room.Record?.CopyVersion ?? room.Record?.Version);
+        && !version.AsSpan().SequenceEqual((FetchesCopies ? room.Record?.CopyVersion : null) ?? room.Record?.Version);
 
     /// <summary>Never fails. A record that cannot be read is reported when its room is opened.</summary>
     private async ValueTask<bool> LacksCopyAsync(DeviceRoom<TStore> room)

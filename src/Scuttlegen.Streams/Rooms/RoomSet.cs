@@ -94,6 +94,13 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
     /// <summary>Raised on any thread after a room has closed or was forgotten, also after a sync in the background.</summary>
     public event EventHandler? RoomClosed { add => _roomClosed.Add(value); remove => _roomClosed.Remove(value); }
 
+    /// <summary>
+    /// Whether the set fetches followed rooms of up to 32 KiB without opening them, if more than eight are new. That is several times
+    /// faster. The set's functions <c>open</c> and <c>configure</c> then see such a room only when it is first opened. Set this before you
+    /// follow rooms, and for each kind. Default <see langword="false"/>: the set opens each room that it syncs.
+    /// </summary>
+    public bool FetchesWithoutOpening { get => _background.FetchesCopies; set => _background.FetchesCopies = value; }
+
     private IRoomSet[] Sets
     {
         get

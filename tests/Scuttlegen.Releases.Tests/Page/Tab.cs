@@ -45,6 +45,7 @@ public static class Tab
     public static async Task<int> Follow(int count)
     {
         await using var rooms = CreateSet();
+        rooms.FetchesWithoutOpening = true;
         var done = new TaskCompletionSource();
         var closed = 0;
         rooms.RoomClosed += async (_, _) =>

@@ -4,13 +4,46 @@ using Scuttlegen.Rooms.Tests.Deleting;
 
 namespace Scuttlegen.Rooms.Tests;
 
-/// <summary>A device gets many small rooms without opening them.</summary>
+/// <summary>A device gets many small rooms without opening them, if the application asks for that.</summary>
 public sealed partial class CopyTests : DeletionRig
 {
     private static readonly CutOptions Erasure = new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero };
     private static readonly string[] Rooms = [.. Enumerable.Range(10, 30).Select(static number => $"r{number}")];
 
     private readonly ConcurrentDictionary<string, bool> _opened = [];
+
+    [Fact]
+    public async Task By_default_each_followed_room_is_configured_and_opened()
+    {
+        await FillAsync(hasCheckpoints: false);
+        Company.ConfigureDevices = Note;
+
+        await using var device = await FollowAsync(Company.Device("ann-laptop"));
+
+        await Waiting.UntilAsync(() => Rooms.All(room => File.Exists(Path.Combine(Company.Folder, "ann-laptop", $"{room}.db"))));
+        Assert.Empty(Rooms.Except(_opened.Keys));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task By_default_the_opener_sees_each_followed_room_with_its_updates(bool hasCopies)
+    {
+        await FillAsync(hasCheckpoints: false);
+        if (hasCopies) await (await FollowAsync(Device())).DisposeAsync();
+        var stores = new ConcurrentBag<SiteStore>();
+
+        await using var device = await FollowAsync(Company.Device<SiteStore>(OpenAsync, "ann-laptop"));
+
+        await Waiting.UntilAsync(() => stores.SelectMany(static store => store.State.Findings).Distinct().Count() == Rooms.Length);
+
+        async ValueTask<SiteStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, CancellationToken token)
+        {
+            var store = await SiteStore.OpenAsync(configure, token);
+            stores.Add(store);
+            return store;
+        }
+    }
 
     [Theory]
     [InlineData(false)]
@@ -69,7 +102,7 @@ public sealed partial class CopyTests : DeletionRig
     public async Task A_restored_host_gets_a_copy_back_or_lists_it_as_lost(bool isDiscarded)
     {
         await FillAsync(hasCheckpoints: false);
-        await (await FollowAsync(Company.Device("ann-phone"))).DisposeAsync();
+        await (await FollowAsync(Device("ann-phone"))).DisposeAsync();
         await BackUpAsync();
         await Task.WhenAll(Rooms.Select(room => Host.DispatchAsync(room, new Found("later"), Soon)));
         await (await FollowAsync(Device())).DisposeAsync();
@@ -108,8 +141,12 @@ public sealed partial class CopyTests : DeletionRig
         return device;
     }
 
-    private RoomSet<SiteStore> Device() => Company.Device<SiteStore>(
-        (configure, token) => SiteStore.OpenAsync(options => Note(configure(options)), token), "ann-laptop");
+    private RoomSet<SiteStore> Device(string name = "ann-laptop")
+    {
+        var device = Company.Device<SiteStore>((configure, token) => SiteStore.OpenAsync(options => Note(configure(options)), token), name);
+        device.FetchesWithoutOpening = true;
+        return device;
+    }
 
     private StoreOptions Note(StoreOptions options)
     {

@@ -20,7 +20,7 @@ internal sealed class CopyFetcher<TStore>
 
     // The rooms that the host would not copy on the present connection.
     private readonly ConcurrentDictionary<string, bool> _declined = [];
-    private volatile bool _isOffered, _isRestored;
+    private volatile bool _isEnabled, _isOffered, _isRestored;
 
     public CopyFetcher(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
@@ -38,9 +38,12 @@ internal sealed class CopyFetcher<TStore>
         };
     }
 
+    /// <summary>Whether the application has agreed that rooms arrive without a call of its code.</summary>
+    public bool IsEnabled { get => _isEnabled; set => _isEnabled = value; }
+
     /// <summary>A restored host replaces no copy, because it may lack updates of that.</summary>
     public bool CanFetch(DeviceRoom<TStore> room) =>
-        _isOffered && room.TakesCopy && !_declined.ContainsKey(room.Name) && (!_isRestored || room.Record is null);
+        _isEnabled && _isOffered && room.TakesCopy && !_declined.ContainsKey(room.Name) && (!_isRestored || room.Record is null);
 
     /// <summary>Call this before the first fetch. Never fails.</summary>
     public async Task CleanUpAsync()
