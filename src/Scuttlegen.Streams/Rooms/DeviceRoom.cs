@@ -35,6 +35,9 @@ internal sealed partial class DeviceRoom<TStore>(
 
     // Whether the application is saving the unsent work. If it asked for a lease, it would wait for itself.
     private volatile bool _isForgetting;
+
+    // Whether the store is open or opening for the first time, and only for a sync in the background.
+    private volatile bool _isNewInBackground;
     private TaskCompletionSource _ended = new();
     private int _leases;
     private bool _isDisposed;
@@ -54,6 +57,9 @@ internal sealed partial class DeviceRoom<TStore>(
         _record is { Pending: RoomRecord.Unknown } || !_leftMarks.IsEmpty || (_isMarked && _record is { Pending: 0 });
 
     public bool MayHaveUnsentWork => _record is { Pending: not 0 } || _isMarked || !_leftMarks.IsEmpty;
+
+    /// <summary>Whether the first sync runs in the background. The room has a record by then, but not yet its updates.</summary>
+    public bool IsArriving => _isNewInBackground && _store?.Sync.Status is null or { HasSynced: false, PendingCount: 0 };
 
     /// <summary>The open store, if there is one.</summary>
     public TStore? Store => _store;
@@ -192,6 +198,7 @@ internal sealed partial class DeviceRoom<TStore>(
 
             if (_store is null) FollowSummary(_store = await OpenAsync(dispatches, cancellationToken).ConfigureAwait(false));
             else if (dispatches && !_hasOwnMark) await MarkAsync().ConfigureAwait(false);
+            if (dispatches) _isNewInBackground = false;
             _leases++;
             var ended = _ended.Task;
             return new(_store, ended, () => ended.IsCompleted ? ended : InTurnAsync(Release));
@@ -211,6 +218,8 @@ internal sealed partial class DeviceRoom<TStore>(
         using (CleanContext.ForNewWork()) seat = connection.Enter(name, _record?.Genesis);
         try
         {
+            _isNewInBackground = _record is null && !dispatches;
+
             // Mark the room before anything is written to it. Otherwise a crash would leave updates that nobody sends.
             var genesis = await seat.Genesis.WaitAsync(cancellationToken).ConfigureAwait(false);
             if (_record is null || !index.IsShared)
@@ -229,6 +238,7 @@ internal sealed partial class DeviceRoom<TStore>(
         }
         catch
         {
+            _isNewInBackground = false;
             await seat.DisposeAsync().ConfigureAwait(false);
             throw;
         }
@@ -267,6 +277,7 @@ internal sealed partial class DeviceRoom<TStore>(
         finally
         {
             _hasOwnMark = false;
+            _isNewInBackground = false;
             _store = null;
         }
 

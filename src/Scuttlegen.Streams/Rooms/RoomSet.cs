@@ -258,6 +258,9 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         var list = ImmutableArray.CreateBuilder<(string, int, int)>();
         foreach (var room in _rooms.Loaded.OrderBy(static room => room.Name, StringComparer.Ordinal))
         {
+            // Programs wait until a followed room is listed, and then go offline with it.
+            if (room is { Record: null, Store: null } || room.IsArriving) continue;
+
             // After a crash, only the log knows the numbers.
             if (room is { Store: null, IsUncounted: true, Record: not null }
                 && await room.TryLeaseHeldAsync(cancellationToken).ConfigureAwait(false) is { } lease)

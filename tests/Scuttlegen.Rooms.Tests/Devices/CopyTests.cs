@@ -45,6 +45,33 @@ public sealed partial class CopyTests : DeletionRig
         }
     }
 
+    [Fact]
+    public async Task A_room_that_is_opened_is_listed_only_with_its_updates_as_a_copy_is()
+    {
+        await FillAsync(hasCheckpoints: false);
+        var opening = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var mayOpen = new TaskCompletionSource();
+        await using (var device = Company.Device<SiteStore>(OpenAsync, "ann-laptop"))
+        {
+            await device.FollowAsync(Rooms, Soon);
+            await opening.Task.WaitAsync(Soon);
+            Assert.Empty(await device.ListAsync(Soon));
+            mayOpen.SetResult();
+            await HoldsAsync(device, Rooms);
+        }
+
+        await Company.StopAsync();
+        await using var offline = Company.Device("ann-laptop");
+        foreach (var room in Rooms) Assert.Single((await offline.OpenAsync(room, Soon)).Store.State.Findings);
+
+        async ValueTask<SiteStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, CancellationToken token)
+        {
+            opening.TrySetResult();
+            await mayOpen.Task.WaitAsync(token);
+            return await SiteStore.OpenAsync(configure, token);
+        }
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
