@@ -182,7 +182,7 @@ if [ "$quick" -eq 1 ]; then
   left_out "$results"/*.log | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/  - \2: \1/'
   echo "  - nine tenths of the seeds and random inputs of the long tests"
   if [ "${CI:-}" != true ]; then echo "  - linters, and the checks of the public API and of the library's own merges"; fi
-  echo "  - the server, the browser, the samples and all other projects:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
+  echo "  - the server, the browser, the samples and the rest:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
 fi
 
 failed=$((failed + broken))

@@ -139,4 +139,4 @@ for unshipped in src/*/AnalyzerReleases.Unshipped.md; do
   fi
 done
 
-echo "$version is frozen. Review the changes, run ./test.sh Releases, and go on as docs/compatibility.md says."
+echo "$version is frozen. Review the changes, and go on as docs/compatibility.md says."

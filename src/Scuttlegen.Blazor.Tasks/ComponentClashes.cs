@@ -3,37 +3,37 @@ using System.Text.RegularExpressions;
 namespace Scuttlegen.Blazor.Tasks;
 
 /// <summary>Decides which of the library's components a project must not see, because its tags mean others with the same names.</summary>
-internal static class ComponentClashes
+/// <param name="files">The project's Razor files.</param>
+/// <param name="code">The texts of its C# files.</param>
+/// <param name="references">The paths of the referenced assemblies, the library among them.</param>
+internal sealed class ComponentClashes(List<RazorFile> files, List<string> code, List<string> references)
 {
+    private const string Library = "Scuttlegen.Blazor", Session = "RoomSession";
+
+    private readonly ComponentFinder _finder = new(files, code, references);
+
     /// <summary>A project that uses the library's component anywhere keeps it, and so compiles as before.</summary>
-    /// <param name="library">The library's components that may be hidden.</param>
-    /// <param name="others">The components of the project and of its other references.</param>
-    /// <param name="files">The project's Razor files.</param>
-    /// <param name="code">The texts of its C# files.</param>
-    public static List<string> Find(List<Component> library, List<Component> others, List<RazorFile> files, List<string> code)
+    public bool MustHide(string name)
     {
-        return [.. library.Where(ours => IsOnlyMistaken(ours) && !IsNamedInFull(ours)).Select(static ours => ours.Name)];
-
-        bool IsOnlyMistaken(Component ours)
-        {
-            List<bool> meansOurs =
-            [
-                .. from file in files
-                   where file.Sees(ours)
-                   from attributes in file.Tags(ours.Name)
-                   select MeansOurs(ours, file, attributes),
-            ];
-            return meansOurs.Count > 0 && !meansOurs.Contains(true);
-        }
-
-        bool IsNamedInFull(Component ours) =>
-            files.Select(static file => file.Text).Concat(code).Any(text => Regex.IsMatch(text, $@"\b{ours.Namespace}\.{ours.Name}\b"));
-
-        // A tag without attributes can be the library's only inside its RoomSession, which provides the type argument.
-        bool MeansOurs(Component ours, RazorFile file, string[] attributes) => FindRival(ours.Name, file) is not { } rival
-            || attributes.Any(attribute => ours.Members.Contains(attribute) && !rival.Members.Contains(attribute))
-            || (attributes.Length == 0 && file.Tags("RoomSession").Any() && FindRival("RoomSession", file) is null);
-
-        Component? FindRival(string name, RazorFile file) => others.Find(other => other.Name == name && file.Sees(other));
+        var all = _finder.Find(name);
+        if (all.Count < 2 || all.Find(static each => each.Namespace == Library) is not { } ours || IsNamedInFull(name)) return false;
+        var rivals = all.FindAll(static each => each.Namespace != Library);
+        List<bool> meansOurs =
+        [
+            .. from file in files
+               where file.Sees(ours)
+               from attributes in file.Tags(name)
+               select rivals.Find(file.Sees) is not { } rival
+                   || attributes.Any(attribute => ours.Accepts(attribute) && !rival.Accepts(attribute))
+                   || (attributes.Length == 0 && HasSession(file)),
+        ];
+        return meansOurs.Count > 0 && !meansOurs.Contains(true);
     }
+
+    private bool IsNamedInFull(string name) =>
+        files.Select(static file => file.Text).Concat(code).Any(text => Regex.IsMatch(text, $@"\b{Library}\.{name}\b"));
+
+    /// <summary>A tag without attributes can be the library's only inside its session, which provides the type argument.</summary>
+    private bool HasSession(RazorFile file) =>
+        file.Tags(Session).Any() && !_finder.Find(Session).Exists(each => each.Namespace != Library && file.Sees(each));
 }

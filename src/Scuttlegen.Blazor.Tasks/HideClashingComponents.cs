@@ -26,7 +26,7 @@ public sealed class HideClashingComponents : Microsoft.Build.Utilities.Task
     /// <summary>The project's C# files.</summary>
     public ITaskItem[] CSharpFiles { get; set; } = [];
 
-    /// <summary>The other assemblies that may have components.</summary>
+    /// <summary>All referenced assemblies.</summary>
     public ITaskItem[] References { get; set; } = [];
 
     /// <summary>The project's root namespace.</summary>
@@ -49,16 +49,8 @@ public sealed class HideClashingComponents : Microsoft.Build.Utilities.Task
         if (!files.Exists(file => names.Any(name => file.Tags(name).Any()))) return true;
 
         var code = Existing(CSharpFiles).Select(static item => File.ReadAllText(PathOf(item))).ToList();
-        List<Component> others =
-        [
-            .. from file in files
-               where names.Contains(file.Name)
-               let codeBehind = code.Where(text => text.Contains($"partial class {file.Name}"))
-               select Component.FromSource(file.Namespace, file.Name, file.Text + string.Concat(codeBehind)),
-            .. code.SelectMany(text => Component.FindInCSharp(text, names)),
-            .. Existing(References).SelectMany(reference => Component.FindInAssembly(PathOf(reference), names)),
-        ];
-        Hidden = [.. ComponentClashes.Find(Component.FindInAssembly(Library, names), others, files, code)];
+        var clashes = new ComponentClashes(files, code, [.. Existing(References).Select(PathOf)]);
+        Hidden = [.. names.Where(clashes.MustHide)];
         if (Hidden.Length > 0) WriteCopy();
         return true;
     }
@@ -78,8 +70,9 @@ public sealed class HideClashingComponents : Microsoft.Build.Utilities.Task
             var table = file.PEHeaders.MetadataStartOffset + metadata.GetTableMetadataOffset(TableIndex.TypeDef);
             foreach (var type in metadata.TypeDefinitions)
             {
+                if (!Hidden.Contains(ComponentFinder.NameOf(metadata.GetTypeDefinition(type).Name, metadata))) continue;
+
                 // A row of this table begins with the type's flags, in little-endian order (ECMA-335, II.22.37).
-                if (!Hidden.Contains(Component.NameOf(metadata.GetTypeDefinition(type), metadata))) continue;
                 var row = table + ((MetadataTokens.GetRowNumber(type) - 1) * metadata.GetTableRowSize(TableIndex.TypeDef));
                 bytes[row] = (byte)(bytes[row] & ~(int)TypeAttributes.VisibilityMask);
             }

@@ -6,6 +6,7 @@ namespace Scuttlegen.Blazor.Tasks;
 internal sealed class RazorFile
 {
     private const string ImportsName = "_Imports";
+    private const string Attributes = """(\s+(?<name>[@\w:-]+)(\s*=\s*("[^"]*"|'[^']*'|[^\s>]+))?)*""";
 
     private readonly string[] _folders;
     private readonly HashSet<string> _usings = [];
@@ -52,16 +53,16 @@ internal sealed class RazorFile
         || component.Namespace.Length == 0
         || $"{Namespace}.".StartsWith($"{component.Namespace}.", StringComparison.Ordinal);
 
-    /// <summary>For each tag with this name and no namespace, the names of its attributes.</summary>
+    /// <summary>For each tag with this name and no namespace, the names of its attributes. A type argument is no tag.</summary>
     public IEnumerable<string[]> Tags(string name) =>
-        from Match tag in Regex.Matches(Text, $"""<{name}(?=[\s/>])(\s+(?<name>[@\w:-]+)(\s*=\s*("[^"]*"|'[^']*'|[^\s>]+))?)*""")
+        from Match tag in Regex.Matches(Text, $@"<{name}(?=[\s/]|(?<!\w<{name})>){Attributes}")
         select tag.Groups["name"].Captures.Cast<Capture>().Select(static attribute => attribute.Value).ToArray();
+
+    public IEnumerable<string> Directives(string keyword) =>
+        from Match directive in Regex.Matches(Text, $@"^\s*@{keyword}\s+(?:global::)?([\w.]+)", RegexOptions.Multiline)
+        select directive.Groups[1].Value;
 
     private static string ToIdentifier(string name) => Regex.Replace(name, @"[^\w.]|(?<=^|\.)(?=\d)", "_");
 
     private bool IsBelow(RazorFile imports) => _folders.Take(imports._folders.Length).SequenceEqual(imports._folders);
-
-    private IEnumerable<string> Directives(string keyword) =>
-        from Match directive in Regex.Matches(Text, $@"^\s*@{keyword}\s+(?:global::)?([\w.]+)", RegexOptions.Multiline)
-        select directive.Groups[1].Value;
 }
