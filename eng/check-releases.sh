@@ -27,9 +27,11 @@ while [ $# -gt 0 ]; do
 done
 if [ "${#releases[@]}" -eq 0 ]; then read -ra releases <<<"$(awk '!/^#/ { printf "%s ", $1 }' "$root/eng/releases.txt")"; fi
 
+# A shallow clone lacks the released commits.
 for release in "${releases[@]}"; do
-  if ! git -C "$root" cat-file -e "$(commit_of "$release")" 2>/dev/null; then
-    echo "The commit of $release is missing. This needs a clone with the whole history: run git fetch --unshallow." >&2
+  commit="$(commit_of "$release")"
+  if ! git -C "$root" cat-file -e "$commit" 2>/dev/null && ! git -C "$root" fetch --quiet --depth 1 origin "$commit"; then
+    echo "The commit of $release is missing, and cannot be fetched. Run this in a clone of the repository with its whole history." >&2
     exit 1
   fi
 done

@@ -92,8 +92,10 @@ public sealed class Corpus(ITestOutputHelper output)
     [Fact]
     public async Task Figures()
     {
-        var impure = Impure.Select(row => row.Data).ToList();
-        var pure = Pure.Select(row => row.Data).ToList();
+        Assert.True(Impure.Count >= 150 && Pure.Count >= 100);
+        var step = QuickRun.IsOn ? 10 : 1;
+        var impure = Impure.Select(row => row.Data).Where((_, index) => index % step == 0).ToList();
+        var pure = Pure.Select(row => row.Data).Where((_, index) => index % step == 0).ToList();
         var caught = 0;
         foreach (var file in impure)
             caught += (await FindAsync(file, Read(file))).Count == 0 ? 0 : 1;
@@ -106,7 +108,6 @@ public sealed class Corpus(ITestOutputHelper output)
             $"corpus: recall {caught}/{impure.Count} ({100.0 * caught / impure.Count:F1} %), false alarms {alarmed}/{pure.Count} ({100.0 * alarmed / pure.Count:F1} %)");
         output.WriteLine(figures);
         TestContext.Current.SendDiagnosticMessage(figures);
-        Assert.True(impure.Count >= 150 && pure.Count >= 100, figures);
         Assert.Equal((impure.Count, 0), (caught, alarmed));
     }
 
