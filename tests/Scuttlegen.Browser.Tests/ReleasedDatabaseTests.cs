@@ -59,7 +59,7 @@ public sealed class ReleasedDatabaseTests(Chromium chromium)
     private static readonly string Released = Path.Combine(AppContext.BaseDirectory, "Released");
 
     public static TheoryData<string> Versions =>
-        [.. new DirectoryInfo(Released).EnumerateDirectories().Select(static folder => folder.Name)];
+        [.. new DirectoryInfo(Released).EnumerateFiles(FileName, SearchOption.AllDirectories).Select(static file => file.Directory!.Name)];
 
     [Theory]
     [MemberData(nameof(Versions))]

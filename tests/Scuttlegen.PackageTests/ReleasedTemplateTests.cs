@@ -1,6 +1,9 @@
 namespace Scuttlegen.PackageTests;
 
 /// <summary>Applications from the templates of earlier releases work with these packages, unchanged.</summary>
+/// <remarks>They run alone, because their builds would starve the tests that wait for a browser.</remarks>
+[Collection(nameof(ReleasedTemplateTests))]
+[CollectionDefinition(nameof(ReleasedTemplateTests), DisableParallelization = true)]
 public sealed class ReleasedTemplateTests(Packages packages)
 {
     private static readonly string Scripts = Path.Combine(SampleProcess.RepositoryRoot, "eng");

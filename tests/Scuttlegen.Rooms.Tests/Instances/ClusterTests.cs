@@ -310,6 +310,7 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         var openings = 0;
         await using (var online = _other.Device<SiteStore>(CountAsync, "bob-phone"))
         {
+            online.FetchesWithoutOpening = true;
             await online.FollowAsync(rooms, Soon);
             await Waiting.UntilAsync(async () => (await online.ListAsync(Soon)).Length == rooms.Length);
         }
