@@ -57,9 +57,10 @@ internal static class CollectionEmitter
         var forgive = Forgive(type, type.Element);
         writer.Line(type.Shape switch
         {
+            _ when type.Class is not null => Return(type, Create(type.Class, type.Element.Name, "items"), type.Element),
             SequenceShape.ImmutableArray =>
                 $"return global::System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(items){forgive};",
-            SequenceShape.ImmutableList =>
+            SequenceShape.List =>
                 $"return global::System.Collections.Immutable.ImmutableList.Create<{type.Element.Name}>(items){forgive};",
             _ => $"return items{forgive};",
         });
@@ -170,7 +171,7 @@ internal static class CollectionEmitter
         writer.Open($"public static {type.Name} Read{type.Helper}({Reader})")
             .Line("var count = reader.ReadArrayHeader();")
             .Line("reader.Enter();")
-            .Line($"var items = {Factory(type.Factory, type.Element.Name, type.Comparer)};")
+            .Line($"var items = {Factory(type, type.Factory, type.Element.Name, type.Comparer)};")
             .Line("var previous = default(global::System.ReadOnlySpan<byte>);")
             .Open("for (var i = 0; i < count; i++)")
             .Line("var start = reader.Position;")
@@ -179,7 +180,7 @@ internal static class CollectionEmitter
             .Close()
             .Line()
             .Line("reader.Leave();")
-            .Line($"return items.ToImmutable(){Forgive(type, type.Element)};")
+            .Line(Return(type, "items", type.Element))
             .Close();
     }
 
@@ -196,7 +197,7 @@ internal static class CollectionEmitter
         writer.Open($"public static {type.Name} Read{type.Helper}({Reader})")
             .Line("var count = reader.ReadMapHeader();")
             .Line("reader.Enter();")
-            .Line($"var items = {Factory(type.Factory, $"{type.Key.Name}, {type.Value.Name}", type.Comparer)};")
+            .Line($"var items = {Factory(type, type.Factory, $"{type.Key.Name}, {type.Value.Name}", type.Comparer)};")
             .Line("var previous = default(global::System.ReadOnlySpan<byte>);")
             .Open("for (var i = 0; i < count; i++)")
             .Line("var start = reader.Position;")
@@ -206,7 +207,7 @@ internal static class CollectionEmitter
             .Close()
             .Line()
             .Line("reader.Leave();")
-            .Line($"return items.ToImmutable(){Forgive(type, type.Value)};")
+            .Line(Return(type, "items", type.Value))
             .Close();
     }
 
@@ -265,6 +266,17 @@ internal static class CollectionEmitter
     private static string Forgive(HelperType type, WireType element) =>
         element is NullableType { IsValueType: false } && !type.Name.Contains(element.Name) ? "!" : "";
 
-    private static string Factory(string factory, string arguments, string comparer) =>
-        $"global::System.Collections.Immutable.{factory}.CreateBuilder<{arguments}>({comparer})";
+    private static string Factory(HelperType type, string factory, string arguments, string comparer) => type.Class is null
+        ? $"global::System.Collections.Immutable.{factory}.CreateBuilder<{arguments}>({comparer})"
+        : Create(type.Class, arguments, comparer);
+
+    private static string Create(MutableClass type, string typeArguments, string argument) =>
+        $"new global::System.Collections.Generic.{type.Name}<{typeArguments}>({argument})";
+
+    private static string Return(HelperType type, string items, WireType element) => type.Class switch
+    {
+        null => $"return {items}.ToImmutable(){Forgive(type, element)};",
+        { IsWrapped: true } => $"return new {type.Name}({items}{Forgive(type, element)});",
+        _ => $"return {items}{Forgive(type, element)};",
+    };
 }

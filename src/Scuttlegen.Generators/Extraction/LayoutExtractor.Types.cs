@@ -64,7 +64,7 @@ internal sealed partial class LayoutExtractor
 
         if (type is not INamedTypeSymbol named || type.TypeKind is not (TypeKind.Class or TypeKind.Struct or TypeKind.Interface))
         {
-            var (reason, wayOut) = Explain(type);
+            var (reason, wayOut) = Refusals.Explain(type, isInState: store is not null);
             FailMember(type, reason, wayOut);
             return null;
         }
@@ -74,7 +74,18 @@ internal sealed partial class LayoutExtractor
             : isCollection ? null
             : ClassifyCodec(named, out var hasCodec) is { } codec ? codec
             : hasCodec ? null
+            : store is null && ActionCollections.Find(named) is var (like, filled) ? ClassifyActionCollection(named, like, filled)
             : ClassifyObject(named);
+    }
+
+    // A declared codec comes first, because released actions hold these types through one.
+    private HelperType? ClassifyActionCollection(INamedTypeSymbol type, string counterpart, MutableClass? filled)
+    {
+        RoundTripsExactly = false;
+        if (type.TypeArguments is [var key, var value]) return Map(type, counterpart, key, value, filled);
+        if (counterpart != "ImmutableList") return Set(type, counterpart, type.TypeArguments[0], filled);
+        var mayBeSet = type.OriginalDefinition.SpecialType == SpecialType.System_Collections_Generic_ICollection_T;
+        return Sequence(type, mayBeSet ? SequenceShape.ReadOnlyCollection : SequenceShape.List, "ListOf", type.TypeArguments[0], filled);
     }
 
     private WireType? ClassifyArray(IArrayTypeSymbol type)
@@ -103,7 +114,7 @@ internal sealed partial class LayoutExtractor
                 : Sequence(type, SequenceShape.ImmutableArray, "ImmutableArrayOf", argument);
         }
 
-        if (definition.Is(Collections, "ImmutableList`1")) return Sequence(type, SequenceShape.ImmutableList, "ImmutableListOf", argument);
+        if (definition.Is(Collections, "ImmutableList`1")) return Sequence(type, SequenceShape.List, "ImmutableListOf", argument);
         if (definition.Is("System", "ReadOnlyMemory`1") && Block(type, argument, BytesShape.Memory) is { } memory)
         {
             RoundTripsExactly = false;
@@ -146,26 +157,32 @@ internal sealed partial class LayoutExtractor
         return ScalarTypes.FindBlockNumber(element) is { } number ? new BytesType(TypeNames.InCode(type), shape, number) : null;
     }
 
-    private HelperType? Sequence(ITypeSymbol type, SequenceShape shape, string prefix, ITypeSymbol elementType) =>
+    private HelperType? Sequence(ITypeSymbol type, SequenceShape shape, string prefix, ITypeSymbol elementType, MutableClass? filled = null) =>
         Helper(type, prefix + WordFor(elementType), helper => Classify(elementType) is { } element
-            ? new SequenceType(TypeNames.InCode(type), helper, shape, element)
+            ? new SequenceType(TypeNames.InCode(type), helper, shape, element) { Class = filled }
             : null);
 
-    private HelperType? Set(INamedTypeSymbol type, string factory, ITypeSymbol elementType)
+    private HelperType? Set(INamedTypeSymbol type, string factory, ITypeSymbol elementType, MutableClass? filled = null)
     {
         // The comparer that a collection brings along is not on the wire.
         RoundTripsExactly = false;
         return Helper(type, "SetOf" + WordFor(elementType), helper => Classify(elementType) is { } element
             ? new SetType(TypeNames.InCode(type), helper, factory, SortOrders.ComparerFor(elementType, element, factory), element)
+            {
+                Class = filled,
+            }
             : null);
     }
 
-    private HelperType? Map(INamedTypeSymbol type, string factory, ITypeSymbol keyType, ITypeSymbol valueType)
+    private HelperType? Map(INamedTypeSymbol type, string factory, ITypeSymbol keyType, ITypeSymbol valueType, MutableClass? filled = null)
     {
         RoundTripsExactly = false;
         return Helper(type, "MapOf" + WordFor(keyType) + "To" + WordFor(valueType), helper =>
             Classify(keyType) is { } key && Classify(valueType) is { } value
                 ? new MapType(TypeNames.InCode(type), helper, factory, SortOrders.ComparerFor(keyType, key, factory), key, value)
+                {
+                    Class = filled,
+                }
                 : null);
     }
 
@@ -259,7 +276,7 @@ internal sealed partial class LayoutExtractor
         if (IsPair(type)) return LayOutPair(type);
         var union = UnionShape.Of(type, _within, compilation);
         if (NoteRecursion(TypeNames.InCode(type)) || union is not null || !CannotBeLaidOut(type)) return LayOut(type, union);
-        var (reason, wayOut) = Explain(type);
+        var (reason, wayOut) = Refusals.Explain(type, isInState: store is not null);
         FailMember(type, reason, wayOut);
         return null;
     }
@@ -269,31 +286,6 @@ internal sealed partial class LayoutExtractor
         || type.TypeKind == TypeKind.Interface
         || type.SpecialType != SpecialType.None
         || (!TypeNames.IsTuple(type) && TypeNames.Assembly(type).IsPlatform && type.DeclaringSyntaxReferences.Length == 0);
-
-    private static (string Reason, string WayOut) Explain(ITypeSymbol type) => type switch
-    {
-        { TypeKind: TypeKind.Dynamic } or { SpecialType: SpecialType.System_Object } =>
-            ("a receiver cannot know which type to read", "declare the member with the type it really has"),
-        { SpecialType: SpecialType.System_IntPtr or SpecialType.System_UIntPtr } =>
-            ("its range differs between machines", "use long or ulong"),
-        { TypeKind: TypeKind.Delegate } => ("code does not travel", "carry the data that the code would work on"),
-        { TypeKind: TypeKind.Pointer or TypeKind.FunctionPointer } => ("addresses do not travel", "carry the data itself"),
-        { TypeKind: TypeKind.TypeParameter } => ("its layout differs from use to use", "use a concrete type"),
-        { IsTupleType: true } => ("it is a tuple of fewer than two elements", "use the element by itself"),
-        { IsRefLikeType: true } => ("it cannot be kept in the log", "use byte[] or ImmutableArray<byte>"),
-        _ when KnownSyntax.IsNewer(type) =>
-            ("its syntax is newer than the generator", "use records with [GossipUnion], or " + CodecAdvice.For(type)),
-        INamedTypeSymbol named when IsEnumerable(named) =>
-            ("it is no immutable collection of fixed order", "use ImmutableArray<T>, ImmutableList<T> or an immutable set or dictionary"),
-        { TypeKind: TypeKind.Interface } or { IsAbstract: true } =>
-            ("a receiver cannot know which implementation to read",
-                "mark it [GossipUnion(typeof(…), …)] with the types it may be, use a sealed record, or " + CodecAdvice.For(type)),
-        _ => ("it has no wire form", "carry its data in members of supported types, or " + CodecAdvice.For(type)),
-    };
-
-    private static bool IsEnumerable(INamedTypeSymbol type) =>
-        type.SpecialType == SpecialType.System_Collections_IEnumerable
-        || type.AllInterfaces.Any(i => i.SpecialType == SpecialType.System_Collections_IEnumerable);
 
     private static string WordFor(ITypeSymbol type) => type switch
     {

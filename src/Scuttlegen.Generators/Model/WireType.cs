@@ -42,7 +42,15 @@ internal sealed record CodecType(string Name, string Layout, string Holder, stri
 }
 
 /// <summary>A type that has generated helper methods: <c>SizeOf{Helper}</c>, <c>Write{Helper}</c>, <c>Read{Helper}</c>.</summary>
-internal abstract record HelperType(string Name, string Layout, string Helper) : WireType(Name, Layout);
+internal abstract record HelperType(string Name, string Layout, string Helper) : WireType(Name, Layout)
+{
+    /// <summary>The collection that readers fill, if it is neither an array nor immutable.</summary>
+    public MutableClass? Class { get; init; }
+}
+
+/// <summary>A class of <c>System.Collections.Generic</c>.</summary>
+/// <param name="IsWrapped">Whether it is passed to the constructor of the declared type.</param>
+internal sealed record MutableClass(string Name, bool IsWrapped = false);
 
 internal sealed record SequenceType(string Name, string Helper, SequenceShape Shape, WireType Element)
     : HelperType(Name, "[" + Element.Layout + "]" + (Shape == SequenceShape.ImmutableArray ? "?" : ""), Helper);
@@ -51,7 +59,7 @@ internal enum SequenceShape
 {
     Array,
     ImmutableArray,
-    ImmutableList,
+    List,
     ReadOnlyList,
     ReadOnlyCollection,
     Enumerable,
