@@ -57,6 +57,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
             if (binding.Store.DispatchClass is not null)
                 Add(output, binding.Store.Declaration.HintName + DispatchSuffix, GenericDispatchEmitter.EmitExtensions(binding));
         });
+        CheckLevel.Register(context, bindings);
         var rights = declared.SelectMany(static (all, _) => all.LateRights);
         context.RegisterSourceOutput(rights, static (output, right) =>
             Add(output, right.Declaration.HintName + RightSuffix, LateRightEmitter.Emit(right)));

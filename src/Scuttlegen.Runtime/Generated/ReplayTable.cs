@@ -48,6 +48,12 @@ public abstract class ReplayTable<TState>
     /// <inheritdoc cref="GossipStoreAttribute.OrdersByClock" path="/summary"/>
     public virtual bool OrdersByClock => false;
 
+    /// <summary>The property <c>ScuttlegenCheckLevel</c> of the store's project: 6 for 0.6, and 0 if it is not set.</summary>
+    public virtual int CheckLevel => 0;
+
+    /// <summary>Whether an operation that would lose data is refused. Otherwise it is only reported.</summary>
+    internal bool RefusesLosses => CheckLevel >= 6;
+
     /// <summary>
     /// The latest version of the application for which the store has reducers and guards. It may be later than
     /// <see cref="ApplicationVersion"/>.

@@ -24,6 +24,8 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override bool OrdersByClock => table.OrdersByClock;
 
+    public override int CheckLevel => table.CheckLevel;
+
     public override ImmutableArray<Type> ActionTypes => table.ActionTypes;
 
     public override string Contract => table.Contract;

@@ -78,6 +78,16 @@ public sealed class RuleTable
         Repository.Match($"src/Scuttlegen.Runtime/build/Scuttlegen.{preset}.globalconfig", text.ToString());
     }
 
+    [Fact]
+    public void The_check_level_makes_errors_of_its_warnings() => Repository.Match(
+        "src/Scuttlegen.Runtime/build/Scuttlegen.Level06.globalconfig",
+        "# Chosen by <ScuttlegenCheckLevel>0.6</ScuttlegenCheckLevel>. Your own .editorconfig or .globalconfig overrides it.\n"
+        + "is_global = true\nglobal_level = -9\n\n"
+        + string.Concat(OfLevel06.Select(static id => $"dotnet_diagnostic.{id}.severity = error\n")));
+
+    /// <summary>Warnings on code that earlier releases compiled. Only the check level makes errors of them, and no preset does.</summary>
+    private static readonly string[] OfLevel06 = ["SCUT3029"];
+
     /// <summary>The store decides how severe these are, so no preset names them.</summary>
     private static readonly HashSet<string> OnGuards =
         [RuleIds.GuardTrustsAction, RuleIds.GuardTrustsName, RuleIds.GuardComparesDevice, RuleIds.GuardTrustsClock];
@@ -140,10 +150,11 @@ public sealed class RuleTable
         private static readonly HashSet<string> Reminders =
         [
             "SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared,
-            RuleIds.CheckedMethod,
+            RuleIds.CheckedMethod, "SCUT3030",
         ];
 
         public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)
+            || OfLevel06.Contains(rule.Id)
             ? Word(rule.DefaultSeverity)
             : Word(rule.DefaultSeverity == DiagnosticSeverity.Info ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error);
 
