@@ -104,13 +104,24 @@ internal sealed record CutDraft<TState>(
             writer.WriteUInt32((uint)table.StateVersion);
         }
 
-        table.WriteState(state, ref writer);
+        try
+        {
+            table.WriteState(state, ref writer);
+        }
+        catch (InsufficientExecutionStackException exception)
+        {
+            throw TooDeep(exception);
+        }
+
         if (writer.Loss is { } loss)
             throw new CutRefusedException($"No snapshot was made, because the state would be different after it was read again: {loss}.");
         var bytes = encryption?.AllocatePlaintext(writer.Length) ?? GC.AllocateUninitializedArray<byte>(writer.Length);
         buffer.MoveTo(bytes);
         return bytes;
     }
+
+    public static CutRefusedException TooDeep(Exception cause) =>
+        new($"No snapshot was made, because the state is {WireLimits.TooDeep}.", cause);
 
     /// <summary>Writes the snapshot of a store with an authority.</summary>
     private WrittenSnapshot? WriteConfirmed(CutOptions options, long date, long now, List<CoveredFeed> before)

@@ -32,7 +32,7 @@ internal sealed record DecodedSnapshot<TState>(Snapshot Snapshot, TState State, 
     /// <param name="table">Reads the state.</param>
     /// <param name="bytes">The snapshot, not encrypted.</param>
     /// <param name="stateHash">The hash of the state that was written.</param>
-    /// <exception cref="CutRefusedException">A codec fails to read what it has written, or reads another value.</exception>
+    /// <exception cref="CutRefusedException">The state is nested too deep, or a codec does not read what it has written.</exception>
     public static DecodedSnapshot<TState> ReadBack(ReplayTable<TState> table, ReadOnlyMemory<byte> bytes, ChainHash stateHash)
     {
         const string advice = "Check that each codec of your own reads exactly what it writes.";
@@ -40,6 +40,10 @@ internal sealed record DecodedSnapshot<TState>(Snapshot Snapshot, TState State, 
         {
             var decoded = Read(table, Snapshot.Read(bytes));
             if (StateHash.Of(table, decoded.State) == stateHash) return decoded;
+        }
+        catch (WireFormatException exception) when (exception.Error == WireFormatError.TooDeep)
+        {
+            throw CutDraft<TState>.TooDeep(exception);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {

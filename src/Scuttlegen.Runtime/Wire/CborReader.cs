@@ -371,7 +371,7 @@ public ref partial struct CborReader
 
     [DoesNotReturn]
     private static void ThrowTooDeep(int offset) =>
-        throw new WireFormatException(WireFormatError.TooDeep, offset, $"Values are nested deeper than {WireLimits.MaxDepth}");
+        throw new WireFormatException(WireFormatError.TooDeep, offset, $"Values are {WireLimits.TooDeep}");
 
     [DoesNotReturn]
     private static void ThrowUnexpected(int offset, string expected, byte initial) =>

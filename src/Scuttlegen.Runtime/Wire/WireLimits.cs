@@ -39,4 +39,8 @@ public static class WireLimits
 
     /// <summary>The most levels to which CBOR items may be nested.</summary>
     public const int MaxDepth = 64;
+
+    /// <summary>The end of each message about <see cref="MaxDepth"/>.</summary>
+    internal static string TooDeep =>
+        $"nested deeper than {MaxDepth} levels. Keep the items of a long chain or a deep tree in a collection, and link them by ids";
 }
