@@ -59,6 +59,8 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
         Descriptors.InvalidRights,
         Descriptors.ManyOverloads,
         Descriptors.SharedReasonKind,
+        Descriptors.IncompleteLayout,
+        Descriptors.UnverifiedLayout,
     ];
 
     /// <inheritdoc/>

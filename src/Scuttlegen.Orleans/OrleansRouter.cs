@@ -53,7 +53,7 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         async holder =>
         {
             // An instance of 0.3.0 knows only the first call.
-            var group = Array.ConvertAll(actions, _codec.WriteAction);
+            var group = Array.ConvertAll(actions, action => _codec.WriteAction(action, _cluster.Logger));
             var cause = group is [var (name, bytes)] && alias is null
                 ? await _cluster[holder].DispatchAsync(room, name, bytes, cancellationToken).ConfigureAwait(false)
                 : await _cluster[holder].DispatchGroupAsync(room, group, alias, cancellationToken).ConfigureAwait(false);

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Hosting;
 using Scuttlegen.Runtime;
 using Scuttlegen.Wire;
 
@@ -44,14 +46,12 @@ internal sealed class RoomCodec<TState>
     }
 
     /// <exception cref="ArgumentException">The store does not replicate such actions.</exception>
-    public (string Kind, byte[] Bytes) WriteAction(IGossipAction action)
+    public (string Kind, byte[] Bytes) WriteAction(IGossipAction action, ILogger logger)
     {
         var kind = _table.KindOf(action);
         if (kind < 0 || kind >= _table.Kinds.Length)
             throw new ArgumentException($"The store '{_table.StoreName}' has no action '{action.GetType().Name}'.", nameof(action));
-        var writer = new CborWriter(new byte[_table.GetMaxSize(kind, action)]);
-        _table.Write(kind, action, ref writer);
-        return (_table.Kinds[kind], writer.Written.ToArray());
+        return (_table.Kinds[kind], new HostEncoder<TState>(_table, logger).Encode(action).Payload);
     }
 
     /// <exception cref="IOException">This build lacks the action, or some of its members.</exception>
@@ -61,8 +61,15 @@ internal sealed class RoomCodec<TState>
         var reader = new CborReader(bytes);
 
         // Reading skips unknown members. This instance writes the update, so they would be lost for good.
-        return kind >= 0 && _table.Read(kind, ref reader) is IGossipAction action && WriteAction(action).Bytes.Length >= bytes.Length
+        return kind >= 0 && _table.Read(kind, ref reader) is IGossipAction action && SizeOf(kind, action) >= bytes.Length
             ? action
             : throw new IOException($"The room's instance runs a build that cannot write this '{name}'. Try again after the upgrade.");
+    }
+
+    private int SizeOf(int kind, IGossipAction action)
+    {
+        var writer = new CborWriter(new byte[_table.GetMaxSize(kind, action)]);
+        _table.Write(kind, action, ref writer);
+        return writer.Length;
     }
 }

@@ -120,7 +120,8 @@ internal sealed class LateDeclarations(
     /// <summary>Whether SCUT3001 advises a codec for the type already. Editors show that rule without a build.</summary>
     private bool IsReportedAsUnsent(INamedTypeSymbol type, INamedTypeSymbol owner) =>
         Attributes.FindKind(owner) is not null && !LayoutExtractor.HasOwnCodec(type) && !type.IsAbstract
-        && new ObjectShape(type, owner, compilation).Unsent.Any(data => !data.IsMadeAgain && CodecAdvice.IsOutOfReach(data.Field));
+        && ObjectShape.Of(type, owner, compilation, allMembers: false).Unsent
+            .Any(data => !data.IsMadeAgain && CodecAdvice.IsOutOfReach(data.Field));
 
     private List<(string Name, ISymbol Member)> LateData(INamedTypeSymbol type, SeenDeclaration declaration)
     {
@@ -151,7 +152,7 @@ internal sealed class LateDeclarations(
     /// <summary>Whether peers work the field out by themselves.</summary>
     private static bool StaysAtHome(INamedTypeSymbol type, IFieldSymbol field) =>
         InstanceStorage.Of(type).Fields.FirstOrDefault(f => SymbolEqualityComparer.Default.Equals(f.Symbol, field)) is { } stored
-        && (stored.IsExempt || new Construction(constructor: null, members: []).MakesAgain(stored));
+        && (stored.IsExempt || new Construction(constructor: null, members: [], new SourceView(type.ContainingAssembly)).MakesAgain(stored));
 
     /// <summary>
     /// Whether a parameter of the primary constructor is used where only a field of its own can keep it: outside of initializers and of

@@ -93,7 +93,7 @@ internal sealed class DeclaredLayout
     /// <summary>A patch that ends before a member does not change it.</summary>
     private RecordNode AnnotatePatch(RecordNode patch, RowShape row, INamedTypeSymbol within) => patch with
     {
-        FormerOrder = FormerOrder(patch, new ObjectShape(row.Row, within, Compilation).Members.Select(static member => member.Symbol.Name)),
+        FormerOrder = FormerOrder(patch, MembersOf(row.Row, within, patch).Select(static member => member.Symbol.Name)),
         Members =
         [
             .. patch.Members.Zip(row.Members, (member, declared) => member with
@@ -108,7 +108,7 @@ internal sealed class DeclaredLayout
     {
         List<(string Name, ITypeSymbol Type)> types = LayoutExtractor.IsPair(type)
             ? [("Key", type.TypeArguments[0]), ("Value", type.TypeArguments[1])]
-            : new ObjectShape(type, within, Compilation).Members.Select(static member => (member.Symbol.Name, member.Type)).ToList();
+            : MembersOf(type, within, record).Select(static member => (member.Symbol.Name, member.Type)).ToList();
         var encoded = model?.Encoded ?? [];
         return record with
         {
@@ -125,6 +125,15 @@ internal sealed class DeclaredLayout
                 }),
             ],
         };
+    }
+
+    /// <summary>The members of a type, by the rules that gave its layout.</summary>
+    private IReadOnlyList<ShapeMember> MembersOf(INamedTypeSymbol type, INamedTypeSymbol within, RecordNode layout)
+    {
+        var usual = ObjectShape.Of(type, within, Compilation, AllMembers.IsSetOn(type)).Members;
+        return layout.Members.All(member => usual.Any(known => known.Symbol.Name == member.Name))
+            ? usual
+            : ObjectShape.Of(type, within, Compilation, allMembers: true).Members;
     }
 
     private static List<string>? FormerOrder(RecordNode record, IEnumerable<string> names) =>

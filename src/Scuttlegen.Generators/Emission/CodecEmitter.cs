@@ -123,6 +123,14 @@ internal sealed class CodecEmitter(
     public void WriteObject(IndentedWriter writer, ObjectModel model, string value)
     {
         if (!isSized) GuardStack(writer);
+        else if (model.MayBeDerived) writer.Line($"writer.NoteType({value});");
+        if (model.ReadBack is var (name, shown))
+        {
+            writer.Line($"writer.NoteUnverified({TableEmitter.Literal(name)});");
+            foreach (var (member, code) in shown)
+                writer.Line($"writer.NoteShown({TableEmitter.Literal($"{name}.{member}")}, {value}, static shown => {code});");
+        }
+
         var members = model.Encoded;
         writer.Line($"writer.WriteArrayHeader({Number(members.Count)});");
         foreach (var member in members) Write(writer, member.Type, ValueOf(member, value));

@@ -46,6 +46,7 @@ internal static class CollectionEmitter
             writer.Open($"public static int SizeOf{type.Helper}({type.Name} value)");
             if (isImmutableArray) writer.Line("if (value.IsDefault) return 1;");
             else writer.Line(RequireValue);
+            if (type.Shape == SequenceShape.Enumerable) writer.Line("value = global::Scuttlegen.Wire.CborCodec.ReadOnce(value);");
             EmitSize(writer, code, type, length, ("item", type.Element));
             writer.Close().Line();
         }
@@ -74,6 +75,7 @@ internal static class CollectionEmitter
         if (isImmutableArray) writer.Open("if (value.IsDefault)").Line("writer.WriteNull();").Line("return;").Close().Line();
         var isInterface = type.Shape is SequenceShape.ReadOnlyList or SequenceShape.ReadOnlyCollection or SequenceShape.Enumerable;
         if (!code.IsSized && isInterface) writer.Line("writer.NoteItems(value);");
+        else if (type.Shape == SequenceShape.Enumerable) writer.Line("value = writer.ReadOnce(value);");
         writer.Line($"writer.WriteArrayHeader({length});");
 
         // Behind these interfaces may be a set, whose order differs between peers that hold the same.

@@ -20,7 +20,8 @@ internal static class AccessModels
         var type = constructor.ContainingType;
         if (constructor.IsImplicitlyDeclared && type.IsValueType)
             return new CreationModel(null, TypeNames.InCode(type), "", new GenericModel("", "", ""));
-        var parameters = constructor.OriginalDefinition.Parameters.Select(p => $"{Annotated(p.Type)} {TypeNames.Escape(p.Name)}");
+        var parameters = constructor.OriginalDefinition.Parameters
+            .Select(p => $"{(p.RefKind == RefKind.In ? "in " : "")}{Annotated(p.Type)} {TypeNames.Escape(p.Name)}");
         return new CreationModel(helper, TypeNames.InCode(type.OriginalDefinition), string.Join(", ", parameters), Generic(type));
     }
 

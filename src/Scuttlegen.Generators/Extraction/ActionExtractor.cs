@@ -35,7 +35,7 @@ internal static class ActionExtractor
             root.Model,
             layout.Helpers.ToEquatableArray(),
             layout.Objects.ToEquatableArray(),
-            SharesHelpers: !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)),
+            SharesHelpers: !layout.MixesRules && !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)),
             UsesObsolete: CompilerMarks.HasObsoletePart(action),
             IsReason: Attributes.Find(action, Attributes.Reason) is not null);
     }

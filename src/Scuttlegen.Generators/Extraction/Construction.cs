@@ -7,7 +7,8 @@ namespace Scuttlegen.Generators.Extraction;
 /// <summary>Which fields a receiver gets right without reading them, because the type's own code gives them the same value again.</summary>
 /// <param name="constructor">The constructor that receivers call.</param>
 /// <param name="members">The encoded members: those with a parameter are passed to it.</param>
-internal sealed class Construction(IMethodSymbol? constructor, IReadOnlyList<ShapeMember> members)
+/// <param name="view">The source that may be read.</param>
+internal sealed class Construction(IMethodSymbol? constructor, IReadOnlyList<ShapeMember> members, SourceView view)
 {
     /// <summary>
     /// Whether nothing but construction sets the field, from nothing but constants and parameters whose members cannot change afterwards: a
@@ -16,10 +17,10 @@ internal sealed class Construction(IMethodSymbol? constructor, IReadOnlyList<Sha
     /// </summary>
     public bool Repeats(StoredField field)
     {
-        if (field.Owner.DeclaringSyntaxReferences.Length == 0)
+        if (!view.Shows(field.Owner))
         {
             return field.Name != InstanceStorage.Items
-                && (field.Symbol is IEventSymbol || !MetadataFields.MayBeGiven(field.Owner, members));
+                && (field.Symbol is IEventSymbol || !MetadataFields.MayBeGiven(field.Owner, members, view));
         }
 
         if (field.Symbol is IParameterSymbol captured)
@@ -39,6 +40,7 @@ internal sealed class Construction(IMethodSymbol? constructor, IReadOnlyList<Sha
     /// </summary>
     public bool MakesAgain(StoredField field)
     {
+        if (!view.Shows(field.Owner)) return false;
         if (field.Symbol is IEventSymbol { DeclaringSyntaxReferences.Length: > 0 } @event) return !IsRaised(@event, field.Owner);
         if (!CanFollow(field.Symbol)) return false;
         var changes = FieldChange.Of(field).ToLookup(IsInConstructor);
@@ -95,9 +97,9 @@ internal sealed class Construction(IMethodSymbol? constructor, IReadOnlyList<Sha
                     && assignment.Kind() is SyntaxKind.AddAssignmentExpression or SyntaxKind.SubtractAssignmentExpression));
 
     private bool IsPassed(string parameter) =>
-        members.Any(member => member.Parameter?.Name == parameter && member is { Fault: null, IsAssigned: false });
+        members.Any(member => member.Parameter?.Name == parameter && member is { Fault: null, IsAssigned: false, SetsField: false });
 
     private bool IsFixed(string parameter) => members.Any(member =>
-        member.Parameter?.Name == parameter && member is { Fault: null, IsAssigned: false }
+        member.Parameter?.Name == parameter && member is { Fault: null, IsAssigned: false, SetsField: false }
         && member.Symbol is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null });
 }

@@ -8,25 +8,47 @@ namespace Scuttlegen.Generators.Extraction;
 internal static class Constructors
 {
     /// <summary>Whether the member holds, after the constructor, just what the parameter was given. What no source shows is trusted.</summary>
-    public static bool Keep(ISymbol member, IParameterSymbol parameter) =>
-        DeclarationOf(parameter.ContainingSymbol as IMethodSymbol) switch
+    public static bool Keep(ISymbol member, IParameterSymbol parameter, SourceView view) =>
+        !view.Shows(parameter) || DeclarationOf(parameter.ContainingSymbol as IMethodSymbol) switch
         {
-            TypeDeclarationSyntax type => IsInitializedWith(type, member, parameter),
-            ConstructorDeclarationSyntax constructor => IsAssigned(constructor, member, parameter),
+            TypeDeclarationSyntax type => IsInitializedWith(type, member, parameter, view),
+            ConstructorDeclarationSyntax constructor => IsAssigned(constructor, member, parameter, view),
             _ => true,
         };
+
+    /// <summary>Whether a constructor of the type assigns to one of its own parameters, which <see cref="Keep"/> overlooks.</summary>
+    public static bool ChangeParameters(INamedTypeSymbol type) => type.InstanceConstructors.Any(static constructor =>
+        DeclarationOf(constructor) is ConstructorDeclarationSyntax code && code.DescendantNodes().Select(Writes.TargetOf)
+            .SelectMany(static target => target is TupleExpressionSyntax tuple ? tuple.Arguments.Select(a => a.Expression) : [target])
+            .Any(target => target is IdentifierNameSyntax name && constructor.Parameters.Any(p => p.Name == name.Identifier.ValueText)));
+
+    /// <summary>The primary constructor of a record. In metadata, only its <c>Deconstruct</c> method tells it from the others.</summary>
+    public static IMethodSymbol? PrimaryOf(INamedTypeSymbol type, SourceView view)
+    {
+        if (view.Shows(type))
+            return type.InstanceConstructors.FirstOrDefault(static constructor => DeclarationOf(constructor) is RecordDeclarationSyntax);
+        return (from method in type.GetMembers("Deconstruct").OfType<IMethodSymbol>()
+                let isGenerated = SourceView.IsCompilerWritten(method)
+                where isGenerated || type is { IsRecord: true, IsReferenceType: true }
+                orderby isGenerated descending
+                from constructor in type.InstanceConstructors
+                where view.Has(constructor) && Signature(constructor).SequenceEqual(Signature(method))
+                select constructor).FirstOrDefault();
+
+        static IEnumerable<string> Signature(IMethodSymbol method) => method.Parameters.Select(p => $"{TypeNames.InText(p.Type)} {p.Name}");
+    }
 
     /// <summary>The declaration that has the constructor's code: of a partial one, the part that implements it.</summary>
     public static SyntaxNode? DeclarationOf(IMethodSymbol? constructor) =>
         (constructor?.OriginalDefinition.PartialImplementationPart ?? constructor)?.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
 
     /// <summary>A positional member is declared by the parameter itself; one declared by hand must begin with it. One that is inherited is the base constructor's.</summary>
-    private static bool IsInitializedWith(TypeDeclarationSyntax type, ISymbol member, IParameterSymbol parameter)
+    private static bool IsInitializedWith(TypeDeclarationSyntax type, ISymbol member, IParameterSymbol parameter, SourceView view)
     {
         if (!SymbolEqualityComparer.Default.Equals(member.ContainingType, parameter.ContainingType))
         {
             var arguments = type.BaseList?.Types.OfType<PrimaryConstructorBaseTypeSyntax>().FirstOrDefault()?.ArgumentList;
-            return IsPassedOn(arguments, parameter.ContainingType.BaseType, member, parameter);
+            return IsPassedOn(arguments, parameter.ContainingType.BaseType, member, parameter, view);
         }
 
         return member.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() switch
@@ -41,18 +63,20 @@ internal static class Constructors
         };
     }
 
-    private static bool IsAssigned(ConstructorDeclarationSyntax constructor, ISymbol member, IParameterSymbol parameter)
+    private static bool IsAssigned(ConstructorDeclarationSyntax constructor, ISymbol member, IParameterSymbol parameter, SourceView view)
     {
         var assigned = constructor.DescendantNodes().OfType<AssignmentExpressionSyntax>().SelectMany(Pairs).Where(pair => NameOf(pair.Target) == member.Name).ToList();
 
         // What this constructor does not assign, another that it calls may.
         if (assigned.Count > 0) return assigned.All(pair => pair.IsSimple && IsPlain(pair.Value, parameter));
         var type = parameter.ContainingType;
-        return constructor.Initializer is { } other && IsPassedOn(other.ArgumentList, other.IsKind(SyntaxKind.ThisConstructorInitializer) ? type : type.BaseType, member, parameter);
+        return constructor.Initializer is { } other && IsPassedOn(
+            other.ArgumentList, other.IsKind(SyntaxKind.ThisConstructorInitializer) ? type : type.BaseType, member, parameter, view);
     }
 
     /// <summary>Whether the parameter is an argument of another constructor as it is, and the member keeps it there.</summary>
-    private static bool IsPassedOn(ArgumentListSyntax? arguments, INamedTypeSymbol? type, ISymbol member, IParameterSymbol parameter)
+    private static bool IsPassedOn(
+        ArgumentListSyntax? arguments, INamedTypeSymbol? type, ISymbol member, IParameterSymbol parameter, SourceView view)
     {
         if (arguments is null || type is null) return false;
         var candidates = type.InstanceConstructors.Where(c => c.Parameters.Length >= arguments.Arguments.Count && !SymbolEqualityComparer.Default.Equals(c, parameter.ContainingSymbol)).ToList();
@@ -65,7 +89,7 @@ internal static class Constructors
                 .Select(c => name is null ? c.Parameters[i] : c.Parameters.FirstOrDefault(p => p.Name == name))
                 .Where(p => p is not null && SymbolEqualityComparer.Default.Equals(p.Type, parameter.Type) && string.Equals(p.Name, member.Name, StringComparison.OrdinalIgnoreCase))
                 .ToList();
-            if (targets.Count > 0 && targets.All(p => Keep(member, p!))) return true;
+            if (targets.Count > 0 && targets.All(p => Keep(member, p!, view))) return true;
         }
 
         return false;

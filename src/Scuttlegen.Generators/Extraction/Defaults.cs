@@ -34,7 +34,8 @@ internal static class Defaults
             return (Constant(constant, member, wire) with { IsInitializer = true }, UnusedInitializer.None);
         var text = values.Spell(initializer);
         if (text == FixedValues.Null) return (ofType, UnusedInitializer.None);
-        return text is not null && FromNewInstance(member, shape, before) is { } code
+        return text is not null && compilation.IsSymbolAccessibleWithin(shape.Constructor, within)
+            && FromNewInstance(member, shape, before) is { } code
             ? (new MemberDefault(code, text, IsInitializer: true), UnusedInitializer.None)
             : (ofType, UnusedInitializer.NotFixed);
     }

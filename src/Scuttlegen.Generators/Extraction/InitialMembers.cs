@@ -31,7 +31,7 @@ internal static class InitialMembers
         }
     }
 
-    private static IEnumerable<WireType> PartsOf(HelperType helper) => helper switch
+    public static IEnumerable<WireType> PartsOf(HelperType helper) => helper switch
     {
         SequenceType sequence => [sequence.Element],
         SetType set => [set.Element],

@@ -13,8 +13,11 @@ internal sealed class InstanceStorage
     /// <summary>The name that stands for what an inline array holds beside its field.</summary>
     public const string Items = "its items";
 
-    private InstanceStorage(List<StoredField> fields, INamedTypeSymbol? unseen)
+    private readonly SourceView? _view;
+
+    private InstanceStorage(List<StoredField> fields, INamedTypeSymbol? unseen, SourceView? view)
     {
+        _view = view;
         Fields = fields;
         Unseen = unseen;
     }
@@ -24,19 +27,21 @@ internal sealed class InstanceStorage
     /// <summary>A type in the hierarchy whose private fields cannot be known: reference assemblies leave those of classes out.</summary>
     public INamedTypeSymbol? Unseen { get; }
 
-    public static InstanceStorage Of(INamedTypeSymbol type)
+    /// <param name="type">The type.</param>
+    /// <param name="view">The source that may be used; by default all that there is.</param>
+    public static InstanceStorage Of(INamedTypeSymbol type, SourceView? view = null)
     {
         var fields = new List<StoredField>();
         INamedTypeSymbol? unseen = null;
         for (var part = type; part is not null; part = part.BaseType)
         {
             if (part.SpecialType is SpecialType.System_Object or SpecialType.System_ValueType) break;
-            if (part.DeclaringSyntaxReferences.Length > 0) AddDeclared(part, fields);
+            if (part.DeclaringSyntaxReferences.Length > 0 && (part.IsValueType || view?.Shows(part) != false)) AddDeclared(part, fields);
             else if (!MetadataFields.TryAdd(part, fields)) unseen ??= part;
             if (ItemsOf(part) is { } items) fields.Add(items);
         }
 
-        return new InstanceStorage(fields, unseen);
+        return new InstanceStorage(fields, unseen, view);
     }
 
     /// <summary>
@@ -46,7 +51,8 @@ internal sealed class InstanceStorage
     public StoredField? ShownBy(ISymbol member)
     {
         if (member is not IPropertySymbol property) return Of(member);
-        if (property.DeclaringSyntaxReferences.Length == 0) return Of(member) ?? MetadataFields.BackingField(property);
+        if (property.DeclaringSyntaxReferences.Length == 0 || _view?.Shows(property) == false)
+            return Of(member) ?? MetadataFields.BackingField(property);
         var code = AccessorCode.Of(property);
         if ((code.Returned ?? code.Assigned) is not { } name) return null;
         if (name == AccessorCode.Overridden) return property.OverriddenProperty is { } overridden ? ShownBy(overridden) : null;

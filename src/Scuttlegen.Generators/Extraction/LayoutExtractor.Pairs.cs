@@ -13,7 +13,7 @@ internal sealed partial class LayoutExtractor
     private ObjectType? LayOutPair(INamedTypeSymbol type)
     {
         var name = TypeNames.InCode(type);
-        if (_laidOut.TryGetValue(name, out var known)) return (ObjectType)known;
+        if (_laidOut.TryGetValue(KeyOf(name), out var known)) return (ObjectType)known;
         var helper = NewHelper("Pair");
         var slot = Objects.Count;
         Objects.Add(null!);
@@ -24,7 +24,7 @@ internal sealed partial class LayoutExtractor
         }
 
         // Its value may hold pairs of the same type, and so have asked for the same helper.
-        if (_laidOut.TryGetValue(name, out known))
+        if (_laidOut.TryGetValue(KeyOf(name), out known))
         {
             Objects.RemoveAt(slot);
             return (ObjectType)known;
@@ -33,7 +33,7 @@ internal sealed partial class LayoutExtractor
         var members = new[] { Member("Key", "key", key), Member("Value", "item", value) };
         Objects[slot] = new ObjectModel(helper, name, IsValueType: true, members.ToEquatableArray());
         var laidOut = new ObjectType(name, $"{TypeNames.InText(type)}[Key:{key.Layout}, Value:{value.Layout}]", helper);
-        _laidOut[name] = laidOut;
+        _laidOut[KeyOf(name)] = laidOut;
         return laidOut;
 
         static MemberModel Member(string name, string local, WireType type) =>

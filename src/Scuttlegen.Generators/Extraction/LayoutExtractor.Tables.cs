@@ -19,7 +19,14 @@ internal sealed partial class LayoutExtractor
 
         var shape = new RowShape(row, compilation);
         if (TableTypes.IsTable(type)) CheckTable(type, shape);
-        if (ClassifyNotNull(row) is not ObjectType rows)
+
+        // The row's own codec writes it, by the row's own rules.
+        var outer = _allMembers;
+        _allMembers = AllMembers.IsSetOn(row);
+        MixesRules |= _allMembers != outer;
+        var laidOut = ClassifyNotNull(row);
+        _allMembers = outer;
+        if (laidOut is not ObjectType rows)
         {
             // The row's own finding says why.
             _failed = true;

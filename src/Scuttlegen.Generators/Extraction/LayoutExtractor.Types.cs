@@ -188,7 +188,7 @@ internal sealed partial class LayoutExtractor
 
     private HelperType? Helper(ITypeSymbol type, string name, Func<string, HelperType?> create)
     {
-        var typeName = TypeNames.InCode(type);
+        var typeName = KeyOf(TypeNames.InCode(type));
         if (_helpersByType.TryGetValue(typeName, out var known)) return known;
         var slot = Helpers.Count;
         Helpers.Add(null!);

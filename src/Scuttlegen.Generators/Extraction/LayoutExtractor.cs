@@ -10,7 +10,9 @@ namespace Scuttlegen.Generators.Extraction;
 /// </summary>
 /// <param name="root">The action or the state.</param>
 /// <param name="store">Of a state, the store that its codec is generated into; <see langword="null"/> for an action, which its own is generated into.</param>
-internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation compilation, Problems problems, INamedTypeSymbol? store = null)
+/// <param name="allMembers">Whether to use <see cref="MemberRules.All"/>; by default, whether the root asks for that.</param>
+internal sealed partial class LayoutExtractor(
+    ITypeSymbol root, Compilation compilation, Problems problems, INamedTypeSymbol? store = null, bool? allMembers = null)
 {
     // Pairs of pairs are fine, a type that holds itself with ever larger arguments has no end.
     private const int MaxNestedGenerics = 8;
@@ -21,6 +23,8 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     private readonly HashSet<string> _helperNames = new(StringComparer.Ordinal);
     private readonly List<INamedTypeSymbol> _openGenerics = [];
     private readonly HashSet<string> _open = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (string Name, HiddenParts Parts, Location? Location)> _hidden = new(StringComparer.Ordinal);
+    private bool _allMembers = allMembers ?? AllMembers.IsSetOn(root);
     private ISymbol? _rootMember;
     private string _path = "";
     private bool _failed;
@@ -48,15 +52,30 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     /// <summary>Whether a type takes a member as another type than it gives it back, and so perhaps another value.</summary>
     public bool Converts { get; private set; }
 
+    /// <summary>Whether a type needs <see cref="MemberRules.Extended"/>.</summary>
+    public bool IsExtended { get; private set; }
+
+    /// <summary>Whether a table's row has other rules than the root, so that one type may have two layouts.</summary>
+    public bool MixesRules { get; private set; }
+
     public (ObjectModel Model, string Layout)? ExtractRoot()
     {
         _open.Add(TypeNames.InCode(root));
         var extracted = ExtractObject((INamedTypeSymbol)root, helper: "");
-        return _failed || extracted is null ? null : extracted;
+        if (_failed || extracted is null) return null;
+        ReportHiddenParts(extracted.Value.Model.Encoded.Select(static member => member.Type));
+        return extracted;
     }
 
     /// <summary>How the state goes into its canonical bytes, or <see langword="null"/> after the reason was reported.</summary>
-    public WireType? ExtractState() => Classify(root) is { } state && !_failed ? state : null;
+    public WireType? ExtractState()
+    {
+        if (Classify(root) is not { } state || _failed) return null;
+        ReportHiddenParts([state]);
+        return state;
+    }
+
+    private string KeyOf(string type) => _allMembers ? "all " + type : type;
 
     private (ObjectModel Model, string Layout)? ExtractObject(INamedTypeSymbol type, string helper)
     {
@@ -72,7 +91,11 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
         var mayBeDerived = type is { IsReferenceType: true, IsSealed: false };
         if (mayBeDerived) RoundTripsExactly = false;
 
-        var shape = new ObjectShape(type, _within, compilation);
+        var shape = ObjectShape.Of(type, _within, compilation, _allMembers);
+        IsExtended |= shape.Rules == MemberRules.Extended;
+
+        // An action of another assembly may have members with private setters, which this build does not see.
+        if (shape.Rules != MemberRules.Basic || MetadataFields.HidesMembers(type, shape.Members)) RoundTripsExactly = false;
         if (shape.Fault is { } fault)
         {
             if (isRoot && store is null) Fail(Descriptors.UnsupportedAction, type.Locations.FirstOrDefault(), type.Name, fault.Reason + "; " + fault.WayOut);
@@ -82,7 +105,7 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
 
         if (type.DeclaringSyntaxReferences.Length == 0 && !isRoot && shape.Members.FirstOrDefault(m => m.Fault is not null) is { } faulty)
         {
-            FailMember(type, $"its member '{faulty.Symbol.Name}' does not fit: {faulty.Fault!.Reason}", CodecAdvice.For(type));
+            FailMember(type, $"its member '{faulty.Symbol.Name}' does not fit: {faulty.Fault!.Reason}", WayOut(type, faulty.Fault));
             return null;
         }
 
@@ -137,18 +160,21 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
             _path = outerPath;
         }
 
+        if (isRoot) _rootMember = null;
         var layout = (helper.Length == 0 || isTuple ? "[" : TypeNames.InText(type) + "[") + string.Join(", ", members.Where(m => m.Fixed is null).Select(m => m.Name + ":" + m.Type.Layout)) + "]";
         var model = new ObjectModel(
             helper, TypeNames.InCode(type), type.IsValueType, members.ToEquatableArray(),
-            isTuple, mayBeDerived, locals.Add("made"), CreationOf(shape, helper));
+            isTuple, mayBeDerived, locals.Add("made"), CreationOf(shape, helper),
+            NoteHiddenParts(type, shape, helper, hasLocalSlices: members.Exists(static member => member.Fixed is not null)));
         return (model, layout);
     }
 
-    /// <summary>A type of another assembly cannot be changed.</summary>
+    /// <summary>A type of another assembly may not be the user's to change.</summary>
     private string WayOut(INamedTypeSymbol type, Fault fault) =>
         type.DeclaringSyntaxReferences.Length > 0 || SymbolEqualityComparer.Default.Equals(type, root)
+        || fault.WayOut.Contains(CodecAdvice.For(type))
             ? fault.WayOut
-            : CodecAdvice.For(type);
+            : $"if the type is yours, {fault.WayOut}; otherwise {CodecAdvice.For(type)}";
 
     private FieldModel? FieldOf(ShapeMember member, string helper) => member.Field is { } field && (member.ReadsField || member.SetsField)
         ? AccessModels.Of(field, NewHelper(helper + member.Symbol.Name))
@@ -190,7 +216,7 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
     private HelperType? LayOut(INamedTypeSymbol type, UnionShape? union)
     {
         var name = TypeNames.InCode(type);
-        if (_laidOut.TryGetValue(name, out var known)) return known;
+        if (_laidOut.TryGetValue(KeyOf(name), out var known)) return known;
 
         // Open, yet not known here: this is a nested action whose layout leads back to a type around it.
         if (!_open.Add(name)) return new ObjectType(name, "^" + TypeNames.InText(type), type.Name);
@@ -203,12 +229,12 @@ internal sealed partial class LayoutExtractor(ITypeSymbol root, Compilation comp
 
         // What refers back to an open type needs its name only.
         var helper = NewHelper(TypeNames.IsTuple(type) ? "Tuple" : type.Name);
-        _laidOut.Add(name, new ObjectType(name, "^" + TypeNames.InText(type), helper));
+        _laidOut.Add(KeyOf(name), new ObjectType(name, "^" + TypeNames.InText(type), helper));
         _openGenerics.Add(type.OriginalDefinition);
         HelperType? laidOut = union is null ? LayOutObject(type, name, helper) : LayOutUnion(type, union, helper);
         _openGenerics.RemoveAt(_openGenerics.Count - 1);
         _open.Remove(name);
-        return laidOut is null ? null : _laidOut[name] = laidOut;
+        return laidOut is null ? null : _laidOut[KeyOf(name)] = laidOut;
     }
 
     private ObjectType? LayOutObject(INamedTypeSymbol type, string name, string helper)

@@ -38,10 +38,11 @@ internal static class MetadataFields
     /// what it does, or, if there are no such members, by one that makes an instance. Otherwise its private fields can only be worked out
     /// from these members.
     /// </summary>
-    public static bool MayBeGiven(INamedTypeSymbol type, IReadOnlyList<ShapeMember> members)
+    public static bool MayBeGiven(INamedTypeSymbol type, IReadOnlyList<ShapeMember> members, SourceView view)
     {
         var showsNothing = !members.Any(member => IsSame(member.Symbol.ContainingType));
-        return type.GetMembers().OfType<IMethodSymbol>().Where(method => !AutoProperties.HasNoCode(method)).Any(method => method switch
+        var methods = type.GetMembers().OfType<IMethodSymbol>().Where(method => view.Has(method) && !SourceView.IsCompilerWritten(method));
+        return methods.Any(method => method switch
         {
             { MethodKind: MethodKind.Constructor } => !IsSame(method.Parameters.FirstOrDefault()?.Type) && !method.Parameters.All(IsShown),
             { MethodKind: MethodKind.Ordinary, ReturnsVoid: true } =>
@@ -56,7 +57,7 @@ internal static class MetadataFields
     }
 
     /// <summary>The field of a property whose getter the compiler wrote, which reference assemblies leave out.</summary>
-    public static StoredField? BackingField(IPropertySymbol property) => property.GetMethod is { } get && AutoProperties.HasNoCode(get)
+    public static StoredField? BackingField(IPropertySymbol property) => property.GetMethod is { } get && SourceView.IsCompilerWritten(get)
         ? new StoredField(StoredField.OfProperty(property.Name), property.ContainingType, property, property.Type)
         : null;
 
@@ -71,4 +72,11 @@ internal static class MetadataFields
 
     private static bool IsReferenceAssembly(IAssemblySymbol assembly) =>
         assembly.GetAttributes().Any(a => a.AttributeClass.Is("System.Runtime.CompilerServices", "ReferenceAssemblyAttribute"));
+
+    /// <summary>Whether metadata shows an auto-property that is not among the members.</summary>
+    public static bool HidesMembers(INamedTypeSymbol type, IReadOnlyList<ShapeMember> members) =>
+        type.DeclaringSyntaxReferences.Length == 0
+        && SourceView.HierarchyOf(type).SelectMany(static part => part.GetMembers()).Any(member =>
+            member is IPropertySymbol { IsStatic: false, DeclaredAccessibility: Accessibility.Public } property
+            && BackingField(property) is not null && !members.Any(known => known.Symbol.Name == property.Name));
 }

@@ -27,10 +27,12 @@ internal static class MigrationExtractor
                         + $"return '{TypeNames.Short(state)}', the state of the store, or what a later migration takes"
                     : null);
             var old = reason is null ? method.Parameters[0].Type : null;
-            var codec = old is null || SymbolEqualityComparer.Default.Equals(old, state)
+            var hasSameLayout = SymbolEqualityComparer.Default.Equals(old, state)
+                && AllMembers.IsSetFor(store, from) == AllMembers.IsSetFor(store, stateVersion);
+            var codec = old is null || hasSameLayout
                 ? null
-                : StateExtractor.Extract(old, store, compilation, Problems.Ignored, Text(from));
-            if (old is not null && codec is null && !SymbolEqualityComparer.Default.Equals(old, state))
+                : StateExtractor.Extract(old, store, compilation, Problems.Ignored, from, Text(from));
+            if (old is not null && codec is null && !hasSameLayout)
                 reason = $"what '{TypeNames.Short(old)}' holds has no canonical form; declare it as the state was in version {Text(from)}";
             if (reason is not null)
             {

@@ -24,75 +24,47 @@ internal sealed record ShapeMember(
 internal sealed class ObjectShape
 {
     private readonly INamedTypeSymbol _type;
-    private readonly INamedTypeSymbol _within;
-    private readonly Compilation _compilation;
 
-    public ObjectShape(INamedTypeSymbol type, INamedTypeSymbol within, Compilation compilation)
+    /// <summary>The shape by one set of rules. Codecs use <see cref="Of"/>.</summary>
+    public ObjectShape(INamedTypeSymbol type, INamedTypeSymbol within, Compilation compilation, MemberRules rules = MemberRules.Basic)
     {
-        _type = type;
-        _within = within;
-        _compilation = compilation;
+        (_type, Rules) = (type, rules);
         if (TypeNames.IsTuple(type))
         {
             Members = [.. type.TupleElements.Select(e => new ShapeMember(e, e.Type, null, IsAssigned: false, IsMutable: true, null))];
             return;
         }
 
-        var data = DataMembers();
-        var (constructor, isPrimary) = ChooseConstructor(data);
+        var data = new DataMembers(type, within, compilation, rules);
+        var choice = new ConstructorChoice(data);
+        var (constructor, isPrimary) = choice.Choose();
         if (constructor is null && !type.IsValueType)
         {
-            Fault = new Fault(
-                "it has no accessible constructor whose parameters are all members of it",
-                $"declare it as a record, or give '{type.Name}' a constructor without parameters and init accessors");
+            Fault = choice.ExplainNone();
             return;
         }
 
-        var members = new List<ShapeMember>();
+        var (members, rest) = (new List<ShapeMember>(), data.Members.ToList());
         foreach (var parameter in constructor?.Parameters ?? [])
         {
-            var match = Match(parameter, data, exactName: isPrimary);
-            if (match is null)
-            {
-                members.Add(new ShapeMember(
-                    parameter, parameter.Type, parameter, IsAssigned: false, IsMutable: false,
-                    new Fault("no readable member holds this constructor parameter", $"declare a property '{parameter.Name}' of the same type")));
-                continue;
-            }
-
-            data.Remove(match);
-
-            // What does not keep what its parameter was given is set as well, or what was read would be changed again.
-            var isKept = Constructors.Keep(match, parameter);
-            var isRequired = match is IPropertySymbol { IsRequired: true } or IFieldSymbol { IsRequired: true };
-            var fault = isKept || CanSet(match) ? null : new Fault(
-                $"'{match.Name}' is not just what the constructor's parameter '{parameter.Name}' was given, so what was read would be changed again",
-                $"give '{match.Name}' an init accessor, or assign the parameter to it as it is");
-            members.Add(new ShapeMember(match, TypeOf(match), parameter, (!isKept || isRequired) && CanSet(match), IsMutable(match), fault));
+            var match = data.Match(parameter, exactName: isPrimary, among: rest);
+            if (match is not null) rest.Remove(match);
+            members.Add(FromParameter(data, parameter, match));
         }
 
-        foreach (var member in data)
-        {
-            if (CanSet(member)) members.Add(new ShapeMember(member, TypeOf(member), null, IsAssigned: true, IsMutable(member), null));
-            else if (IsVisible(member))
-            {
-                var (word, wayOut) = member is IFieldSymbol
-                    ? ("readonly", $"remove 'readonly' from '{member.Name}', or make it a property with an init accessor")
-                    : ("get-only", $"give '{member.Name}' an init accessor, or make it a positional parameter");
-                members.Add(new ShapeMember(
-                    member, TypeOf(member), null, IsAssigned: false, IsMutable: false,
-                    new Fault($"it is {word}, so what was read cannot be put back", wayOut)));
-            }
-        }
-
-        var account = new StorageAccount(type, members, constructor);
+        members.AddRange(rest.Where(data.IsVisible).Select(member => FromMember(data, member)));
+        var account = new StorageAccount(data, members, constructor);
         Constructor = constructor;
         Members = account.Members;
         Unsent = account.Unsent;
         Converts = account.Converts;
         CreatedBy = account.CreatesDirectly ? constructor : null;
-        Fault = FaultOfOrder(members);
+        Fault = constructor is null || account.CreatesDirectly || data.IsAccessible(constructor) ? FaultOfOrder(members, data.View) : new Fault(
+            "generated code cannot both call a constructor that is not public and run accessors that convert",
+            $"make the constructor of '{type.Name}' public");
     }
+
+    public MemberRules Rules { get; }
 
     public Fault? Fault { get; }
 
@@ -110,82 +82,59 @@ internal sealed class ObjectShape
     /// <summary>The constructor, if generated code has to call it without an object initializer.</summary>
     public IMethodSymbol? CreatedBy { get; }
 
-    /// <summary>Everything that holds data: auto-properties and fields, not what is computed from them.</summary>
-    private List<ISymbol> DataMembers()
-    {
-        var hierarchy = new List<INamedTypeSymbol>();
-        for (var part = _type; part is { SpecialType: not (SpecialType.System_Object or SpecialType.System_ValueType) }; part = part.BaseType) hierarchy.Insert(0, part);
+    private bool IsRefused =>
+        Fault is not null || Members.Any(static member => member.Fault is not null) || Unsent.Any(static data => !data.IsMadeAgain);
 
-        var members = new List<ISymbol>();
-        foreach (var part in hierarchy)
+    /// <summary>The shape that a codec has. Unless all members are asked for, a type keeps the layout that released peers know.</summary>
+    public static ObjectShape Of(INamedTypeSymbol type, INamedTypeSymbol within, Compilation compilation, bool allMembers) =>
+        allMembers ? new(type, within, compilation, MemberRules.All)
+        : new ObjectShape(type, within, compilation) is { IsRefused: false } basic ? basic
+        : new(type, within, compilation, MemberRules.Extended);
+
+    private static ShapeMember FromParameter(DataMembers data, IParameterSymbol parameter, ISymbol? match)
+    {
+        if (match is null)
         {
-            var fromSource = part.DeclaringSyntaxReferences.Length > 0;
-            var autoProperties = new HashSet<ISymbol>(
-                part.GetMembers().OfType<IFieldSymbol>().Select(f => f.AssociatedSymbol).OfType<IPropertySymbol>(), SymbolEqualityComparer.Default);
-            foreach (var member in part.GetMembers())
-            {
-                var holdsData = member switch
-                {
-                    IFieldSymbol { IsStatic: false, IsConst: false, AssociatedSymbol: null, IsImplicitlyDeclared: false } => true,
-                    IPropertySymbol { IsStatic: false, IsIndexer: false, ExplicitInterfaceImplementations.Length: 0, GetMethod: not null, Name: not "EqualityContract" } property =>
-                        autoProperties.Contains(property) || property.SetMethod is not null
-                        || ((!fromSource || HasPartialField(property)) && !property.IsOverride && HasParameterNamed(property)),
-                    _ => false,
-                };
-                if (!holdsData) continue;
-                members.RemoveAll(m => m.Name == member.Name);
-                members.Add(member);
-            }
+            return new ShapeMember(
+                parameter, parameter.Type, parameter, IsAssigned: false, IsMutable: false,
+                new Fault("no readable member holds this constructor parameter", $"declare a property '{parameter.Name}' of the same type"));
         }
 
-        return members;
+        // What does not keep what its parameter was given is set as well, or what was read would be changed again.
+        var field = data.FieldOf(match);
+        var isInDoubt = field is not null
+            && (!data.View.Shows(match) || SourceView.HierarchyOf(data.Type).Exists(Constructors.ChangeParameters));
+        var isKept = !isInDoubt && Constructors.Keep(match, parameter, data.View);
+        var isRequired = match is IPropertySymbol { IsRequired: true } or IFieldSymbol { IsRequired: true };
+        var member = new ShapeMember(
+            match, DataMembers.TypeOf(match), parameter, (!isKept || isRequired) && data.CanSet(match), IsMutable(match), null);
+        if (isKept || member.IsAssigned) return member;
+        return field is not null ? member with { Field = field, SetsField = true } : member with
+        {
+            Fault = new Fault(
+                $"'{match.Name}' is not just what the constructor's parameter '{parameter.Name}' was given, so what was read would be changed again",
+                $"give '{match.Name}' an init accessor, or assign the parameter to it as it is"),
+        };
     }
 
-    private static bool HasPartialField(IPropertySymbol property) => property.IsPartialDefinition && property.ContainingType.GetMembers()
-        .Any(member => member is IFieldSymbol field && SymbolEqualityComparer.Default.Equals(InstanceStorage.OwnerOf(field), property));
-
-    // A get-only property of another assembly looks the same whether it is computed or not; one that a constructor takes is data.
-    private bool HasParameterNamed(IPropertySymbol property) =>
-        _type.InstanceConstructors.Any(c => c.Parameters.Any(p => string.Equals(p.Name, property.Name, StringComparison.OrdinalIgnoreCase)));
-
-    private (IMethodSymbol? Constructor, bool IsPrimary) ChooseConstructor(List<ISymbol> data)
+    private static ShapeMember FromMember(DataMembers data, ISymbol symbol)
     {
-        var constructors = _type.InstanceConstructors.Where(c => IsAccessible(c) && !IsCopyConstructor(c)).ToList();
-        if (_type.IsRecord
-            && constructors.FirstOrDefault(c => c.DeclaringSyntaxReferences.Any(r => r.GetSyntax() is RecordDeclarationSyntax)) is { } primary) return (primary, true);
+        var member = new ShapeMember(symbol, DataMembers.TypeOf(symbol), null, data.CanSet(symbol), IsMutable(symbol), null);
+        if (member.IsAssigned) return member;
 
-        var parameterless = constructors.FirstOrDefault(c => c.Parameters.Length == 0);
-        if (parameterless is not null && data.All(m => CanSet(m) || !IsVisible(m))) return (parameterless, false);
-        var best = constructors
-            .Where(c => c.Parameters.All(p => p.RefKind == RefKind.None && Match(p, data, exactName: false) is not null))
-            .OrderByDescending(c => c.Parameters.Length)
-            .FirstOrDefault();
-        return (best ?? parameterless, false);
+        // Without a setter, its author may rely on the constructor for its value. Metadata does not show private setters.
+        var hasSetter = symbol is IPropertySymbol property && (property.SetMethod is not null || !data.View.Shows(property));
+        if ((hasSetter || data.Rules == MemberRules.All) && data.FieldOf(symbol) is { } field)
+            return member with { Field = field, SetsField = true };
+        var (cause, wayOut) = symbol switch
+        {
+            IFieldSymbol => ("it is readonly", $"remove 'readonly' from '{symbol.Name}', or make it a property with an init accessor"),
+            _ when hasSetter => ("it has no public setter, and no field is known to hold just its value",
+                $"give '{symbol.Name}' a public init accessor"),
+            _ => ("it is get-only", $"give '{symbol.Name}' an init accessor, or make it a positional parameter"),
+        };
+        return member with { Fault = new Fault(cause + ", so what was read cannot be put back", wayOut) };
     }
-
-    private bool IsCopyConstructor(IMethodSymbol constructor) =>
-        constructor.Parameters.Length == 1 && _type.IsRecord && SymbolEqualityComparer.Default.Equals(constructor.Parameters[0].Type, _type);
-
-    private ISymbol? Match(IParameterSymbol parameter, List<ISymbol> data, bool exactName)
-    {
-        var comparison = exactName ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
-        return data.FirstOrDefault(m =>
-            string.Equals(m.Name, parameter.Name, comparison) && IsVisible(m) && SymbolEqualityComparer.Default.Equals(TypeOf(m), parameter.Type));
-    }
-
-    private bool IsVisible(ISymbol member) => member switch
-    {
-        IPropertySymbol { GetMethod: { } get } property => IsPublicOrInternal(property) && IsAccessible(get),
-        IFieldSymbol field => IsPublicOrInternal(field) && IsAccessible(field),
-        _ => false,
-    };
-
-    private bool CanSet(ISymbol member) => IsVisible(member) && member switch
-    {
-        IPropertySymbol property => property.SetMethod is { } set && IsAccessible(set),
-        IFieldSymbol field => !field.IsReadOnly,
-        _ => false,
-    };
 
     private static bool IsMutable(ISymbol member) => member switch
     {
@@ -194,16 +143,12 @@ internal sealed class ObjectShape
         _ => false,
     };
 
-    private static bool IsPublicOrInternal(ISymbol member) =>
-        member.DeclaredAccessibility is Accessibility.Public or Accessibility.Internal or Accessibility.ProtectedOrInternal;
-
-    private bool IsAccessible(ISymbol symbol) => _compilation.IsSymbolAccessibleWithin(symbol, _within);
-
     /// <summary>The parts of a type come in the order in which the compiler is given the files, which differs between machines.</summary>
-    private Fault? FaultOfOrder(List<ShapeMember> members)
+    private Fault? FaultOfOrder(List<ShapeMember> members, SourceView view)
     {
         for (var type = _type; type is not null; type = type.BaseType)
         {
+            if (!view.Shows(type)) continue;
             var own = members.Where(m =>
                 m.Parameter is null && SymbolEqualityComparer.Default.Equals(m.Symbol.ContainingType, type)).ToList();
             if (own.Select(PartOf).Where(part => part is not null).Distinct().Count() < 2) continue;
@@ -220,6 +165,4 @@ internal sealed class ObjectShape
         static TypeDeclarationSyntax? PartOf(ShapeMember member) =>
             member.Symbol.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax().FirstAncestorOrSelf<TypeDeclarationSyntax>();
     }
-
-    private static ITypeSymbol TypeOf(ISymbol member) => member is IPropertySymbol property ? property.Type : ((IFieldSymbol)member).Type;
 }

@@ -61,4 +61,10 @@ internal static class ScalarTypes
 
         return null;
     }
+
+    /// <summary>Whether the type is a scalar, a text or an enum, with or without '?'. Such values never change.</summary>
+    public static bool IsSimple(ITypeSymbol type) =>
+        type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable
+            ? IsSimple(nullable.TypeArguments[0])
+            : type.TypeKind == TypeKind.Enum || type.SpecialType == SpecialType.System_String || Find(type) is not null;
 }

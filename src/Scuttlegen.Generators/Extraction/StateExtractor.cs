@@ -10,17 +10,20 @@ internal static class StateExtractor
     /// <param name="store">The store, which the codec is generated into.</param>
     /// <param name="compilation">The compilation.</param>
     /// <param name="problems">Takes the reasons why there is none.</param>
+    /// <param name="stateVersion">The version of the state; 0 if it has none.</param>
     /// <param name="version">Distinguishes the codecs of earlier versions.</param>
     public static StateCodecModel? Extract(
-        ITypeSymbol state, INamedTypeSymbol store, Compilation compilation, Problems problems, string version = "")
+        ITypeSymbol state, INamedTypeSymbol store, Compilation compilation, Problems problems, int stateVersion, string version = "")
     {
-        var layout = new LayoutExtractor(state, compilation, problems, store);
+        var layout = new LayoutExtractor(state, compilation, problems, store, AllMembers.IsSetFor(store, stateVersion));
         return layout.ExtractState() is not { } root ? null : new StateCodecModel(
             ActionExtractor.UnusedMemberName(store, "GossipState" + version),
             root,
             root.Layout,
             layout.IsRecursive,
-            CanBeSaved: !layout.Converts,
+
+            // Released programs never saved such a state, and may rely on the identity of its objects.
+            CanBeSaved: !layout.Converts && (stateVersion > 0 || !layout.IsExtended),
             layout.Helpers.ToEquatableArray(),
 
             // The store has no initial state of an earlier version.

@@ -9,18 +9,20 @@ namespace Scuttlegen.Generators.Extraction;
 internal sealed class StorageAccount
 {
     private readonly InstanceStorage _storage;
+    private readonly SourceView _view;
     private readonly List<ShapeMember> _members = [];
     private readonly List<StoredField> _rest;
     private readonly List<StoredField> _converted = [];
     private readonly List<AccessorCode> _running = [];
 
-    public StorageAccount(INamedTypeSymbol type, IReadOnlyList<ShapeMember> members, IMethodSymbol? constructor)
+    public StorageAccount(DataMembers data, IReadOnlyList<ShapeMember> members, IMethodSymbol? constructor)
     {
-        _storage = InstanceStorage.Of(type);
+        (_storage, _view) = (data.Storage, data.View);
         var shown = members.Select(member => member.Fault is null ? _storage.ShownBy(member.Symbol) : null).ToList();
         var faulty = members.Where(member => member.Fault is not null).Select(member => member.Symbol).ToList();
         _rest = [.. _storage.Fields.Where(field => !field.IsExempt && !shown.Contains(field) && !IsReplaced(field))];
-        _rest.RemoveAll(field => faulty.Contains(field.Symbol!, SymbolEqualityComparer.Default));
+        _rest.RemoveAll(field => faulty.Concat(data.Constants).Contains(field.Symbol!, SymbolEqualityComparer.Default));
+        _rest.RemoveAll(field => faulty.OfType<IPropertySymbol>().Where(_view.Shows).Any(other => AccessorCode.Of(other).MayTouch(field)));
 
         for (var i = 0; i < members.Count; i++)
         {
@@ -30,7 +32,8 @@ internal sealed class StorageAccount
         }
 
         CreatesDirectly = constructor is not null
-            && _members.Any(member => member is { IsAssigned: true, SetsField: true } && member.Symbol.DeclaringSyntaxReferences.Length > 0)
+            && (!data.IsAccessible(constructor)
+                || _members.Any(member => member is { IsAssigned: true, SetsField: true } && _view.Shows(member.Symbol)))
             && !_members.Where((member, i) => member.IsAssigned && shown[i] is null).Any();
         for (var i = 0; i < members.Count; i++)
         {
@@ -42,13 +45,13 @@ internal sealed class StorageAccount
                 _members[i] = _members[i] with { Field = field, SetsField = true };
         }
 
-        var construction = new Construction(constructor, members);
-        var unsent = new UnsentDataTexts(type);
+        var construction = new Construction(constructor, members, _view);
+        var unsent = new UnsentDataTexts(data.Type, _view);
         Unsent =
         [
             .. _rest.Where(field => !_converted.Contains(field) && !construction.Repeats(field))
                 .Select(field => unsent.Explain(field) with { IsMadeAgain = construction.MakesAgain(field) }),
-            .. _storage.Unseen is { } unseen && unsent.ExplainUnseen(unseen, _members) is { } data ? [data] : Array.Empty<UnsentData>(),
+            .. _storage.Unseen is { } unseen && unsent.ExplainUnseen(unseen, _members) is { } lost ? [lost] : Array.Empty<UnsentData>(),
         ];
     }
 
@@ -66,12 +69,13 @@ internal sealed class StorageAccount
     /// <summary>What is not sent, and what to do about it.</summary>
     public IReadOnlyList<UnsentData> Unsent { get; }
 
-    private static ShapeMember PassOn(ShapeMember member, IPropertySymbol property, StoredField field)
+    private ShapeMember PassOn(ShapeMember member, IPropertySymbol property, StoredField field)
     {
         // It cannot be seen whether a setter of another assembly checks its value or changes it: it runs, and its result is replaced.
-        if (property.DeclaringSyntaxReferences.Length == 0)
+        if (!_view.Shows(property))
         {
-            var runs = member.IsAssigned && AutoProperties.HasNoCode(property.GetMethod!) && !AutoProperties.HasNoCode(property.SetMethod!);
+            var runs = member.IsAssigned && SourceView.IsCompilerWritten(property.GetMethod!)
+                && !SourceView.IsCompilerWritten(property.SetMethod!);
             return runs ? member with { Field = field, SetsField = true } : member;
         }
 
@@ -81,7 +85,7 @@ internal sealed class StorageAccount
         {
             Field = field,
             ReadsField = code.Returned is null,
-            SetsField = member.IsAssigned && !canRunAgain,
+            SetsField = member.SetsField || (member.IsAssigned && !canRunAgain),
             IsAssigned = member.IsAssigned && (canRunAgain || property.IsRequired),
         };
     }
@@ -92,7 +96,7 @@ internal sealed class StorageAccount
     /// </summary>
     private ShapeMember Convert(ShapeMember member, IPropertySymbol property)
     {
-        if (property.DeclaringSyntaxReferences.Length == 0)
+        if (!_view.Shows(property))
         {
             // It cannot be seen which private field of its type it stands for: one of those that are left.
             var own = _rest.Where(field =>

@@ -27,6 +27,9 @@ internal static class StoreExtractor
             ?? (attribute.Named("AllRulesSince") is int since && (since < 0 || since > VersionOf(attribute))
                 ? $"its AllRulesSince is {since}, which is not a version that it has reached; raise the Version"
                 : null)
+            ?? (attribute.Named("AllMembersSince") is int whole && (whole < 0 || whole > Math.Max(StateVersionOf(attribute), 1))
+                ? $"its AllMembersSince is {whole}, which is not a version that its state has reached; raise the StateVersion"
+                : null)
             ?? (attribute.Named("GenericDispatch") is true && !TypeNames.IsInternal(store)
                 ? "GenericDispatch adds extension methods, which cannot reach it; make it, and the types around it, internal or public"
                 : null);
@@ -35,7 +38,7 @@ internal static class StoreExtractor
 
         var name = attribute.NamedArguments.FirstOrDefault(a => a.Key == "Name").Value.Value as string ?? store.Name;
         var stateVersion = StateVersionOf(attribute);
-        var stateCodec = StateExtractor.Extract(state, store, compilation, problems);
+        var stateCodec = StateExtractor.Extract(state, store, compilation, problems, stateVersion);
         var migrations = MigrationExtractor.Extract(store, state, stateVersion, compilation, problems).ToEquatableArray();
         if (stateCodec is null && stateVersion > 0)
         {

@@ -7,7 +7,7 @@ namespace Scuttlegen.Generators.Extraction;
 internal sealed record UnsentData(StoredField Field, Fault Fault, bool IsMadeAgain = false);
 
 /// <summary>Says why data of a type is not sent, and what its author can do.</summary>
-internal sealed class UnsentDataTexts(INamedTypeSymbol type)
+internal sealed class UnsentDataTexts(INamedTypeSymbol type, SourceView view)
 {
     private const string NotPublic = "only public and internal members are encoded";
     private const string WorkedOut = "if every peer can work it out by itself";
@@ -16,7 +16,7 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type)
     public UnsentData Explain(StoredField field)
     {
         var name = field.DisplayName;
-        if (field.Owner.DeclaringSyntaxReferences.Length == 0)
+        if (!view.Shows(field.Owner))
         {
             return new UnsentData(
                 field, new Fault($"it is private in '{Name(field.Owner)}', which another assembly declares", Wrap()));
@@ -80,10 +80,11 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type)
         return false;
     }
 
-    private static bool TakesData(INamedTypeSymbol type) => type.GetMembers().OfType<IMethodSymbol>().Any(method => method switch
+    private bool TakesData(INamedTypeSymbol part) => part.GetMembers().OfType<IMethodSymbol>().Any(method => method switch
     {
-        { MethodKind: MethodKind.Constructor } => method.Parameters.Any(p => !SymbolEqualityComparer.Default.Equals(p.Type, type)),
-        { MethodKind: MethodKind.Ordinary, IsStatic: true } => SymbolEqualityComparer.Default.Equals(method.ReturnType, type),
+        _ when !view.Has(method) => false,
+        { MethodKind: MethodKind.Constructor } => method.Parameters.Any(p => !SymbolEqualityComparer.Default.Equals(p.Type, part)),
+        { MethodKind: MethodKind.Ordinary, IsStatic: true } => SymbolEqualityComparer.Default.Equals(method.ReturnType, part),
         _ => false,
     });
 

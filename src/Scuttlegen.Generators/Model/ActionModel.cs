@@ -56,11 +56,19 @@ internal sealed record UsingsModel(EquatableArray<string> OfFile, EquatableArray
 /// <param name="Creation">The constructor, if it is called past the compiler's demand for required members.</param>
 internal sealed record ObjectModel(
     string Helper, string Type, bool IsValueType, EquatableArray<MemberModel> Members,
-    bool IsTuple = false, bool MayBeDerived = false, string Made = "made", CreationModel? Creation = null)
+    bool IsTuple = false, bool MayBeDerived = false, string Made = "made", CreationModel? Creation = null, ReadBackModel? ReadBack = null)
 {
     /// <summary>The members that are on the wire.</summary>
     public IReadOnlyList<MemberModel> Encoded => [.. Members.Where(m => m.Fixed is null)];
 }
+
+/// <summary>Makes the runtime check that a value reads back as it was, because the build cannot.</summary>
+/// <param name="Name">The type's name in messages.</param>
+internal sealed record ReadBackModel(string Name, EquatableArray<ShownValue> Shown);
+
+/// <summary>A value that is not encoded, and that a decoded copy must show too.</summary>
+/// <param name="Code">Gets it from the variable <c>shown</c>.</param>
+internal sealed record ShownValue(string Member, string Code);
 
 /// <summary>One member of an action, of a state, or of a type nested in either.</summary>
 /// <param name="Access">The member's identifier, escaped.</param>

@@ -10,4 +10,16 @@ internal static partial class Descriptors
         "Member of an action cannot be serialized",
         "'{0}' would not reach other peers: {1}; {2}",
         "Each member of an action must have the same value after it is serialized and read back.");
+
+    public static readonly DiagnosticDescriptor IncompleteLayout = Warning(
+        RuleIds.IncompleteLayout, Wire,
+        "Type of another project loses data when it is serialized",
+        "'{0}' may not be read back as it was: {1}; {2}",
+        "A type keeps the layout that released peers know, even if that loses data. AllMembers chooses the complete layout.");
+
+    public static readonly DiagnosticDescriptor UnverifiedLayout = Create(
+        RuleIds.UnverifiedLayout, Wire, DiagnosticSeverity.Info,
+        "Build cannot verify that a type is serialized whole",
+        "'{0}' may not be read back as it was: the build cannot see {1}",
+        "A build sees neither the code nor the private fields of another project. Stores check such actions and states at run time.");
 }

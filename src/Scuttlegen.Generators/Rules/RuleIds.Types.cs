@@ -11,4 +11,6 @@ internal static partial class RuleIds
     public const string ManyOverloads = "SCUT0036";
     public const string ChangedTableRules = "SCUT3027";
     public const string SharedReasonKind = "SCUT3028";
+    public const string IncompleteLayout = "SCUT3029";
+    public const string UnverifiedLayout = "SCUT3030";
 }

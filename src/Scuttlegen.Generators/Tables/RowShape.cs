@@ -20,7 +20,7 @@ internal sealed class RowShape
     {
         (Row, _compilation) = (row, compilation);
         Form = row.GetTypeMembers().FirstOrDefault(static type => type.BaseType.Is(TableTypes.Namespace, "RowForm`2"));
-        Members = new ObjectShape(row, row, compilation).Members;
+        Members = ObjectShape.Of(row, row, compilation, AllMembers.IsSetOn(row)).Members;
         if (isFormer || !IsOfOtherAssembly || Form is null) return;
 
         // The form has the members in the order in which the row's own codec writes them.
@@ -99,18 +99,23 @@ internal sealed class RowShape
     private static AttributeData? FindLock(ShapeMember member) => MemberAttributes.Former(member).Find(static found => found.IsLock)?.Data;
 
     /// <summary>Whether replacing a value would discard what others have merged into it: a CRDT or a table, however deep.</summary>
-    private bool HoldsMergedData(ITypeSymbol type, List<ITypeSymbol> seen)
+    private bool HoldsMergedData(ITypeSymbol type, List<ITypeSymbol> seen, bool isInCodec = false)
     {
-        if (type is IArrayTypeSymbol array) return HoldsMergedData(array.ElementType, seen);
+        if (type is IArrayTypeSymbol array) return HoldsMergedData(array.ElementType, seen, isInCodec);
         if (type is not INamedTypeSymbol named) return false;
         if (CrdtInterfaces.Merges(type) || TableTypes.IsTable(type)) return true;
-        if (named.TypeArguments.Any(argument => HoldsMergedData(argument, seen))) return true;
+        if (named.TypeArguments.Any(argument => HoldsMergedData(argument, seen, isInCodec))) return true;
         if (TypeNames.Assembly(type).IsPlatform || TypeNames.IsOfScuttlegen(type)) return false;
         if (seen.Contains(type.OriginalDefinition, SymbolEqualityComparer.Default)) return false;
         seen.Add(type.OriginalDefinition);
-        return new ObjectShape(named, Row, _compilation).Members.Select(static member => member.Type)
+
+        // The answer is part of the layout of patches. So a type that released rows hold through a codec keeps its answer.
+        isInCodec |= LayoutExtractor.HasOwnCodec(named) || DeclaredCodecs.In(_compilation).Contains(named)
+            || Attributes.FindKind(named) is not null || named.IsAbstract;
+        var shape = isInCodec ? new(named, Row, _compilation) : ObjectShape.Of(named, Row, _compilation, AllMembers.IsSetOn(Row));
+        return shape.Members.Select(static member => member.Type)
             .Concat(UnionShape.PossibleCases(named))
-            .Any(part => HoldsMergedData(part, seen));
+            .Any(part => HoldsMergedData(part, seen, isInCodec));
     }
 }
 

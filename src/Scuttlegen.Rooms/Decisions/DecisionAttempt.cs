@@ -103,7 +103,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
             await save().ConfigureAwait(false);
         }
 
-        return (null, answers is [] ? null : new HostEncoder<TState>(log.Table).EncodeOwn(answers));
+        return (null, answers is [] ? null : log.NewEncoder().EncodeOwn(answers));
     }
 
     /// <summary>A restored log has lost this decision, and a device has brought the update back.</summary>

@@ -186,6 +186,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
 
     public async Task<UnappliedCause?> DispatchAsync(IGossipAction[] actions, byte[]? alias, CancellationToken cancellationToken)
     {
+        FinalLog<TState>.KeepSequences();
         if (!_log.HasAuthority && !Store.CanDispatch(actions, out var refusal)) return refusal;
         var stamp = await _log.DispatchAsync(actions, alias, cancellationToken).ConfigureAwait(false);
         return _log.HasAuthority ? await Store.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false) : null;

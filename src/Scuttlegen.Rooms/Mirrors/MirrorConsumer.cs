@@ -161,7 +161,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
     {
         if (reading.Results.Count == 0) return;
         using var lent = await _lender.BorrowAsync(() => !_lender.IsInDoubt, stop).ConfigureAwait(false);
-        var (tables, trial) = reading.Prepare(lent, new HostEncoder<TState>(_lender.Log.Table));
+        var (tables, trial) = reading.Prepare(lent, _lender.Log.NewEncoder());
         foreach (var (mirror, (wanted, _, _)) in tables)
             await _undone[mirror].CheckAsync(replaced => mirror.FindUndone(replaced, lent.State, wanted), stop).ConfigureAwait(false);
         if (trial is not null) await lent.WriteAsync(trial, stop).ConfigureAwait(false);

@@ -29,7 +29,7 @@ internal sealed class ScheduleRunner<TState> : IRoomWork
         TimeSpan stuckAfter,
         List<Backlog> earlier)
     {
-        var codec = new EntryCodec<TState>(name, new HostEncoder<TState>(lender.Log.Table));
+        var codec = new EntryCodec<TState>(name, lender.Log.NewEncoder());
         _lender = lender;
         _log = lender.Log;
         _reader = reader;

@@ -24,4 +24,10 @@ public sealed class GossipActionAttribute : Attribute
 
     /// <summary>The action's name on the wire; <see langword="null"/> if it is the type's simple name.</summary>
     public string? Kind { get; }
+
+    /// <summary>
+    /// Whether all public auto-properties and fields are sent and restored exactly, also those without a setter in the types of other
+    /// projects. This changes the layout, so never change it under a released name. SCUT3029 says where it is needed.
+    /// </summary>
+    public bool AllMembers { get; init; }
 }

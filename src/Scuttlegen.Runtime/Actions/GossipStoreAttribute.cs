@@ -77,6 +77,12 @@ public sealed class GossipStoreAttribute : Attribute
     public int AllRulesSince { get; init; }
 
     /// <summary>
+    /// The first <see cref="StateVersion"/> that is written as with <see cref="GossipActionAttribute.AllMembers"/>. Set it to 1 if the
+    /// state has no released version. The default 0 means no version.
+    /// </summary>
+    public int AllMembersSince { get; init; }
+
+    /// <summary>
     /// Whether <c>Dispatch</c>, <c>DispatchAsync</c> and <c>CanDispatch</c> are a few generic extension methods. A store with many actions
     /// then builds much faster. The default is <see langword="false"/>: the store has six overloads for each action.
     /// </summary>

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Sync;
 using Scuttlegen.Upgrades;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
@@ -33,6 +34,7 @@ internal static class EventLog
         [typeof(UpdatesUndecryptable)] = (1026, LogLevel.Warning),
         [typeof(BodyVoided)] = (1027, LogLevel.Warning),
         [typeof(AdmissionThrew)] = (1028, LogLevel.Error),
+        [typeof(ValueNotSerialized)] = (1029, LogLevel.Error),
 
         // Peers that differ.
         [typeof(DivergenceDetected)] = (1041, LogLevel.Error),

@@ -30,7 +30,8 @@ internal sealed partial class StoreDriver<TState>
     public async ValueTask<StateSnapshot> ExportStateAsync(bool giveUpUnreadable, CancellationToken cancellationToken)
     {
         var draft = await WaitForAsync(_replica.CutMaker.Copy, cancellationToken).ConfigureAwait(false);
-        return await Task.Run(() => draft.Export(giveUpUnreadable), cancellationToken).ConfigureAwait(false);
+        return await Task.Run(() => draft.Export(giveUpUnreadable, lost => EventLog.Write(_logger, lost)), cancellationToken)
+            .ConfigureAwait(false);
     }
 
     /// <summary>Reads the updates that the snapshot covers, as far as the storage holds them.</summary>

@@ -46,4 +46,7 @@ public static class CborCodec
             $"A member is declared as '{typeof(T)}', but holds a '{value.GetType()}'. The codec would leave out the members that the "
             + $"derived type adds. Declare the member with the derived type, or seal '{typeof(T).Name}'.");
     }
+
+    /// <summary>Returns the items of a sequence. While a store encodes an action, it enumerates each lazy sequence only once.</summary>
+    public static IEnumerable<T> ReadOnce<T>(IEnumerable<T> sequence) => LazySequences.Read(sequence);
 }

@@ -64,7 +64,7 @@ internal sealed record SavedState<TState>(
     public byte[] ToBytes(ReplayTable<TState> table, ChainHash build, out string? loss)
     {
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true };
+        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true, Check = new() };
         writer.WriteString(Format);
         writer.WriteHash(build);
         writer.WriteStamp(Last);
@@ -87,8 +87,9 @@ internal sealed record SavedState<TState>(
         writer.WriteHash64(CutHash);
         writer.WriteUInt32((uint)Count);
         if (table.HasAuthority) writer.WriteBytes(Order);
+        var start = writer.Length;
         table.WriteState(State, ref writer);
-        loss = writer.Loss;
+        loss = writer.Loss ?? StateReadBack.FindLoss(table, State, writer.Written[start..], writer.Check, out _);
         if (loss is not null) return [];
         writer.WriteRaw(SHA256.HashData(writer.Written));
         return buffer.MoveToArray(writer.Length);

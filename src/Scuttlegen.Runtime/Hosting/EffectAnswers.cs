@@ -77,6 +77,7 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
     {
         // The caller of the previous dispatch gets its exception.
         await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        Wire.LazySequences.KeepForCall();
         var parts = Kinds.Join([action]).Parts;
         var tag = AnswerTag.Of(call.Key, parts[0].KindName, new ActionEncoder<TState>(Driver.Table).Encode(parts[0].Kind, action));
         call.Earlier ??= await FindEarlierAsync(call).ConfigureAwait(false);

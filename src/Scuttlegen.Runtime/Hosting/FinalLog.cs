@@ -21,6 +21,8 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 {
     public StoreDriver<TState> Driver => driver;
 
+    public HostEncoder<TState> NewEncoder() => new(Table, logger);
+
     public StoreSync Sync => sync;
 
     public Leases Leases => leases;
@@ -71,6 +73,9 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
     public void Wake() => _ = driver.TakeTurnAsync();
+
+    /// <inheritdoc cref="Wire.LazySequences.KeepForCall"/>
+    public static void KeepSequences() => Wire.LazySequences.KeepForCall();
 
     /// <summary>Dispatches one update, for the user with an alias or else for the host. Completes when it is durable.</summary>
     public async ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken)

@@ -21,4 +21,7 @@ public sealed class PresenceAttribute : Attribute
 
     /// <summary>The type's name on the wire; <see langword="null"/> if it is the type's simple name.</summary>
     public string? Kind { get; }
+
+    /// <summary>Has the meaning of <see cref="GossipActionAttribute.AllMembers"/>.</summary>
+    public bool AllMembers { get; init; }
 }

@@ -28,6 +28,7 @@ internal sealed class PresenceValue
         where T : IGossipAction<T>
     {
         if (value is null) throw new ArgumentNullException(nameof(value));
+        using var sequences = LazySequences.Keep();
         var headBytes = FieldSize.Small + FieldSize.ShortStringHead + Encoding.UTF8.GetByteCount(T.Kind);
         var writer = new CborWriter(new byte[headBytes + T.GetMaxSize(value)]);
         writer.WriteArrayHeader(2);

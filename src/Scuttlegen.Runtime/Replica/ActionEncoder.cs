@@ -10,27 +10,48 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     // The buffer may grow beyond this size for a large action. The next small action replaces it with a smaller one.
     private const int MaxIdleScratchBytes = 64 * 1024;
 
+    private readonly ReadBackCheck _check = new();
     private byte[] _scratch = new byte[256];
 
-    /// <summary>Encodes several actions as one payload.</summary>
+    // Encodes the decoded copy of an action.
+    private ActionEncoder<TState>? _ofCopies;
+
+    /// <summary>Encodes several new actions as one payload.</summary>
     /// <param name="group">The actions.</param>
     /// <param name="sign">Signs one of the actions, if its kind has a signer. Returns the action to encode.</param>
-    /// <exception cref="ActionRefusedException">An action has no canonical form, or they are too large together.</exception>
-    public byte[] Encode(ActionGroup group, Func<GroupPart, IGossipAction> sign) =>
-        GroupCodec.Write(group, part => Encode(part.Kind, sign(part)));
+    /// <param name="losses">Gets what the bytes lose.</param>
+    /// <exception cref="ActionRefusedException">An action is refused, or they are too large together.</exception>
+    public byte[] EncodeNew(ActionGroup group, Func<GroupPart, IGossipAction> sign, List<ValueNotSerialized> losses) =>
+        GroupCodec.Write(group, part => EncodeNew(part.Kind, sign(part), losses));
+
+    /// <summary>Encodes an action that is not logged yet, and adds to the list if it does not read back as it was.</summary>
+    /// <returns>The action's canonical bytes. They are valid until the next call.</returns>
+    /// <exception cref="ActionRefusedException">The action cannot be encoded, or it loses data and the store refuses that.</exception>
+    public ReadOnlySpan<byte> EncodeNew(int kind, object action, List<ValueNotSerialized> losses)
+    {
+        var payload = Encode(kind, action);
+        if ((_check.Loss ?? (_check.NeedsCopy ? CompareWithCopy(kind, payload) : null)) is not { } loss) return payload;
+        var name = table.Kinds[kind];
+        if (table.RefusesLosses)
+            throw new ActionRefusedException(name, $"The action '{name}' was not logged, because it would lose data: {loss}.");
+        losses.Add(new ValueNotSerialized(name, loss));
+        return payload;
+    }
 
     /// <summary>Encodes an action.</summary>
     /// <returns>The action's canonical bytes. They are valid until the next call.</returns>
     /// <exception cref="ActionRefusedException">The action has no canonical form, or is too large.</exception>
     public ReadOnlySpan<byte> Encode(int kind, object action)
     {
+        using var sequences = LazySequences.Keep();
+        _check.Clear();
         CborWriter writer;
         try
         {
             var bound = table.GetMaxSize(kind, action);
             if (bound > _scratch.Length || (_scratch.Length > MaxIdleScratchBytes && bound <= MaxIdleScratchBytes))
                 _scratch = new byte[Math.Max(bound, Math.Min(2 * _scratch.Length, MaxIdleScratchBytes))];
-            writer = new CborWriter(_scratch);
+            writer = new CborWriter(_scratch) { Check = _check };
             table.Write(kind, action, ref writer);
         }
         catch (Exception exception)
@@ -41,6 +62,21 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
         }
 
         return writer.Length <= WireLimits.MaxPayloadBytes ? writer.Written : throw TooLarge(table.Kinds[kind], writer.Length);
+    }
+
+    private string? CompareWithCopy(int kind, ReadOnlySpan<byte> payload)
+    {
+        _ofCopies ??= new(table);
+        try
+        {
+            var reader = new CborReader(payload);
+            var again = _ofCopies.Encode(kind, table.Read(kind, ref reader));
+            return again.SequenceEqual(payload) ? _check.FindLostMember(_ofCopies._check) : _check.ChangedBytes;
+        }
+        catch (Exception exception) when (!Exhaustion.IsCauseOf(exception))
+        {
+            return ReadBackCheck.Describe(exception);
+        }
     }
 
     private static ActionRefusedException CannotEncode(string kind, Exception exception) =>

@@ -64,14 +64,15 @@ internal sealed record CutDraft<TState>(
         var forgotten = Snapshot.CountForgotten(covered);
         if (updates <= Snapshot.CountOf(before) && forgotten <= Snapshot.CountForgotten(before)) return null;
         var state = History.StateAfter(count);
-        var bytes = WriteState(Table, covered, state, encryption: Encryption);
-        return new WrittenSnapshot(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
+        var bytes = WriteState(Table, covered, state, out var lost, encryption: Encryption);
+        return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state), lost);
     }
 
     /// <summary>Writes the state after all updates, or after the confirmed ones, so that another store can begin with it.</summary>
     /// <param name="giveUpUnreadable">Whether to write the state although it lacks data that this peer cannot read.</param>
+    /// <param name="report">Gets the data of the state that the bytes lack.</param>
     /// <inheritdoc cref="Write" path="/exception"/>
-    public StateSnapshot Export(bool giveUpUnreadable)
+    public StateSnapshot Export(bool giveUpUnreadable, Action<ValueNotSerialized> report)
     {
         if (!giveUpUnreadable && FindLoss(ulong.MaxValue) is { } loss)
         {
@@ -81,8 +82,9 @@ internal sealed record CutDraft<TState>(
         }
 
         var state = History.Confirmed is { } confirmed ? confirmed.State : History.State;
-        var bytes = WriteState(Table, covered: [], state);
+        var bytes = WriteState(Table, covered: [], state, out var lost);
         DecodedSnapshot<TState>.ReadBack(Table, bytes, StateHash.Of(Table, state));
+        if (lost is not null) report(lost);
         return new StateSnapshot(bytes);
     }
 
@@ -91,11 +93,12 @@ internal sealed record CutDraft<TState>(
     /// The state has no version, or it would be different after it was read again.
     /// </exception>
     public static ArraySegment<byte> WriteState(
-        ReplayTable<TState> table, List<CoveredFeed> covered, TState state, CoveredOrder? order = null, RoomEncryption? encryption = null)
+        ReplayTable<TState> table, List<CoveredFeed> covered, TState state, out ValueNotSerialized? lost, CoveredOrder? order = null,
+        RoomEncryption? encryption = null)
     {
         if (table.StateVersion == 0) throw new CutRefusedException($"No snapshot was made: {NoVersion}");
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true };
+        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true, Check = new() };
         Snapshot.WriteHead(ref writer, covered, order is null ? table.StateVersion : CoveredOrder.Marker);
         if (order is not null)
         {
@@ -104,6 +107,7 @@ internal sealed record CutDraft<TState>(
             writer.WriteUInt32((uint)table.StateVersion);
         }
 
+        var start = writer.Length;
         try
         {
             table.WriteState(state, ref writer);
@@ -113,7 +117,9 @@ internal sealed record CutDraft<TState>(
             throw TooDeep(exception);
         }
 
-        if (writer.Loss is { } loss)
+        var unsent = StateReadBack.FindLoss(table, state, writer.Written[start..], writer.Check, out var isChanged);
+        lost = unsent is null ? null : new ValueNotSerialized(Kind: null, unsent);
+        if ((writer.Loss ?? (isChanged || table.RefusesLosses ? unsent : null)) is { } loss)
             throw new CutRefusedException($"No snapshot was made, because the state would be different after it was read again: {loss}.");
         var bytes = encryption?.AllocatePlaintext(writer.Length) ?? GC.AllocateUninitializedArray<byte>(writer.Length);
         buffer.MoveTo(bytes);
@@ -137,8 +143,8 @@ internal sealed record CutDraft<TState>(
         var count = decided;
         foreach (var local in History.FindLocalActions()) count += local < count ? 1 : 0;
         var state = History.StateAfter(count);
-        var bytes = WriteState(Table, covered, state, order, Encryption);
-        return new WrittenSnapshot(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
+        var bytes = WriteState(Table, covered, state, out var lost, order, Encryption);
+        return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state), lost);
     }
 
     private void ThrowIfDataIsLost(CutOptions options, ulong time)
@@ -266,8 +272,10 @@ internal sealed record CutDraft<TState>(
 /// <param name="CoveredBytes">The size of the covered updates, in bytes.</param>
 /// <param name="Time">The highest logical time that it covers.</param>
 /// <param name="Owner">The owner of the store according to the state in it, if the state has one.</param>
+/// <param name="Lost">The data of the state that the bytes lack, if any.</param>
 internal sealed record WrittenSnapshot(
-    ArraySegment<byte> Bytes, ChainHash StateHash, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner);
+    ArraySegment<byte> Bytes, ChainHash StateHash, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner,
+    ValueNotSerialized? Lost = null);
 
 /// <summary>A feed at one moment.</summary>
 /// <param name="Source">The source.</param>

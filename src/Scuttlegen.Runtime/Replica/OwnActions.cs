@@ -9,10 +9,13 @@ namespace Scuttlegen;
 /// <param name="store">The store and room.</param>
 /// <param name="own">Stamps the updates, and holds them until they are durable.</param>
 /// <param name="timeline">The history to which the updates are appended.</param>
-internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline)
+/// <param name="output">Gets the events.</param>
+internal sealed class OwnActions<TState>(
+    ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline, TurnOutput output)
 {
     private readonly ActionEncoder<TState> _encoder = new(table);
     private readonly ImmutableArray<KindHooks> _hooks = table.Hooks;
+    private readonly LossReports _losses = new(output.Raise);
 
     /// <summary>Reduces an action and logs it. An action of a local kind is only reduced: it is neither stored nor sent.</summary>
     /// <exception cref="ActionRefusedException">
@@ -57,6 +60,7 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
             if (timeline.Decoder.HasFeedReadingVerifiers) timeline.Decoder.NoteOwn(in entry, own.Source);
         }
 
+        _losses.ReportFound();
         return new Stamp(time, own.Source);
     }
 
@@ -119,13 +123,14 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
     {
         wallClock = Math.Clamp(wallClock, 0, BatchHeader.MaxWallClock);
         payload = default;
+        _losses.Found.Clear();
 
         if (action is ActionGroup group) return ToEntry(group, wallClock, out payload);
 
         // Local kinds follow the gossiped ones in the table. Their actions are neither signed nor encoded, and get no sequence.
         if (kind >= table.Kinds.Length) return new LogEntry(action, kind, own.NextTime(wallClock), sequence: 0, wallClock, own.Index);
         if (!_hooks.IsEmpty) action = SignIfNeeded(kind, action, wallClock);
-        payload = _encoder.Encode(kind, action);
+        payload = _encoder.EncodeNew(kind, action, _losses.Found);
         if (!table.RoundTripsExactly(kind)) action = timeline.Decoder.DecodeOwn(kind, payload);
         return new LogEntry(action, kind, own.NextTime(wallClock), own.Outbox.NextSequence, wallClock, own.Index);
     }
@@ -133,7 +138,7 @@ internal sealed class OwnActions<TState>(ReplayTable<TState> table, StoreId stor
     /// <summary>Turns several actions into the next entry of the log. The entry always holds the decoded actions.</summary>
     private LogEntry ToEntry(ActionGroup group, long wallClock, out ReadOnlySpan<byte> payload)
     {
-        var encoded = _encoder.Encode(group, part => (IGossipAction)SignIfNeeded(part.Kind, part.Action, wallClock));
+        var encoded = _encoder.EncodeNew(group, part => (IGossipAction)SignIfNeeded(part.Kind, part.Action, wallClock), _losses.Found);
         payload = encoded;
         var decoded = timeline.Decoder.DecodeOwn(LogEntry.GroupKind, encoded);
         return new LogEntry(decoded, LogEntry.GroupKind, own.NextTime(wallClock), own.Outbox.NextSequence, wallClock, own.Index);

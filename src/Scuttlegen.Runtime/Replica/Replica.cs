@@ -90,7 +90,7 @@ internal sealed partial class Replica<TState>
             table, store, self.Peer, sources, _feeds, _encryption, options.Genesis, options.CheckCommuting, Output);
         _minimumVersion = new MinimumVersionWatch<TState>(table, Output);
         _timeline.Decoder.LaterVersionSeen = _minimumVersion.Note;
-        _actions = new OwnActions<TState>(table, store, _own, _timeline);
+        _actions = new OwnActions<TState>(table, store, _own, _timeline, Output);
         _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output)
         {
             WallClock = table.HasAuthority && table.OrdersByClock ? ReadWallClock : null,

@@ -12,4 +12,7 @@ public sealed class RowAttribute(string? name = null) : Attribute
 {
     /// <summary>The name that was given, if any.</summary>
     public string? Name { get; } = name;
+
+    /// <summary>Has the meaning of <see cref="GossipActionAttribute.AllMembers"/>.</summary>
+    public bool AllMembers { get; init; }
 }

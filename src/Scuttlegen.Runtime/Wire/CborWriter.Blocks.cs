@@ -18,7 +18,7 @@ public ref partial struct CborWriter
     internal void WriteBlock<T>(scoped ReadOnlySpan<T> items, PartWriter<T> write)
     {
         using var buffer = new GrowingBuffer();
-        var block = new CborWriter(buffer) { IsCompact = IsCompact, ChecksCodecs = ChecksCodecs };
+        var block = new CborWriter(buffer) { IsCompact = IsCompact, ChecksCodecs = ChecksCodecs, Check = Check };
         foreach (var item in items) write(ref block, item);
         Loss ??= block.Loss;
         WriteBytes(block.Written);

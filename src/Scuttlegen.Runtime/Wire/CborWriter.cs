@@ -49,6 +49,9 @@ public ref partial struct CborWriter
     /// <summary>Whether the bytes will take the place of the value, so that each hand-written codec has to read its value back.</summary>
     internal bool ChecksCodecs { readonly get; init; }
 
+    /// <summary>Takes the notes of generated code on what the bytes may leave out.</summary>
+    internal ReadBackCheck? Check { readonly get; init; }
+
     /// <summary>The bytes written so far.</summary>
     public readonly ReadOnlySpan<byte> Written => _buffer[..Length];
 

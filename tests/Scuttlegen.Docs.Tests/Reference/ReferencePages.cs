@@ -116,7 +116,7 @@ public sealed partial class ReferencePages
         ("Updates that change nothing",
         [
             "UpdateRefused", "UpdateNoLongerRefused", "ReducerThrew", "UpdateVoided", "UnknownKind", "UpdatesUndecryptable", "BodyVoided",
-            "AdmissionThrew",
+            "AdmissionThrew", "ValueNotSerialized",
         ]),
         ("Peers that differ",
         [

@@ -226,8 +226,8 @@ internal sealed class RandomEdits(int seed)
             internal sealed {{Pick("class", "record")}} Made
             {
                 public Made(int x{{Pick("", ", int y")}}) { X = x{{Pick("", " + 1")}}; {{Pick("", "Y = 3;")}} }
-                public int X { {{Pick("get;", "get;", "get => 1;", "get => field;")}} {{Pick("", "init;", "init { }")}} }
-                public int Y {{Pick("=> 3;", "{ get; init; }", "{ get; init; } = 3;", "{ get; init; } = Names.Number;", "{ get; init; } = (int)Size.Large;", "{ get => field; }", "{ get { return 1; } }", "=> field;")}}
+                public int X { {{Pick("get;", "get;", "get => 1;", "get => field;")}} {{Pick("", "init;", "init { }", "private set;")}} }
+                public int Y {{Pick("=> 3;", "{ get; init; }", "{ get; init; } = 3;", "{ get; init; } = Names.Number;", "{ get; } = Names.Number;", "{ get; init; } = (int)Size.Large;", "{ get => field; }", "{ get { return 1; } }", "=> field;")}}
             }
 
             internal sealed record Begun(int X) { public int X { get; {{Pick("", "init;")}} } = {{Pick("X", "X + 1")}}; }

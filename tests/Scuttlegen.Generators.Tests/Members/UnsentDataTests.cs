@@ -15,7 +15,7 @@ public sealed class UnsentDataTests
     [InlineData("internal sealed record P { private int _n; public P With(int n) => this with { _n = n }; }", "_n")]
     [InlineData("internal sealed record P { private int N { get; init; } public P With(int n) => this with { N = n }; }", "N")]
     [InlineData("internal sealed record P { protected internal int M { get; init; } private protected int N { get; init; } public P With(int n) => this with { N = n }; }", "N")]
-    [InlineData("internal struct P { private readonly int _n; public P(int n) => _n = n; public int N => _n; }", "_n")]
+    [InlineData("internal struct P { private readonly int _n; public P(int n) => _n = n; public int Half => _n / 2; }", "_n")]
     [InlineData("internal sealed record P(int X) { private readonly Guid _id = Guid.NewGuid(); public Guid Id() => _id; }", "_id")]
     [InlineData("internal sealed record P(int X) { private readonly DateTime _at = DateTime.UtcNow; public DateTime At() => _at; }", "_at")]
     [InlineData("internal sealed class P { public event Action? Changed; public void Change() => Changed?.Invoke(); }", "Changed")]
@@ -89,7 +89,7 @@ public sealed class UnsentDataTests
     [InlineData("internal readonly struct P { private readonly int _length; public P(int from, int to) { From = from; To = to; _length = Math.Abs(to - from); } public int From { get; } public int To { get; } public int Length() => _length; }")]
     [InlineData("internal sealed class P(int x) { public int X { get; } = x; }")]
     [InlineData("internal readonly struct P(long cents) { public long Cents { get; } = cents; public override string ToString() => $\"{Cents / 100}.{Cents % 100:00}\"; }")]
-    [InlineData("internal sealed class P(int x) { public int X => x; public static int Of(int x) => x; }", "SCUT3001")]
+    [InlineData("internal sealed class P(int x) { public int X => x; public static int Of(int x) => x; }")]
     [InlineData("internal sealed class P : EventArgs { public int X { get; init; } }")]
     [InlineData("[System.Runtime.CompilerServices.InlineArray(1)] internal struct P { public int First; }")]
     public async Task What_every_peer_makes_again_is_none(string types, params string[] expected)
@@ -148,7 +148,8 @@ public sealed class UnsentDataTests
             Assert.Empty(library.Emit(image, options: options, cancellationToken: TestContext.Current.CancellationToken).Diagnostics);
             var references = library.References.Append(MetadataReference.CreateFromImage(image.ToArray()));
             var consumer = GeneratorRun.Compile([("A.cs", "using Scuttlegen;\n[GossipAction] internal sealed partial record A(Lib.Money Price);")], references: references);
-            Assert.Equal(isRefused ? ["SCUT3001"] : [], (await GeneratorRun.Analyze(GeneratorRun.Run(consumer).Output)).Select(d => d.Id));
+            var found = await GeneratorRun.Analyze(GeneratorRun.Run(consumer).Output);
+            Assert.Equal(isRefused ? ["SCUT3001"] : [], found.Select(d => d.Id).Where(id => id != "SCUT3030"));
         }
     }
 
@@ -163,7 +164,7 @@ public sealed class UnsentDataTests
         var references = library.References.Append(MetadataReference.CreateFromImage(image.ToArray()));
         var consumer = GeneratorRun.Compile([("A.cs", "using Scuttlegen;\n[GossipAction] internal sealed partial record A(Lib.Key Key);")], references: references);
         var found = Assert.Single(await GeneratorRun.Analyze(GeneratorRun.Run(consumer).Output));
-        Assert.EndsWith("; declare a codec for 'Key', [assembly: GossipCodec<Key, TCodec>]", found.GetMessage(null), StringComparison.Ordinal);
+        Assert.EndsWith(" declare a codec for 'Key', [assembly: GossipCodec<Key, TCodec>]", found.GetMessage(null), StringComparison.Ordinal);
     }
 
     [Fact]

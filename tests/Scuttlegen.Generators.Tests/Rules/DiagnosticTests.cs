@@ -63,13 +63,13 @@ public sealed partial class DiagnosticTests
     public Task SCUT4001(string member) => Finds(
         "public sealed record S(int V, " + member + ") { public static S Initial { get; } = new(0, default!); }\n" + Action + Store + Reducer
         + "public sealed record Hiding(int A) { private readonly int _twice = 2 * A; public int Twice() => _twice; }\n"
-        + "public sealed record Changing(int A) { public int A { get; } = A + 1; }\n"
+        + "public sealed record Changing(int A) { public int B { get; } = A + 1; }\n"
         + "public sealed record Growing<T>(T Value, Growing<ImmutableList<T>>? Larger);\n"
         + "public sealed class Keeping { public Keeping(int a, string b) { A = a; B = b ?? throw new ArgumentNullException(nameof(b)); } public int A { get; } public string B { get; } }");
 
     [Fact]
-    public Task SCUT3001_a_constructor_that_changes_what_it_is_given() => Finds(
-        State + Store + Reducer + "[GossipAction] public sealed partial record A(int By) { public int [|SCUT3001:By|] { get; } = By + 1; }");
+    public Task A_constructor_may_change_what_it_is_given() => Finds(
+        State + Store + Reducer + "[GossipAction] public sealed partial record A(int By) { public int By { get; } = By + 1; }");
 
     [Fact]
     public Task SCUT0003_local_action() => Finds(State + Action + Store + Reducer + "[LocalAction] public sealed record [|SCUT0003:L|];");
@@ -346,10 +346,8 @@ public sealed partial class DiagnosticTests
     [InlineData("object")]
     [InlineData("dynamic")]
     [InlineData("nint")]
-    [InlineData("List<int>")]
-    [InlineData("Dictionary<string, int>")]
-    [InlineData("IList<int>")]
-    [InlineData("IReadOnlyDictionary<string, int>")]
+    [InlineData("Stack<int>")]
+    [InlineData("Dictionary<string, object>")]
     [InlineData("System.Collections.IEnumerable")]
     [InlineData("int[,]")]
     [InlineData("ValueTuple<int>")]
@@ -366,12 +364,12 @@ public sealed partial class DiagnosticTests
     [InlineData("Unmarked")]
     [InlineData("GetOnly")]
     public Task SCUT3001(string type) => Finds(
-        "public abstract record Abstract;\npublic sealed record Endless<T>(T Value, Endless<ImmutableList<T>>? Larger);\npublic sealed record HasBad(object Bad);\n[GossipAction] public sealed record [|SCUT0001:Unmarked|];\npublic sealed record GetOnly { public int Seen { get; } = 1; }\n"
+        "public abstract record Abstract;\npublic sealed record Endless<T>(T Value, Endless<ImmutableList<T>>? Larger);\npublic sealed record HasBad(object Bad);\n[GossipAction] public sealed record [|SCUT0001:Unmarked|];\npublic sealed record GetOnly { public int Seen { get; } = System.Environment.TickCount; }\n"
         + $"[GossipAction] public sealed partial record A(int Good, {type} [|SCUT3001:Bad|]);");
 
     [Fact]
     public Task SCUT3001_get_only_property() => Finds(
-        "[GossipAction] public sealed partial record A(int Good) { public int [|SCUT3001:Seen|] { get; } = 5; public int Computed => Good; }");
+        "[GossipAction] public sealed partial record A(int Good) { public int [|SCUT3001:Seen|] { get; } = Good; public int Computed => Good; }");
 
     [Fact]
     public Task SCUT3001_readonly_field() => Finds(
@@ -439,7 +437,7 @@ public sealed partial class DiagnosticTests
         var consumer = GeneratorRun.Compile(
             [("A.cs", "using Scuttlegen; using Lib;\n[GossipAction] public sealed partial record A(U Value); [GossipAction] public sealed partial record B(Own Own);")], references: references);
         var (files, output) = GeneratorRun.Run(consumer);
-        Assert.Equal(id, (await GeneratorRun.Analyze(output)).Select(d => d.Id).SingleOrDefault(i => i != "SCUT0003"));
+        Assert.Equal(id, (await GeneratorRun.Analyze(output)).Select(d => d.Id).SingleOrDefault(i => i is not ("SCUT0003" or "SCUT3030")));
         Assert.Contains("B.GossipAction.g.cs", files.Keys);
         Assert.Equal(id is null, files.ContainsKey("A.GossipAction.g.cs"));
         if (id is null) Assert.Matches(@"0 => \S+\.C_\w+\.Read\(ref reader\)", files[Emission.SharedCodecs.FileName]);
@@ -475,11 +473,12 @@ public sealed partial class DiagnosticTests
     [Fact]
     public async Task Messages_name_the_member_its_type_the_reason_and_the_way_out()
     {
-        var compilation = GeneratorRun.Compile(Usings + "[GossipAction] public sealed partial record A(Home Home); public sealed record Home(List<int> Rooms);");
+        var compilation = GeneratorRun.Compile(Usings + "[GossipAction] public sealed partial record A(Home Home); public sealed record Home(Stack<int> Rooms);");
         var finding = Assert.Single(await GeneratorRun.Analyze(GeneratorRun.Run(compilation).Output));
         Assert.Equal(
-            "The member 'Home.Rooms' has the type 'List<int>', which cannot be serialized: it is no immutable collection of fixed order; "
-            + "use ImmutableArray<T>, ImmutableList<T> or an immutable set or dictionary",
+            "The member 'Home.Rooms' has the type 'Stack<int>', which cannot be serialized: the generator has no codec for this "
+            + "collection; use an array, List<T>, HashSet<T> or Dictionary<K, V>, or declare a codec for 'Stack<int>', "
+            + "[assembly: GossipCodec<Stack<int>, TCodec>]",
             finding.GetMessage(System.Globalization.CultureInfo.InvariantCulture));
     }
 

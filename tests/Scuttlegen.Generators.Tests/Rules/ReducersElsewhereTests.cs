@@ -42,6 +42,7 @@ public sealed class ReducersElsewhereTests
     private static async Task<IReadOnlyList<Microsoft.CodeAnalysis.Diagnostic>> Find(string library, string app)
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile(library).WithAssemblyName("Lib"));
-        return await GeneratorRun.Analyze(GeneratorRun.Run(GeneratorRun.Compile([("App.cs", app)], references: GeneratorRun.ReferencesAnd(output))).Output);
+        var consumer = GeneratorRun.Compile([("App.cs", app)], references: GeneratorRun.ReferencesAnd(output));
+        return (await GeneratorRun.Analyze(GeneratorRun.Run(consumer).Output)).RemoveAll(static found => found.Id == "SCUT3030");
     }
 }

@@ -84,7 +84,7 @@ public sealed class FolderTests
         ],
         ["Store"] =
         [
-            "Actions", "Archives", "Attachments", "Binding", "Cuts", "Divergence", "Driver", "Events", "Generated", "History", "Hosting",
+            "Actions", "Archives", "Attachments", "Binding", "Cuts", "Driver", "Events", "Generated", "History", "Hosting",
             "HotReload", "Ids", "Options", "Output", "Ports", "Presence", "Probation", "Replica", "Saving", "Sync", "Tables", "Telemetry",
             "Wire",
         ],

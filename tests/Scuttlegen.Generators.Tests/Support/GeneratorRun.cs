@@ -64,7 +64,9 @@ internal static class GeneratorRun
     public static async Task AssertNothingFound(Compilation output)
     {
         var found = await output.WithAnalyzers([new GossipAnalyzer()]).GetAllDiagnosticsAsync(TestContext.Current.CancellationToken);
-        AssertNone(found.Where(d => !d.Id.StartsWith("CS", StringComparison.Ordinal) || IsWarning(d)));
+
+        // SCUT3030 only says that another project's code is not visible.
+        AssertNone(found.Where(d => !(d.Id.StartsWith("CS", StringComparison.Ordinal) || d.Id == "SCUT3030") || IsWarning(d)));
     }
 
     public static (SortedDictionary<string, string> Files, Compilation Output) Run(CSharpCompilation compilation)

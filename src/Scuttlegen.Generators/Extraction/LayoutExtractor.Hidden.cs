@@ -1,0 +1,47 @@
+using Microsoft.CodeAnalysis;
+using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Rules;
+
+namespace Scuttlegen.Generators.Extraction;
+
+/// <content>Reports the types whose layouts may lose values.</content>
+internal sealed partial class LayoutExtractor
+{
+    private ReadBackModel? NoteHiddenParts(INamedTypeSymbol type, ObjectShape shape, string helper, bool hasLocalSlices)
+    {
+        if (HiddenParts.Of(type, shape, _within) is not { } hidden) return null;
+        RoundTripsExactly = false;
+        var name = TypeNames.Short(type.WithNullableAnnotation(NullableAnnotation.NotAnnotated));
+        if (problems != Problems.Ignored) _hidden[helper] = (name, hidden, LocationOfMember());
+
+        // A property may be computed from local slices, which a copy lacks.
+        return new ReadBackModel(name, hasLocalSlices ? default : hidden.ShownValues());
+    }
+
+    /// <summary>Reports the types that this codec writes itself. Those in the rows of a table are reported at the row.</summary>
+    private void ReportHiddenParts(IEnumerable<WireType> parts)
+    {
+        if (_hidden.Count == 0) return;
+        var reached = new List<string> { "" };
+        Visit(parts);
+        foreach (var (name, hidden, location) in reached.Where(_hidden.ContainsKey).Select(helper => _hidden[helper]))
+        {
+            if (hidden.FindWrongLayout() is { } wrong)
+                problems.Add(Descriptors.IncompleteLayout, location, name, wrong, AllMembers.AdviceFor(_within));
+            else if (hidden.FindPrivateData(compilation) is var (field, fault, _))
+                problems.Add(Descriptors.IncompleteLayout, location, name, $"its layout leaves out '{field.DisplayName}'", fault.WayOut);
+            else problems.Add(Descriptors.UnverifiedLayout, location, name, hidden.FindUnverified());
+        }
+
+        void Visit(IEnumerable<WireType> types)
+        {
+            foreach (var type in types.Select(static type => (type as NullableType)?.Inner ?? type).OfType<HelperType>())
+            {
+                if (reached.Contains(type.Helper)) continue;
+                reached.Add(type.Helper);
+                var members = Objects.Find(model => model.Helper == type.Helper)?.Encoded.Select(static member => member.Type);
+                Visit(members ?? InitialMembers.PartsOf(type));
+            }
+        }
+    }
+}

@@ -1,0 +1,34 @@
+using Scuttlegen.Runtime;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen;
+
+/// <summary>Checks a state before its bytes take its place, if it holds types whose code the build could not verify.</summary>
+internal static class StateReadBack
+{
+    /// <summary>Says what the bytes of a state lose; <see langword="null"/> if its copy shows the same values.</summary>
+    /// <param name="table">The store's codecs.</param>
+    /// <param name="state">The state.</param>
+    /// <param name="bytes">Its compact form.</param>
+    /// <param name="notes">What the codec noted while it wrote that.</param>
+    /// <param name="isChanged">Whether the copy even has other bytes, or cannot be read.</param>
+    public static string? FindLoss<TState>(
+        ReplayTable<TState> table, TState state, ReadOnlySpan<byte> bytes, ReadBackCheck notes, out bool isChanged)
+    {
+        isChanged = false;
+        if (!notes.NeedsCopy) return notes.Loss;
+        var (ofState, ofCopy) = (new ReadBackCheck(), new ReadBackCheck());
+        try
+        {
+            var reader = new CborReader(bytes) { IsCompact = true };
+            isChanged = StateHash.Of(table, table.ReadState(ref reader), ofCopy) != StateHash.Of(table, state, ofState);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            isChanged = true;
+            return ReadBackCheck.Describe(exception);
+        }
+
+        return isChanged ? notes.ChangedBytes : notes.Loss ?? ofState.FindLostMember(ofCopy);
+    }
+}

@@ -1,0 +1,35 @@
+using System.ComponentModel;
+
+namespace Scuttlegen.Wire;
+
+/// <content>Lets generated code note what the bytes of a value may leave out.</content>
+public ref partial struct CborWriter
+{
+    /// <summary>Notes if the value is of a derived type, whose own members are not written. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly void NoteType<T>(T value)
+        where T : class
+    {
+        if (Check is null || value is null || value.GetType() == typeof(T)) return;
+        Check.Loss ??= $"a '{value.GetType().Name}' is serialized as its base type '{typeof(T).Name}'. "
+            + "Declare the member with the derived type, or with an abstract type that has [GossipUnion]";
+    }
+
+    /// <summary>Notes a type whose code the build could not verify. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly void NoteUnverified(string type) => Check?.AddUnverified(type);
+
+    /// <summary>Notes a member that is not written, and that a decoded copy must show too. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly void NoteShown<T>(string member, T value, Func<T, object?> read) => Check?.AddShown(member, value, read);
+
+    /// <summary>Returns the items that <see cref="CborCodec.ReadOnce"/> has read. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly IEnumerable<T> ReadOnce<T>(IEnumerable<T> sequence)
+    {
+        var items = LazySequences.Read(sequence);
+        if (Check is not null && items is T[] { Length: 0 } && LazySequences.HadItems(sequence))
+            Check.Loss ??= "a sequence had items when it was read before, for example by CanDispatch, and has none now. Pass an array";
+        return items;
+    }
+}
