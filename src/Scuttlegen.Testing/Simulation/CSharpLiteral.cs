@@ -76,6 +76,8 @@ internal static class CSharpLiteral
         if (constructor is null && !type.IsValueType) return null;
         if (DataMembers.IsOfLibrary(type) && !DataMembers.IsAction(type)) return null;
         var rest = DataMembers.Of(type).ToDictionary(static member => member.Name, StringComparer.OrdinalIgnoreCase);
+        if (rest.Values.Any(static member => HoldsSetInterface(member.PropertyType))) return null;
+        if (PrivateMembers.SettersOf(type).Any(member => !rest.ContainsKey(member.Name))) return null;
         var arguments = new List<string>();
         foreach (var parameter in constructor?.GetParameters() ?? [])
         {
@@ -93,6 +95,11 @@ internal static class CSharpLiteral
         var call = $"new {Text.NameOf(type)}({string.Join(", ", arguments)})";
         return initializers.Count == 0 ? call : $"{call} {{ {string.Join(", ", initializers)} }}";
     }
+
+    // A collection expression cannot make these.
+    private static bool HoldsSetInterface(Type type) => type.IsArray
+        ? HoldsSetInterface(type.GetElementType()!)
+        : type.Name is "ISet`1" or "IReadOnlySet`1" || type.GenericTypeArguments.Any(HoldsSetInterface);
 
     private static string Quote(string text, char quote)
     {

@@ -8,6 +8,7 @@ namespace Scuttlegen.Testing;
 internal static class DataMembers
 {
     private static readonly ConcurrentDictionary<Type, PropertyInfo[]> Known = new();
+    private static readonly ConcurrentDictionary<Type, PropertyInfo[]> KnownShown = new();
 
     /// <summary>
     /// The readable public properties that hold data: those that the constructor sets, or that have a setter. Others are computed.
@@ -23,6 +24,17 @@ internal static class DataMembers
                 .Where(property => property.CanRead && property.GetIndexParameters().Length == 0)
                 .Where(property => set.Contains(property.Name) || property.CanWrite),
         ];
+    });
+
+    /// <summary>The properties that messages show: also those that a private constructor or an inherited private setter fills.</summary>
+    public static PropertyInfo[] Shown(Type type) => KnownShown.GetOrAdd(type, static type =>
+    {
+        if (IsOfLibrary(type)) return Of(type);
+        var parameters = (ConstructorOf(type) ?? PrivateMembers.ConstructorOf(type))?.GetParameters() ?? [];
+        var filled = type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
+            .Where(property => property.CanRead && property.GetIndexParameters().Length == 0
+                && parameters.Any(parameter => PrivateMembers.IsFor(parameter, property)));
+        return [.. Of(type).Concat(filled).Concat(PrivateMembers.SettersOf(type)).DistinctBy(static property => property.Name)];
     });
 
     /// <summary>

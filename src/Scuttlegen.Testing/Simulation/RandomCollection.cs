@@ -1,10 +1,20 @@
 using System.Collections;
+using System.Collections.Immutable;
 
 namespace Scuttlegen.Testing;
 
 /// <summary>Makes collections of a type that is known only at run time.</summary>
 internal sealed class RandomCollection
 {
+    private static readonly Dictionary<Type, Type> Implementations = new()
+    {
+        [typeof(ISet<>)] = typeof(HashSet<>),
+        [typeof(IReadOnlySet<>)] = typeof(HashSet<>),
+        [typeof(IImmutableList<>)] = typeof(ImmutableList<>),
+        [typeof(IImmutableSet<>)] = typeof(ImmutableHashSet<>),
+        [typeof(IImmutableDictionary<,>)] = typeof(ImmutableDictionary<,>),
+    };
+
     private readonly Func<object, object> _convert;
 
     private RandomCollection(Type? key, Type item, Func<object, object> convert) => (Key, Item, _convert) = (key, item, convert);
@@ -45,6 +55,8 @@ internal sealed class RandomCollection
     private static Func<object, object>? FindConverter(Type type, Type source)
     {
         if (type.IsAssignableFrom(source)) return static items => items;
+        if (Implementations.TryGetValue(type.GetGenericTypeDefinition(), out var implementation))
+            type = implementation.MakeGenericType(type.GenericTypeArguments);
 
         // Beside ImmutableList<T> there is ImmutableList.CreateRange<T>, and so for all immutable collections.
         var creator = type.Assembly.GetType($"{type.Namespace}.{type.Name.Split('`')[0]}")?.GetMethods().FirstOrDefault(method =>

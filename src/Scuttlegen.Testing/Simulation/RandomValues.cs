@@ -97,7 +97,8 @@ internal static class RandomValues
         }
 
         var isMessage = !DataMembers.IsOfLibrary(type) || DataMembers.IsAction(type);
-        var constructor = DataMembers.ConstructorOf(type);
+        var usesPrivate = PrivateMembers.AreUsed(type, around);
+        var constructor = DataMembers.ConstructorOf(type) ?? (usesPrivate ? PrivateMembers.ConstructorOf(type) : null);
         if (!isMessage || type.IsAbstract || (constructor is null && !type.IsValueType)) throw CannotMake(type, path);
         var nullability = new NullabilityInfoContext();
         var parameters = constructor?.GetParameters() ?? [];
@@ -105,8 +106,9 @@ internal static class RandomValues
             .Select(parameter => MemberOf(parameter.ParameterType, parameter.Name!, nullability.Create(parameter)))
             .ToList();
         var others = DataMembers.Of(type)
-            .Where(member => member.SetMethod is { IsPublic: true }
-                && !parameters.Any(parameter => member.Name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)))
+            .Where(static member => member.SetMethod is { IsPublic: true })
+            .Concat(usesPrivate ? PrivateMembers.SettersOf(type) : [])
+            .Where(member => !parameters.Any(parameter => PrivateMembers.IsFor(parameter, member)))
             .Select(member => (member, Make: MemberOf(member.PropertyType, member.Name, nullability.Create(member))))
             .ToList();
         if (arguments.Contains(null) || others.Exists(static other => other.Make is null)) return null;
@@ -121,6 +123,7 @@ internal static class RandomValues
         Maker? MemberOf(Type member, string name, NullabilityInfo info)
         {
             if (TableValues.FindInitialValue(type, name) is { } initial) return initial;
+            if (member.IsByRef) member = member.GetElementType()!;
             var make = FindMaker(member, $"{path}.{name}", around.Add(type));
 
             // Reflection takes each item of a tuple for nullable.

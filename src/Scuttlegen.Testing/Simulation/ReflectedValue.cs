@@ -25,7 +25,7 @@ internal sealed class ReflectedValue(object? value, Action<string>? skipped = nu
         _ when DataMembers.IsScalar(_value.GetType()) => ValueForm.Plain,
         IDictionary => ValueForm.Map,
         IEnumerable => ValueForm.List,
-        _ => DataMembers.Of(_value.GetType()).Length > 0 ? ValueForm.Record : ValueForm.Plain,
+        _ => DataMembers.Shown(_value.GetType()).Length > 0 ? ValueForm.Record : ValueForm.Plain,
     };
 
     public override string Type => _value is null ? "" : Testing.Text.NameOf(_value.GetType());
@@ -50,7 +50,7 @@ internal sealed class ReflectedValue(object? value, Action<string>? skipped = nu
         _ when !HasParts => [],
         IDictionary map => map.Keys.Cast<object>().Select((key, index) => ToEntry(index, key, map[key])),
         IEnumerable items => items.Cast<object?>().Select(ToItem),
-        _ => DataMembers.Of(_value!.GetType()).Select(member => ToMember(member.Name, member.GetValue(_value))),
+        _ => DataMembers.Shown(_value!.GetType()).Select(member => ToMember(member.Name, member.GetValue(_value))),
     };
 
     /// <summary>Prints an object with everything in it. Records themselves print their collections only as types.</summary>
