@@ -306,7 +306,7 @@ internal sealed class Assignments(
         }
 
         var isOurs = run.Bodies.HasSource(property);
-        if (isOurs && BackingFields.IsWrittenDirectly(property))
+        if (isOurs ? BackingFields.IsWrittenDirectly(property) : run.Collections.IsDataElsewhere(property))
         {
             if (property.IsStatic)
             {

@@ -6,12 +6,33 @@ using Scuttlegen.Analyzers.State;
 namespace Scuttlegen.Analyzers.Flow;
 
 /// <summary>Finds mutable objects, lazy values and unordered sequences in a reducer's result.</summary>
-internal sealed class EscapeChecker(MemberRun run, SummaryBuilder output)
+internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, SummaryBuilder output)
 {
     private readonly Dictionary<(Node Node, ISymbol Member), SyntaxNode> _storedAt = [];
 
     /// <summary>Remembers where a member of an object got its value. A finding names that place.</summary>
     public void NoteStored(Node holder, ISymbol member, SyntaxNode site) => _storedAt[(holder, Slots.KeyOf(member))] = site;
+
+    /// <summary>Marks a value, or its elements, if a conversion hides that they are or hold a collection of an action.</summary>
+    public Value NoteConversion(Value value, ITypeSymbol? source, ITypeSymbol? target, SyntaxNode site, FlowState state)
+    {
+        if (value.Nodes.IsEmpty || source is null || target is null || !Hides(target)
+            || SymbolEqualityComparer.Default.Equals(source, target)
+            || run.Collections.Find(source) is not { Collection: var held } || !run.Collections.IsWritable(held))
+            return value;
+        var isCollection = ActionCollections.Contains(source);
+        if (FlowTypes.IsSequence(source) && FlowTypes.IsSequence(target) && FlowTypes.ElementTypeOf(source) is { } element
+            && FlowTypes.ElementTypeOf(target) is { } seen && !SymbolEqualityComparer.Default.Equals(element, seen)
+            && run.Collections.Find(element) is { Collection: var inner } && run.Collections.IsWritable(inner))
+        {
+            var view = objects.MadeAt(site, "elements kept as", target);
+            state.Write(view, null, objects.SeenAs(inner, state.Read(value, null), site, state, "element kept as"));
+            return value.Or(Value.Of(view));
+        }
+
+        var isHidden = isCollection || target.SpecialType == SpecialType.System_Object;
+        return isHidden && !value.IsMadeHere ? value.Or(objects.SeenAs(held, value, site, state)) : value;
+    }
 
     /// <summary>Notes what an entry point returns that must not be part of a state.</summary>
     public void NoteEscapes(Value returned, FlowState state)
@@ -33,6 +54,11 @@ internal sealed class EscapeChecker(MemberRun run, SummaryBuilder output)
             {
                 var declared = member is null ? FlowTypes.ElementTypeOf(node.Type)
                     : member is IParameterSymbol ? null : FlowTypes.TypeOf(member);
+                if (member is null && declared is INamedTypeSymbol { Name: "KeyValuePair", TypeArguments: [_, var entry] }
+                    && (run.Collections.Find(entry) is not null
+                        || (Hides(entry) && value.Nodes.Any(held => run.Collections.IsWritable(held.Type))))
+                    && run.Collections.AreUsed)
+                    declared = entry;
                 // A member that says itself that it can be changed is told once, where it is declared.
                 if (declared is { TypeKind: TypeKind.Interface } && member is not null && MutableTypes.IsMutable(declared)
                     && StateTypes.For(run.Context.Compilation).Exposes(member))
@@ -42,9 +68,30 @@ internal sealed class EscapeChecker(MemberRun run, SummaryBuilder output)
                 var stored = member is not null && _storedAt.TryGetValue((node, Slots.KeyOf(member)), out var site) ? site : null;
                 if (declared is not null && (stored is not null || !IsStoredByOtherReducer(node, value)))
                     NoteEscape(declared, value, isKept, stored, PlaceIn(member));
+                if (declared is not null && !node.IsFolded && (stored ?? node.Site) is { } place)
+                    NoteKeptPart(declared, member, value, place);
             }
         }
     }
+
+    /// <summary>Reports a part of an action that is stored under its own type, and is or holds a mutable collection.</summary>
+    private void NoteKeptPart(ITypeSymbol declared, ISymbol? member, Value value, SyntaxNode site)
+    {
+        if (value.Nodes.Any(static node => node.IsFolded || node.IsAlias)
+            || run.Collections.Find(declared) is not var (held, holder) || !value.Nodes.Any(node => LeadsFromActionTo(node, held)))
+            return;
+        // SCUT4002 reports a mutable type where this project declares the member.
+        if (MutableTypes.IsMutable(held) && ((holder ?? member) is not { } owner || run.Bodies.IsOurs(owner.ContainingType)))
+            return;
+        output.Report(EffectCategory.EscapingMutable, held, site, advice: "store an immutable copy",
+            target: $"'{MemberNames.Of(held)}' in {PlaceIn(holder ?? member)}");
+    }
+
+    private bool LeadsFromActionTo(Node node, ITypeSymbol collection) =>
+        node.Path is { Root: IParameterSymbol { Type: var action } } path
+        && ActionCollections.IsAction(action) && run.Collections.Find(action) is not null
+        && run.Context.Reach.From([FlowTypes.TypeOf(path.Member ?? path.Root) ?? action], isEmpty: false)
+            .Contains(collection, SymbolEqualityComparer.Default);
 
     /// <summary>Whether another reducer has made both an object and the value in it. That reducer reports the value itself.</summary>
     private bool IsStoredByOtherReducer(Node holder, Value value) =>
@@ -104,7 +151,7 @@ internal sealed class EscapeChecker(MemberRun run, SummaryBuilder output)
                     EffectCategory.EscapingLazy, type, stored ?? made, advice: advice, isDoubtful: node.IsFolded, target: NameOf(type),
                     madeInHelper: node.MadeInHelper);
             }
-            else if (run.Types.IsMutable(type) && (!isKept || node.IsAlias)
+            else if ((run.Types.IsMutable(type) || run.Collections.IsWritable(type)) && (!isKept || node.IsAlias)
                 // A member of a mutable type of its own is a matter of the state's type.
                 && (Hides(declared) || (FlowTypes.IsReadOnlyView(declared) && node.IsAlias)))
             {

@@ -60,6 +60,10 @@ internal sealed class ExternalCalls(
         foreach (var returned in api.Returned)
             held = held.Or(returned.NodesOnly());
         state.Write(node, null, held);
+        KeepArguments(api, node, state);
+        if (FlowTypes.IsReadOnlyView(creation.Type) && MemberUse.Strip(api.PlaceOf(0))?.Type is { } wrapped && !arguments[0].IsMadeHere
+            && run.Collections.IsWritable(wrapped))
+            return Value.Of(node).Or(objects.SeenAs(wrapped, arguments[0], creation.Syntax, state));
         orders.Mark(Value.Of(node), api);
         // The constructor of a map throws if two keys are equal, in any order.
         if (order is not null && node.IsCoarse && constructor.ContainingType.Arity != 2
@@ -70,6 +74,18 @@ internal sealed class ExternalCalls(
         if (order is not null && FlowTypes.IsSequence(creation.Type) && !run.Types.IsKeyed(creation.Type))
             state.SetTaint(node, order.KeptAt(creation.Syntax));
         return Value.Of(node);
+    }
+
+    /// <summary>A record of another project keeps its arguments in the properties of the same names.</summary>
+    private void KeepArguments(ApiCall api, Node made, FlowState state)
+    {
+        if (api.Method.ContainingType is not { IsRecord: true } type || !run.Collections.IsHolderElsewhere(type))
+            return;
+        foreach (var parameter in api.Method.Parameters)
+        {
+            if (type.GetMembers(parameter.Name) is [IPropertySymbol property])
+                mutations.WriteMember(made, property, api.ArgumentOf(parameter.Ordinal), state, replace: true);
+        }
     }
 
     /// <summary>What may be of the type that the signature calls <paramref name="wanted"/>.</summary>
@@ -193,7 +209,8 @@ internal sealed class ExternalCalls(
             return;
         if (index >= 0 && api.Method.Parameters[index].RefKind is RefKind.Ref)
             changed = changed.Or(interpreter.Assignments.OwnersOf(place, state));
-        else if (type is { IsValueType: true } && place is not null && !FlowTypes.IsView(type))
+        else if (type is { IsValueType: true } && place is not null && !FlowTypes.IsView(type)
+            && !(type.Name == "AlternateLookup" && run.Collections.AreUsed))
             changed = interpreter.Assignments.OwnersOf(place, state);
 
         var isSort = OrderKeys.IsSort(api.Method);
@@ -253,13 +270,15 @@ internal sealed class ExternalCalls(
     private Value ResultOf(ApiCall api, ApiFlows kinds, FlowState state)
     {
         var returned = api.Definition.ReturnType;
+        if (api.Method.Name == "GetValueRefOrNullRef" && (kinds & ApiFlows.View) != 0 && run.Collections.AreUsed)
+            return api.ArgumentOf(0);
         if (api.Definition.ReturnsVoid || run.Types.IsScalar(api.Method.ReturnType))
             return Value.None;
         var primary = api.IsStatic ? api.ArgumentOf(0) : api.Receiver;
         var place = api.IsStatic ? api.PlaceOf(0) ?? (api.Operation as IConversionOperation)?.Operand : api.Place;
         if (FlowTypes.IsReadOnlyView(api.Method.ReturnType) && !primary.Nodes.IsEmpty && !primary.IsMadeHere
             && (api.Method.ReturnType.Name != "ImmutableArray" || (kinds & ApiFlows.View) != 0)
-            && MemberUse.Strip(place)?.Type is { } viewed && run.Types.IsMutable(viewed))
+            && MemberUse.Strip(place)?.Type is { } viewed && (run.Types.IsMutable(viewed) || run.Collections.IsWritable(viewed)))
         {
             return primary.NodesOnly().Or(objects.SeenAs(viewed, primary, api.Operation.Syntax, state));
         }

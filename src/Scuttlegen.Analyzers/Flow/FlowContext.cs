@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Entries;
+using Scuttlegen.Analyzers.State;
 using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Flow;
@@ -11,7 +12,9 @@ internal sealed record FlowContext(Compilation Compilation, Bodies Bodies, CallG
 {
     public FlowTypes Types { get; } = new(Bodies, Apis, Statics, Calls.Dispatch);
 
-    public TypeReach Reach => field ??= new(Bodies, Types, Calls.Dispatch);
+    public ActionCollections Collections { get; } = new(Compilation);
+
+    public TypeReach Reach => field ??= new(Bodies, Types, Calls.Dispatch, Collections);
 
     public LoopUpdates Updates => field ??= new(Types);
 

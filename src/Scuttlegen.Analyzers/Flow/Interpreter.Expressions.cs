@@ -204,6 +204,7 @@ internal sealed partial class Interpreter
         if (conversion.OperatorMethod is { } method)
             return Calls.CallOperator(conversion, method, [conversion.Operand], state, [value]);
         var source = conversion.Operand.Type;
+        value = _escapes.NoteConversion(value, source, conversion.Type, conversion.Syntax, state);
         // From here on its type no longer says that it is unordered.
         if (_run.Types.IsUnordered(source) && !_run.Types.IsUnordered(conversion.Type)
             && (FlowTypes.IsOpen(conversion.Type) || FlowTypes.IsSequence(conversion.Type)))

@@ -104,7 +104,9 @@ internal sealed partial class Interpreter
                 spreaded = Calls.RunEnumerator(spread, spreaded, state);
                 if (_orders.OrderOf(spreaded, spread.Operand, state) is { } unordered)
                     order ??= unordered.KeptAt(collection.Syntax);
-                elements = elements.Or(_objects.ElementsOf(spreaded, MemberUse.Strip(spread.Operand)?.Type, state));
+                var items = _objects.ElementsOf(spreaded, MemberUse.Strip(spread.Operand)?.Type, state);
+                elements = elements.Or(
+                    _escapes.NoteConversion(items, spread.ElementType, FlowTypes.ElementTypeOf(collection.Type), spread.Syntax, state));
             }
             else
             {

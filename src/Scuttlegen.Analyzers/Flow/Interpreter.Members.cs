@@ -36,12 +36,19 @@ internal sealed partial class Interpreter
                 Calls.CallMember(property.GetMethod, reference, receiver, reference.Instance, [], reference.Arguments, state)) : value;
         }
 
+        if (!_run.Types.IsScalar(property.Type) && _run.Collections.IsDataElsewhere(property) && !receiver.Nodes.Any(IsOpaque))
+            return _objects.ReadMember(receiver, property, state);
+
         var arguments = Calls.Arguments(reference.Arguments, state);
         _identities.NoteKey(reference, property, receiver, arguments, state);
         return property.GetMethod is null && property.OverriddenProperty is null
             ? Value.None
             : Calls.CallMember(Operations.GetterOf(property), reference, receiver, reference.Instance, arguments, reference.Arguments,
                 state);
+
+        // A library that has made an object may have filled it with copies.
+        bool IsOpaque(Node node) =>
+            node.Kind == NodeKind.Fresh && state.Written(node, Slots.KeyOf(property)) is null && state.OriginalsOf(node).IsNone;
     }
 
     private Value ReadEvent(IEventReferenceOperation reference, FlowState state)

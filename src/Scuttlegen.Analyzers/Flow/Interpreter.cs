@@ -33,7 +33,7 @@ internal sealed partial class Interpreter
         var loops = new LoopChecker(run, _output, _exits, _orders);
         _mutations = new Mutations(run, _output, _statics, loops);
         _identities = new IdentityChecker(run, _output);
-        _escapes = new EscapeChecker(run, _output);
+        _escapes = new EscapeChecker(run, _objects, _output);
         var recursion = new RecursionChecker(run, _output);
         Statements = new StatementRunner(this, run, _objects, _mutations, _exits, _orders, loops);
         Assignments = new Assignments(this, run, _objects, _output, _statics, _mutations, _exits, _orders, loops, _identities, _escapes);

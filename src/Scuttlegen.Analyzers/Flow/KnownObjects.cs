@@ -33,9 +33,9 @@ internal sealed class KnownObjects(MemberRun run)
     public static Value ElementsAndSelf(Value value, FlowState state) => value.IsNone ? value : value.Or(state.Read(value, null));
 
     /// <summary>Another name for objects that this member did not make, which remembers that they can be changed.</summary>
-    public Value SeenAs(ITypeSymbol type, Value value, SyntaxNode site, FlowState state)
+    public Value SeenAs(ITypeSymbol type, Value value, SyntaxNode site, FlowState state, string path = "kept as")
     {
-        var view = MadeAt(site, "kept as", type);
+        var view = MadeAt(site, path, type);
         view.IsAlias = true;
         state.SetOriginals(view, value);
         return Value.Of(view);

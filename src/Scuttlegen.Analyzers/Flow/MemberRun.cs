@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Flow;
 
@@ -21,6 +22,8 @@ internal sealed record MemberRun(
     public FlowTypes Types => Context.Types;
 
     public Bodies Bodies => Context.Bodies;
+
+    public ActionCollections Collections => Context.Collections;
 
     public Apis Apis => Context.Apis;
 

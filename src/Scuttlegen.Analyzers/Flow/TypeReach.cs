@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Flow;
 
@@ -8,7 +9,7 @@ namespace Scuttlegen.Analyzers.Flow;
 /// Whether an object of one type can lead to one of another. Paths of objects are folded, so what a static holds may look like what a local
 /// object holds beside it; their types tell them apart.
 /// </summary>
-internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatch)
+internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatch, ActionCollections collections)
 {
     private readonly ConcurrentDictionary<(Sym, Sym, bool), bool> _known = new();
 
@@ -72,6 +73,8 @@ internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatc
                     && !(isEmpty && types.IsImmutable(named)):
                     foreach (var argument in named.TypeArguments)
                         pending.Push(argument);
+                    foreach (var data in collections.IsHolderElsewhere(named) ? collections.DataOf(named) : [])
+                        pending.Push(data.Type);
                     // A linked list hands out its nodes.
                     foreach (var member in named.GetMembers())
                     {

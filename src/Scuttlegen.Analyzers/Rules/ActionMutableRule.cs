@@ -35,11 +35,11 @@ public sealed class ActionMutableRule : DiagnosticAnalyzer
         var member = context.Symbol;
         if (!Marks.Has(member.ContainingType, "GossipActionAttribute") || Storage.TypeOf(member) is not { } type)
             return;
-        if (MutableTypes.FindInExceptArrays(type) is { } mutable)
+        if (MutableTypes.FindInAction(type) is { } mutable)
             Report(context, $"holds a {mutable.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)}, which can be changed", "use " + mutable.Instead);
-        else if (Storage.CanBeSet(member) && member is IPropertySymbol)
+        else if (Storage.CanBeSet(member) && member is IPropertySymbol && !MutableStateRule.IsSetOnlyWhenMade(member, context))
             Report(context, "can be set afterwards", "make it init-only");
-        else if (Storage.CanBeSet(member) && member.DeclaredAccessibility != Accessibility.Private)
+        else if (Storage.CanBeSet(member) && member is IFieldSymbol && member.DeclaredAccessibility != Accessibility.Private)
             Report(context, "can be assigned afterwards", "make it an init-only property");
     }
 

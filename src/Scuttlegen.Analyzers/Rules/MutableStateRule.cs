@@ -41,15 +41,15 @@ public sealed class MutableStateRule : DiagnosticAnalyzer
         if (Storage.TypeOf(member) is not { } type || Fault(member, type) is not var (reason, advice))
             return;
         // Asked last: what states are made of takes the whole compilation, and most members have no fault.
-        if (StateTypes.For(context.Compilation).Exposes(member) && !IsKeptAsMade(member, context))
+        if (StateTypes.For(context.Compilation).Exposes(member)
+            && (MutableTypes.FindIn(type) is not null || !IsSetOnlyWhenMade(member, context)))
             context.ReportDiagnostic(Diagnostic.Create(Descriptor, member.Locations[0], $"{member.ContainingType.Name}.{member.Name}", reason, advice));
     }
 
     // A private or protected setter is harmless if the type uses it only in constructors, or on copies that it makes. If a reducer changes
     // a state through it, SCUT2002 reports that.
-    private static bool IsKeptAsMade(ISymbol member, SymbolAnalysisContext context) =>
-        member is IPropertySymbol { SetMethod.DeclaredAccessibility: Accessibility.Private or Accessibility.Protected, Type: var type }
-        && MutableTypes.FindIn(type) is null
+    internal static bool IsSetOnlyWhenMade(ISymbol member, SymbolAnalysisContext context) =>
+        member is IPropertySymbol { SetMethod.DeclaredAccessibility: Accessibility.Private or Accessibility.Protected }
         && !EffectEngine.For(context.Compilation, context.Options).ChangesItself(member, context.CancellationToken);
 
     private static (string Reason, string Advice)? Fault(ISymbol member, ITypeSymbol type)

@@ -58,24 +58,24 @@ internal static class MutableTypes
     }.ToImmutableDictionary();
 
     /// <summary>The mutable type that a value of <paramref name="type"/> is or holds, and what to use instead.</summary>
-    public static (ITypeSymbol Type, string Instead)? FindIn(ITypeSymbol type) => FindIn(type, allowArrays: false, MaxDepth);
+    public static (ITypeSymbol Type, string Instead)? FindIn(ITypeSymbol type) => FindIn(type, inAction: false, MaxDepth);
 
-    /// <summary>The same, but that arrays pass.</summary>
-    public static (ITypeSymbol Type, string Instead)? FindInExceptArrays(ITypeSymbol type) => FindIn(type, allowArrays: true, MaxDepth);
+    /// <summary>The same, but arrays and the collections that actions may hold pass.</summary>
+    public static (ITypeSymbol Type, string Instead)? FindInAction(ITypeSymbol type) => FindIn(type, inAction: true, MaxDepth);
 
     /// <summary>Whether a value of <paramref name="type"/> itself can be changed through it.</summary>
     public static bool IsMutable(ITypeSymbol type) =>
         type is IArrayTypeSymbol || (type is INamedTypeSymbol named && InsteadOf(named) is not null);
 
-    private static (ITypeSymbol Type, string Instead)? FindIn(ITypeSymbol type, bool allowArrays, int depth)
+    private static (ITypeSymbol Type, string Instead)? FindIn(ITypeSymbol type, bool inAction, int depth)
     {
         if (depth == 0)
             return null;
         if (type is IArrayTypeSymbol array)
-            return allowArrays ? FindIn(array.ElementType, allowArrays, depth - 1) : (array, array.Rank == 1 ? "ImmutableArray<T>" : "ImmutableArray<T> of the cells, row by row");
+            return inAction ? FindIn(array.ElementType, inAction, depth - 1) : (array, array.Rank == 1 ? "ImmutableArray<T>" : "ImmutableArray<T> of the cells, row by row");
         if (type is not INamedTypeSymbol named || named.TypeKind is TypeKind.Delegate or TypeKind.Error)
             return null;
-        if (InsteadOf(named) is { } instead)
+        if (InsteadOf(named) is { } instead && !(inAction && ActionCollections.Contains(named)))
             return (named, instead);
         // A CRDT holds its elements by their bytes.
         if (CrdtTypes.IsInLibrary(named))
@@ -83,7 +83,7 @@ internal static class MutableTypes
         for (var index = 0; index < named.TypeArguments.Length; index++)
         {
             // A comparer of lists holds none.
-            if (named.TypeParameters[index].Variance != VarianceKind.In && FindIn(named.TypeArguments[index], allowArrays, depth - 1) is { } found)
+            if (named.TypeParameters[index].Variance != VarianceKind.In && FindIn(named.TypeArguments[index], inAction, depth - 1) is { } found)
                 return found;
         }
 

@@ -231,7 +231,7 @@ internal sealed class StateTypes
     /// <param name="IsBase">Whether it is only what a type that is held inherits from.</param>
     private readonly record struct Held(ITypeSymbol Type, bool IsBase = false);
 
-    private static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol holder)
+    public static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol holder)
     {
         foreach (var member in holder.GetMembers())
         {

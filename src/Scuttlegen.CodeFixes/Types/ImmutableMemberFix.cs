@@ -31,6 +31,13 @@ public sealed class ImmutableMemberFix() : SinkFix(MutableActionMember, MutableS
                 model.GetDeclaredSymbol(record, cancellation)?.GetMembers(parameter.Identifier.ValueText).OfType<IPropertySymbol>().FirstOrDefault(),
             _ => null,
         };
+        // An action may hold a mutable collection, so its setter is mended alone.
+        if (declared is not null && IsOfAction(declared) && Freeze(member) is var (word, edit))
+        {
+            yield return new Offer($"Make '{declared.Name}' {word}", Key, [edit]) { MustCompile = [declared.Name] };
+            yield break;
+        }
+
         if (declared is null || declared.IsStatic || CollectionTypeChange.TypeOf(declared) is not { } type || !CollectionTypes.Immutable.Freezes(type))
             yield break;
 
@@ -58,6 +65,9 @@ public sealed class ImmutableMemberFix() : SinkFix(MutableActionMember, MutableS
         if (edits.Count > 0)
             yield return new Offer(title, Key, [.. edits]) { MustCompile = [declared.Name] };
     }
+
+    private static bool IsOfAction(ISymbol member) =>
+        member.ContainingType.GetAttributes().Any(static data => data.AttributeClass?.Name == "GossipActionAttribute");
 
     private static (string Word, NodeEdit Edit)? Freeze(SyntaxNode? member)
     {

@@ -24,6 +24,12 @@ public sealed class TypeFixTests
     [InlineData("/// <summary>Why.</summary>\n[GossipAction]\nclass {|SCUT3007:Added|};", "/// <summary>Why.</summary>\n[GossipAction]\nsealed class Added;")]
     public Task Sealed(string before, string after) => Fixing.BecomesAsync(new SealedFix(), "using Scuttlegen;\n\n" + before, "using Scuttlegen;\n\n" + after);
 
+    [Fact]
+    public Task An_action_keeps_its_list_when_the_setter_is_mended() => Fixing.BecomesAsync(
+        new ImmutableMemberFix(),
+        "[Scuttlegen.GossipAction] sealed partial class A { public System.Collections.Generic.List<int>? {|SCUT3006:L|} { get; set; } }",
+        "[Scuttlegen.GossipAction] sealed partial class A { public System.Collections.Generic.List<int>? L { get; init; } }");
+
     [Theory]
     [InlineData("[GossipAction] public record {|SCUT3007:Added|}(int By); public sealed record More(int By) : Added(By);")]
     [InlineData("[GossipAction] public class {|SCUT3007:Added|} { public virtual int By => 1; }")]

@@ -13,14 +13,16 @@ public sealed class ActionMutableTests
         {
             public string Text { get; set; } = ""; // here
             public string Own { get; private set; } = ""; // here
+            public void Rename() => Own = "x";
+            public List<int> Items { get; set; } = []; // here
             public int Field; // here
-            internal ImmutableArray<List<int>> Lists { get; init; } // here
+            internal List<Stack<int>> Stacks { get; init; } // here
             public StringBuilder Builder { get; } = new(); // here
         }
         public static class Outer
         {
             [GossipAction("x")] public sealed partial record Positional(
-                Dictionary<string, int> Map); // here
+                Dictionary<string, StringBuilder> Map); // here
             [GossipAction] public partial record struct Moved(int X, Queue<int> Q); // here
         }
         """);
@@ -37,6 +39,15 @@ public sealed class ActionMutableTests
             public int Twice { get => _cache; set => _cache = value; }
         }
         [GossipAction] public partial record struct Moved(int X, int Y);
+        [GossipAction] public sealed partial record Usual(
+            List<int> A, IList<int[]> B, ICollection<int> C, HashSet<int> D, ISet<int> E, SortedSet<int> F, Dictionary<int, List<int>> G,
+            IDictionary<int, int> H, SortedDictionary<int, int> I, SortedList<int, int> J,
+            System.Collections.ObjectModel.Collection<int> K, System.Collections.ObjectModel.ObservableCollection<int> L);
+        [GossipAction] public sealed partial class Paid
+        {
+            public Paid(int sum) { Sum = sum; }
+            public int Sum { get; private set; }
+        }
         [LocalAction] public sealed record Typed { public string Text { get; set; } = ""; public List<int> L = []; }
         public sealed class Unmarked { public int X { get; set; } }
         [GossipAction] public sealed partial class Quiet
