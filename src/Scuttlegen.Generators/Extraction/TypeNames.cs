@@ -17,13 +17,17 @@ internal static class TypeNames
         miscellaneousOptions: SymbolDisplayMiscellaneousOptions.UseSpecialTypes | SymbolDisplayMiscellaneousOptions.IncludeNullableReferenceTypeModifier);
 
     /// <summary>The type in generated code, with the nullable annotations of its arguments but not its own.</summary>
-    public static string InCode(ITypeSymbol type) => type.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToDisplayString(Annotated);
+    public static string InCode(ITypeSymbol type) => NotAnnotated(type).ToDisplayString(Annotated);
 
     /// <summary>The type as signatures tell types apart: without annotations.</summary>
     public static string InSignature(ITypeSymbol type) => type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat);
 
     /// <summary>The type in messages and in the contract.</summary>
-    public static string InText(ITypeSymbol type) => type.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToDisplayString(Readable);
+    public static string InText(ITypeSymbol type) => NotAnnotated(type).ToDisplayString(Readable);
+
+    // The type that contains a member may be an extension block. Roslyn throws if such a type is given an annotation.
+    private static ITypeSymbol NotAnnotated(ITypeSymbol type) =>
+        type.IsExtension ? type : type.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
 
     /// <summary>Whether the type is written as a tuple: <c>(int X, string Y)</c>.</summary>
     public static bool IsTuple(ITypeSymbol type) => type is INamedTypeSymbol { IsTupleType: true, TupleElements: { IsDefault: false, Length: > 1 } };

@@ -12,7 +12,7 @@ namespace Scuttlegen.Docs.Tests.Tutorials;
 /// <summary>Compiles a program as <c>dotnet run</c> does in a new console project with the packages.</summary>
 internal static class Compiler
 {
-    private static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =
+    public static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =
     [
         .. new[] { typeof(GossipAnalyzer).Assembly, typeof(EffectAnalyzer).Assembly }
             .SelectMany(static assembly => assembly.GetTypes())
