@@ -302,6 +302,16 @@ internal sealed class Findings
     {
         if (!_bySymbol.TryGetValue(symbol, out var found)) _bySymbol.Add(symbol, found = []);
 
+        // In an editor, types of other projects have source too. An analyzer that reports there fails.
+        if (diagnostic.Location.SourceTree is { } tree && !_compilation.ContainsSyntaxTree(tree))
+        {
+            var rule = diagnostic.Descriptor;
+            diagnostic = Diagnostic.Create(
+                rule.Id, rule.Category, diagnostic.GetMessage(null), diagnostic.Severity, rule.DefaultSeverity, rule.IsEnabledByDefault,
+                diagnostic.WarningLevel, rule.Title, rule.Description, rule.HelpLinkUri, symbol.Locations[0],
+                customTags: rule.CustomTags, properties: diagnostic.Properties);
+        }
+
         // Two stores of one state find the same.
         if (!found.Any(f => f.Equals(diagnostic))) found.Add(diagnostic);
     }
