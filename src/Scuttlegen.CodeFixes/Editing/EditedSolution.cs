@@ -42,7 +42,9 @@ internal static class EditedSolution
             return false;
         var edited = Apply(solution, edits);
         var trees = new HashSet<SyntaxTree>(edits.Select(static edit => edit.Node.SyntaxTree));
-        var projects = solution.GetProjectDependencyGraph().GetProjectsThatTransitivelyDependOnThisProject(project.Id).Prepend(project.Id);
+        var projects = trees.Select(tree => solution.GetDocument(tree)!.Project.Id).Prepend(project.Id)
+            .SelectMany(id => solution.GetProjectDependencyGraph().GetProjectsThatTransitivelyDependOnThisProject(id).Prepend(id))
+            .Distinct();
         foreach (var document in projects.SelectMany(id => solution.GetProject(id)!.Documents))
         {
             var tree = (await document.GetSyntaxTreeAsync(cancellation).ConfigureAwait(false))!;

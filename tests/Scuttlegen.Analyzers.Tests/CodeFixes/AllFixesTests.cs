@@ -33,11 +33,11 @@ public sealed class AllFixesTests
             .Select(static type => (CodeFixProvider)Activator.CreateInstance(type)!),
     ];
 
-    // Their findings need generated code, a wire contract, Fluxor or an error of the compiler. Other tests compile their results.
+    // Their findings need generated code, a wire contract, Fluxor, JSON or an error of the compiler. Other tests compile their results.
     private static readonly string[] NeedMore =
     [
         nameof(DeclareCodecFix), nameof(DrawsAsFix), nameof(EnumNumbersFix), nameof(GenericDispatchFix), nameof(FluxorReducerFix),
-        nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix),
+        nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(JsonUnionFix),
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
