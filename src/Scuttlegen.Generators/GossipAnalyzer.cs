@@ -77,7 +77,10 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
             start.RegisterSymbolAction(
                 symbol =>
                 {
-                    foreach (var diagnostic in findings.Value.At(symbol.Symbol)) symbol.ReportDiagnostic(diagnostic);
+                    foreach (var diagnostic in findings.Value.At(symbol.Symbol))
+                    {
+                        if (AddedFindings.Configure(diagnostic, symbol) is { } configured) symbol.ReportDiagnostic(configured);
+                    }
                 },
                 SymbolKind.NamedType,
                 SymbolKind.Method);

@@ -138,6 +138,9 @@ internal sealed class TreeScanner(SyntaxTree tree, CancellationToken cancellatio
             || name.EndsWith("ServiceCollectionExtensions", StringComparison.Ordinal)
             || name.TrimEnd('_').EndsWith("RowExtensions", StringComparison.Ordinal)) keys.Add(Names.Everything);
 
+        // A row in A_B may take the name of the extension class from a row in A.
+        for (var end = name.IndexOf('_'); end >= 0; end = name.IndexOf('_', end + 1)) keys.Add(Names.Of(name.Substring(0, end)));
+
         var text = new Reader(this, TextHash.Add(_header, place.Hash));
         text.Mentions.UnionWith(place.Mentions);
         text.Read(declaration, isWhole: false);

@@ -13,6 +13,7 @@ internal static class AttributeCode
         where !MemberAttributes.IsReadOnly(attribute.Data)
             && (attribute.Late is not null || !LateArguments.AreInConstructor(attribute.Data))
         where compilation.IsSymbolAccessibleWithin(type, row) && MayMarkProperties(type)
+        where attribute.Late is not null || SymbolsIn(attribute.Data).All(symbol => compilation.IsSymbolAccessibleWithin(symbol, row))
         select Print(attribute, row, member);
 
     public static string Of(TypedConstant constant) => constant switch
@@ -37,7 +38,7 @@ internal static class AttributeCode
     {
         var (data, late) = (attribute.Data, attribute.Late);
         var type = TypeNames.InCode(data.AttributeClass!);
-        var positional = (late?.Positional ?? data.ConstructorArguments.Select(Of)).ToList();
+        var positional = (late?.Positional ?? ArgumentsOf(data)).ToList();
         var named = (late?.Assignments ?? AssignmentsOf(data)).ToList();
         if (!data.AttributeClass.Is(RowShape.Annotations, "RangeAttribute")) return new(Apply(type, positional.Concat(named)));
 
@@ -59,6 +60,18 @@ internal static class AttributeCode
             }
             """);
     }
+
+    /// <summary>Without a cast, a null or a value for <c>object</c> could choose another constructor.</summary>
+    private static IEnumerable<string> ArgumentsOf(AttributeData data) => data.ConstructorArguments.Zip(
+        data.AttributeConstructor?.Parameters ?? [],
+        static (given, parameter) => given.IsNull ? $"({TypeNames.InCode(parameter.Type)})null!"
+            : parameter.Type.SpecialType == SpecialType.System_Object ? $"(object)({Of(given)})"
+            : Of(given));
+
+    /// <summary>The constructor and the types that an attribute names. Those on a base record may be out of the row's reach.</summary>
+    private static IEnumerable<ISymbol> SymbolsIn(AttributeData data) => data.Arguments()
+        .Concat(data.NamedArguments.Select(static given => given.Value).Where(static value => value.Kind != TypedConstantKind.Array))
+        .Select(static value => value.Value as ISymbol ?? value.Type).Append(data.AttributeConstructor).OfType<ISymbol>();
 
     /// <summary>The parts of a message belong together. So if one has no value, all are left out.</summary>
     private static IEnumerable<string> AssignmentsOf(AttributeData data) =>

@@ -58,6 +58,7 @@ internal sealed class RowExtractor
         }
 
         ValidationRules.ReportOthers(_row, layout.Types, _problems);
+        MisplacedRules.Report(_shape, layout.Types, _problems);
         SkippedCode.Report(_row, _shape, _problems);
         var isLazy = !layout.IsRecursive && !layout.Types.Any(type => RowShape.RunsCodeWhenRead(type, _compilation));
         var corrections = RowCorrections.Declared(_shape)
@@ -66,7 +67,7 @@ internal sealed class RowExtractor
             TableTypes.NameOf(_row),
             TypeNames.IsPublic(_row),
             ActionExtractor.UnusedMemberName(_row, "FormModel"),
-            UnusedTypeName(TypeNames.Short(_row).Replace('.', '_').Replace("@", "") + "RowExtensions"),
+            ExtensionNames.ClassOf(_row),
             new StateCodecModel(
                 ActionExtractor.UnusedMemberName(_row, "GossipRow"), root, root.Layout, layout.IsRecursive, CanBeSaved: true,
                 layout.Helpers.ToEquatableArray(), layout.Objects.ToEquatableArray()),
@@ -78,11 +79,6 @@ internal sealed class RowExtractor
                 .Select(index => ExtractIndex(index, members, orders)).ToEquatableArray());
         return _hasFailed ? null : parts;
     }
-
-    private string UnusedTypeName(string name) => _row.ContainingNamespace.GetTypeMembers(name, arity: 0)
-        .Any(static type => type.DeclaringSyntaxReferences.Any(static part => !GossipGenerator.IsGenerated(part.SyntaxTree)))
-            ? UnusedTypeName(name + "_")
-            : name;
 
     private string? FindFault()
     {
@@ -177,6 +173,10 @@ internal sealed class RowExtractor
             Fail(place, "an index has no member, or has one twice; name each member to sort by once");
         else if (!SyntaxFacts.IsValidIdentifier(index.Name) || _shape.Indexes.Count(other => other.Name == index.Name) > 1)
             Fail(place, $"'{index.Name}' is no identifier, or names two indexes; set another Name");
+        else if (ExtensionNames.IsTaken(index, _shape))
+            Fail(place, $"the index '{index.Name}' has the name of another generated method or class; set another Name");
+        else if (ExtensionNames.IsHidden(index))
+            _problems.Add(Descriptors.HiddenIndex, place, index.Name, _row.Name);
 
         var columns = new List<IndexColumn>();
         foreach (var name in index.Members.Append(members[0].Name))

@@ -13,6 +13,7 @@ namespace Scuttlegen.Generators.Tables;
 internal static class ValidationRules
 {
     public const string WriteGuard = "write the rule as a [Guard]";
+    public const string OnlyOwnMembers = "only the attributes of a row's own stored members become guards";
 
     private const string Expressions = "global::System.Text.RegularExpressions.";
     private const string Longest = "2147483647";
@@ -68,8 +69,7 @@ internal static class ValidationRules
         }
 
         void Report(string rule, ISymbol owner) => problems.Add(
-            Descriptors.UncheckedValidation, row.Locations[0], rule, owner.Name,
-            "only the attributes of a row's own stored members become guards", WriteGuard);
+            Descriptors.UncheckedValidation, row.Locations[0], rule, owner.Name, OnlyOwnMembers, WriteGuard);
     }
 
     private static List<ValidationRule> Of(
@@ -111,10 +111,10 @@ internal static class ValidationRules
             reason, wayOut);
 
     // [DataType] only chooses an input control.
-    private static bool Decides(AttributeData attribute) =>
+    public static bool Decides(AttributeData attribute) =>
         IsValidation(attribute.AttributeClass) && !attribute.AttributeClass.Is(RowShape.Annotations, "DataTypeAttribute");
 
-    private static string Describe(MemberAttribute attribute)
+    public static string Describe(MemberAttribute attribute)
     {
         var arguments = LateLimitsOf(attribute) is { } late
             ? late.Positional.Concat(
