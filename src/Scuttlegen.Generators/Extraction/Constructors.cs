@@ -18,7 +18,8 @@ internal static class Constructors
 
     /// <summary>Whether a constructor of the type assigns to one of its own parameters, which <see cref="Keep"/> overlooks.</summary>
     public static bool ChangeParameters(INamedTypeSymbol type) => type.InstanceConstructors.Any(static constructor =>
-        DeclarationOf(constructor) is ConstructorDeclarationSyntax code && code.DescendantNodes().Select(Writes.TargetOf)
+        DeclarationOf(constructor) is ConstructorDeclarationSyntax code && code.DescendantNodes()
+            .Select(Writes.TargetOf).OfType<ExpressionSyntax>()
             .SelectMany(static target => target is TupleExpressionSyntax tuple ? tuple.Arguments.Select(a => a.Expression) : [target])
             .Any(target => target is IdentifierNameSyntax name && constructor.Parameters.Any(p => p.Name == name.Identifier.ValueText)));
 

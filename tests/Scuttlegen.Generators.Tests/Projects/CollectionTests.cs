@@ -86,6 +86,15 @@ public sealed class CollectionTests
             build.Call<Task<int>>("Run", "Program", value, between!, events);
     }
 
+    /// <summary>A host tries its own actions before it dispatches them.</summary>
+    [Fact]
+    public async Task A_call_can_keep_the_items_for_several_encodings()
+    {
+        var build = await TwoProjects.Build("", Sequences);
+        LazySequences.KeepForCall();
+        Assert.Equal(3, await build.Call<Task<int>>("Run", "Program", Once(Once(1, 2)), static () => { }, new List<StoreEvent>()));
+    }
+
     private static IEnumerable<T> Once<T>(params T[] items)
     {
         return Drain(new Queue<T>(items));
