@@ -72,7 +72,8 @@ internal static class MutableTypes
         if (depth == 0)
             return null;
         if (type is IArrayTypeSymbol array)
-            return inAction ? FindIn(array.ElementType, inAction, depth - 1) : (array, array.Rank == 1 ? "ImmutableArray<T>" : "ImmutableArray<T> of the cells, row by row");
+            return inAction ? FindIn(array.ElementType, inAction, depth - 1)
+                : (array, array.Rank == 1 ? "ImmutableArray<T>" : "ImmutableArray<T> of the cells, row by row");
         if (type is not INamedTypeSymbol named || named.TypeKind is TypeKind.Delegate or TypeKind.Error)
             return null;
         if (InsteadOf(named) is { } instead && !(inAction && ActionCollections.Contains(named)))
@@ -83,7 +84,8 @@ internal static class MutableTypes
         for (var index = 0; index < named.TypeArguments.Length; index++)
         {
             // A comparer of lists holds none.
-            if (named.TypeParameters[index].Variance != VarianceKind.In && FindIn(named.TypeArguments[index], inAction, depth - 1) is { } found)
+            if (named.TypeParameters[index].Variance != VarianceKind.In
+                && FindIn(named.TypeArguments[index], inAction, depth - 1) is { } found)
                 return found;
         }
 

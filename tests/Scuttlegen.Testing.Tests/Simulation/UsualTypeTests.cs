@@ -21,6 +21,9 @@ public sealed partial class HarvestStore
 {
     [Reducer]
     public static Harvest Add(Harvest state, Gathered action) => new(action.A.Count + action.I.Count + action.S.Count);
+
+    [Reducer]
+    public static Harvest Set(Harvest state, Numbered action) => new(action.Number);
 }
 
 [GossipAction]
