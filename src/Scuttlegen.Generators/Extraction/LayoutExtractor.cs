@@ -138,7 +138,7 @@ internal sealed partial class LayoutExtractor(
                     member.Symbol.Name, name, locals.Add(member.Symbol.Name), Type: null!, Missing: null,
                     member.Parameter is not null, member.IsAssigned, Fixed: StateCodecModel.Initial + "." + name, Field: FieldOf(member, helper), SetsField: member.SetsField));
             }
-            else if (member.Fault is { } memberFault) FailMember(member.Type, memberFault.Reason, WayOut(type, memberFault));
+            else if (member.Fault is { } memberFault) FailMember(member.Type, memberFault.Reason, WayOut(type, memberFault), member.Symbol);
             else if (Classify(member.Type, isMember: true) is { } wire)
             {
                 if (member.IsMutable && type.IsReferenceType) RoundTripsExactly = false;
@@ -205,7 +205,7 @@ internal sealed partial class LayoutExtractor(
             _isCodecAdvised = CodecAdvice.IsOutOfReach(data.Field) && !SymbolEqualityComparer.Default.Equals(type, root);
             var symbol = SymbolEqualityComparer.Default.Equals(type, root) ? data.Field.Symbol : null;
             problems.AddForType(
-                Descriptors.UnsentData, symbol?.Locations.FirstOrDefault(l => l.IsInSource) ?? LocationOfMember(), type,
+                Descriptors.UnsentData, symbol?.Locations.FirstOrDefault(l => l.IsInSource) ?? LocationOfMember(), type, cause: null,
                 _path.Length == 0 ? data.Field.DisplayName : _path + "." + data.Field.DisplayName, data.Fault.Reason, data.Fault.WayOut);
         }
 
@@ -271,12 +271,12 @@ internal sealed partial class LayoutExtractor(
         return unique;
     }
 
-    private void FailMember(ITypeSymbol type, string reason, string wayOut)
+    private void FailMember(ITypeSymbol type, string reason, string wayOut, ISymbol? cause = null)
     {
         _failed = true;
         if (_isCodecAdvised) return;
         problems.AddForType(
-            MemberRule, LocationOfMember(), type,
+            MemberRule, LocationOfMember(), type, cause is not null && new SourceView(compilation.Assembly).Shows(cause) ? cause : null,
             _path.Length > 0 ? _path : TypeNames.Short(root), TypeNames.Short(type), reason, wayOut);
     }
 

@@ -14,6 +14,8 @@ internal sealed class Problems(Action<Diagnostic>? report)
         report?.Invoke(Diagnostic.Create(rule, location, arguments));
 
     /// <summary>Adds a problem of a type, whose message ends with the way out.</summary>
-    public void AddForType(DiagnosticDescriptor rule, Location? location, ITypeSymbol type, params string[] arguments) =>
-        report?.Invoke(Diagnostic.Create(rule, location, CodecAdvice.PropertiesOf(type, arguments[arguments.Length - 1]), [.. arguments]));
+    /// <param name="cause">The declaration that a code fix may change.</param>
+    public void AddForType(DiagnosticDescriptor rule, Location? location, ITypeSymbol type, ISymbol? cause, params string[] arguments) =>
+        report?.Invoke(Diagnostic.Create(
+            rule, location, cause?.Locations, CodecAdvice.PropertiesOf(type, arguments[arguments.Length - 1]), [.. arguments]));
 }

@@ -25,6 +25,10 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type, SourceView view)
         if (CodecAdvice.IsOutOfReach(field) && Attributes.FindKind(type) is null)
             return new UnsentData(field, new Fault($"another source generator adds it to '{Name(field.Owner)}'", CodecAdvice.For(type)));
 
+        // Such a type, often an id, hides its data on purpose. A code fix declares its codec.
+        if (field.Symbol is IFieldSymbol { DeclaredAccessibility: Accessibility.Private } && CodecAdvice.HasTypeConverter(type)
+            && Attributes.FindKind(type) is null) return new UnsentData(field, new Fault(NotPublic, CodecAdvice.For(type)));
+
         return new UnsentData(field, field.Symbol switch
         {
             null => new Fault("an inline array shows its first item only", "use ImmutableArray<T>"),

@@ -18,6 +18,7 @@ internal static class PrivateMembers
         var all = around.Add(type);
         var action = all.FindLast(DataMembers.IsAction) ?? all[0];
         if (DataMembers.IsOfLibrary(type) || all.Exists(one => HasCodec(one, action.Assembly))) return false;
+        if (action.GetCustomAttribute<GossipActionAttribute>() is { AllMembers: true }) return true;
         if (!type.IsValueType && DataMembers.ConstructorOf(type) is null) return true;
 
         // The codec of an action is part of it, and could always reach the action's own setters.

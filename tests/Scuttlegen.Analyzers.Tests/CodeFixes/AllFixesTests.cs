@@ -37,7 +37,7 @@ public sealed class AllFixesTests
     private static readonly string[] NeedMore =
     [
         nameof(DeclareCodecFix), nameof(DrawsAsFix), nameof(EnumNumbersFix), nameof(GenericDispatchFix), nameof(FluxorReducerFix),
-        nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(JsonUnionFix),
+        nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(JsonUnionFix), nameof(InitAccessorFix),
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -164,6 +164,9 @@ public sealed class DomainTypeTests
     [InlineData("P", "sealed class P { int _x; public int X { get => _x / 2; private set => _x = 2 * value; } }", "no public setter")]
     [InlineData("P", "sealed class P { public P() {} public P(long y) => X = 2; public int X { get; } = 1; }", "it is get-only")]
     [InlineData("P", "sealed class P { public List<int> X { get; } = []; }", "it is get-only")]
+    [InlineData(
+        "P", "class Other; [System.ComponentModel.TypeConverter] public struct P { int _x; public void Set() => _x++; }",
+        "TypeConverterCodec<P>")]
     [InlineData("ImmutableQueue<int>", "class P;", "no codec for this collection")]
     [InlineData("System.Text.Json.Nodes.JsonNode", "class P;", "hold its text in a string")]
     [InlineData("System.IO.Stream", "class P;", "it has no wire form")]

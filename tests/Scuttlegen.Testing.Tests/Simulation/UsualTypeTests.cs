@@ -24,6 +24,15 @@ public sealed partial class HarvestStore
 
     [Reducer]
     public static Harvest Set(Harvest state, Numbered action) => new(action.Number);
+
+    [Reducer]
+    public static Harvest Set(Harvest state, Renumbered action) => new(action.Number);
+}
+
+[GossipAction(AllMembers = true)]
+public sealed partial class Renumbered
+{
+    public int Number { get; private set; }
 }
 
 [GossipAction]
@@ -58,6 +67,7 @@ public sealed class UsualTypeTests
         Assert.Contains($"Id = {wallet.Id}", ReflectedValue.Print(wallet), StringComparison.Ordinal);
         Assert.Contains($"Limit = {wallet.Limit}", ReflectedValue.Print(wallet), StringComparison.Ordinal);
         Assert.Null(CSharpLiteral.TryWrite(Make<Customer>().First(customer => customer.Id > 0)));
+        Assert.Contains(Make<Renumbered>(), action => action.Number > 0);
         Assert.Contains(Make<Box<Customer>>(), box => box.Value is { Id: > 0 });
     }
 

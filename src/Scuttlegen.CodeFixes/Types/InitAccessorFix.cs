@@ -1,0 +1,33 @@
+using System.Composition;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CodeFixes;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>Gives a get-only property an init accessor, so that receivers can set it.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(InitAccessorFix))]
+[Shared]
+public sealed class InitAccessorFix() : SinkFix("SCUT3001")
+{
+    private protected override bool Concerns(Diagnostic diagnostic) => diagnostic.AdditionalLocations.Count > 0;
+
+    private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
+    {
+        if (sink is not PropertyDeclarationSyntax { AccessorList: { Accessors: [{ Body: null, ExpressionBody: null }] } list } property)
+            yield break;
+
+        var name = property.Identifier.ValueText;
+        yield return new Offer($"Give '{name}' an init accessor", "Scuttlegen.InitAccessor", [NodeEdit.Of(list, AddInit)])
+        {
+            MustCompile = [name],
+        };
+    }
+
+    private static AccessorListSyntax AddInit(AccessorListSyntax list) => list.AddAccessors(
+        SyntaxFactory.AccessorDeclaration(SyntaxKind.InitAccessorDeclaration)
+            .WithKeyword(SyntaxFactory.Token(default, SyntaxKind.InitKeyword, default))
+            .WithSemicolonToken(list.Accessors[0].SemicolonToken)
+            .WithTriviaFrom(list.Accessors[0]));
+}
