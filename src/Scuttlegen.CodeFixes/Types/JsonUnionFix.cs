@@ -36,7 +36,7 @@ public sealed class JsonUnionFix() : SinkFix("SCUT3001", "SCUT3005", "SCUT4001")
     {
         var last = JsonHierarchies.ListOf(union).Last().ApplicationSyntaxReference?.GetSyntax(cancellation);
         var owner = compilation.References.OfType<CompilationReference>().Select(static project => project.Compilation).Prepend(compilation)
-            .FirstOrDefault(project => project.ContainsSyntaxTree(last?.SyntaxTree));
+            .FirstOrDefault(project => last is not null && project.ContainsSyntaxTree(last.SyntaxTree));
         if (last?.Parent is not AttributeListSyntax { Parent: TypeDeclarationSyntax declaration } || owner is null) return null;
 
         var model = owner.GetSemanticModel(declaration.SyntaxTree);
