@@ -64,7 +64,8 @@ internal sealed record SavedState<TState>(
     public byte[] ToBytes(ReplayTable<TState> table, ChainHash build, out string? loss)
     {
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true, Check = new() };
+        var notes = new ReadBackCheck();
+        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true, Check = notes };
         writer.WriteString(Format);
         writer.WriteHash(build);
         writer.WriteStamp(Last);
@@ -89,7 +90,7 @@ internal sealed record SavedState<TState>(
         if (table.HasAuthority) writer.WriteBytes(Order);
         var start = writer.Length;
         table.WriteState(State, ref writer);
-        loss = writer.Loss ?? StateReadBack.FindLoss(table, State, writer.Written[start..], writer.Check, out _);
+        loss = writer.Loss ?? StateReadBack.FindLoss(table, State, writer.Written[start..], notes, out _);
         if (loss is not null) return [];
         writer.WriteRaw(SHA256.HashData(writer.Written));
         return buffer.MoveToArray(writer.Length);

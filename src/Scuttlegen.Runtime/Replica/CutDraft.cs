@@ -98,7 +98,8 @@ internal sealed record CutDraft<TState>(
     {
         if (table.StateVersion == 0) throw new CutRefusedException($"No snapshot was made: {NoVersion}");
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true, Check = new() };
+        var notes = new ReadBackCheck();
+        var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true, Check = notes };
         Snapshot.WriteHead(ref writer, covered, order is null ? table.StateVersion : CoveredOrder.Marker);
         if (order is not null)
         {
@@ -117,7 +118,7 @@ internal sealed record CutDraft<TState>(
             throw TooDeep(exception);
         }
 
-        var unsent = StateReadBack.FindLoss(table, state, writer.Written[start..], writer.Check, out var isChanged);
+        var unsent = StateReadBack.FindLoss(table, state, writer.Written[start..], notes, out var isChanged);
         lost = unsent is null ? null : new ValueNotSerialized(Kind: null, unsent);
         if ((writer.Loss ?? (isChanged || table.RefusesLosses ? unsent : null)) is { } loss)
             throw new CutRefusedException($"No snapshot was made, because the state would be different after it was read again: {loss}.");
