@@ -30,7 +30,9 @@ internal sealed class HiddenParts
     }
 
     /// <summary>The values that the runtime compares between a value and its decoded copy, beside their bytes.</summary>
-    public EquatableArray<ShownValue> ShownValues() => _unsent
+    /// <param name="withComputed">Whether computed properties are among them.</param>
+    public EquatableArray<ShownValue> ShownValues(bool withComputed) => _unsent
+        .Where(property => withComputed || SourceView.IsCompilerWritten(property.GetMethod!))
         .SelectMany(property => ValuesOf(property, "shown.", isInner: false).Select(code => new ShownValue(property.Name, code)))
         .ToEquatableArray();
 
@@ -83,7 +85,7 @@ internal sealed class HiddenParts
             .Where(static property =>
                 property is { IsStatic: false, Parameters: [], GetMethod.DeclaredAccessibility: Accessibility.Public });
 
-    /// <summary>The code for simple values that stand for a property: its own, its count, or those of its own properties.</summary>
+    /// <summary>The code for simple values that stand for a property: its own, or those of its items or properties.</summary>
     private static IEnumerable<string> ValuesOf(IPropertySymbol property, string owner, bool isInner)
     {
         // The compiler or the trimmer would warn of such a use.
@@ -93,13 +95,23 @@ internal sealed class HiddenParts
         var (type, code) = (property.Type, owner + TypeNames.Escape(property.Name));
         if (ScalarTypes.IsSimple(type)) return [code];
         if (isInner) return [];
-        if (type is IArrayTypeSymbol) return [code + "?.Length"];
-        if (type is not INamedTypeSymbol { TypeKind: not TypeKind.Error, IsRefLikeType: false } named) return [];
-        var isNullable = named.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T;
-        if ((isNullable ? named.TypeArguments[0] : named) is INamedTypeSymbol inner && !TypeNames.Assembly(inner).IsPlatform)
-            return PropertiesOf(inner).SelectMany(part => ValuesOf(part, code + (isNullable || type.IsReferenceType ? "?." : "."), true));
-        var sequences = named.AllInterfaces.Append(named)
-            .Count(static face => face.OriginalDefinition.SpecialType == SpecialType.System_Collections_Generic_IEnumerable_T);
-        return sequences == 1 ? [$"global::System.Linq.Enumerable.TryGetNonEnumeratedCount({code}!, out var count) ? count : 0"] : [];
+        var sequences = type.AllInterfaces.Append(type).OfType<INamedTypeSymbol>()
+            .Where(static face => face.OriginalDefinition.SpecialType == SpecialType.System_Collections_Generic_IEnumerable_T).ToList();
+        if (sequences is not [{ TypeArguments: [var item] }] || type.IsRefLikeType || item.IsRefLikeType) return PartsOf(type, code);
+
+        // A lazy sequence may be costly, or have no end.
+        const string Linq = "global::System.Linq.Enumerable";
+        var parts = ScalarTypes.IsSimple(item) ? ["item"] : PartsOf(item, "item").DefaultIfEmpty("0");
+        return parts.Select(part => $"{code} is {{ }} items && {Linq}.TryGetNonEnumeratedCount(items, out _) "
+            + $"? {Linq}.Select(items, static item => (object?){part}) : null");
+    }
+
+    private static IEnumerable<string> PartsOf(ITypeSymbol type, string code)
+    {
+        var isNullable = type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T;
+        return (isNullable ? ((INamedTypeSymbol)type).TypeArguments[0] : type) is INamedTypeSymbol { IsRefLikeType: false } inner
+            && (!TypeNames.Assembly(inner).IsPlatform || LayoutExtractor.IsPair(inner))
+                ? PropertiesOf(inner).SelectMany(part => ValuesOf(part, code + (isNullable || type.IsReferenceType ? "?." : "."), true))
+                : [];
     }
 }

@@ -7,15 +7,17 @@ namespace Scuttlegen.Generators.Extraction;
 /// <content>Reports the types whose layouts may lose values.</content>
 internal sealed partial class LayoutExtractor
 {
-    private ReadBackModel? NoteHiddenParts(INamedTypeSymbol type, ObjectShape shape, string helper, bool hasLocalSlices)
+    private ReadBackModel? NoteHiddenParts(INamedTypeSymbol type, ObjectShape shape, string helper, List<MemberModel> members)
     {
         if (HiddenParts.Of(type, shape, _within) is not { } hidden) return null;
         RoundTripsExactly = false;
         var name = TypeNames.Short(type.WithNullableAnnotation(NullableAnnotation.NotAnnotated));
         if (problems != Problems.Ignored) _hidden[helper] = (name, hidden, LocationOfMember());
 
-        // A property may be computed from local slices, which a copy lacks.
-        return new ReadBackModel(name, hasLocalSlices ? default : hidden.ShownValues());
+        // A property may be computed from local slices, which a copy lacks, or from the order in which a set or map was filled.
+        var mayDiffer = members.Exists(static member => member.Fixed is not null
+            || ((member.Type as NullableType)?.Inner ?? member.Type) is SetType { Class: not null } or MapType { Class: not null });
+        return new ReadBackModel(name, hidden.ShownValues(withComputed: !mayDiffer));
     }
 
     /// <summary>Reports the types that this codec writes itself. Those in the rows of a table are reported at the row.</summary>

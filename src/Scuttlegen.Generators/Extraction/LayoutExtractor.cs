@@ -165,7 +165,7 @@ internal sealed partial class LayoutExtractor(
         var model = new ObjectModel(
             helper, TypeNames.InCode(type), type.IsValueType, members.ToEquatableArray(),
             isTuple, mayBeDerived, locals.Add("made"), CreationOf(shape, helper),
-            NoteHiddenParts(type, shape, helper, hasLocalSlices: members.Exists(static member => member.Fixed is not null)));
+            NoteHiddenParts(type, shape, helper, members));
         return (model, layout);
     }
 

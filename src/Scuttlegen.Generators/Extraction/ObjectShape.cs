@@ -52,6 +52,9 @@ internal sealed class ObjectShape
             members.Add(FromParameter(data, parameter, match));
         }
 
+        // In metadata, such a property only has the name of a parameter of another constructor.
+        if (isPrimary && rules != MemberRules.Basic)
+            rest.RemoveAll(member => member is IPropertySymbol shown && !data.View.Has(shown.SetMethod) && data.FieldOf(shown) is null);
         members.AddRange(rest.Where(data.IsVisible).Select(member => FromMember(data, member)));
         var account = new StorageAccount(data, members, constructor);
         Constructor = constructor;

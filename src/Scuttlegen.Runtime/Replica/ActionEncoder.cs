@@ -16,6 +16,13 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     // Encodes the decoded copy of an action.
     private ActionEncoder<TState>? _ofCopies;
 
+    /// <inheritdoc cref="ReadBackCheck.IsTrial"/>
+    public bool IsTrial
+    {
+        get => _check.IsTrial;
+        set => _check.IsTrial = value;
+    }
+
     /// <summary>Encodes several new actions as one payload.</summary>
     /// <param name="group">The actions.</param>
     /// <param name="sign">Signs one of the actions, if its kind has a signer. Returns the action to encode.</param>

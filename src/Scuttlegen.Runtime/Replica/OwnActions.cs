@@ -29,6 +29,7 @@ internal sealed class OwnActions<TState>(
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
         var tag = (action as ActionGroup)?.Tag ?? default;
         Unwrap(ref kind, ref action);
+        _encoder.IsTrial = false;
         var entry = ToEntry(kind, action, wallClock, out var payload);
 
         // An entry without a sequence belongs to a local action.
@@ -74,6 +75,7 @@ internal sealed class OwnActions<TState>(
         if (timeline.Halt is { } reason) return new UnappliedCause(UnappliedReason.Halted, name, Detail: UnappliedCause.Describe(reason));
         try
         {
+            _encoder.IsTrial = true;
             var entry = ToEntry(kind, action, wallClock, out _);
             if (entry.Sequence > 0 && timeline.Decoder.FindRefusal(in entry, own.Source) is { } refusal)
             {

@@ -39,6 +39,8 @@ public sealed partial class UndoStack<TState>
         {
             while (step.Count > 0)
             {
+                // An inverse is encoded for a trial before it is dispatched.
+                using var sequences = Wire.LazySequences.Keep();
                 var (notes, left, lastLink) = (new List<object>(), 0, _notes);
                 DispatchAndRecord(_ => PrepareInverse(step, notes, out left), notes, inverse =>
                 {

@@ -28,8 +28,7 @@ public ref partial struct CborWriter
     public readonly IEnumerable<T> ReadOnce<T>(IEnumerable<T> sequence)
     {
         var items = LazySequences.Read(sequence);
-        if (Check is not null && items is T[] { Length: 0 } && LazySequences.HadItems(sequence))
-            Check.Loss ??= "a sequence had items when it was read before, for example by CanDispatch, and has none now. Pass an array";
+        if (!ReferenceEquals(items, sequence)) Check?.AddLazy(sequence, hasItems: items.Any());
         return items;
     }
 }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using KnownItems = System.Runtime.CompilerServices.ConditionalWeakTable<object, object>;
 
 namespace Scuttlegen.Wire;
@@ -10,7 +9,6 @@ namespace Scuttlegen.Wire;
 internal static class LazySequences
 {
     private static readonly AsyncLocal<KnownItems?> OfCall = new();
-    private static readonly ConditionalWeakTable<object, object?> NotEmpty = [];
 
     [ThreadStatic]
     private static int _openScopes;
@@ -28,8 +26,6 @@ internal static class LazySequences
     /// <summary>Keeps the items until the calling asynchronous method ends, which may encode its actions several times.</summary>
     public static void KeepForCall() => OfCall.Value = [];
 
-    public static bool HadItems(object sequence) => NotEmpty.TryGetValue(sequence, out _);
-
     public static IEnumerable<T> Read<T>(IEnumerable<T> sequence)
     {
         if (sequence is IReadOnlyCollection<T>) return sequence;
@@ -41,7 +37,6 @@ internal static class LazySequences
         var items = sequence.Take(WireLimits.MaxPayloadBytes + 1).ToArray();
         if (items.Length > WireLimits.MaxPayloadBytes)
             throw new ArgumentException($"A sequence has more than {WireLimits.MaxPayloadBytes} items. Split it.");
-        if (items.Length > 0) NotEmpty.AddOrUpdate(sequence, null);
         known.AddOrUpdate(sequence, items);
         return items;
     }

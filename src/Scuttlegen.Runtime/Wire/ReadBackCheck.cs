@@ -1,3 +1,6 @@
+using System.Collections;
+using System.Runtime.CompilerServices;
+
 namespace Scuttlegen.Wire;
 
 /// <summary>Collects what generated codecs note while they write a value, and compares that with the notes of its decoded copy.</summary>
@@ -5,6 +8,13 @@ internal sealed class ReadBackCheck
 {
     private readonly List<string> _unverified = [];
     private readonly List<(string Member, Func<object?> Read)> _shown = [];
+    private bool _hasLazy;
+
+    // The lazy sequences from which a trial has taken items, and which were not dispatched since.
+    private ConditionalWeakTable<object, object?>? _tried;
+
+    /// <summary>Whether the action is only tried, as by <c>CanDispatch</c>.</summary>
+    public bool IsTrial { get; set; }
 
     /// <summary>What the bytes lose, with the way out; <see langword="null"/> if no loss is known.</summary>
     public string? Loss { get; set; }
@@ -14,7 +24,7 @@ internal sealed class ReadBackCheck
 
     /// <summary>The loss if the copy has other bytes.</summary>
     public string ChangedBytes =>
-        $"a constructor or setter of {string.Join(" or ", _unverified.Select(static type => $"'{type}'"))} changes the value again "
+        $"a constructor or accessor of {string.Join(" or ", _unverified.Select(static type => $"'{type}'"))} changes the value again "
         + "when it is read. Convert values in a factory method, or see SCUT3030";
 
     /// <summary>The loss if no copy can be made.</summary>
@@ -22,7 +32,7 @@ internal sealed class ReadBackCheck
 
     public void Clear()
     {
-        Loss = null;
+        (Loss, _hasLazy) = (null, false);
         _unverified.Clear();
         _shown.Clear();
     }
@@ -32,12 +42,21 @@ internal sealed class ReadBackCheck
         if (!_unverified.Contains(type)) _unverified.Add(type);
     }
 
+    public void AddLazy(object sequence, bool hasItems)
+    {
+        _hasLazy = true;
+        if (IsTrial && hasItems) (_tried ??= []).AddOrUpdate(sequence, null);
+        else if (!IsTrial && _tried?.Remove(sequence) == true && !hasItems)
+            Loss ??= "a sequence had items when CanDispatch read it, and has none now. Pass an array";
+    }
+
     public void AddShown<T>(string member, T value, Func<T, object?> read) => _shown.Add((member, () => read(value)));
 
     /// <summary>Finds a member that is not encoded, and has another value in the copy.</summary>
     public string? FindLostMember(ReadBackCheck copy)
     {
-        if (_shown.Count == 0) return null;
+        // A getter could read a lazy sequence again.
+        if (_shown.Count == 0 || _hasLazy) return null;
         var (original, copied) = (Hash(), copy.Hash());
         var differing = original.Keys.Where(member => original[member] != copied.GetValueOrDefault(member)).ToList();
         if (differing.Count == 0) return null;
@@ -54,24 +73,24 @@ internal sealed class ReadBackCheck
     {
         var sums = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var (member, read) in _shown)
-        {
-            var outcome = OutcomeOf(read);
-            sums[member] = unchecked(sums.GetValueOrDefault(member) + HashCode.Combine(outcome, outcome is null));
-        }
-
+            sums[member] = unchecked(sums.GetValueOrDefault(member) + HashOfResult(read));
         return sums;
     }
 
-    private static object? OutcomeOf(Func<object?> read)
+    private static int HashOf(object? value) => value is IEnumerable items and not string
+        ? items.Cast<object?>().Aggregate(0, static (sum, item) => unchecked(sum + HashOf(item)))
+        : HashCode.Combine(value, value is null);
+
+    private static int HashOfResult(Func<object?> read)
     {
         try
         {
-            return read();
+            return HashOf(read());
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // A getter may refuse some values, as the average of no items. Then the copy's getter must do so too.
-            return exception.GetType();
+            return HashOf(exception.GetType());
         }
     }
 }

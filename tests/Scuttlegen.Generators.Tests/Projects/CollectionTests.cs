@@ -14,6 +14,16 @@ public sealed class CollectionTests
         }
         public static class Program
         {
+            public static async Task<int> Repeat(IEnumerable<int> items, IEnumerable<int> inverse)
+            {
+                await using var store = await TheStore.OpenAsync();
+                var stack = new Scuttlegen.Undo.UndoStack<State>(store).For<Act>((_, _) => new Act([inverse]));
+                stack.Dispatch(new Act([items]));
+                stack.Dispatch(new Act([items]));
+                stack.Undo();
+                return store.State.Sum;
+            }
+
             public static async Task<int> Run(IEnumerable<IEnumerable<int>> value, Action? between, List<StoreEvent> events)
             {
                 await using var store = await TheStore.OpenAsync();
@@ -84,6 +94,13 @@ public sealed class CollectionTests
 
         Task<int> Run(IEnumerable<IEnumerable<int>> value, Action? between = null) =>
             build.Call<Task<int>>("Run", "Program", value, between!, events);
+    }
+
+    [Fact]
+    public async Task A_sequence_may_be_empty_at_its_next_dispatch_and_an_inverse_is_read_once()
+    {
+        var build = await TwoProjects.Build("", Sequences, level: "0.6");
+        Assert.Equal(7, await build.Call<Task<int>>("Repeat", "Program", Once(10), Once(-1, -2)));
     }
 
     /// <summary>A host tries its own actions before it dispatches them.</summary>

@@ -18,6 +18,19 @@ public sealed class DomainTypeTests
             public Distance(int value, string unit) : this(value * 3) => Unit = unit;
             public string Unit { get; init; } = "m";
         }
+        public sealed record Weight(int Grams)
+        {
+            public Weight(int grams, bool kilo) : this(grams * 10) { }
+            public bool Kilo => Grams > 9;
+        }
+        public sealed class Grid
+        {
+            private readonly int[] _cells = [0, 0];
+            public IReadOnlyList<int> Cells => _cells;
+            public Grid Mark() { _cells[0] = 5; return this; }
+        }
+        public sealed record Tags(HashSet<string> All) { public string Text => string.Join(",", All); }
+        public sealed record Lines(IEnumerable<int> All) { public int Count => All.Count(); }
         public record Discount;
         public sealed record Percent(int Value) : Discount;
         public sealed record Moody(int Count)
@@ -26,6 +39,9 @@ public sealed class DomainTypeTests
             public int Share => 100 / Count;
             public ReadOnlySpan<char> Span => "a";
             public ImmutableArray<int> None => default;
+            public Dictionary<int, Percent?> Parts => new() { [1] = Part };
+            public Percent?[]? Many => [Part, null];
+            public IEnumerable<int> Endless => Enumerable.InfiniteSequence(1, 1);
             public Percent? Part => new(Count);
             [Obsolete("gone", error: true)] public int Old => 1;
         }
@@ -43,6 +59,7 @@ public sealed class DomainTypeTests
     [InlineData("Basket", "new Basket().Add(3)", "81816161", "SCUT3029", "leaves out 'Items'")]
     [InlineData("Gross", "new Gross(2)", "818104", "SCUT3030", "whether its constructor keeps 'Amount'")]
     [InlineData("Distance", "new Distance(2, \"k\")", "818206616B", "SCUT3029", "not through its primary one")]
+    [InlineData("Weight", "new Weight(2)", "818202F4", "SCUT3029", "not through its primary one")]
     public async Task A_wrong_layout_stays_until_the_action_is_marked(string type, string value, string bytes, string id, string words)
     {
         var released = await TwoProjects.Build(Domain, Action(type, value));
@@ -52,13 +69,14 @@ public sealed class DomainTypeTests
         Assert.Contains(words, released.Findings[0].GetMessage(null), StringComparison.Ordinal);
 
         var marked = await TwoProjects.Build(Domain, Action(type, value, "AllMembers = true"));
-        Assert.Empty(marked.Findings);
+        Assert.DoesNotContain(marked.Findings, finding => finding.Id == id);
         Assert.True(RoundTrip.Of(marked).IsWhole);
     }
 
     [Theory]
     [InlineData("Basket", "new Basket().Add(3)", "'Basket.Items' is not serialized")]
     [InlineData("Gross", "new Gross(2)", "'Gross' changes the value again")]
+    [InlineData("Grid", "new Grid().Mark()", "'Grid.Cells' is not serialized")]
     [InlineData("List<Discount>", "[new Percent(15)]", "a 'Percent' is serialized as its base type 'Discount'")]
     public async Task A_loss_is_reported_once_or_refused_with_the_check_level(string type, string value, string words)
     {
@@ -72,10 +90,13 @@ public sealed class DomainTypeTests
         Assert.Contains(words, refused.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Getters_that_throw_or_change_are_no_loss()
+    [Theory]
+    [InlineData("HashSet<Moody>", "[new(4), new(0)]")]
+    [InlineData("Tags", "new Tags([\"b\", \"a\"])")]
+    [InlineData("Lines", "new Lines(new[] { 1 }.Where(new HashSet<int>().Add))")]
+    public async Task Getters_that_throw_or_change_are_no_loss(string type, string value)
     {
-        var build = await TwoProjects.Build(Domain, Action("HashSet<Moody>", "[new(4), new(0)]"), level: "0.6");
+        var build = await TwoProjects.Build(Domain, Action(type, value), level: "0.6");
         Assert.Equal(3, await build.Call<Task<long>>("Dispatch", arguments: new List<StoreEvent>()));
     }
 
