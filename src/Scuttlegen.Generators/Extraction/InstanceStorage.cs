@@ -36,8 +36,17 @@ internal sealed class InstanceStorage
         for (var part = type; part is not null; part = part.BaseType)
         {
             if (part.SpecialType is SpecialType.System_Object or SpecialType.System_ValueType) break;
-            if (part.DeclaringSyntaxReferences.Length > 0 && (part.IsValueType || view?.Shows(part) != false)) AddDeclared(part, fields);
+            if (part.DeclaringSyntaxReferences.Length > 0) AddDeclared(part, fields);
             else if (!MetadataFields.TryAdd(part, fields)) unseen ??= part;
+
+            // An editor has the source of a class whose reference assembly has only its visible fields.
+            if (view is { } build && part is { IsValueType: false, DeclaringSyntaxReferences.Length: > 0 } && !build.IsOwn(part))
+            {
+                fields.RemoveAll(field => !build.IsOwn(field.Owner) && field.Owner.DeclaringSyntaxReferences.Length > 0
+                    && !build.Has(field.Symbol as IFieldSymbol));
+                unseen ??= part;
+            }
+
             if (ItemsOf(part) is { } items) fields.Add(items);
         }
 

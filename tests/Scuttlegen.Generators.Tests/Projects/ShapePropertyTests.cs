@@ -6,12 +6,12 @@ namespace Scuttlegen.Generators.Tests.Projects;
 /// <summary>A type gets the same treatment from source and from metadata, or the build says what it cannot see.</summary>
 public sealed class ShapePropertyTests
 {
-    /// <summary>Set <c>SCUTTLEGEN_SHAPE_SEEDS</c> to try more.</summary>
+    /// <summary>Set <c>SCUTTLEGEN_SHAPE_SEEDS</c> to try more. Seed 7 has failed once.</summary>
     public static TheoryData<int> Seeds =>
     [
         .. Enumerable.Range(1, Environment.GetEnvironmentVariable("SCUTTLEGEN_SHAPE_SEEDS") is { } count
             ? int.Parse(count, CultureInfo.InvariantCulture)
-            : QuickRun.Shorten(3)),
+            : QuickRun.Shorten(3)).Union(QuickRun.IsOn ? [] : [7]),
     ];
 
     [Theory]
