@@ -43,7 +43,8 @@ public sealed class PartialMemberTests
         {
             public static void Main() { }
 
-            public static int[] Run() => [Of(new Constructed(3)).Twice, Of(new Assigned { N = 3 }).N, Of(new Positional(3)).N];
+            public static int[] Run() =>
+                [Of(new Constructed(3)).Twice, Of(new Assigned { N = 3 }).N, Of(new Positional(3)).N, Of(new Changed(3)).N];
 
             private static T Of<T>(T action) where T : IGossipAction<T>
             {
@@ -60,7 +61,7 @@ public sealed class PartialMemberTests
     {
         var (program, findings) = await Compiler.CompileAsync([new("Program.cs", Program)], true, TestContext.Current.CancellationToken);
 
-        Assert.Contains("is not just what the constructor's parameter", Assert.Single(findings), StringComparison.Ordinal);
-        Assert.Equal([6, 4, 3], (int[])program.GetType("Trip")!.GetMethod("Run")!.Invoke(null, null)!);
+        Assert.Empty(findings);
+        Assert.Equal([6, 4, 3, 4], (int[])program.GetType("Trip")!.GetMethod("Run")!.Invoke(null, null)!);
     }
 }
