@@ -133,7 +133,7 @@ internal sealed class OwnActions<TState>(
         if (kind >= table.Kinds.Length) return new LogEntry(action, kind, own.NextTime(wallClock), sequence: 0, wallClock, own.Index);
         if (!_hooks.IsEmpty) action = SignIfNeeded(kind, action, wallClock);
         payload = _encoder.EncodeNew(kind, action, _losses.Found);
-        if (!table.RoundTripsExactly(kind)) action = timeline.Decoder.DecodeOwn(kind, payload);
+        if (!table.RoundTripsExactly(kind) || _losses.Found.Count > 0) action = timeline.Decoder.DecodeOwn(kind, payload);
         return new LogEntry(action, kind, own.NextTime(wallClock), own.Outbox.NextSequence, wallClock, own.Index);
     }
 

@@ -128,6 +128,29 @@ public sealed class DomainTypeTests
     }
 
     [Fact]
+    public async Task The_author_reduces_what_it_decodes_if_another_project_declares_the_action()
+    {
+        var build = await TwoProjects.Build(
+            "[GossipAction] public sealed partial class Act { public Act(int x) { x *= 2; X = x; } public int X { get; } }",
+            """
+            public sealed record State(int X) { public static State Initial { get; } = new(0); }
+            [GossipStore(typeof(State))]
+            public sealed partial class Program
+            {
+                [Reducer] public static State Apply(State state, Act action) => new(action.X);
+
+                public static async Task<int> Run()
+                {
+                    await using var store = await OpenAsync();
+                    store.Dispatch(new Act(1));
+                    return store.State.X;
+                }
+            }
+            """);
+        Assert.Equal(4, await build.Call<Task<int>>("Run"));
+    }
+
+    [Fact]
     public async Task A_migration_reads_the_layout_of_its_own_version()
     {
         var build = await TwoProjects.Build(Domain, Bank + """
