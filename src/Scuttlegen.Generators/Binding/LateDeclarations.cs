@@ -152,7 +152,8 @@ internal sealed class LateDeclarations(
     /// <summary>Whether peers work the field out by themselves.</summary>
     private static bool StaysAtHome(INamedTypeSymbol type, IFieldSymbol field) =>
         InstanceStorage.Of(type).Fields.FirstOrDefault(f => SymbolEqualityComparer.Default.Equals(f.Symbol, field)) is { } stored
-        && (stored.IsExempt || new Construction(constructor: null, members: [], new SourceView(type.ContainingAssembly)).MakesAgain(stored));
+        && (stored.IsExempt
+            || new Construction(constructor: null, members: [], new SourceView(type.ContainingAssembly)).MakesAgain(stored));
 
     /// <summary>
     /// Whether a parameter of the primary constructor is used where only a field of its own can keep it: outside of initializers and of

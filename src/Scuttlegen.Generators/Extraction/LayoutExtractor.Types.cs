@@ -157,7 +157,8 @@ internal sealed partial class LayoutExtractor
         return ScalarTypes.FindBlockNumber(element) is { } number ? new BytesType(TypeNames.InCode(type), shape, number) : null;
     }
 
-    private HelperType? Sequence(ITypeSymbol type, SequenceShape shape, string prefix, ITypeSymbol elementType, MutableClass? filled = null) =>
+    private HelperType? Sequence(
+        ITypeSymbol type, SequenceShape shape, string prefix, ITypeSymbol elementType, MutableClass? filled = null) =>
         Helper(type, prefix + WordFor(elementType), helper => Classify(elementType) is { } element
             ? new SequenceType(TypeNames.InCode(type), helper, shape, element) { Class = filled }
             : null);

@@ -62,7 +62,8 @@ internal sealed class ObjectShape
         Unsent = account.Unsent;
         Converts = account.Converts;
         CreatedBy = account.CreatesDirectly ? constructor : null;
-        Fault = constructor is null || account.CreatesDirectly || data.IsAccessible(constructor) ? FaultOfOrder(members, data.View) : new Fault(
+        var canBeCreated = constructor is null || account.CreatesDirectly || data.IsAccessible(constructor);
+        Fault = canBeCreated ? FaultOfOrder(members, data.View) : new Fault(
             "generated code cannot both call a constructor that is not public and run accessors that convert",
             $"make the constructor of '{type.Name}' public");
     }
@@ -100,7 +101,7 @@ internal sealed class ObjectShape
         {
             return new ShapeMember(
                 parameter, parameter.Type, parameter, IsAssigned: false, IsMutable: false,
-                new Fault("no readable member holds this constructor parameter", $"declare a property '{parameter.Name}' of the same type"));
+                new("no readable member holds this constructor parameter", $"declare a property '{parameter.Name}' of the same type"));
         }
 
         // What does not keep what its parameter was given is set as well, or what was read would be changed again.
@@ -115,7 +116,8 @@ internal sealed class ObjectShape
         return field is not null ? member with { Field = field, SetsField = true } : member with
         {
             Fault = new Fault(
-                $"'{match.Name}' is not just what the constructor's parameter '{parameter.Name}' was given, so what was read would be changed again",
+                $"'{match.Name}' is not just what the constructor's parameter '{parameter.Name}' was given, "
+                    + "so what was read would be changed again",
                 $"give '{match.Name}' an init accessor, or assign the parameter to it as it is"),
         };
     }
