@@ -26,7 +26,7 @@ public sealed partial class HarvestStore
     public static Harvest Set(Harvest state, Numbered action) => new(action.Number);
 
     [Reducer]
-    public static Harvest Set(Harvest state, Renumbered action) => new(action.Number);
+    public static Harvest Set(Harvest state, Renumbered action) => new(Math.Sign(action.Number));
 }
 
 [GossipAction(AllMembers = true)]
