@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis;
 
 namespace Scuttlegen.Generators.Extraction;
 
-/// <summary>Chooses the constructor that readers call, or says why there is none.</summary>
+/// <summary>Chooses the constructor that readers call, or says why no constructor fits.</summary>
 internal sealed class ConstructorChoice(DataMembers data)
 {
     private readonly INamedTypeSymbol _type = data.Type;

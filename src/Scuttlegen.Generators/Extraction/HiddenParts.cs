@@ -3,7 +3,7 @@ using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Extraction;
 
-/// <summary>What a type's layout may lose, although the type is accepted. Mostly the cause is code of another project.</summary>
+/// <summary>Finds the values that the layout of an accepted type may lose. The usual cause is code of another project.</summary>
 internal sealed class HiddenParts
 {
     private readonly INamedTypeSymbol _type;

@@ -104,7 +104,7 @@ internal sealed class ObjectShape
                 new("no readable member holds this constructor parameter", $"declare a property '{parameter.Name}' of the same type"));
         }
 
-        // What does not keep what its parameter was given is set as well, or what was read would be changed again.
+        // If the constructor may convert its argument, the reader sets the member again afterwards.
         var field = data.FieldOf(match);
         var isInDoubt = field is not null
             && (!data.View.Shows(match) || SourceView.HierarchyOf(data.Type).Exists(Constructors.ChangeParameters));

@@ -31,7 +31,7 @@ internal static class Refusals
         _ => new("it has no wire form", UseKnownTypes + CodecAdvice.For(type)),
     };
 
-    // Nobody can mark a type of the platform as a union.
+    // Users cannot mark a type of the platform as a union.
     private static Fault ExplainPlatformType(INamedTypeSymbol type, bool isInState)
     {
         if (ActionCollections.Find(type) is var (counterpart, _))

@@ -10,7 +10,7 @@ internal static class StateReadBack
     /// <param name="table">The store's codecs.</param>
     /// <param name="state">The state.</param>
     /// <param name="bytes">Its compact form.</param>
-    /// <param name="notes">What the codec noted while it wrote that.</param>
+    /// <param name="notes">The codec's notes from writing those bytes.</param>
     /// <param name="isChanged">Whether the copy even has other bytes, or cannot be read.</param>
     public static string? FindLoss<TState>(
         ReplayTable<TState> table, TState state, ReadOnlySpan<byte> bytes, ReadBackCheck notes, out bool isChanged)

@@ -16,7 +16,7 @@ internal sealed class ReadBackCheck
     /// <summary>Whether the action is only tried, as by <c>CanDispatch</c>.</summary>
     public bool IsTrial { get; set; }
 
-    /// <summary>What the bytes lose, with the way out; <see langword="null"/> if no loss is known.</summary>
+    /// <summary>Names the lost data and the way out; <see langword="null"/> if no loss is known.</summary>
     public string? Loss { get; set; }
 
     /// <summary>Whether only a decoded copy can show that the bytes keep the value.</summary>
