@@ -20,6 +20,9 @@ internal sealed class SubscriberContext(Delivery delivery, Action? addValues)
     // thread, as that of a Blazor Server circuit does, only borrows its threads. Their cultures are not those of its user.
     private readonly Thread? _thread = delivery.IsCurrent ? Thread.CurrentThread : null;
 
+    // Ask now: a thread that has ended throws when it is asked.
+    private readonly bool _hasOwnThread = delivery.IsCurrent && !Thread.CurrentThread.IsThreadPoolThread;
+
     private static (CultureInfo Formats, CultureInfo Texts) Cultures
     {
         get => (CultureInfo.CurrentCulture, CultureInfo.CurrentUICulture);
@@ -37,7 +40,7 @@ internal sealed class SubscriberContext(Delivery delivery, Action? addValues)
     /// </summary>
     public void Post(Action action)
     {
-        if (_thread is { IsThreadPoolThread: false })
+        if (_hasOwnThread)
         {
             using (CleanContext.ForNewWork()) delivery.Post(action);
         }

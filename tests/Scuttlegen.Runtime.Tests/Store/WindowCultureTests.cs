@@ -74,6 +74,27 @@ public sealed class WindowCultureTests : IDisposable
         Assert.Equal(new Seen("Ann", "English", "English"), await DispatchAsync(store));
     }
 
+    /// <summary>A Blazor Server circuit subscribes on a thread of the pool, which ends once it has been idle for a while.</summary>
+    [Fact]
+    public async Task A_subscriber_is_called_after_the_thread_that_subscribed_has_ended()
+    {
+        await using var store = await LedgerStore.OpenAsync();
+        using var events = store.SubscribeToEvents(happened =>
+        {
+            if (happened is SubscriberThrew) _seen.TrySetException(new InvalidOperationException(happened.Message));
+        });
+        var borrowed = new Thread(() =>
+        {
+            Become("Ann", _english);
+            SynchronizationContext.SetSynchronizationContext(_window);
+            store.Subscribe(_ => Note());
+        });
+        borrowed.Start();
+        borrowed.Join();
+
+        Assert.Equal(new Seen("Ann", "English", "English"), await DispatchAsync(store));
+    }
+
     [Fact]
     public async Task A_call_on_the_thread_pool_keeps_the_language_of_the_subscriber()
     {
