@@ -25,7 +25,9 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
 
     // Checkpoints take the place of scheduled cuts, so they prune what those would.
     private readonly Horizon<TState> _horizon = new(
-        replica,
+        replica.Context.Encryption,
+        replica.Order!,
+        replica.Parts.Feeds,
         replica.Context.Options.Cuts is { } cuts
             ? cuts.OlderThan.TotalMilliseconds + cuts.Remember.TotalMilliseconds
             : (policy.Horizon ?? new CutOptions().Remember).TotalMilliseconds);

@@ -1,4 +1,5 @@
 using System.Numerics;
+using Scuttlegen.Gossip;
 using Scuttlegen.Sync;
 
 namespace Scuttlegen;
@@ -16,12 +17,17 @@ internal static class CoveredConfirmations
     /// <summary>Finds the batches to delete when the log begins with another cut. Call this before the feeds begin after it.</summary>
     /// <returns>For each feed, the last sequence to delete.</returns>
     public static List<(Source Source, ulong Sequence)> FindSurplus<TState>(
-        Replica<TState> replica, CutRecord? former, CutRecord next, IEnumerable<CoveredFeed> covered)
+        ModuleContext context,
+        ConfirmedOrder<TState> order,
+        FeedSet feedSet,
+        CutRecord? former,
+        CutRecord next,
+        IEnumerable<CoveredFeed> covered)
     {
-        if (replica.Context.Options is { IsAuthority: true } or { KeepsHistory: true }) return [];
-        if (!replica.Context.Modules.OfType<ConfirmationsOnly<TState>>().Any(static module => module.HearsHost)) return [];
-        var feeds = covered.Where(part => replica.Order!.IsAuthority(part.Source.Peer))
-            .Select(part => (Part: part, Feed: replica.Parts.Feeds.GetOrAdd(part.Source)))
+        if (context.Options is { IsAuthority: true } or { KeepsHistory: true }) return [];
+        if (!context.Modules.OfType<ConfirmationsOnly<TState>>().Any(static module => module.HearsHost)) return [];
+        var feeds = covered.Where(part => order.IsAuthority(part.Source.Peer))
+            .Select(part => (Part: part, Feed: feedSet.GetOrAdd(part.Source)))
             .ToList();
 
         // Pruning rewrites the storage, so it happens only when the covered bytes pass a multiple of a round number.

@@ -210,7 +210,3 @@ internal sealed partial class Replica<TState>
         AuthorityPause = Authority?.Pause.Reported,
     };
 }
-
-/// <summary>The components of a <see cref="Replica{TState}"/>.</summary>
-internal readonly record struct ReplicaParts<TState>(
-    FeedSet Feeds, FeedIntake Intake, OwnFeed Own, Timeline<TState> Timeline, GossipProtocol Gossip);
