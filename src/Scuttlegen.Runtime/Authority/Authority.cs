@@ -13,8 +13,6 @@ internal sealed class Authority<TState> : Module
     // How long to wait after a handover has failed.
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMinutes(1);
 
-    private readonly ModuleContext _context;
-    private readonly ConfirmedOrder<TState> _order;
     private readonly CutMaker<TState> _cutMaker;
     private readonly OwnFeed _own;
     private readonly Func<long> _wallClock;
@@ -33,8 +31,8 @@ internal sealed class Authority<TState> : Module
         Func<bool> isFetching,
         Func<long> wallClock)
     {
-        (_context, _order, _cutMaker, _own, _wallClock) = (context, order, cutMaker, parts.Own, wallClock);
-        _timeline = parts.Timeline;
+        (Context, Order, _cutMaker, _own, _wallClock) = (context, order, cutMaker, parts.Own, wallClock);
+        (Table, Parts, _timeline) = (table, parts, parts.Timeline);
         var self = parts.Feeds.Signatures.AreRequired ? parts.Own.Source.Peer : (PeerId?)null;
         var judge = new RoundJudge<TState>(table, context.Store, sources, self, canHandOver: cutMaker.FindLastingObstacle() is null)
         {
@@ -44,6 +42,17 @@ internal sealed class Authority<TState> : Module
         Confirmer = new Confirmer<TState>(context, order, Pause, judge, parts.Feeds, parts.Own, parts.Timeline, wallClock);
         context.Modules.AddRange([Confirmer, this]);
     }
+
+    public ModuleContext Context { get; }
+
+    public ReplayTable<TState> Table { get; }
+
+    public ReplicaParts<TState> Parts { get; }
+
+    public ConfirmedOrder<TState> Order { get; }
+
+    /// <summary>The source under which this peer writes.</summary>
+    public Source Self => _own.Source;
 
     public AuthorityPause<TState> Pause { get; }
 
@@ -80,8 +89,8 @@ internal sealed class Authority<TState> : Module
     public Func<bool> WatchVerdicts()
     {
         var (position, time) = (Confirmer.WrittenPosition, Math.Max(_own.Feed.LastTime, _own.Outbox.LastTime));
-        return () => (!Confirmer.IsConverging && _order.IsShown)
-            || (_order.Shown.End.Position >= position && _order.OwnVerdicts.Awaited.All(update => update.Stamp.Time > time));
+        return () => (!Confirmer.IsConverging && Order.IsShown)
+            || (Order.Shown.End.Position >= position && Order.OwnVerdicts.Awaited.All(update => update.Stamp.Time > time));
     }
 
     /// <summary>Tries to end a halt. This peer has accepted all confirmed updates, so the machine was short of memory.</summary>
@@ -94,7 +103,7 @@ internal sealed class Authority<TState> : Module
         }
 
         if (now < _refold?.At) return;
-        if (_refold is not null) _order.RebuildAfterSaved();
+        if (_refold is not null) Order.RebuildAfterSaved();
         var pause = new Backoff(TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(10)).After(_refold?.Pause ?? default);
         _refold = (now + pause, pause);
     }
@@ -102,14 +111,14 @@ internal sealed class Authority<TState> : Module
     public override void TurnStored(TimeSpan now)
     {
         if (now >= _failure?.RetryAt || !Confirmer.MustHandOver) _failure = null;
-        if (_handover is { HasEnded: false } || _failure is not null || _context.IsClosing) return;
+        if (_handover is { HasEnded: false } || _failure is not null || Context.IsClosing) return;
         var ended = _handover;
         _handover = null;
         try
         {
             ended?.ThrowIfFailed();
-            if (!_order.IsShown || !Confirmer.MustHandOver || Pause.HoldsBack || _order.AreEffectsBehind) return;
-            var options = (_context.Options.Cuts ?? new CutOptions()) with { OlderThan = TimeSpan.Zero };
+            if (!Order.IsShown || !Confirmer.MustHandOver || Pause.HoldsBack || Order.AreEffectsBehind) return;
+            var options = (Context.Options.Cuts ?? new CutOptions()) with { OlderThan = TimeSpan.Zero };
             _handover = _cutMaker.TryBegin(options, _wallClock(), written: 0);
         }
         catch (CutRefusedException refused)

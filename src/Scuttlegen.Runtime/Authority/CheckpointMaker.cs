@@ -8,7 +8,8 @@ namespace Scuttlegen;
 /// Cuts the log of a host whenever replaying its tail would add much to loading its snapshot. Such a cut is a <em>checkpoint</em>. So a
 /// device never replays more than a short tail, whatever the age of the room.
 /// </summary>
-internal sealed class CheckpointMaker<TState>(Replica<TState> replica, CheckpointPolicy policy, Func<long> wallClock) : Module
+internal sealed class CheckpointMaker<TState>(
+    Authority<TState> authority, CutMaker<TState> cutMaker, SnapshotTransfer snapshots, CheckpointPolicy policy, Func<long> wallClock) : Module
 {
     // Checkpoints take a tenth of the time at most.
     private const int PauseFactor = 10;
@@ -21,14 +22,14 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
     // A busy host may never be settled. After this time, it has decided the bytes that have made a checkpoint due.
     private static readonly TimeSpan LongestSettling = TimeSpan.FromSeconds(5);
 
-    private readonly ConfirmedOrder<TState> _order = replica.Order!;
+    private readonly ConfirmedOrder<TState> _order = authority.Order;
 
     // Checkpoints take the place of scheduled cuts, so they prune what those would.
     private readonly Horizon<TState> _horizon = new(
-        replica.Context.Encryption,
-        replica.Order!,
-        replica.Parts.Feeds,
-        replica.Context.Options.Cuts is { } cuts
+        authority.Context.Encryption,
+        authority.Order,
+        authority.Parts.Feeds,
+        authority.Context.Options.Cuts is { } cuts
             ? cuts.OlderThan.TotalMilliseconds + cuts.Remember.TotalMilliseconds
             : (policy.Horizon ?? new CutOptions().Remember).TotalMilliseconds);
 
@@ -46,7 +47,7 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
 
     /// <summary>Whether a checkpoint would cover all of the host's feeds, which are the measure of the tail.</summary>
     private bool IsSettled =>
-        _order.IsShown && !replica.Authority!.Confirmer.HasUnread && !_order.Pending.Has(replica.Self.Peer, ulong.MaxValue);
+        _order.IsShown && !authority.Confirmer.HasUnread && !_order.Pending.Has(authority.Self.Peer, ulong.MaxValue);
 
     public override void CutBegun()
     {
@@ -68,12 +69,12 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
                 if (attempt.Chain is null) _nextCheck += CheckInterval;
             }
             if (policy.Horizon is not null && _order.IsShown) _horizon.Plan();
-            if (_running is not null || now < _nextCheck || replica.Context.IsClosing) return;
+            if (_running is not null || now < _nextCheck || authority.Context.IsClosing) return;
 
             _dueSince = IsDue(now) ? _dueSince ?? now : null;
             if (_dueSince is null) _nextCheck = now + CheckInterval;
             else if (!IsSettled && now - _dueSince < LongestSettling) return;
-            else if (replica.CutMaker.TryBegin(CreateOptions(), wallClock(), written: 0) is { } begun) _running = (begun, now);
+            else if (cutMaker.TryBegin(CreateOptions(), wallClock(), written: 0) is { } begun) _running = (begun, now);
         }
         catch (Exception failure)
         {
@@ -90,17 +91,17 @@ internal sealed class CheckpointMaker<TState>(Replica<TState> replica, Checkpoin
         var last = Math.Min(end, _order.KeepFrom ?? end);
 
         // After a cut, the room would load all the updates that such effects still need.
-        if (_order.AreEffectsFarBehind || replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return false;
+        if (_order.AreEffectsFarBehind || authority.Pause is { HoldsBack: true } or { IsResuming: true }) return false;
         if (last <= first) return _horizon.PruneAt <= wallClock();
         if (NextPruning <= wallClock()) return true;
 
-        var feeds = replica.Parts.Feeds;
-        var bytes = feeds.SourcesOf(replica.Self.Peer).Sum(source => feeds.GetOrAdd(source).Bytes);
-        var tail = policy.Measure(bytes, end - first, replica.Cut?.Record.Length ?? 0) * (last - first) / (end - first);
+        var feeds = authority.Parts.Feeds;
+        var bytes = feeds.SourcesOf(authority.Self.Peer).Sum(source => feeds.GetOrAdd(source).Bytes);
+        var tail = policy.Measure(bytes, end - first, _order.Start.Cut?.Record.Length ?? 0) * (last - first) / (end - first);
 
         // A device that a confirmed update has exhausted can go on only from a later snapshot.
-        if (replica.Members.All.Any(static member => member.IsHalted)) tail = Math.Max(tail, 1);
-        return tail >= (now - replica.Snapshots.LastPartSent < policy.Pause ? LongestTail : 1);
+        if (authority.Context.Members.All.Any(static member => member.IsHalted)) tail = Math.Max(tail, 1);
+        return tail >= (now - snapshots.LastPartSent < policy.Pause ? LongestTail : 1);
     }
 
     private CutOptions CreateOptions() =>

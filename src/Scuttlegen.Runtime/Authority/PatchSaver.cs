@@ -5,7 +5,7 @@ using Scuttlegen.Storage;
 namespace Scuttlegen;
 
 /// <summary>Keeps the patch to a host's last cut, because most devices ask for it only after the room was closed.</summary>
-internal sealed class PatchSaver<TState>(Replica<TState> replica) : Module
+internal sealed class PatchSaver<TState>(ModuleContext context, CutChoice<TState> cuts, SnapshotTransfer snapshots) : Module
 {
     // It begins with the key of the confirmed state, so a cut that prunes deletes it, also in version 0.3.0.
     private const string Key = "order/state-patch";
@@ -13,21 +13,21 @@ internal sealed class PatchSaver<TState>(Replica<TState> replica) : Module
     /// <summary>Offers the stored patch if it belongs to the loaded cut, and adds the module.</summary>
     public async ValueTask OpenAsync(IKeyValueStorage storage, CancellationToken cancellationToken)
     {
-        replica.Context.Modules.Add(this);
-        if (replica.Cut is not { } cut) return;
+        context.Modules.Add(this);
+        if (cuts.Current?.Chain is not { } cut) return;
 
         var stored = await storage.ReadValueAsync(Key, cancellationToken).ConfigureAwait(false);
         if (stored?.Length > sizeof(ulong) && BinaryPrimitives.ReadUInt64BigEndian(stored) == cut.Hash.Prefix)
-            replica.Snapshots.OfferPatch(stored.AsMemory(sizeof(ulong)));
+            snapshots.OfferPatch(stored.AsMemory(sizeof(ulong)));
     }
 
     public override void CutBegun()
     {
-        if (replica.Cuts.Current is not { Patch: { } patch } cut) return;
+        if (cuts.Current is not { Patch: { } patch } cut) return;
 
         var value = new byte[sizeof(ulong) + patch.Length];
         BinaryPrimitives.WriteUInt64BigEndian(value, cut.Chain.Hash.Prefix);
         patch.CopyTo(value, sizeof(ulong));
-        replica.Output.Values = [.. replica.Output.Values, (Key, value)];
+        context.Output.Values = [.. context.Output.Values, (Key, value)];
     }
 }

@@ -40,12 +40,12 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
 
     /// <summary>Puts an authority on probation if it was not closed last time. Call this method before the log is loaded.</summary>
     public static async ValueTask AddToAsync<TState>(
-        Replica<TState> replica, IKeyValueStorage? storage, ILogger logger, CancellationToken cancellationToken)
+        Authority<TState> authority, IKeyValueStorage? storage, ILogger logger, CancellationToken cancellationToken)
     {
         // Without a transport, Dispatch has tried each update before it was stored.
-        if (replica.Authority is not { } authority || replica.HasNoTransport || storage is null) return;
-        var probation = new Probation(replica.Context, storage, logger);
-        replica.Context.Modules.Add(probation);
+        if (authority.Parts.Own.HasNoTransport || storage is null) return;
+        var probation = new Probation(authority.Context, storage, logger);
+        authority.Context.Modules.Add(probation);
         try
         {
             await probation.OpenAsync(cancellationToken).ConfigureAwait(false);
@@ -57,8 +57,8 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
 
         if (!probation.IsOn) return;
         authority.Confirmer.Probation = probation;
-        replica.Order!.Predictions.SkipsStored = true;
-        replica.Order.Predictions.SkipsOthers = () => probation.IsOn;
+        authority.Order.Predictions.SkipsStored = true;
+        authority.Order.Predictions.SkipsOthers = () => probation.IsOn;
     }
 
     public int CrashesOf(Origin update) => _crashed.Count(crashed => crashed == update);

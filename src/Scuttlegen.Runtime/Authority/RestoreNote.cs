@@ -9,14 +9,14 @@ namespace Scuttlegen;
 /// Lets the pause of a restored authority last through restarts. Only the first opening notices a restored storage, and the log shows it
 /// only if the backup holds a confirmation. So a note stays in the side store until the authority has confirmed again.
 /// </summary>
-internal sealed class RestoreNote<TState>(Replica<TState> replica, IKeyValueStorage storage, ILogger logger) : Module
+internal sealed class RestoreNote<TState>(Authority<TState> authority, IKeyValueStorage storage, ILogger logger) : Module
 {
     private const string Key = "order/restored";
 
-    private readonly JobLane _lane = replica.Context.Jobs.AddLane(backsOff: true);
+    private readonly JobLane _lane = authority.Context.Jobs.AddLane(backsOff: true);
     private bool _isStored;
 
-    private bool HasConfirmed => replica.Order!.Chain.End.Writer == replica.Self;
+    private bool HasConfirmed => authority.Order.Chain.End.Writer == authority.Self;
 
     /// <summary>Writes or reads the note, and pauses the authority if there is one. Call this method before the first turn.</summary>
     /// <param name="reason">Why this opening takes the storage for a copy; <see langword="null"/> if it does not.</param>
@@ -26,9 +26,9 @@ internal sealed class RestoreNote<TState>(Replica<TState> replica, IKeyValueStor
     {
         if (reason is not null) await storage.WriteValueAsync(Key, Encoding.UTF8.GetBytes(reason), cancellationToken).ConfigureAwait(false);
         if (await storage.ReadValueAsync(Key, cancellationToken).ConfigureAwait(false) is not { } note) return;
-        if (!HasConfirmed) replica.Authority!.Pause.Restored(Encoding.UTF8.GetString(note));
+        if (!HasConfirmed) authority.Pause.Restored(Encoding.UTF8.GetString(note));
         _isStored = true;
-        replica.Context.Modules.Add(this);
+        authority.Context.Modules.Add(this);
     }
 
     public override void TurnStored(TimeSpan now)

@@ -19,7 +19,7 @@ internal sealed class StateConsent<TState> : Module
     // A process that is killed leaves the updates since the last write unchecked.
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
 
-    private readonly Replica<TState> _replica;
+    private readonly Authority<TState> _authority;
     private readonly IKeyValueStorage _storage;
     private readonly ChainHash _build;
     private readonly ILogger _logger;
@@ -29,10 +29,11 @@ internal sealed class StateConsent<TState> : Module
     private (ulong Position, ulong Cut, TimeSpan At)? _written;
     private bool _agreesWithStored;
 
-    private StateConsent(Replica<TState> replica, IKeyValueStorage storage, ILogger logger)
+    private StateConsent(Authority<TState> authority, IKeyValueStorage storage, ILogger logger)
     {
-        (_replica, _storage, _logger, _build) = (replica, storage, logger, BuildHash.Of(replica.Table) ?? Fingerprint.Of(replica.Table));
-        _lane = replica.Context.Jobs.AddLane(pauseFactor: 30, backsOff: true);
+        (_authority, _storage, _logger) = (authority, storage, logger);
+        _build = BuildHash.Of(authority.Table) ?? Fingerprint.Of(authority.Table);
+        _lane = authority.Context.Jobs.AddLane(pauseFactor: 30, backsOff: true);
     }
 
     private static byte[] EncodedFormat
@@ -45,15 +46,15 @@ internal sealed class StateConsent<TState> : Module
         }
     }
 
-    private ulong CutHash => _replica.Parts.Timeline.Cut?.Hash.Prefix ?? 0;
+    private ulong CutHash => _authority.Parts.Timeline.Cut?.Hash.Prefix ?? 0;
 
     /// <summary>Checks the loaded state of an authority, and adds the module. Does nothing if the state cannot be encoded.</summary>
     public static async ValueTask AddToAsync(
-        Replica<TState> replica, IKeyValueStorage storage, ILogger logger, CancellationToken cancellationToken)
+        Authority<TState> authority, IKeyValueStorage storage, ILogger logger, CancellationToken cancellationToken)
     {
-        if (!replica.Table.HasStateCodec) return;
-        var consent = new StateConsent<TState>(replica, storage, logger);
-        replica.Context.Modules.Add(consent);
+        if (!authority.Table.HasStateCodec) return;
+        var consent = new StateConsent<TState>(authority, storage, logger);
+        authority.Context.Modules.Add(consent);
         try
         {
             if (await SplitValue.ReadAsync(storage, Key, cancellationToken).ConfigureAwait(false) is { } stored) consent.Check(stored);
@@ -61,7 +62,7 @@ internal sealed class StateConsent<TState> : Module
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             // Reading a state calls constructors and migrations of the application, which may throw anything.
-            replica.Authority!.Pause.Doubt(
+            authority.Pause.Doubt(
                 $"It cannot compare its state with the one that it had before: {exception.Message.TrimEnd('.')}. "
                 + "If no reducer has changed its effect on earlier updates, call ResumeAsync.");
         }
@@ -70,23 +71,23 @@ internal sealed class StateConsent<TState> : Module
     /// <summary>The stored state may still hold the data that the cut erases.</summary>
     public override void CutBegun()
     {
-        var output = _replica.Context.Output;
+        var output = _authority.Context.Output;
         if (output.Forgotten.Count > 0) output.ForgottenValues = [.. output.ForgottenValues, Key];
     }
 
     public override void TurnStored(TimeSpan now)
     {
         // While the authority is paused, the stored state is the reason why the next opening pauses again.
-        var (position, timeline) = (_replica.Order!.Shown.End.Position, _replica.Parts.Timeline);
-        if (position == 0 || _replica.Authority!.Pause is { HoldsBack: true } or { IsResuming: true }) return;
+        var (position, timeline) = (_authority.Order.Shown.End.Position, _authority.Parts.Timeline);
+        if (position == 0 || _authority.Pause is { HoldsBack: true } or { IsResuming: true }) return;
 
         // After a rollback this state lacks appended members. The later build would take that for a change of its reducers.
         if (timeline.Decoder.KindWithSkippedMembers is not null && _agreesWithStored) return;
 
         // A cut may have deleted the stored state, so write it again at once. Keep up with the saved state, too: to compute an earlier one,
         // the next build would have to hold all updates in memory.
-        var isClosing = _replica.Context.IsClosing;
-        var saved = _replica.Order.Start.Covered.End.Position + (uint)timeline.SavedCount;
+        var isClosing = _authority.Context.IsClosing;
+        var saved = _authority.Order.Start.Covered.End.Position + (uint)timeline.SavedCount;
         var isDue = _written is not { } last
             || last.Cut != CutHash
             || (last.Position != position && (isClosing || last.Position < saved || now - last.At >= Interval));
@@ -105,25 +106,25 @@ internal sealed class StateConsent<TState> : Module
     private void Check(byte[] stored)
     {
         // A state from before the room had a key is not encrypted.
-        var bytes = stored.AsSpan().StartsWith(EncodedFormat) ? stored : _replica.Context.Encryption.DecryptSaved(stored);
+        var bytes = stored.AsSpan().StartsWith(EncodedFormat) ? stored : _authority.Context.Encryption.DecryptSaved(stored);
         if (bytes.IsEmpty) throw new InvalidDataException("That state is damaged, or encrypted with a room key that is missing here.");
         var reader = new CborReader(bytes.Span) { IsCompact = true };
         if (reader.ReadString() != Format) throw new InvalidDataException("A later version of Scuttlegen has written that state.");
         var (build, position, cut, version) = (reader.ReadHash(), reader.ReadUInt64(), reader.ReadHash64(), (int)reader.ReadUInt32());
         if (build == _build)
         {
-            _written = (position, cut, _replica.Context.Now);
+            _written = (position, cut, _authority.Context.Now);
             return;
         }
 
         // If a later cut has covered that position, or the history is halted, this build computes no state for it.
-        var (history, first) = (_replica.GetHistory(), _replica.Order!.Start.Covered.End.Position);
+        var (history, first) = (_authority.Parts.Timeline.GetHistory(), _authority.Order.Start.Covered.End.Position);
         if (position < first || position - first > (ulong)history.ConfirmedCount || history.IsHalted) return;
-        var before = _replica.Table.ReadSnapshot(version, ref reader);
-        var parts = StateMembers.FindDifferences(_replica.Table, history.StateAfter((int)(position - first)), before);
+        var before = _authority.Table.ReadSnapshot(version, ref reader);
+        var parts = StateMembers.FindDifferences(_authority.Table, history.StateAfter((int)(position - first)), before);
         _agreesWithStored = parts is null;
         if (_agreesWithStored) return;
-        _replica.Authority!.Pause.Doubt($"This build computes another state from the confirmed updates than the last one{parts}. {Advice}");
+        _authority.Pause.Doubt($"This build computes another state from the confirmed updates than the last one{parts}. {Advice}");
     }
 
     private byte[] Encode(ulong position, ulong cut, TState state)
@@ -134,9 +135,9 @@ internal sealed class StateConsent<TState> : Module
         writer.WriteHash(_build);
         writer.WriteUInt64(position);
         writer.WriteHash64(cut);
-        writer.WriteUInt32((uint)_replica.Table.StateVersion);
-        _replica.Table.WriteState(state, ref writer);
-        return _replica.Context.Encryption.EncryptSaved(buffer.MoveToArray(writer.Length));
+        writer.WriteUInt32((uint)_authority.Table.StateVersion);
+        _authority.Table.WriteState(state, ref writer);
+        return _authority.Context.Encryption.EncryptSaved(buffer.MoveToArray(writer.Length));
     }
 
     private void Failed(Exception failure)

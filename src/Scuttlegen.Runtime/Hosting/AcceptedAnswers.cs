@@ -19,9 +19,9 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
 
     /// <summary>Reads some more confirmations, and forgets those that the lease has passed.</summary>
     /// <returns>The hashes of a call's accepted answers; <see langword="null"/> if there is more to read first.</returns>
-    public List<string>? TryFind(string call, Replica<TState> replica)
+    public List<string>? TryFind(string call, Authority<TState> authority)
     {
-        var order = replica.Order!;
+        var order = authority.Order;
         var chain = order.Chain;
         if (order.MustRebuild) return null;
         var isSameChain = order.Rebuilds == _rebuilds;
@@ -30,14 +30,14 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
         while (_order.TryPeek(out var oldest) && (!isSameChain || oldest.End <= start)) _actionsByCall.Remove(_order.Dequeue().Call);
         _readUntil = isSameChain ? Math.Max(_readUntil, start) : start;
         _rebuilds = order.Rebuilds;
-        foreach (var confirmation in ReadSome(replica))
+        foreach (var confirmation in ReadSome(authority))
         {
             _readUntil = confirmation.End.Position;
             foreach (var decision in confirmation.ReadDecisions())
             {
-                if (decision.Cause is not null || decision.Key.Source.Peer != replica.Self.Peer) continue;
-                var value = FindHeader(decision.Key, replica.Parts.Feeds)?.Answer;
-                if (AnswerTag.Read(value, replica.Context.Encryption) is not { } tag) continue;
+                if (decision.Cause is not null || decision.Key.Source.Peer != authority.Self.Peer) continue;
+                var value = FindHeader(decision.Key, authority.Parts.Feeds)?.Answer;
+                if (AnswerTag.Read(value, authority.Context.Encryption) is not { } tag) continue;
                 if (_actionsByCall.TryAdd(tag.Call, [])) _order.Enqueue((_readUntil, tag.Call));
                 _actionsByCall[tag.Call].Add(tag.Action);
             }
@@ -54,11 +54,11 @@ internal sealed class AcceptedAnswers<TState>(Lease lease)
             : feeds.Evidence.Of(key.Source).Where(cutOff => cutOff.After.Prefix == key.Batch)
                 .Select(static cutOff => cutOff.Batch.Header).FirstOrDefault();
 
-    private IEnumerable<Confirmation> ReadSome(Replica<TState> replica)
+    private IEnumerable<Confirmation> ReadSome(Authority<TState> authority)
     {
-        var chain = replica.Order!.Chain;
+        var chain = authority.Order.Chain;
         if (_readUntil >= chain.Start.Position) return chain.KeptAfter(_readUntil).Take(FinalUpdates<TState>.MostConfirmations);
-        if (_stored is not { IsValid: true }) _stored = new(replica.Order, replica.Parts.Feeds, replica.Context.Encryption);
+        if (_stored is not { IsValid: true }) _stored = new(authority.Order, authority.Parts.Feeds, authority.Context.Encryption);
         return _stored.ReadSome().Where(confirmation => confirmation.End.Position > _readUntil);
     }
 }

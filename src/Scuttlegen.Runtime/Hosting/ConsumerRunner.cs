@@ -100,7 +100,7 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
     {
         var decided = (ulong)(await log.PeekStateAsync(known: -1, cancellationToken).ConfigureAwait(false)).Position.Updates;
         var timeout = Task.Delay(CutTimeout, log.Time, cancellationToken);
-        for (var turn = log.Driver.NextProgress; !log.Driver.Use(MayCut); turn = log.Driver.NextProgress)
+        for (var turn = log.Driver.NextProgress; !log.Use(MayCut); turn = log.Driver.NextProgress)
         {
             cancellationToken.ThrowIfCancellationRequested();
             log.Driver.ThrowIfUnusable();
@@ -110,7 +110,7 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
         }
 
         // Effects wait while the authority is paused. The cut then says why it is refused.
-        bool MayCut(Replica<TState> replica) => replica.Order!.KeepFrom >= decided || replica.Authority!.Pause.FindReason() is not null;
+        bool MayCut(Authority<TState> authority) => authority.Order.KeepFrom >= decided || authority.Pause.FindReason() is not null;
 
         static CutRefusedException Behind(string reason) =>
             new($"The log was not cut, because effects still need some of the updates, which would not be erased. {reason}");

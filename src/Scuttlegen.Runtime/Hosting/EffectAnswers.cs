@@ -91,7 +91,7 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
             return Task.FromResult<UnappliedCause?>(null);
         }
 
-        var answer = new ActionGroup(parts) { Tag = new(Answer: Driver.Use(replica => tag.ToBytes(replica.Context.Encryption))) };
+        var answer = new ActionGroup(parts) { Tag = new(Answer: log.Use(authority => tag.ToBytes(authority.Context.Encryption))) };
         await log.BeforeDispatch(answer, call.CancellationToken).ConfigureAwait(false);
         var verdict = DispatchAsync(answer, call.CancellationToken);
         call.Answers.Add(new Answer(tag.Action, verdict, Doubt: null));
@@ -129,19 +129,20 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
     /// <summary>Finds the accepted answers of earlier attempts. Some may still be pending, so it first waits for their verdicts.</summary>
     private async Task<List<string>> FindEarlierAsync(Call call)
     {
-        var written = Driver.Use(static replica => replica.WrittenCount);
-        var time = Driver.Use(static replica => Math.Max(replica.Parts.Feeds.LastTime, replica.Parts.Own.Outbox.LastTime));
-        await Driver.WatchAsync(replica => AreDecided(replica) ? replica : null, call.CancellationToken).ConfigureAwait(false);
+        var written = log.Use(static authority => authority.Parts.Own.Outbox.AddedCount);
+        var time = log.Use(static authority => Math.Max(authority.Parts.Feeds.LastTime, authority.Parts.Own.Outbox.LastTime));
+        await log.WatchAsync(authority => AreDecided(authority) ? authority : null, call.CancellationToken).ConfigureAwait(false);
         while (true)
         {
-            if (Driver.Use(replica => _accepted.TryFind(call.Key, replica)) is { } found) return found;
+            if (log.Use(authority => _accepted.TryFind(call.Key, authority)) is { } found) return found;
             await Task.Yield();
-            await Driver.WatchAsync(static replica => replica.Order!.MustRebuild ? null : replica, call.CancellationToken)
+            await log.WatchAsync(static authority => authority.Order.MustRebuild ? null : authority, call.CancellationToken)
                 .ConfigureAwait(false);
             call.CancellationToken.ThrowIfCancellationRequested();
         }
 
-        bool AreDecided(Replica<TState> replica) => replica.DurableCount >= written && !replica.Order!.Pending.Has(replica.Self.Peer, time);
+        bool AreDecided(Authority<TState> authority) =>
+            authority.Parts.Own.Outbox.DurableCount >= written && !authority.Order.Pending.Has(authority.Self.Peer, time);
     }
 
     /// <summary>One action that an attempt has asked to dispatch.</summary>

@@ -46,6 +46,11 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     public bool HasAuthority => driver.Table.HasAuthority;
 
+    /// <summary>The parts of the authority. Use them only with the store's lock.</summary>
+    /// <exception cref="InvalidOperationException">The store has no authority.</exception>
+    public Authority<TState> Authority => field ??= driver.Use(static replica => replica.Authority)
+        ?? throw new InvalidOperationException($"The store '{Table.StoreName}' has no authority.");
+
     public FinalPosition End => driver.Use(EndOf);
 
     /// <summary>Whether no update waits for a verdict.</summary>
@@ -70,6 +75,13 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         : null;
 
     private ActionKinds<TState> Kinds => field ??= new(driver.Table);
+
+    /// <summary>Calls a function with the authority and the store's lock.</summary>
+    public T Use<T>(Func<Authority<TState>, T> function) => driver.Use(_ => function(Authority));
+
+    /// <inheritdoc cref="StoreDriver{TState}.WatchAsync"/>
+    public ValueTask<T> WatchAsync<T>(Func<Authority<TState>, T?> find, CancellationToken cancellationToken)
+        where T : class => driver.WatchAsync(_ => find(Authority), cancellationToken);
 
     /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
     public void Wake() => _ = driver.TakeTurnAsync();
@@ -103,7 +115,7 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     /// <summary>Waits until the state shows all verdicts in the log.</summary>
     public async Task WhenShownAsync(CancellationToken cancellationToken) =>
-        await driver.WatchAsync(static replica => replica.Order!.IsShown ? replica : null, cancellationToken).ConfigureAwait(false);
+        await WatchAsync(static authority => authority.Order.IsShown ? authority : null, cancellationToken).ConfigureAwait(false);
 
     /// <summary>Waits for the updates after a lease. Also waits while the authority is paused: its verdicts may be replaced.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
@@ -111,24 +123,24 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         Lease lease, StoredUpdates<TState>? last, CancellationToken cancellationToken)
     {
         // A watcher may be called twice and lose a result, so it must not advance the last reader.
-        return (last is null ? null : driver.Use(replica => Read(replica, last)))
-            ?? await driver.WatchAsync(replica => Read(replica, reader: null), cancellationToken).ConfigureAwait(false);
+        return (last is null ? null : Use(authority => Read(authority, last)))
+            ?? await WatchAsync(authority => Read(authority, reader: null), cancellationToken).ConfigureAwait(false);
 
-        IFinalUpdates<TState>? Read(Replica<TState> replica, StoredUpdates<TState>? reader) =>
-            replica.Authority!.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, replica, reader) : null;
+        IFinalUpdates<TState>? Read(Authority<TState> authority, StoredUpdates<TState>? reader) =>
+            authority.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, authority, reader) : null;
     }
 
     /// <summary>When the first update after a lease was decided; <see langword="null"/> if the lease is at the end.</summary>
-    public DateTimeOffset? FindOldestAfter(Lease lease) => driver.Use<DateTimeOffset?>(replica =>
+    public DateTimeOffset? FindOldestAfter(Lease lease) => Use<DateTimeOffset?>(authority =>
     {
-        var chain = replica.Order!.Chain;
+        var chain = authority.Order.Chain;
         var cursor = lease.Cursor;
         var position = chain.FindShared(cursor.Hash, cursor.Position);
         if (position < chain.Start.Position) return lease.Reached ?? Time.GetUtcNow();
         if (chain.KeptAfter(position).FirstOrDefault() is { } next) return DateTimeOffset.FromUnixTimeMilliseconds(next.WallClock);
 
         // The chain gets a confirmation only after it is stored, and never if the store closes first.
-        var written = replica.Authority?.Confirmer is { HasUnread: true } confirmer ? confirmer.WrittenPosition : 0;
+        var written = authority.Confirmer is { HasUnread: true } confirmer ? confirmer.WrittenPosition : 0;
         return cursor.Next < Math.Max(chain.Start.Position, written) ? Time.GetUtcNow() : null;
     });
 

@@ -44,12 +44,12 @@ internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, His
 
     /// <summary>Needs the lock. Returns <see langword="null"/> if nothing follows the cursor.</summary>
     /// <param name="cursor">The cursor.</param>
-    /// <param name="replica">The store.</param>
+    /// <param name="authority">The store.</param>
     /// <param name="last">The last result for the same effect, if that was read from the storage.</param>
-    public static IFinalUpdates<TState>? After(EffectCursor cursor, Replica<TState> replica, StoredUpdates<TState>? last)
+    public static IFinalUpdates<TState>? After(EffectCursor cursor, Authority<TState> authority, StoredUpdates<TState>? last)
     {
-        var chain = replica.Order!.Chain;
-        var shown = replica.Order.Shown.End;
+        var chain = authority.Order.Chain;
+        var shown = authority.Order.Shown.End;
         if (!chain.Holds(shown.Hash)) return null;
         var position = chain.FindShared(cursor.Hash, cursor.Position);
         var hasGap = cursor.Next < position;
@@ -57,12 +57,12 @@ internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, His
         var start = cursor with { Position = position, Hash = hasGap ? chain.First.Hash : cursor.Hash };
         if (position < chain.Start.Position)
         {
-            if (replica.Order.MustRebuild) return null;
-            return (last?.Reaches(start) == true ? last : new StoredUpdates<TState>(replica)).Advance(start);
+            if (authority.Order.MustRebuild) return null;
+            return (last?.Reaches(start) == true ? last : new StoredUpdates<TState>(authority)).Advance(start);
         }
 
         var confirmations = chain.KeptAfter(position).TakeWhile(next => next.End.Position <= shown.Position).Take(MostConfirmations);
-        return new FinalUpdates<TState>([.. confirmations], replica.GetHistory(), start, shown.Position);
+        return new FinalUpdates<TState>([.. confirmations], authority.Parts.Timeline.GetHistory(), start, shown.Position);
     }
 
     public IEnumerable<FinalUpdate> Read()

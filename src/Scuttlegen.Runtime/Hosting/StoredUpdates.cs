@@ -9,7 +9,7 @@ namespace Scuttlegen.Hosting;
 /// </summary>
 internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
 {
-    private readonly Replica<TState> _replica;
+    private readonly Authority<TState> _authority;
     private readonly StoredConfirmations<TState> _confirmations;
     private readonly UpdateDecoder<TState> _decoder;
     private readonly List<TState> _states = [];
@@ -22,12 +22,12 @@ internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
     private ulong _position;
 
     /// <summary>Needs the lock.</summary>
-    public StoredUpdates(Replica<TState> replica)
+    public StoredUpdates(Authority<TState> authority)
     {
-        var start = replica.Order!.Start;
-        _replica = replica;
-        _confirmations = new StoredConfirmations<TState>(replica.Order, replica.Parts.Feeds, replica.Context.Encryption);
-        _decoder = UpdateDecoder<TState>.Quiet(replica.Table, new RoomEncryption(default, null));
+        var start = authority.Order.Start;
+        _authority = authority;
+        _confirmations = new StoredConfirmations<TState>(authority.Order, authority.Parts.Feeds, authority.Context.Encryption);
+        _decoder = UpdateDecoder<TState>.Quiet(authority.Table, new RoomEncryption(default, null));
         _places = start.Covered.GetPlaces(first: start.Covered.End.Position);
         _state = start.State;
         _position = start.Covered.End.Position;
@@ -41,11 +41,11 @@ internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
     /// <summary>Needs the lock. Reads the next piece, which may end before the cursor.</summary>
     public StoredUpdates<TState> Advance(EffectCursor start)
     {
-        var feeds = _replica.Parts.Feeds;
+        var feeds = _authority.Parts.Feeds;
         Start = start;
         _piece = _confirmations.ReadSome().ConvertAll(confirmation =>
             (confirmation, confirmation.ReadDecisions().ConvertAll(decision => (decision, feeds.GetOrAdd(decision.Stamp.Source).Index))));
-        _context = _replica.Parts.Timeline.NewContext();
+        _context = _authority.Parts.Timeline.NewContext();
         return this;
     }
 
@@ -54,7 +54,7 @@ internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
         // All of these updates are confirmed, so no guard runs.
         _context.ConfirmedCount = int.MaxValue;
         _context.Position = int.MaxValue - 1;
-        var judge = new UpdateJudge<TState>(_replica.Table, _context) { States = _states };
+        var judge = new UpdateJudge<TState>(_authority.Table, _context) { States = _states };
         foreach (var (confirmation, decisions) in _piece)
         {
             foreach (var (index, (decision, source)) in decisions.Index())
@@ -83,7 +83,7 @@ internal sealed class StoredUpdates<TState> : IFinalUpdates<TState>
         }
 
         if (!decision.Places.IsEmpty) _places = _places.Add(decision.Stamp.Source, decision.Sequence, position: -1, decision.Places);
-        var (kind, action) = entry.Kind == LogEntry.NoKind ? default : (_replica.Table.NameOf(entry.Kind), entry.Action);
+        var (kind, action) = entry.Kind == LogEntry.NoKind ? default : (_authority.Table.NameOf(entry.Kind), entry.Action);
         return new Update(decision.Stamp, decision.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(decision.WallClock), kind, action);
     }
 }

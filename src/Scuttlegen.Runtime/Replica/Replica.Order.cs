@@ -61,7 +61,7 @@ internal sealed partial class Replica<TState>
     private CheckpointMaker<TState>? CreateCheckpoints()
     {
         if (Authority is null || Context.Options.Hosting?.Checkpoints is not { } policy) return null;
-        var checkpoints = new CheckpointMaker<TState>(this, policy, ReadWallClock);
+        var checkpoints = new CheckpointMaker<TState>(Authority, CutMaker, Snapshots, policy, ReadWallClock);
         Context.Modules.Add(checkpoints);
         return checkpoints;
     }

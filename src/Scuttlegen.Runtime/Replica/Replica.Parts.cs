@@ -206,7 +206,7 @@ internal sealed partial class Replica<TState>
         MissingCut = MissingCut,
         UnreadableCut = Cuts.Unreadable?.Event,
         UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.UpgradeNeeded ?? Order?.Shown.Unreadable
-            ?? (Authority is null ? null : Order!.FindHeldBack()),
+            ?? Authority?.Order.FindHeldBack(),
         AuthorityPause = Authority?.Pause.Reported,
     };
 }

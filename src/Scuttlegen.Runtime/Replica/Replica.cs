@@ -311,7 +311,7 @@ internal sealed partial class Replica<TState>
 
         // Each room of a restored host changes its source, and must not read its whole log for that.
         if (Authority is null) Order?.Rebuild();
-        else Order!.RebuildAfterSaved();
+        else Authority.Order.RebuildAfterSaved();
         _gossip.ChangeSource(Self);
         Output.Raise(new IncarnationChanged(oldFeed.Source, Self, reason, moved));
     }

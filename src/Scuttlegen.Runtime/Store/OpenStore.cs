@@ -86,7 +86,8 @@ public sealed class OpenStore<TState>
                 ? null
                 : await hosting.PrepareAsync(replica, storage, logger, cancellationToken).ConfigureAwait(false);
             var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryAddTo(replica, storage, logger);
-            await Probation.AddToAsync(replica, storage as IKeyValueStorage, logger, cancellationToken).ConfigureAwait(false);
+            if (replica.Authority is not null)
+                await Probation.AddToAsync(replica.Authority, storage as IKeyValueStorage, logger, cancellationToken).ConfigureAwait(false);
             await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
             var restores = new RestoreDetector(storage, signer, logger);
             var reason = await restores.FindReasonForNewSourceAsync(self, replica.LastOwnSequence, cancellationToken).ConfigureAwait(false);
@@ -96,7 +97,8 @@ public sealed class OpenStore<TState>
             if (reason is not null && replica.Self == self) replica.Restored(reason);
             if (storage is IKeyValueStorage values)
             {
-                await AuthorityValues.LoadAsync(replica, values, reason, logger, cancellationToken).ConfigureAwait(false);
+                if (replica.Authority is not null)
+                    await AuthorityValues.LoadAsync(replica.Authority, replica.Cuts, replica.Snapshots, values, reason, logger, cancellationToken).ConfigureAwait(false);
                 replica.Context.Modules.Add(new DownloadSaver(replica.Context, replica.Snapshots, values, logger));
             }
 

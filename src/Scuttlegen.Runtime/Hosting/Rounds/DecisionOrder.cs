@@ -17,7 +17,7 @@ internal enum Turn
 /// Finds the updates that have to wait for a decision: the later ones of its author, and those of anyone who has seen it. All members need
 /// the store's lock.
 /// </summary>
-internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<PendingUpdate, bool> needsDecision)
+internal sealed class DecisionOrder<TState>(Authority<TState> authority, Func<PendingUpdate, bool> needsDecision)
 {
     // The updates whose decisions have failed, each with the device keys and the alias of its user.
     private readonly Dictionary<Origin, IReadOnlySet<PeerId>> _setAside = [];
@@ -28,14 +28,14 @@ internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<Pendin
     /// </summary>
     public void SetAside(Origin update, IReadOnlySet<PeerId> user)
     {
-        foreach (var decided in _setAside.Keys.Where(replica.Order!.Decided.Contains)) _setAside.Remove(decided);
+        foreach (var decided in _setAside.Keys.Where(authority.Order.Decided.Contains)) _setAside.Remove(decided);
         _setAside[update] = user;
     }
 
     /// <summary>Gives each ready update its turn. An update of the host that passes an earlier one gets another place.</summary>
     public IEnumerable<(PendingUpdate Update, Turn Turn)> Classify(IEnumerable<PendingUpdate> ready)
     {
-        var blockers = new Blockers(replica.Self.Peer);
+        var blockers = new Blockers(authority.Self.Peer);
         PendingUpdate? overtaking = null;
         foreach (var update in ready)
         {
@@ -45,8 +45,8 @@ internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<Pendin
                 continue;
             }
 
-            var source = replica.Parts.Feeds[update.Entry.Source].Source;
-            var isOwn = source.Peer == replica.Self.Peer;
+            var source = authority.Parts.Feeds[update.Entry.Source].Source;
+            var isOwn = source.Peer == authority.Self.Peer;
             var author = isOwn && update.Header.User is { Length: PeerId.Size } alias ? new PeerId(alias) : source.Peer;
             var passes = isOwn && blockers.HasOwn;
             var waits = blockers.Hold(source.Peer, author, update.Header, out var onlyFor);
@@ -66,10 +66,10 @@ internal sealed class DecisionOrder<TState>(Replica<TState> replica, Func<Pendin
     /// <summary>The confirmed sequences of a source must ascend, so an update can pass another only under a different source.</summary>
     private PendingUpdate MoveAhead(PendingUpdate update, PendingUpdate? previous)
     {
-        var source = FeedlessSource.ForOvertaking(replica.Self);
-        var sequence = previous?.Entry.Sequence ?? replica.Order!.Decided.LastSequenceOf(source);
-        var time = previous?.Entry.Time ?? replica.Order!.Decided.LastTimeOf(source);
-        return update.At(replica.Parts.Feeds.GetOrAdd(source).Index, sequence + 1, Math.Max(time + 1, update.Entry.Time));
+        var source = FeedlessSource.ForOvertaking(authority.Self);
+        var sequence = previous?.Entry.Sequence ?? authority.Order.Decided.LastSequenceOf(source);
+        var time = previous?.Entry.Time ?? authority.Order.Decided.LastTimeOf(source);
+        return update.At(authority.Parts.Feeds.GetOrAdd(source).Index, sequence + 1, Math.Max(time + 1, update.Entry.Time));
     }
 
     /// <summary>The updates that stay pending in one pass. The first of each author in each source stands for the later ones.</summary>

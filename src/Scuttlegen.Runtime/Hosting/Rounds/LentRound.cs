@@ -5,10 +5,10 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Hosting;
 
 /// <summary>The right to write the next confirmations of a room. The room decides nothing else until it is used or disposed.</summary>
-internal sealed class LentRound<TState>(StoreDriver<TState> driver, Replica<TState> replica, Tip<TState> tip, ulong term, long date)
+internal sealed class LentRound<TState>(StoreDriver<TState> driver, Authority<TState> authority, Tip<TState> tip, ulong term, long date)
     : IDisposable
 {
-    private readonly Confirmer<TState> _confirmer = replica.Authority!.Confirmer;
+    private readonly Confirmer<TState> _confirmer = authority.Confirmer;
     private bool _isReturned;
 
     /// <summary>The confirmed state.</summary>
@@ -87,11 +87,11 @@ internal sealed class LentRound<TState>(StoreDriver<TState> driver, Replica<TSta
 
     private (Source, int, ulong, ulong) FindNextPlace(PendingUpdate? previous)
     {
-        var source = FeedlessSource.ForNew(replica.Self);
-        var decided = replica.Order!.Decided;
+        var source = FeedlessSource.ForNew(authority.Self);
+        var decided = authority.Order.Decided;
         var sequence = previous?.Key.Source == source ? previous.Key.Sequence : decided.LastSequenceOf(source);
         var time = Math.Max(previous?.Entry.Time ?? 0, decided.LastTimeOf(source));
-        return (source, replica.Parts.Feeds.GetOrAdd(source).Index, sequence + 1, Math.Max(time + 1, replica.Parts.Own.NextTime(date)));
+        return (source, authority.Parts.Feeds.GetOrAdd(source).Index, sequence + 1, Math.Max(time + 1, authority.Parts.Own.NextTime(date)));
     }
 
     private void Return(Round<TState>? round)

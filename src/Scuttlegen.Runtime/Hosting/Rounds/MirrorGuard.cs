@@ -18,7 +18,7 @@ internal sealed class MirrorGuard<TState>
         _lender = lender;
         _mirrors = mirrors;
         _edited = edited;
-        lender.Log.Driver.Use(replica => replica.Authority!.Confirmer.Judge.Refuse = Refuse);
+        lender.Log.Use(authority => authority.Confirmer.Judge.Refuse = Refuse);
     }
 
     /// <summary>Whether an update of the host would be rejected in the present state.</summary>

@@ -67,7 +67,7 @@ internal sealed class PrunedLog<TState>(FinalLog<TState> log)
     private (long Position, DateTimeOffset Date)? FindFirstKept(long end)
     {
         if (log.Driver.Lookup is not { } storage) return null;
-        var (feeds, encryption) = log.Driver.Use(static replica => (ListFeeds(replica), replica.Context.Encryption.ForAnotherThread()));
+        var (feeds, encryption) = log.Use(static authority => (ListFeeds(authority), authority.Context.Encryption.ForAnotherThread()));
         var first = (Position: end, Date: log.Time.GetUtcNow());
         foreach (var (source, forgotten, last) in feeds)
         {
@@ -87,11 +87,11 @@ internal sealed class PrunedLog<TState>(FinalLog<TState> log)
         return first;
     }
 
-    private static List<(Source Source, ulong Forgotten, ulong Last)> ListFeeds(Replica<TState> replica) =>
+    private static List<(Source Source, ulong Forgotten, ulong Last)> ListFeeds(Authority<TState> authority) =>
     [
-        .. from index in Enumerable.Range(0, replica.Parts.Feeds.Count)
-           let feed = replica.Parts.Feeds[index]
-           where replica.Order!.IsAuthority(feed.Source.Peer)
+        .. from index in Enumerable.Range(0, authority.Parts.Feeds.Count)
+           let feed = authority.Parts.Feeds[index]
+           where authority.Order.IsAuthority(feed.Source.Peer)
            select (feed.Source, feed.Covered?.Forgotten ?? 0, feed.LastSequence),
     ];
 }

@@ -9,7 +9,7 @@ namespace Scuttlegen.Hosting;
 internal sealed class RoundLender<TState> : IRoundLender<TState>
 {
     private readonly FinalLog<TState> _log;
-    private readonly Replica<TState> _replica;
+    private readonly Authority<TState> _authority;
     private readonly IReadOnlyList<EffectRoute> _decided;
     private readonly DecisionOrder<TState> _order;
     private readonly List<Request> _requests = [];
@@ -23,11 +23,11 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     {
         _log = log;
         _decided = decided;
-        _replica = log.Driver.Use(static replica => replica);
-        _order = new DecisionOrder<TState>(_replica, NeedsDecision);
+        _authority = log.Authority;
+        _order = new DecisionOrder<TState>(_authority, NeedsDecision);
         _isInDoubt = wasInterrupted && decided.Count > 0;
-        OpenedAt = (long)_replica.Order!.Chain.End.Position;
-        _replica.Authority!.Confirmer.Lender = this;
+        OpenedAt = (long)_authority.Order.Chain.End.Position;
+        _authority.Confirmer.Lender = this;
     }
 
     public FinalLog<TState> Log => _log;
@@ -48,7 +48,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     public long RestoredEnd { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
 
     /// <summary>Why the room decides nothing until an operator acts, if so.</summary>
-    public string? Pause => _log.Driver.Use(_ => _replica.Authority!.Pause.FindReason());
+    public string? Pause => _log.Driver.Use(_ => _authority.Pause.FindReason());
 
     bool IRoundLender<TState>.IsWanted => _requests.Exists(static request => request.IsReady());
 
@@ -59,7 +59,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     {
         if (update.ToUpdate(stamp: default).GetParts().FirstOrDefault(part => IsLacking(part.Action)).Kind is { } lacking)
             return $"This build lacks the decision on '{lacking}'. Deploy a build that has it, or call RetireDecision.";
-        if (_replica.Parts.Timeline.Decoder.KindWithSkippedMembers is null) return null;
+        if (_authority.Parts.Timeline.Decoder.KindWithSkippedMembers is null) return null;
         var decoder = UpdateDecoder<TState>.Quiet(_log.Table, new RoomEncryption(default, null));
         decoder.DecodeAccepted(update.Kind!, update.Pending.Payload, stamp: default, 0, 0, 0, update.Pending.Header.Version);
         return decoder.KindWithSkippedMembers is { } newer
@@ -68,9 +68,9 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     }
 
     /// <summary>The updates whose decisions can begin. Call it only in the condition of <see cref="BorrowAsync"/>.</summary>
-    public IEnumerable<HostUpdate> FindDecidable() => _replica.Order!.Pending.Ready.Count == 0
+    public IEnumerable<HostUpdate> FindDecidable() => _authority.Order.Pending.Ready.Count == 0
         ? []
-        : _order.Classify(PendingOrder.Arrange(_replica.Order.Pending, _replica.Parts.Feeds, _replica.Order.Decided))
+        : _order.Classify(PendingOrder.Arrange(_authority.Order.Pending, _authority.Parts.Feeds, _authority.Order.Decided))
             .TakeWhile(static item => item.Turn != Turn.Ordinary)
             .Where(static item => item.Turn == Turn.Decision)
             .Select(static item => new HostUpdate(item.Update));
@@ -86,7 +86,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         _log.Wake();
     }
 
-    public bool HasVerdict(HostUpdate update) => _log.Driver.Use(_ => _replica.Order!.Decided.Contains(update.Pending.Key));
+    public bool HasVerdict(HostUpdate update) => _log.Driver.Use(_ => _authority.Order.Decided.Contains(update.Pending.Key));
 
     /// <summary>Waits until an update is durable. Otherwise a crash could free its key for another update.</summary>
     /// <returns>Its author: a key, or the alias of the user for whom the host has dispatched it.</returns>
@@ -94,7 +94,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     {
         var key = update.Pending.Key;
         await _log.Driver.WatchAsync(
-            _ => key.Source != _replica.Self || _replica.Parts.Own.Outbox.LastDurable >= key.Sequence ? this : null, cancellationToken)
+            _ => key.Source != _authority.Self || _authority.Parts.Own.Outbox.LastDurable >= key.Sequence ? this : null, cancellationToken)
             .ConfigureAwait(false);
         return _log.History.AuthorOf(key);
     }
@@ -172,14 +172,14 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     bool IRoundLender<TState>.TryLend(Tip<TState> tip, ulong term, long date) =>
         _requests.Find(static request => request.IsReady()) is { } next
         && _requests.Remove(next)
-        && next.Round.TrySetResult(new LentRound<TState>(_log.Driver, _replica, tip, term, date));
+        && next.Round.TrySetResult(new LentRound<TState>(_log.Driver, _authority, tip, term, date));
 
     void IRoundLender<TState>.Resumed()
     {
         _isInDoubt = _decided.Count > 0;
 
         // A restored storage has a new source.
-        if (_replica.Order!.Chain.End is var end && end.Writer != _replica.Self) RestoredEnd = (long)end.Position;
+        if (_authority.Order.Chain.End is var end && end.Writer != _authority.Self) RestoredEnd = (long)end.Position;
     }
 
     private bool Add(Request request)

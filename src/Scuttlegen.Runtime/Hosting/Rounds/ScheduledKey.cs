@@ -23,9 +23,9 @@ internal static class ScheduledKey
     public static bool HasSameAction(StoredVerdict verdict, HostUpdate update) =>
         verdict.Kind == update.Kind && verdict.Decisions[0].Payload.Span.SequenceEqual(update.Pending.Payload);
 
-    public static bool IsIn<TState>(FinalLog<TState> log, string key) => log.Driver.Use(replica =>
+    public static bool IsIn<TState>(FinalLog<TState> log, string key) => log.Use(authority =>
         Read(key, EntryDigits + NumberDigits)
-        <= replica.Order!.Decided.LastSequenceOf(FeedlessSource.With(replica.Self.Peer, Read(key, EntryDigits))));
+        <= authority.Order.Decided.LastSequenceOf(FeedlessSource.With(authority.Self.Peer, Read(key, EntryDigits))));
 
     private static string SuffixOf(Origin origin) => $"{(uint)origin.Source.Incarnation:x8}{(uint)origin.Sequence:x8}";
 
