@@ -51,7 +51,7 @@ internal sealed class Conversation
         var latecomer = Add(9);
         latecomer.Write(7);
         lab.Run(3);
-        PresenceModule.AddTo(a.Replica).Join(PresenceValue.Encode(new Pointer("here")));
+        a.Replica.With(PresenceModule.Create(a.Replica)).Join(PresenceValue.Encode(new Pointer("here")));
         lab.Run(0.01);
         StateProbes = [.. Diverge(a, b)];
         foreach (var peer in new[] { a, c }) peer.Replica.Leave();

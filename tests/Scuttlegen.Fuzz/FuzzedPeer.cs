@@ -17,7 +17,7 @@ internal sealed class FuzzedPeer
         Disk = disk;
         Replica = new Replica<Ledger>(table, Lab.Store, disk.Self, options, new Random(dice.Below(int.MaxValue)), dice.Next, conversation.NewSigner(disk.Self.Peer), Conversation.Secret, conversation.NewCipher(dice.Below(1000)));
         disk.LoadInto(Replica);
-        _presence = PresenceModule.AddTo(Replica);
+        _presence = Replica.With(PresenceModule.Create(Replica));
         Replica.Connected(TimeSpan.Zero);
         _driver = new SynchronousDriver<Ledger>(Replica, () => disk.Batches);
     }

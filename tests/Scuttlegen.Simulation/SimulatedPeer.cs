@@ -223,7 +223,13 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         _turns = new TurnSequence<Board>(_replica, this, () => Now);
         var restored = Disk.IsKnownCopy ? "its disk is a copy" : null;
         if (restored is not null) _replica.Restored(restored);
-        if (_replica.Authority is { } authority) AuthorityValues.LoadAsync(authority, _replica.Cuts, _replica.Snapshots, Disk.Values, restored, NullLogger.Instance, default).AsTask().GetAwaiter().GetResult();
+        if (_replica.Authority is { } authority)
+        {
+            _replica.Context.Modules.Add(
+                AuthorityValues.LoadAsync(authority, _replica.Cuts, _replica.Snapshots, Disk.Values, restored, NullLogger.Instance, default)
+                    .AsTask().GetAwaiter().GetResult());
+        }
+
         if (_isPlugged) _inbox.ConnectionChanged(new TransportConnected());
         WakeForInput();
         Started?.Invoke();
@@ -249,10 +255,11 @@ internal sealed partial class SimulatedPeer : INetworkPeer
             DriverReplays = true,
             WallClock = () => Math.Max(0, WallClock),
         };
-        if (replica.Authority is { } authority) Sync.Probation.AddToAsync(authority, NotesCrashes ? Disk.Values : null, NullLogger.Instance, default)
-            .AsTask().GetAwaiter().GetResult();
+        if (NotesCrashes && replica.Authority is { } authority)
+            replica.With(Sync.Probation.LoadAsync(authority, Disk.Values, NullLogger.Instance, default).AsTask().GetAwaiter().GetResult());
         if (replica.Authority?.Confirmer.Probation is not null) _world.See("an authority on probation");
         var saver = _states is null ? null : new StateSaver<Board>(replica, _states, Fingerprint.Of(Table), NullLogger.Instance);
+        replica.Context.Modules.Add(saver);
         saver?.FewestUpdates = random.Next(1, 12);
         saver?.KeepsPacked = saver.FewestUpdates % 2 == 0;
         if (Disk.Cut is { } cut) replica.LoadCut(cut);

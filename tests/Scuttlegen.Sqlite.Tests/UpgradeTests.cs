@@ -60,7 +60,8 @@ public sealed class UpgradeTests : IDisposable
         var replica = new Replica<Ledger>(table, StoreId.Create("Ledger", ""), Batches.NewSource(), new(), new Random(1));
         await using var storage = new SqliteFeedStorage(Log);
         await storage.OpenAsync(replica.StoreId, Cancel);
-        var saver = StateSaver<Ledger>.TryAddTo(replica, storage, Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance)!;
+        var saver = StateSaver<Ledger>.TryCreate(replica, storage, Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance)!;
+        replica.Context.Modules.Add(saver);
         await saver.ResumeAsync(Cancel);
         Assert.Empty(await saver.ReadNewBatches(Cancel)!.ToListAsync(Cancel));
 

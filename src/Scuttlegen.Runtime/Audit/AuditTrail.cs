@@ -29,8 +29,7 @@ internal sealed class AuditTrail<TState>
         _driver = driver;
         _encryption = replica.Context.Encryption.ForAnotherThread();
         (_hash, _position, _unread) = from ?? new Bookmark(order.Shown.End.Hash, order.Shown.End.Position, []);
-        if (!replica.Context.Modules.OfType<PageClient>().Any()) replica.Context.Modules.Add(new PageClient(replica.Context));
-        _pages = replica.Context.Modules.OfType<PageClient>().Single();
+        _pages = replica.Context.Modules.GetOrAdd(() => new PageClient(replica.Context));
 
         var feeds = replica.Parts.Feeds;
         foreach (var feed in Enumerable.Range(0, feeds.Count).Select(i => feeds[i]).Where(feed => order.IsAuthority(feed.Source.Peer)))

@@ -40,7 +40,6 @@ internal sealed class Authority<TState> : Module
         };
         Pause = new AuthorityPause<TState>(context, order, parts.Own, () => cutMaker.FindMissingState() ?? _failure?.Reason, isFetching);
         Confirmer = new Confirmer<TState>(context, order, Pause, judge, parts.Feeds, parts.Own, parts.Timeline, wallClock);
-        context.Modules.AddRange([Confirmer, this]);
     }
 
     public ModuleContext Context { get; }

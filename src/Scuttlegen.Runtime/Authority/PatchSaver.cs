@@ -10,10 +10,9 @@ internal sealed class PatchSaver<TState>(ModuleContext context, CutChoice<TState
     // It begins with the key of the confirmed state, so a cut that prunes deletes it, also in version 0.3.0.
     private const string Key = "order/state-patch";
 
-    /// <summary>Offers the stored patch if it belongs to the loaded cut, and adds the module.</summary>
+    /// <summary>Offers the stored patch if it belongs to the loaded cut.</summary>
     public async ValueTask OpenAsync(IKeyValueStorage storage, CancellationToken cancellationToken)
     {
-        context.Modules.Add(this);
         if (cuts.Current?.Chain is not { } cut) return;
 
         var stored = await storage.ReadValueAsync(Key, cancellationToken).ConfigureAwait(false);

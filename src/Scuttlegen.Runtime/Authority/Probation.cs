@@ -39,13 +39,10 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
     public bool IsOn => context.Now < _leftAtOpening;
 
     /// <summary>Puts an authority on probation if it was not closed last time. Call this method before the log is loaded.</summary>
-    public static async ValueTask AddToAsync<TState>(
-        Authority<TState> authority, IKeyValueStorage? storage, ILogger logger, CancellationToken cancellationToken)
+    public static async ValueTask<Probation> LoadAsync<TState>(
+        Authority<TState> authority, IKeyValueStorage storage, ILogger logger, CancellationToken cancellationToken)
     {
-        // Without a transport, Dispatch has tried each update before it was stored.
-        if (authority.Parts.Own.HasNoTransport || storage is null) return;
         var probation = new Probation(authority.Context, storage, logger);
-        authority.Context.Modules.Add(probation);
         try
         {
             await probation.OpenAsync(cancellationToken).ConfigureAwait(false);
@@ -55,10 +52,11 @@ internal sealed partial class Probation(ModuleContext context, IKeyValueStorage 
             LogNotNoted(logger, failure.Message);
         }
 
-        if (!probation.IsOn) return;
+        if (!probation.IsOn) return probation;
         authority.Confirmer.Probation = probation;
         authority.Order.Predictions.SkipsStored = true;
         authority.Order.Predictions.SkipsOthers = () => probation.IsOn;
+        return probation;
     }
 
     public int CrashesOf(Origin update) => _crashed.Count(crashed => crashed == update);

@@ -21,14 +21,14 @@ internal sealed class RestoreNote<TState>(Authority<TState> authority, IKeyValue
     /// <summary>Writes or reads the note, and pauses the authority if there is one. Call this method before the first turn.</summary>
     /// <param name="reason">Why this opening takes the storage for a copy; <see langword="null"/> if it does not.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
+    /// <returns>Whether there is a note, which this module has to delete later.</returns>
     /// <exception cref="IOException">The side store has failed. The next opening notices the copy again.</exception>
-    public async ValueTask OpenAsync(string? reason, CancellationToken cancellationToken)
+    public async ValueTask<bool> OpenAsync(string? reason, CancellationToken cancellationToken)
     {
         if (reason is not null) await storage.WriteValueAsync(Key, Encoding.UTF8.GetBytes(reason), cancellationToken).ConfigureAwait(false);
-        if (await storage.ReadValueAsync(Key, cancellationToken).ConfigureAwait(false) is not { } note) return;
+        if (await storage.ReadValueAsync(Key, cancellationToken).ConfigureAwait(false) is not { } note) return false;
         if (!HasConfirmed) authority.Pause.Restored(Encoding.UTF8.GetString(note));
-        _isStored = true;
-        authority.Context.Modules.Add(this);
+        return _isStored = true;
     }
 
     public override void TurnStored(TimeSpan now)

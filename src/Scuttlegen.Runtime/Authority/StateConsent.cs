@@ -48,13 +48,12 @@ internal sealed class StateConsent<TState> : Module
 
     private ulong CutHash => _authority.Parts.Timeline.Cut?.Hash.Prefix ?? 0;
 
-    /// <summary>Checks the loaded state of an authority, and adds the module. Does nothing if the state cannot be encoded.</summary>
-    public static async ValueTask AddToAsync(
+    /// <summary>Checks the loaded state of an authority. Returns <see langword="null"/> if the state cannot be encoded.</summary>
+    public static async ValueTask<StateConsent<TState>?> LoadAsync(
         Authority<TState> authority, IKeyValueStorage storage, ILogger logger, CancellationToken cancellationToken)
     {
-        if (!authority.Table.HasStateCodec) return;
+        if (!authority.Table.HasStateCodec) return null;
         var consent = new StateConsent<TState>(authority, storage, logger);
-        authority.Context.Modules.Add(consent);
         try
         {
             if (await SplitValue.ReadAsync(storage, Key, cancellationToken).ConfigureAwait(false) is { } stored) consent.Check(stored);
@@ -66,6 +65,8 @@ internal sealed class StateConsent<TState> : Module
                 $"It cannot compare its state with the one that it had before: {exception.Message.TrimEnd('.')}. "
                 + "If no reducer has changed its effect on earlier updates, call ResumeAsync.");
         }
+
+        return consent;
     }
 
     /// <summary>The stored state may still hold the data that the cut erases.</summary>

@@ -27,12 +27,11 @@ internal sealed class WaitSaver : Module
     private WaitSaver(ModuleContext context, Waits waits, IKeyValueStorage storage, ILogger logger) =>
         (_context, _waits, _storage, _logger, _lane) = (context, waits, storage, logger, context.Jobs.AddLane());
 
-    /// <summary>Goes on with the stored waits, and adds the module. Call this method once the log is loaded.</summary>
-    public static async ValueTask AddToAsync(
+    /// <summary>Goes on with the stored waits. Call this method once the log is loaded.</summary>
+    public static async ValueTask<WaitSaver> LoadAsync(
         ModuleContext context, Waits waits, IKeyValueStorage storage, ILogger logger, CancellationToken cancellationToken)
     {
         var saver = new WaitSaver(context, waits, storage, logger);
-        context.Modules.Add(saver);
         try
         {
             saver._stored = await SplitValue.ReadAsync(storage, Key, cancellationToken).ConfigureAwait(false) ?? [];
@@ -42,6 +41,8 @@ internal sealed class WaitSaver : Module
         {
             logger.WaitsNotKept(damaged.Message);
         }
+
+        return saver;
     }
 
     public override void TurnStored(TimeSpan now)

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Gossip;
 using Scuttlegen.Storage;
 using Scuttlegen.Sync;
 
@@ -16,9 +17,12 @@ internal interface IHostedOpening<TState>
             $"The store has the state '{typeof(TState).Name}', but its host or its projections are registered for another one."),
     };
 
+    /// <summary>Creates the modules that read old batches from the storage.</summary>
+    Module?[] CreateModules(Replica<TState> replica, IBatchLookup storage, ILogger logger);
+
     /// <summary>Prepares a replica that has loaded nothing yet.</summary>
     /// <exception cref="InvalidOperationException">The host has effects, but the store has no authority.</exception>
-    Task<Leases> PrepareAsync(Replica<TState> replica, IFeedStorage storage, ILogger logger, CancellationToken cancellationToken);
+    Task<Leases> PrepareAsync(Replica<TState> replica, IFeedStorage storage, CancellationToken cancellationToken);
 
     /// <summary>Checks the loaded log. A new effect begins at the present position, which is stored before more is confirmed.</summary>
     Task BeginAsync(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger);

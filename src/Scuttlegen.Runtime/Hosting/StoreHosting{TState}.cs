@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Gossip;
 using Scuttlegen.Storage;
 using Scuttlegen.Sync;
 
@@ -8,8 +9,13 @@ namespace Scuttlegen.Hosting;
 /// <param name="Opened">Gets the reader of the store before its first turn.</param>
 internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : StoreHosting, IHostedOpening<TState>
 {
-    public async Task<Leases> PrepareAsync(
-        Replica<TState> replica, IFeedStorage storage, ILogger logger, CancellationToken cancellationToken)
+    public Module?[] CreateModules(Replica<TState> replica, IBatchLookup storage, ILogger logger) =>
+    [
+        Checkpoints is null ? null : new PageServer(replica.Context, replica.Parts.Feeds, storage, logger),
+        Limits is null ? null : new LogUnloader<TState>(replica, storage, Limits.MaxLoadedBytes),
+    ];
+
+    public async Task<Leases> PrepareAsync(Replica<TState> replica, IFeedStorage storage, CancellationToken cancellationToken)
     {
         var values = storage as IKeyValueStorage
             ?? throw new InvalidOperationException($"The storage of a host must implement {nameof(IKeyValueStorage)}.");
@@ -20,11 +26,6 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
                 + "Set HasAuthority = true in [GossipStore].");
         }
 
-        if (Checkpoints is not null && storage is IBatchLookup kept)
-            replica.Context.Modules.Add(new PageServer(replica.Context, replica.Parts.Feeds, kept, logger));
-        if (Limits is not null && storage is IBatchLookup lookup)
-            replica.Context.Modules.Add(new LogUnloader<TState>(replica, lookup, Limits.MaxLoadedBytes));
-
         // The answer must be that of the moment of deciding. A device may be removed while the authority is paused.
         replica.Order?.MayConfirm = author => replica.Authority?.Pause.FindReason() is null && MayConfirm(author);
         var leases = await Leases.ReadAsync(values, Effects, cancellationToken).ConfigureAwait(false);
@@ -34,7 +35,7 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
 
     public async Task BeginAsync(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger)
     {
-        if (driver.Use(static replica => replica) is { Order: { } order, Authority: { } authority })
+        if (driver.Use(static replica => replica.Authority) is { Order: var order } authority)
         {
             var end = order.Chain.End;
             if (KnownUpdates == long.MaxValue) authority.Pause.Restored("it was restored");

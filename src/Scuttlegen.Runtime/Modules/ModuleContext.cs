@@ -69,8 +69,7 @@ internal sealed class ModuleContext
 
     public JobQueue Jobs { get; } = new();
 
-    /// <summary>All modules of this peer, in the order in which they are called.</summary>
-    public List<Module> Modules { get; } = [];
+    public ModuleList Modules { get; } = [];
 
     /// <summary>Sends a frame once the turn is stored: to a peer, or to all if <paramref name="peer"/> is <see langword="null"/>.</summary>
     public void Send(Source? peer, byte[] frame) => Output.Frames.Add((peer, frame));

@@ -40,7 +40,6 @@ internal sealed class PresenceModule : Module
         (_cryptography, _relay) = (new PresenceCryptography(context, signatures), new PresenceRelay(context));
         context.Messages.AddInSteps(MessageType.Presence, PresenceMessage.Read, Receive);
         context.Messages.Add(MessageType.Suspicion, Suspicion.Read, ReceiveSuspicion);
-        context.Modules.Add(this);
     }
 
     /// <summary>Raised when <see cref="GetValues"/> may return something else. Handlers must return at once.</summary>
@@ -48,8 +47,8 @@ internal sealed class PresenceModule : Module
 
     public override TimeSpan Deadline => new(Math.Min(_own.Deadline.Ticks, Math.Min(_heard.Deadline.Ticks, _relay.Deadline.Ticks)));
 
-    /// <summary>Adds presence to a replica.</summary>
-    public static PresenceModule AddTo<TState>(Replica<TState> replica)
+    /// <summary>Creates the module for a replica.</summary>
+    public static PresenceModule Create<TState>(Replica<TState> replica)
     {
         var (feeds, intake, _, _, _) = replica.Parts;
         var peer = new PresenceSurroundings(

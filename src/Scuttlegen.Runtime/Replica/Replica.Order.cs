@@ -34,17 +34,16 @@ internal sealed partial class Replica<TState>
 
     private long ReadWallClock() => WallClock?.Invoke() ?? (long)Now.TotalMilliseconds;
 
-    private ConfirmedOrder<TState>? CreateOrder()
+    private (ConfirmedOrder<TState>? Order, ConfirmationsOnly<TState>? Filter) CreateOrder()
     {
-        if (!Table.HasAuthority) return null;
+        if (!Table.HasAuthority) return default;
         var order = new ConfirmedOrder<TState>(Context, Table, _feeds, _own, _timeline, new Waits(ReadWallClock));
         (_timeline.Order, _own.Outbox.TakeSeen, _intake.Authority) = (order, order.TakeSeen, order.Authority);
 
         var filter = new ConfirmationsOnly<TState>(Context, order, _feeds);
         _gossip.Filter = filter;
         StateHashes.ConfirmedDigest = () => filter.ConfirmedDigest;
-        Context.Modules.Add(filter);
-        return order;
+        return (order, filter);
     }
 
     private Authority<TState>? CreateAuthority(SourceTable sources)
@@ -58,13 +57,9 @@ internal sealed partial class Replica<TState>
         bool IsFetching() => _gossip.IsPulling || Snapshots.IsConverging || Cuts.IsConverging;
     }
 
-    private CheckpointMaker<TState>? CreateCheckpoints()
-    {
-        if (Authority is null || Context.Options.Hosting?.Checkpoints is not { } policy) return null;
-        var checkpoints = new CheckpointMaker<TState>(Authority, CutMaker, Snapshots, policy, ReadWallClock);
-        Context.Modules.Add(checkpoints);
-        return checkpoints;
-    }
+    private CheckpointMaker<TState>? CreateCheckpoints() => Authority is not null && Context.Options.Hosting?.Checkpoints is { } policy
+        ? new CheckpointMaker<TState>(Authority, CutMaker, Snapshots, policy, ReadWallClock)
+        : null;
 
     private void BeginOrderWith(CutWithState<TState> cut)
     {

@@ -130,7 +130,7 @@ internal sealed partial class Replica<TState>
 
     /// <summary>Whether this peer still has updates to fetch, to merge or to write again, so that its state may soon change.</summary>
     public bool IsConverging =>
-        _timeline.HasUnmerged || Rewriting is not null || _reissuer.IsDue || Context.Modules.Exists(static module => module.IsConverging);
+        _timeline.HasUnmerged || Rewriting is not null || _reissuer.IsDue || Context.Modules.IsAnyConverging;
 
     /// <inheritdoc cref="FeedIntake.SourcesToSkip"/>
     public IEnumerable<Source> SourcesToSkip => _intake.SourcesToSkip(Now);

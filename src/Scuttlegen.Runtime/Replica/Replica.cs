@@ -116,23 +116,23 @@ internal sealed partial class Replica<TState>
         StateHashes = new StateHashes<TState>(Context, table, fingerprint, _feeds, _timeline, () => IsSettled);
         var tracer = new DivergenceTracer<TState>(Context, StateHashes, () => IsSettled ? GetHistory() : null);
         Cuts = new CutChoice<TState>(Context, table, _feeds, Snapshots, _timeline);
-        Order = CreateOrder();
+        (Order, var filter) = CreateOrder();
         CutMaker = new CutMaker<TState>(Context, table, Parts, _reissuer, Cuts, Order)
         {
             LacksCut = () => _lostCut is not null,
             FindPause = () => Authority?.Pause.FindReason(),
         };
-        Context.Modules.AddRange([_gossip, _rules, Snapshots, StateHashes, tracer, Cuts]);
         Authority = CreateAuthority(sources);
         Conditions = new Conditions<TState>(this);
         Farewell = new Farewell(Context, _gossip, _feeds, () => Snapshots.IsConverging || Cuts.IsConverging);
-        Context.Modules.AddRange([Conditions, Farewell]);
         Checkpoints = CreateCheckpoints();
+        Context.Modules.Add(filter, _gossip, _rules, Snapshots, StateHashes, tracer, Cuts);
+        Context.Modules.Add(Authority?.Confirmer, Authority, Conditions, Farewell, Checkpoints);
 
         bool IsKnown(string kind) => _timeline.Decoder.TryGetKind(kind, out _) || (table.HasAuthority && kind == Confirmation.Kind);
     }
 
-    /// <summary>The modules, and what they share. Optional features add their modules here before the first turn.</summary>
+    /// <summary>The modules, and what they share.</summary>
     public ModuleContext Context { get; }
 
     /// <summary>The batches, frames and events since the last call of <see cref="TakeOutput"/>.</summary>
@@ -251,7 +251,11 @@ internal sealed partial class Replica<TState>
 
         // The next cut waits while a replay runs, or while the history has yet to begin with the previous cut.
         if (Rewriting is null && !_timeline.WillBeginWithCut) BeginWithNextCut();
-        if (Output.Cut is not null) Context.Modules.ForEach(static module => module.CutBegun());
+        if (Output.Cut is not null)
+        {
+            foreach (var module in Context.Modules) module.CutBegun();
+        }
+
         LoadAfterClosedGaps();
         TakeBackWrongStamps();
 

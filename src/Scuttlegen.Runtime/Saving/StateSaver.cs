@@ -45,7 +45,7 @@ internal sealed class StateSaver<TState> : Module
     private long _offeredBytes;
     private volatile int _savedBytes;
 
-    /// <summary>Adds the module to a replica that has not loaded anything yet.</summary>
+    /// <summary>Creates the module for a replica that has not loaded anything yet.</summary>
     /// <param name="replica">The peer.</param>
     /// <param name="storage">Keeps the saved state.</param>
     /// <param name="build">The hash of the code that computes the state from the updates, such as reducers.</param>
@@ -56,7 +56,6 @@ internal sealed class StateSaver<TState> : Module
 
         // Saving a large state takes about 3% of the time at most. The cause of a failure may stay.
         _lane = replica.Context.Jobs.AddLane(pauseFactor: 30, backsOff: true);
-        replica.Context.Modules.Add(this);
     }
 
     /// <summary>
@@ -79,7 +78,7 @@ internal sealed class StateSaver<TState> : Module
     private Timeline<TState> Timeline => _replica.Parts.Timeline;
 
     /// <summary>Creates a saver, unless the storage cannot keep states, or those of this store cannot be saved.</summary>
-    public static StateSaver<TState>? TryAddTo(Replica<TState> replica, object storage, ILogger logger)
+    public static StateSaver<TState>? TryCreate(Replica<TState> replica, object storage, ILogger logger)
     {
         // A store that blocks authors neither saves its state nor uses a saved one. Its state lacks the updates of these authors, and the
         // check of a saved state would not notice that: it compares only the stored feeds and the code.

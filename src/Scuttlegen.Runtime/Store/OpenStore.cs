@@ -82,12 +82,9 @@ public sealed class OpenStore<TState>
             cipher = options.RoomCipherFactory?.Invoke(options) is { } room ? new SharedCipher(room) : null;
             var replica = CreateReplica(table, store, self, options, signer, cipher);
             var hosting = IHostedOpening<TState>.Of(options);
-            var leases = hosting is null
-                ? null
-                : await hosting.PrepareAsync(replica, storage, logger, cancellationToken).ConfigureAwait(false);
-            var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryAddTo(replica, storage, logger);
-            if (replica.Authority is not null)
-                await Probation.AddToAsync(replica.Authority, storage as IKeyValueStorage, logger, cancellationToken).ConfigureAwait(false);
+            var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
+            var features = new StoreFeatures<TState>(replica, storage, logger);
+            var saver = await features.BeforeLoadingAsync(hosting, cancellationToken).ConfigureAwait(false);
             await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
             var restores = new RestoreDetector(storage, signer, logger);
             var reason = await restores.FindReasonForNewSourceAsync(self, replica.LastOwnSequence, cancellationToken).ConfigureAwait(false);
@@ -95,22 +92,14 @@ public sealed class OpenStore<TState>
             // If the storage is a copy or has lost updates, take a new source, unless the replica has already taken one while it loaded,
             // for example because its feed had forked.
             if (reason is not null && replica.Self == self) replica.Restored(reason);
-            if (storage is IKeyValueStorage values)
-            {
-                if (replica.Authority is not null)
-                    await AuthorityValues.LoadAsync(replica.Authority, replica.Cuts, replica.Snapshots, values, reason, logger, cancellationToken).ConfigureAwait(false);
-                replica.Context.Modules.Add(new DownloadSaver(replica.Context, replica.Snapshots, values, logger));
-            }
+            await features.AfterLoadingAsync(reason, cancellationToken).ConfigureAwait(false);
 
             // Leave the operation that the caller may be tracing. The store and its transport go on working after that operation has ended,
             // so their traces and log messages must not appear as a part of it.
             Activity.Current = null;
             var pauses = new BrowserPauses(options.TimeProvider);
             transport = options.TransportFactory?.Invoke(options);
-            var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger)
-            {
-                DismissesBefore = options.DismissesEarlierRejections ? options.TimeProvider.GetUtcNow() : null,
-            };
+            var (tracker, presenceModule) = features.AtStart(transport);
             await tracker.LoadAsync(self, copied, cancellationToken).ConfigureAwait(false);
 
             // Loops, timers and the transport outlive this call, so they must not inherit the caller's ambient values.
@@ -130,9 +119,9 @@ public sealed class OpenStore<TState>
                 // In a browser, pause before and after starting the driver, to keep the page responsive. Code that runs for the first time
                 // is slow there, and the caller is about to draw the state.
                 await pauses.PauseIfDueAsync().ConfigureAwait(false);
-                var presence = new StorePresence<TState>(driver, PresenceModule.AddTo(replica));
+                var presence = new StorePresence<TState>(driver, presenceModule);
                 var attachments = new StoreAttachments<TState>(driver, sync, storage, logger);
-                await driver.StartAsync(StartServices(driver, sync, attachments, storage, transport, logger), cancellationToken)
+                await driver.StartAsync(features.StartServices(driver, sync, attachments, transport), cancellationToken)
                     .ConfigureAwait(false);
 
                 // Go on with the uploads of earlier sessions. The first status has to count them.
@@ -161,33 +150,6 @@ public sealed class OpenStore<TState>
 
             throw;
         }
-    }
-
-    /// <summary>The optional features that have loops or timers. Each begins when it is enumerated.</summary>
-    private static IEnumerable<IStoreService> StartServices(
-        StoreDriver<TState> driver,
-        StoreSync<TState> sync,
-        StoreAttachments<TState> attachments,
-        IFeedStorage storage,
-        ITransport? transport,
-        ILogger logger)
-    {
-        yield return attachments;
-        if (storage is ISharedStorage shared)
-        {
-            sync.ShareWith(shared);
-            yield return new SharedLogReader<TState>(driver, shared, attachments.Reload);
-        }
-
-        if ((transport as IArchiveTransport)?.OpenArchive(driver.StoreId) is { } archive)
-        {
-            var archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider);
-            sync.Follow(archiver);
-            yield return archiver;
-        }
-
-        if (driver.Options.Cuts is { } cuts) yield return new CutSchedule<TState>(driver, cuts, logger);
-        if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
     }
 
     /// <summary>Disposes of a part of a store that could not be opened. Never throws: the caller has to learn why opening failed.</summary>

@@ -66,8 +66,9 @@ public sealed class SteppedReplica<TState>
             WallClock = () => options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds(),
         };
         _driver = new SynchronousDriver<TState>(_replica, () => batches);
-        if (StateSaver<TState>.TryAddTo(_replica, batches, NullLogger.Instance) is { } saver)
+        if (StateSaver<TState>.TryCreate(_replica, batches, NullLogger.Instance) is { } saver)
         {
+            _replica.Context.Modules.Add(saver);
             saver.FewestUpdates = UpdatesPerSave;
             saver.ResumeAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult();
         }

@@ -42,8 +42,7 @@ internal sealed class ArrivalWatch<TState> : Module
     /// <param name="raise">Raises an event if updates could not be judged. They are not reported.</param>
     public static ArrivalWatch<TState> Join(Replica<TState> replica, ChannelWriter<Update> queue, StoreSync sync, Action<StoreEvent> raise)
     {
-        var watch = replica.Context.Modules.OfType<ArrivalWatch<TState>>().FirstOrDefault();
-        if (watch is null) replica.Context.Modules.Add(watch = new ArrivalWatch<TState>(replica, sync, raise));
+        var watch = replica.Context.Modules.GetOrAdd(() => new ArrivalWatch<TState>(replica, sync, raise));
         watch._queues.Add(queue);
         return watch;
     }

@@ -30,7 +30,7 @@ internal sealed class SyncTracker<TState> : Module
     private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact) _written;
     private TimeSpan _writtenAt;
 
-    /// <summary>Adds the modules to a replica that has loaded its log.</summary>
+    /// <summary>Creates the modules for a replica that has loaded its log.</summary>
     /// <param name="replica">The peer.</param>
     /// <param name="storage">The side store; <see langword="null"/> to keep the status in memory.</param>
     /// <param name="reachesOtherDevices">Whether the store has a transport that reaches other devices.</param>
@@ -43,14 +43,14 @@ internal sealed class SyncTracker<TState> : Module
         _writer = new SideWriter(replica.Context, _storage, logger);
         Contact = new Contact<TState>(replica, reachesOtherDevices);
         Rejections = new Rejections<TState>(replica, _writer);
-        var modules = replica.Context.Modules;
+        var modules = new List<Module>();
         if (replica.Order is { } order)
         {
             Verdicts = new AwaitedVerdicts<TState>(replica, order, Rejections);
             _pending = Verdicts;
             Contact.Proof = new AuthorityProof<TState>(replica, order, Contact);
             modules.AddRange([Verdicts, Verdicts.Reasons, Contact.Proof]);
-            if (replica.Authority is { } authority) ServeReasons(authority.Confirmer, Verdicts.Reasons);
+            if (replica.Authority is { } authority) modules.Add(ServeReasons(authority.Confirmer, Verdicts.Reasons));
             else Contact.NeedsAnswer = true;
         }
         else
@@ -63,8 +63,11 @@ internal sealed class SyncTracker<TState> : Module
         }
 
         // The writer comes last, so that it starts on the values of the others in the same turn.
-        modules.AddRange([Contact, this, _writer]);
+        Modules = [.. modules, Contact, this, _writer];
     }
+
+    /// <summary>All modules of the sync status, in the order in which they have to be called.</summary>
+    public Module[] Modules { get; }
 
     /// <summary><see langword="null"/> if the store has no authority.</summary>
     public AwaitedVerdicts<TState>? Verdicts { get; }
@@ -239,7 +242,7 @@ internal sealed class SyncTracker<TState> : Module
         return _status = status.IsLike(_status) && status.LastContact == _status!.LastContact ? _status : status;
     }
 
-    private void ServeReasons(Confirmer<TState> confirmer, ReasonClient<TState> own)
+    private ReasonServer ServeReasons(Confirmer<TState> confirmer, ReasonClient<TState> own)
     {
         var server = new ReasonServer(_replica.Context, _storage)
         {
@@ -247,7 +250,7 @@ internal sealed class SyncTracker<TState> : Module
             Failed = (key, failure) => _logger.StatusNotRead(key, failure.Message),
         };
         confirmer.Writing += server.Add;
-        _replica.Context.Modules.Add(server);
+        return server;
     }
 
     private void Resume(SyncRecord record)

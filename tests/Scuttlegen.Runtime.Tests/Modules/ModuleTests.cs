@@ -11,8 +11,8 @@ public sealed class ModuleTests
     {
         var lab = new Lab(1);
         var (a, b, without) = (lab.Add(1), lab.Add(2), lab.Add(3));
-        var module = new SquareModule(a.Replica.Context);
-        _ = new SquareModule(b.Replica.Context);
+        var module = a.Replica.With(new SquareModule(a.Replica.Context));
+        b.Replica.With(new SquareModule(b.Replica.Context));
 
         lab.Run(2.5);
         Assert.Equal(KeyValuePair.Create(b.Replica.Self, 9u), Assert.Single(module.Squares));
@@ -29,8 +29,8 @@ public sealed class ModuleTests
         var (network, time) = (new InMemoryNetwork(), new FakeTimeProvider());
         await using var a = await OpenAsync();
         await using var b = await OpenAsync();
-        var module = a.Driver.Use(static replica => new SquareModule(replica.Context));
-        b.Driver.Use(static replica => new SquareModule(replica.Context));
+        var module = a.Driver.Use(static replica => replica.With(new SquareModule(replica.Context)));
+        b.Driver.Use(static replica => replica.With(new SquareModule(replica.Context)));
 
         await Eventually.Holds(() =>
         {
@@ -51,7 +51,7 @@ public sealed class ModuleTests
             HasNoTransport = true,
         };
         Assert.Equal(TimeSpan.MaxValue, replica.NextDeadline);
-        _ = new SquareModule(replica.Context);
+        replica.With(new SquareModule(replica.Context));
         replica.Tick(TimeSpan.FromSeconds(3));
         Assert.Equal(TimeSpan.FromSeconds(4), replica.NextDeadline);
     }

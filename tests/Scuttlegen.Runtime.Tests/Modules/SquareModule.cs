@@ -19,7 +19,6 @@ internal sealed class SquareModule : Module
     {
         (_context, _due) = (context, context.Now);
         context.Messages.Add(Type, static (ref reader) => reader.ReadUInt32(), Receive);
-        context.Modules.Add(this);
     }
 
     /// <summary>The square of the last number of each peer that is present.</summary>

@@ -69,7 +69,7 @@ internal sealed class PresenceNetwork(int seed = 1, Func<int, int, bool>? areNei
                 ReachesEveryPeer = reachesEveryPeer,
             };
             Replica.Loaded();
-            Presence = PresenceModule.AddTo(Replica);
+            Presence = Replica.With(PresenceModule.Create(Replica));
             _driver = new SynchronousDriver<Ledger>(Replica, static () => []);
             _driver.Take(new TurnInput(Connection: new TransportConnected()), network.Now);
         }

@@ -103,7 +103,7 @@ public sealed class HotReloadTests : ISavedStates
     private async Task<SynchronousDriver<Ledger>> OpenAsync(Lab.Disk disk)
     {
         var replica = new Replica<Ledger>(_table, Lab.Store, disk.Self, new StoreOptions(), new Random(1));
-        await new StateSaver<Ledger>(replica, this, default, NullLogger.Instance) { FewestUpdates = 1 }.ResumeAsync(default);
+        await replica.With(new StateSaver<Ledger>(replica, this, default, NullLogger.Instance) { FewestUpdates = 1 }).ResumeAsync(default);
         disk.LoadInto(replica);
         return new SynchronousDriver<Ledger>(replica, () => disk.Batches);
     }

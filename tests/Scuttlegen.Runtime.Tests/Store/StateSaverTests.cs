@@ -11,7 +11,8 @@ public sealed class StateSaverTests
     private readonly Replica<Ledger> _replica =
         new(new LedgerTable { HashesStates = true }, Lab.Store, Lab.SourceOf(1), new(), new Random(1)) { HasNoTransport = true };
 
-    public StateSaverTests() => _ = new StateSaver<Ledger>(_replica, _storage, default, NullLogger.Instance) { FewestUpdates = 2000 };
+    public StateSaverTests() =>
+        _replica.With(new StateSaver<Ledger>(_replica, _storage, default, NullLogger.Instance) { FewestUpdates = 2000 });
 
     [Fact]
     public void The_last_save_follows_an_earlier_one_that_still_runs()
@@ -90,7 +91,7 @@ public sealed class StateSaverTests
         if (change == "another branch of the same length") _log[3] = _log[3] with { Body = _log[3].Body[1..] };
 
         var next = new Replica<Ledger>(_replica.Table, Lab.Store, _replica.Self, new(), new Random(1));
-        var saver = new StateSaver<Ledger>(next, _storage, default, NullLogger.Instance) { KeepsPacked = true };
+        var saver = next.With(new StateSaver<Ledger>(next, _storage, default, NullLogger.Instance) { KeepsPacked = true });
         await saver.ResumeAsync(TestContext.Current.CancellationToken);
         var later = await saver.ReadPackedAsync(_log.ToAsyncEnumerable, static () => default);
         Assert.Equal(staysPacked, later is not null);

@@ -1,0 +1,76 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Attachments;
+using Scuttlegen.Gossip;
+using Scuttlegen.Hosting;
+using Scuttlegen.Storage;
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Runtime;
+
+/// <summary>Lists the optional features of a store, each with its condition. An opening calls the methods in their order here.</summary>
+internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorage storage, ILogger logger)
+{
+    private ModuleList Modules => replica.Context.Modules;
+
+    /// <returns>The saver, with which the log is loaded; <see langword="null"/> if this store saves no states.</returns>
+    public async ValueTask<StateSaver<TState>?> BeforeLoadingAsync(IHostedOpening<TState>? hosting, CancellationToken cancellationToken)
+    {
+        if (hosting is not null && storage is IBatchLookup lookup) Modules.Add(hosting.CreateModules(replica, lookup, logger));
+        var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryCreate(replica, storage, logger);
+        Modules.Add(saver);
+
+        // Without a transport, Dispatch has tried each update before it was stored.
+        if (replica is { Authority: { } authority, HasNoTransport: false } && storage is IKeyValueStorage values)
+            Modules.Add(await Probation.LoadAsync(authority, values, logger, cancellationToken).ConfigureAwait(false));
+        return saver;
+    }
+
+    /// <param name="restored">Why the storage is a copy or a restored backup; <see langword="null"/> if nothing says so.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    public async ValueTask AfterLoadingAsync(string? restored, CancellationToken cancellationToken)
+    {
+        if (storage is not IKeyValueStorage values) return;
+        if (replica.Authority is { } authority)
+        {
+            Modules.Add(await AuthorityValues
+                .LoadAsync(authority, replica.Cuts, replica.Snapshots, values, restored, logger, cancellationToken).ConfigureAwait(false));
+        }
+
+        Modules.Add(new DownloadSaver(replica.Context, replica.Snapshots, values, logger));
+    }
+
+    /// <summary>Adds the modules that every open store has.</summary>
+    public (SyncTracker<TState> Tracker, PresenceModule Presence) AtStart(ITransport? transport)
+    {
+        var options = replica.Context.Options;
+        var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger)
+        {
+            DismissesBefore = options.DismissesEarlierRejections ? options.TimeProvider.GetUtcNow() : null,
+        };
+        var presence = PresenceModule.Create(replica);
+        Modules.Add([.. tracker.Modules, presence]);
+        return (tracker, presence);
+    }
+
+    /// <summary>The optional features that have loops or timers. Each begins when it is enumerated.</summary>
+    public IEnumerable<IStoreService> StartServices(
+        StoreDriver<TState> driver, StoreSync<TState> sync, StoreAttachments<TState> attachments, ITransport? transport)
+    {
+        yield return attachments;
+        if (storage is ISharedStorage shared)
+        {
+            sync.ShareWith(shared);
+            yield return new SharedLogReader<TState>(driver, shared, attachments.Reload);
+        }
+
+        if ((transport as IArchiveTransport)?.OpenArchive(driver.StoreId) is { } archive)
+        {
+            var archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider);
+            sync.Follow(archiver);
+            yield return archiver;
+        }
+
+        if (driver.Options.Cuts is { } cuts) yield return new CutSchedule<TState>(driver, cuts, logger);
+        if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
+    }
+}
