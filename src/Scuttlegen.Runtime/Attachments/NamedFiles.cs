@@ -24,10 +24,14 @@ internal static class NamedFiles
     public static async Task<HashSet<Attachment>?> FindAsync<TState>(StoreDriver<TState> driver, CancellationToken cancellationToken)
     {
         var (table, found) = (driver.Table, new HashSet<Attachment>());
-        var (encryption, history, hasCut) = driver.Use(static replica => (
+        var (encryption, history, hasCut, gaps) = driver.Use(static replica => (
             replica.Context.Encryption.ForAnotherThread(),
             replica.GetHistory(),
-            replica.Cut is not null || replica.Cuts is { IsLocked: true } or { Unreadable: not null } || replica.MissingCut is not null));
+            replica.Cut is not null,
+            replica.Completeness.FindGaps(ignored: StateGaps.Halted)));
+
+        // A halt does not hinder the scan of the log. If the state is needed, the export refuses it.
+        if (gaps != StateGaps.None) return null;
         if (table.HasAuthority || hasCut)
         {
             try

@@ -28,6 +28,7 @@ internal sealed class Authority<TState> : Module
         ReplicaParts<TState> parts,
         ConfirmedOrder<TState> order,
         CutMaker<TState> cutMaker,
+        Completeness<TState> completeness,
         Func<bool> isFetching,
         Func<long> wallClock)
     {
@@ -38,8 +39,11 @@ internal sealed class Authority<TState> : Module
         {
             Limit = context.Options.Hosting?.Limits is { MaxStateBytes: not null } limits ? new(table, limits, context.Self.Peer) : null,
         };
-        Pause = new AuthorityPause<TState>(context, order, parts.Own, () => cutMaker.FindMissingState() ?? _failure?.Reason, isFetching);
+        Pause = new AuthorityPause<TState>(context, order, parts.Own, FindMissingState, isFetching);
         Confirmer = new Confirmer<TState>(context, order, Pause, judge, parts.Feeds, parts.Own, parts.Timeline, wallClock);
+
+        // The pause has advice of its own for locked confirmations.
+        string? FindMissingState() => completeness.Describe(ignored: StateGaps.LockedConfirmations) ?? _failure?.Reason;
     }
 
     public ModuleContext Context { get; }

@@ -16,6 +16,7 @@ namespace Scuttlegen;
 /// <param name="parts">The feeds and the history.</param>
 /// <param name="reissuer">Knows whether updates have to be written again.</param>
 /// <param name="cuts">The cut with which the log begins.</param>
+/// <param name="completeness">Says what the state lacks.</param>
 /// <param name="order">The confirmed order, if the store has an authority.</param>
 internal sealed class CutMaker<TState>(
     ModuleContext context,
@@ -23,6 +24,7 @@ internal sealed class CutMaker<TState>(
     ReplicaParts<TState> parts,
     Reissuer<TState> reissuer,
     CutChoice<TState> cuts,
+    Completeness<TState> completeness,
     ConfirmedOrder<TState>? order)
 {
     private const string Reloaded = "Hot Reload has edited the application, so no build names its reducers. Restart the application.";
@@ -30,9 +32,6 @@ internal sealed class CutMaker<TState>(
     private readonly Genesis? _genesis = context.Options.Genesis;
     private readonly FeedSet _feeds = parts.Feeds;
     private readonly Timeline<TState> _timeline = parts.Timeline;
-
-    /// <summary>Whether the stored cut was lost, and other peers have not made up for it yet (<see cref="LostCut"/>).</summary>
-    public required Func<bool> LacksCut { get; init; }
 
     /// <summary>Says why this peer, the authority, is paused. A cut would make the state in doubt permanent on all peers.</summary>
     public required Func<string?> FindPause { get; init; }
@@ -111,14 +110,11 @@ internal sealed class CutMaker<TState>(
             copies.MoveToImmutable(),
             _timeline.Reissues.FindEffective(),
             context.Encryption.ForAnotherThread(without: _timeline.Decoder.Locked.Keys.Keys),
-            FindMissingState())
+            completeness.Describe(ignored: StateGaps.LockedConfirmations))
         {
             Confirmed = order is null ? null : CopyConfirmations(order),
         };
     }
-
-    /// <summary>Says why this peer's state lacks data that other peers have; <see langword="null"/> if no reason is known.</summary>
-    public string? FindMissingState() => FindIncompleteState() ?? FindUnreadableCut();
 
     /// <summary>Says why the log of this store can never be cut; <see langword="null"/> if it can.</summary>
     public string? FindLastingObstacle() =>
@@ -231,6 +227,8 @@ internal sealed class CutMaker<TState>(
 
     private static CutRefusedException Refused(string obstacle) => new($"The log was not cut: {obstacle}");
 
+    // Without signatures, anybody can forge an unreadable cut. So only the draft refuses it, and GiveUpUnreadable overrides that.
+    // Locked confirmations pause the authority.
     private string? FindObstacle() =>
         context.IsCodeReloaded ? Reloaded
         : FindLastingObstacle() is { } lasting ? lasting
@@ -238,27 +236,11 @@ internal sealed class CutMaker<TState>(
         : _feeds.Signatures.AreRequired && Cutter is null
             ? "only the owner of a store can cut it, and this store was opened without a genesis."
         : Cutter is { } cutter && cutter != parts.Own.Source.Peer ? $"only {cutter} may cut it."
-        : FindIncompleteState() is { } incomplete ? incomplete
+        : completeness.Describe(ignored: StateGaps.UnreadableSnapshot | StateGaps.LockedConfirmations) is { } incomplete ? incomplete
         : FindPause() is { } pause ? $"the authority is paused. {pause}"
         : order is not null ? null
         : !parts.Intake.Blocked.IsEmpty ? "this peer has blocked an author, so its state lacks updates that count for others."
         : parts.Intake.WaitingCount > 0 ? "batches wait for an admission of this peer."
-        : null;
-
-    private string? FindIncompleteState() =>
-        LacksCut() ? "its last snapshot was damaged, so its state lacks updates. Connect it to a peer that has the snapshot."
-        : cuts.IsLocked ? "its last snapshot is encrypted with a room key that is missing here."
-        : cuts.LacksBeginning
-            ? "the store begins with the state of another store, which this peer lacks. "
-                + "Open it with StoreOptions.Beginning, or connect it to a peer that has that state."
-        : _timeline.Halt is not null ? "the history is halted, so its state lacks updates."
-        : cuts.Current?.IsPartial == true
-            ? "the last snapshot has members of the state that this version of the application does not know. Update the application."
-        : null;
-
-    // In a store without signatures, anybody can forge such a cut. So it is no obstacle for good: GiveUpUnreadable overrides it.
-    private string? FindUnreadableCut() => cuts.Unreadable is { } cut
-        ? $"this peer cannot read the snapshot of cut {cut.Event.Number}, and the updates in it would be lost. {cut.Event.Reason}"
         : null;
 
     private sealed record FinishedSnapshot(

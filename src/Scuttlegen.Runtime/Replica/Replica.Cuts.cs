@@ -8,6 +8,8 @@ internal sealed partial class Replica<TState>
     /// <summary>The cut with which the log begins, and the choice of the next one.</summary>
     public CutChoice<TState> Cuts { get; }
 
+    public Completeness<TState> Completeness { get; }
+
     /// <summary>Makes new cuts.</summary>
     public CutMaker<TState> CutMaker { get; }
 

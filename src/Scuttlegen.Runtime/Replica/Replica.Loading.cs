@@ -6,9 +6,6 @@ namespace Scuttlegen;
 /// </content>
 internal sealed partial class Replica<TState>
 {
-    /// <summary>Says that the state is incomplete, because the stored cut was lost; <see langword="null"/> if it is not.</summary>
-    public CutMissing? MissingCut => _lostCut?.Event;
-
     /// <inheritdoc cref="FeedIntake.AllowGaps"/>
     public void AllowGaps() => _intake.AllowGaps();
 
@@ -19,7 +16,7 @@ internal sealed partial class Replica<TState>
         _intake.AllowGaps();
         if (stored.IsLost)
         {
-            _lostCut = new LostCut(stored.Covered, _feeds, _intake);
+            Completeness.LostCut = new LostCut(stored.Covered, _feeds, _intake);
             return;
         }
 
@@ -65,7 +62,7 @@ internal sealed partial class Replica<TState>
         PassOnFeedChanges();
         _own.Loaded();
         CheckLostCut();
-        if (MissingCut is { } missing) Output.Raise(missing);
+        if (Completeness.LostCut is { } lost) Output.Raise(lost.Event);
 
         // Write under a new source if this peer cannot continue its own feed: the feed has forked and is frozen, or the storage lacks some
         // of its earlier batches.
@@ -86,6 +83,6 @@ internal sealed partial class Replica<TState>
 
     private void CheckLostCut()
     {
-        if (_lostCut?.TryEnd(Cut, Output) == true) _lostCut = null;
+        if (Completeness.LostCut?.TryEnd(Cut, Output) == true) Completeness.LostCut = null;
     }
 }

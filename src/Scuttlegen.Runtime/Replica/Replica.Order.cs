@@ -52,7 +52,7 @@ internal sealed partial class Replica<TState>
         var order = Order ?? throw new ArgumentException(
             $"{nameof(StoreOptions.IsAuthority)} is set, but the store '{Table.StoreName}' has no authority. "
             + "Set HasAuthority = true in [GossipStore].");
-        return new Authority<TState>(Context, Table, sources, Parts, order, CutMaker, IsFetching, ReadWallClock);
+        return new Authority<TState>(Context, Table, sources, Parts, order, CutMaker, Completeness, IsFetching, ReadWallClock);
 
         bool IsFetching() => _gossip.IsPulling || Snapshots.IsConverging || Cuts.IsConverging;
     }

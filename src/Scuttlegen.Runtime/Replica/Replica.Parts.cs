@@ -203,7 +203,7 @@ internal sealed partial class Replica<TState>
     {
         Halt = _timeline.ReportedHalt,
         CutFailure = CutMaker.Failure,
-        MissingCut = MissingCut,
+        MissingCut = Completeness.LostCut?.Event,
         UnreadableCut = Cuts.Unreadable?.Event,
         UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.UpgradeNeeded ?? Order?.Shown.Unreadable
             ?? Authority?.Order.FindHeldBack(),

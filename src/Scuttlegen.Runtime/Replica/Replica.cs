@@ -37,7 +37,6 @@ internal sealed partial class Replica<TState>
     private readonly MinimumVersionWatch<TState> _minimumVersion;
     private readonly GossipProtocol _gossip;
     private readonly PeerRulesWatch _rules;
-    private LostCut? _lostCut;
 
     /// <param name="table">The store's reducers.</param>
     /// <param name="store">The store and room.</param>
@@ -117,9 +116,9 @@ internal sealed partial class Replica<TState>
         var tracer = new DivergenceTracer<TState>(Context, StateHashes, () => IsSettled ? GetHistory() : null);
         Cuts = new CutChoice<TState>(Context, table, _feeds, Snapshots, _timeline);
         (Order, var filter) = CreateOrder();
-        CutMaker = new CutMaker<TState>(Context, table, Parts, _reissuer, Cuts, Order)
+        Completeness = new Completeness<TState>(Cuts, _timeline, Order);
+        CutMaker = new CutMaker<TState>(Context, table, Parts, _reissuer, Cuts, Completeness, Order)
         {
-            LacksCut = () => _lostCut is not null,
             FindPause = () => Authority?.Pause.FindReason(),
         };
         Authority = CreateAuthority(sources);

@@ -10,13 +10,17 @@ internal static class LogCopy
 {
     private const int Fields = 4, BatchFields = 5;
 
+    // A copy has the bytes of the log, not the state. The device finds out for itself what it cannot read.
+    private const StateGaps Harmless = StateGaps.Halted | StateGaps.UnreadableSnapshot | StateGaps.PartialSnapshot | StateGaps.NoBeginning
+        | StateGaps.LockedConfirmations;
+
     /// <summary>Copies what a key may have. Needs the lock. The batches may not be durable yet.</summary>
     /// <returns><see langword="null"/> if the log has more bytes, or needs gossip: after a fork, or while the room is in doubt.</returns>
     public static byte[]? TryWrite<TState>(Replica<TState> replica, PeerId reader, int mostBytes)
     {
         var (feeds, _, _, _, gossip) = replica.Parts;
         if (feeds.Proofs.Count > 0 || feeds.HasUnprovableBatches || replica.Authority?.Pause.FindReason() is not null) return null;
-        if (replica.Context.Options.Hosting?.IsFilled() == false || replica.MissingCut is not null || replica.Cuts.IsLocked) return null;
+        if (replica.Context.Options.Hosting?.IsFilled() == false || replica.Completeness.FindGaps(Harmless) != StateGaps.None) return null;
         var given = Enumerable.Range(0, feeds.Count).Select(index => feeds[index])
             .Where(feed => feed.Source.Peer == reader || gossip.Filter?.IsPrivate(feed.Source) != true)
             .ToList();

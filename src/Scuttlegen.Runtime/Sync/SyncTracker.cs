@@ -323,7 +323,7 @@ internal sealed class SyncTracker<TState> : Module
             return new(SyncCause.MissingRoomKey, "The snapshot of the log is encrypted with a room key that this peer does not hold.");
         if (_replica.Order?.HasLockedConfirmations == true)
             return new(SyncCause.MissingRoomKey, "Confirmations are encrypted with a room key that this peer lacks.");
-        if (_replica.MissingCut is { } missing) return new(SyncCause.MissingSnapshot, missing.Message);
+        if (_replica.Completeness.LostCut?.Event is { } missing) return new(SyncCause.MissingSnapshot, missing.Message);
         foreach (var (source, key) in timeline.Decoder.Locked.Sources)
         {
             if (MayWrite(feeds[source].Source))
