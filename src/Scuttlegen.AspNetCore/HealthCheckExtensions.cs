@@ -8,9 +8,9 @@ public static class HealthCheckExtensions
 {
     /// <summary>
     /// Checks a registered store. It is reported as unhealthy while it is being opened, if it could not be opened, if it has stopped, and
-    /// if its state no longer follows the log. It is degraded if its storage hangs, if too few other peers are present
-    /// (<see cref="StoreCheckOptions.MinPeers"/>), if its archive does not work, and if another peer reached another state from the same
-    /// updates. If several rooms are registered, the worst one counts.
+    /// if its state no longer follows the log. It is degraded if it has another of the <see cref="StoreHealth.Problems"/>, if its storage
+    /// hangs, or if too few other peers are present. Being offline counts only with <see cref="StoreCheckOptions.SyncTimeout"/>. If several
+    /// rooms are registered, the worst one counts.
     /// </summary>
     /// <typeparam name="TStore">The store.</typeparam>
     /// <param name="builder">The application's health checks.</param>
@@ -35,6 +35,7 @@ public static class HealthCheckExtensions
         options ??= new StoreCheckOptions();
         ArgumentOutOfRangeException.ThrowIfNegative(options.MinPeers);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(options.StoringTimeout, TimeSpan.Zero);
+        if (options.SyncTimeout is { } syncTimeout) ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(syncTimeout, TimeSpan.Zero);
         return builder.Add(new HealthCheckRegistration(
             name ?? typeof(TStore).Name,
             services => new StoreHealthCheck(services, typeof(TStore), serviceKey, options),

@@ -1,6 +1,6 @@
 namespace Scuttlegen.AspNetCore;
 
-/// <summary>Says when a health check reports a store as degraded.</summary>
+/// <summary>Says when a health check reports a store as degraded or unhealthy.</summary>
 public sealed record StoreCheckOptions
 {
     /// <summary>
@@ -18,4 +18,10 @@ public sealed record StoreCheckOptions
 
     /// <summary>How long the storage may take to write updates. Default 5 s. More than 0.</summary>
     public TimeSpan StoringTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// The store is unhealthy once it has not synced for this long (<see cref="Sync.StoreSync.TimeSinceSync"/>). Choose several heartbeat
+    /// intervals at least. Default <see langword="null"/>: it may be offline for any time. More than 0.
+    /// </summary>
+    public TimeSpan? SyncTimeout { get; init; }
 }

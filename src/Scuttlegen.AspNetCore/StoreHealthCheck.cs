@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Scuttlegen.Monitoring;
 
 namespace Scuttlegen.AspNetCore;
 
@@ -38,27 +39,18 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
         }
 
         var health = store.Health;
-        if (health.Fault is { } fault) return new(failed, fault.Message, fault);
-        if (health.MissingCut is { } missing) return new(failed, missing.Message);
-        if (health.Halt is { } halt) return new(failed, halt.Message, halt.Reason);
-        if (health.UnreadableCut is { } cut) return new(failed, health.UpgradeNeeded?.Message ?? cut.Message);
-        if (health.UpgradeNeeded is { MinimumVersion: not null } required) return new(failed, required.Message);
-        if (health.AuthorityPause is { } pause) return new(failed, pause.Message);
-
-        // Anybody with a key can write an update that seems to need a later Scuttlegen. That must not take a server out of service.
-        if (health.UpgradeNeeded is { } upgrade) return new(HealthStatus.Degraded, upgrade.Message);
-        if (health.StoringFor > options.StoringTimeout)
+        var problems = FindByOptions(store, health)
+            .Concat(health.Problems.Select(static problem => (problem.Severity, problem.Message)))
+            .Where(static problem => problem.Severity > ProblemSeverity.Notice)
+            .OrderByDescending(static problem => problem.Severity)
+            .ToList();
+        if (problems.Count > 0)
         {
             return new(
-                HealthStatus.Degraded,
-                $"The storage has been writing for {health.StoringFor.TotalSeconds:0} s. "
-                + "Until it is done, updates are neither durable nor sent.");
+                problems[0].Severity == ProblemSeverity.Unhealthy ? failed : HealthStatus.Degraded,
+                string.Join(' ', problems.Select(static problem => problem.Message)),
+                health.Fault ?? health.Halt?.Reason);
         }
-
-        if (health.Divergence is { } divergence) return new(HealthStatus.Degraded, divergence.Message);
-        if (health.ArchiveFailure is { } archive) return new(HealthStatus.Degraded, archive.Message);
-        if (health.CutFailure is { } uncut) return new(HealthStatus.Degraded, $"The log cannot be cut. {uncut}");
-        if (health.PoisonUpdate is { } poison) return new(HealthStatus.Degraded, poison.Message);
 
         // A server that others dial is disconnected whenever nobody is there. So the number of peers decides, and this only explains it.
         var reason = health.Disconnection is { } disconnection ? $" {disconnection.Message}" : "";
@@ -68,6 +60,16 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
         return counted < options.MinPeers
             ? new(HealthStatus.Degraded, $"{present} At least {options.MinPeers} are expected.{reason}")
             : new(HealthStatus.Healthy, $"The store is open. {present}{reason}");
+    }
+
+    /// <summary>Finds the durations that exceed the application's limits.</summary>
+    private IEnumerable<(ProblemSeverity Severity, string Message)> FindByOptions(IGossipStore store, StoreHealth health)
+    {
+        if (options.SyncTimeout is { } timeout && store.Sync.TimeSinceSync is var age && age > timeout)
+            yield return (ProblemSeverity.Unhealthy, $"The store has not synced for {age.TotalSeconds:0} s: {store.Sync.Status}");
+        if (health.StoringFor <= options.StoringTimeout) yield break;
+        var hanging = $"The storage has been writing for {health.StoringFor.TotalSeconds:0} s.";
+        yield return (ProblemSeverity.Degraded, $"{hanging} Until it is done, updates are neither durable nor sent.");
     }
 
     /// <summary>Adds numbers and names for dashboards.</summary>

@@ -100,13 +100,10 @@ internal sealed partial class StoreInspector
 
         json.WriteEndArray();
         json.WriteStartArray("problems");
-        if (health.Fault is { } fault) json.WriteStringValue(fault.Message);
-        if (health.Halt is { } halt) json.WriteStringValue(halt.Message);
-        if (health.MissingCut is { } missing) json.WriteStringValue(missing.Message);
-        if (health.UnreadableCut is { } cut) json.WriteStringValue(cut.Message);
-        if (health.UpgradeNeeded is { } upgrade) json.WriteStringValue(upgrade.Message);
-        if (health.AuthorityPause is { } pause) json.WriteStringValue(pause.Message);
-        if (health.Disconnection is { } disconnection) json.WriteStringValue(disconnection.Message);
+
+        // A divergence has a section of its own.
+        foreach (var problem in health.Problems.Where(static each => each.Name != "divergence")) json.WriteStringValue(problem.Message);
+        if (health.Disconnection is { IsFailure: false } alone) json.WriteStringValue(alone.Message);
         json.WriteEndArray();
     }
 }

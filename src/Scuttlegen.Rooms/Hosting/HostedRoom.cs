@@ -361,11 +361,11 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     private string? FindProblem()
     {
         var health = Store.Health;
-        return health.Fault?.Message
-            ?? health.Halt?.Message
-            ?? health.MissingCut?.Message
-            ?? health.AuthorityPause?.Message
-            ?? health.UpgradeNeeded?.Message
+
+        // The first three are faults of single devices. The others are reported below or as backlogs, by the host's own rules.
+        var problem = health.Problems.FirstOrDefault(static each =>
+            each.Name is not ("divergence" or "clock" or "disconnection" or "key" or "server" or "compaction" or "poison"));
+        return problem?.Message
             ?? _log.KeyProblem
             ?? (health.StoringFor >= _host.Options.StuckAfter ? "A write to its log does not end." : null)
             ?? (_host.Settings.Projections.Count > 0 ? _log.Obstacle : null)

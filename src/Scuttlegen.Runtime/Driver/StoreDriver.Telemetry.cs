@@ -21,20 +21,17 @@ internal sealed partial class StoreDriver<TState> : IMeteredStore
 
     private string StoreName => _replica.Table.StoreName;
 
-    StoreReading IMeteredStore.Read()
-    {
-        var (statistics, health) = (GetStatistics(), GetHealth());
-        using (_gate.Enter())
-        {
-            return new StoreReading(
-                statistics,
-                health,
-                Dispatched: (long)_replica.WrittenCount,
-                Replaying: _replayer.Duration,
-                Lag: _lacksSince is { } since ? Now - since : TimeSpan.Zero,
-                Events: EventLog.Names.Select(name => (name, (double)_notifier.CountOf(name))));
-        }
-    }
+    /// <inheritdoc cref="StoreReading.MeasureSync"/>
+    public Func<SyncReading?> MeasureSync { get; set; } = static () => null;
+
+    StoreReading IMeteredStore.Read() => Use(replica => new StoreReading(
+        GetStatistics(),
+        GetHealth(),
+        Dispatched: (long)replica.WrittenCount,
+        Replaying: _replayer.Duration,
+        Lag: _lacksSince is { } since ? Now - since : TimeSpan.Zero,
+        Events: EventLog.Names.Select(name => (name, (double)_notifier.CountOf(name))),
+        MeasureSync));
 
     private void StartMetrics()
     {

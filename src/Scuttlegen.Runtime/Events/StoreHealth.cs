@@ -1,11 +1,13 @@
+using System.Collections.Immutable;
+using Scuttlegen.Monitoring;
 using Scuttlegen.Sync;
 using Scuttlegen.Upgrades;
 
 namespace Scuttlegen;
 
 /// <summary>
-/// The current problems of an open store. Each property stands for one problem. It is <see langword="null"/> or zero if the store does not
-/// have that problem.
+/// The current problems of an open store. <see cref="Problems"/> lists them. Each other property has the details of one problem, and is
+/// <see langword="null"/> or zero if the store does not have it.
 /// </summary>
 public sealed record StoreHealth
 {
@@ -48,6 +50,9 @@ public sealed record StoreHealth
     /// </summary>
     public CutMissing? MissingCut { get; init; }
 
+    /// <summary>Says that this peer lacks the state with which the store begins; <see langword="null"/> if it does not.</summary>
+    public BeginningMissing? MissingBeginning { get; init; }
+
     /// <summary>Why the authority is paused; <see langword="null"/> if this peer confirms, or is no authority.</summary>
     public AuthorityPaused? AuthorityPause { get; init; }
 
@@ -70,6 +75,43 @@ public sealed record StoreHealth
     /// How long the storage has been writing the newest updates; zero if it writes none. If this time keeps growing, the disk hangs.
     /// </summary>
     public TimeSpan StoringFor { get; init; }
+
+    /// <summary>
+    /// All current problems, the most severe first. They include those without a property here, such as a revoked role, a missing room key
+    /// or a wrong clock. <see cref="StoringFor"/> is left out, because only the application knows how long is too long.
+    /// </summary>
+    public ImmutableArray<StoreProblem> Problems =>
+        [.. ListConditions().OrderByDescending(static problem => problem.Severity).DistinctBy(static problem => problem.Message)];
+
+    /// <summary>The problems that the sync status has found.</summary>
+    internal ProblemList Found { get; init; }
+
+    /// <summary>Lists the current conditions, in the order of <see cref="StoreCondition"/>.</summary>
+    internal List<StoreProblem> ListConditions()
+    {
+        var all = new List<StoreProblem>();
+        Add(StoreCondition.Fault, Fault?.Message);
+        Add(StoreCondition.BelowMinimumVersion, UpgradeNeeded is { MinimumVersion: not null } required ? required.Message : null);
+        Add(StoreCondition.Halted, Halt?.Message);
+        Add(StoreCondition.UnreadableSnapshot, UnreadableCut?.Message);
+        Add(StoreCondition.LostSnapshot, MissingCut?.Message);
+        Add(StoreCondition.AuthorityPaused, AuthorityPause?.Message);
+        Add(StoreCondition.NoBeginning, MissingBeginning?.Message);
+        Add(StoreCondition.UpgradeAdvised, UpgradeNeeded?.Message);
+        Add(StoreCondition.Diverged, Divergence?.Message);
+        Add(StoreCondition.ArchiveFails, ArchiveFailure?.Message);
+        Add(StoreCondition.CutFails, CutFailure is { } reason ? $"The log cannot be cut. {reason}" : null);
+        Add(StoreCondition.PoisonUpdate, PoisonUpdate?.Message);
+        Add(StoreCondition.Disconnected, Disconnection is { IsFailure: true } failure ? failure.Message : null);
+        all.AddRange(Found.Items);
+        all.Sort(static (one, other) => one.Condition - other.Condition);
+        return all;
+
+        void Add(StoreCondition condition, string? message)
+        {
+            if (message is not null) all.Add(new StoreProblem(condition, message));
+        }
+    }
 
     /// <summary>Returns the health after an event.</summary>
     internal StoreHealth After(StoreEvent happened) => happened switch

@@ -47,7 +47,10 @@ internal sealed partial class FeedIntake
         foreach (var (feed, entered, lost) in _feeds.BeginAfter(cut, covered, stored))
         {
             foreach (var batch in entered)
+            {
                 Changes.Add(new FeedChange(feed, batch.Batch.Header.LastSequence, batch.Batch, batch.After.Prefix, Removed: []));
+                NoteKinds(feed.Source, batch.Batch);
+            }
 
             // The lost batches have left the feed and are evidence now. Drop the feed's batches that wait for an admission or a signature,
             // too. If this peer wrote the lost batches, it may have to write their updates again.
@@ -57,6 +60,9 @@ internal sealed partial class FeedIntake
             _unsigned.Remove(feed.Source);
             NoteCutOff(feed.Source);
         }
+
+        // The snapshot has the effects of covered updates, even if this version does not know their kinds.
+        foreach (var part in covered) _quotas.RecountKinds(_feeds.GetOrAdd(part.Source));
     }
 
     /// <summary>

@@ -62,6 +62,9 @@ internal sealed partial class FeedIntake
         foreach (var author in blocked) _blocked.Add(author, "the store's options block it");
     }
 
+    /// <summary>Raised each time that such a batch is offered.</summary>
+    public event Action<LastingRefusal>? Refused;
+
     /// <summary>The source under which this peer writes.</summary>
     public Source Self { get; set; }
 
@@ -113,6 +116,8 @@ internal sealed partial class FeedIntake
         if (RefuseIfBlocked(source) is { } refused) return refused;
         var waiting = _waiting?.Of(source) ?? [];
         var judged = _feeds.JudgeRun(source, chainBefore, run, waiting);
+        if (judged.Verdict is { Outcome: BatchOutcome.NotYet } notYet)
+            NoteRefused(source, notYet == Verdict.TooNew ? RefusalKind.TooNew : RefusalKind.TooFarAhead, run[^1], notYet.Why);
         if (judged.Verdict == Verdict.TooNew && UpgradeNeeded is null)
         {
             UpgradeNeeded = new UpgradeNeeded($"Peer {source:S} has written updates that only a later version of Scuttlegen can read.");
@@ -143,6 +148,7 @@ internal sealed partial class FeedIntake
         if (_quotas.FindExceeded(source, newBatches, _now, out var wait) is { } over)
         {
             _paused.Add(source, wait < _retryAfter ? _now + wait : _now + _retryAfter);
+            if (wait == TimeSpan.MaxValue && _quotas.AcceptsAuthor(source.Peer)) NoteRefused(source, RefusalKind.OverQuota, run[^1], over);
             return JudgedRun.Refuse(BatchOutcome.OverQuota, over);
         }
 
@@ -190,6 +196,7 @@ internal sealed partial class FeedIntake
             var feed = _feeds.GetOrAdd(source);
             var dropped = _feeds.Drop(feed);
             NoteRemoved(feed, dropped);
+            _quotas.RecountKinds(feed);
             _waiting?.Remove(source);
             _unsigned.Remove(source);
             removed += dropped.Sum(static batch => batch.Batch.Header.Count);
@@ -213,6 +220,9 @@ internal sealed partial class FeedIntake
             if (_waiting?.Of(feed.Source) is not { Count: > 0 }) WithdrawUnsigned(feed, _feeds.ProvableEnd(feed).Sequence);
         }
     }
+
+    private void NoteRefused(Source source, RefusalKind kind, Batch batch, string why) =>
+        Refused?.Invoke(new LastingRefusal(source, kind, batch.Header.LastSequence, batch.Header.LastTime, why));
 
     private JudgedRun? RefuseIfBlocked(Source source) => _blocked.TryGetValue(source.Peer, out var reason)
         ? JudgedRun.Refuse(BatchOutcome.Blocked, $"its author is blocked here: {reason}")
@@ -257,8 +267,9 @@ internal sealed partial class FeedIntake
             return OtherWriter(batch.Batch);
         if (outcome == BatchOutcome.Accepted && !isStored && !_feeds.HasRoomFor(source))
         {
-            return new Verdict(
-                BatchOutcome.NotYet, $"this peer has reached its limit of sources ({nameof(Quotas)}.{nameof(Quotas.MaxSources)})");
+            const string Full = $"this peer has reached its limit of sources ({nameof(Quotas)}.{nameof(Quotas.MaxSources)})";
+            NoteRefused(source, RefusalKind.OverQuota, batch.Batch, Full);
+            return new Verdict(BatchOutcome.NotYet, Full);
         }
 
         // If the fork can be proved, adopting the proof ends the feed where the branches diverge. The batch comes after that end, so it is

@@ -29,6 +29,8 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
 
     private bool HasRates => quotas.UpdatesPerSecond is not null || quotas.BytesPerSecond is not null;
 
+    public bool AcceptsAuthor(PeerId author) => quotas.Authors?.Contains(author) != false;
+
     /// <summary>Says which quota keeps a source's batches from entering now; <see langword="null"/> if none does.</summary>
     /// <param name="source">The source.</param>
     /// <param name="newBatches">The batches. This peer holds none of them yet.</param>
@@ -41,7 +43,7 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
     {
         wait = TimeSpan.MaxValue;
         if (newBatches.IsEmpty) return null;
-        if (quotas.Authors?.Contains(source.Peer) == false)
+        if (!AcceptsAuthor(source.Peer))
             return $"its author is not among those whose updates this peer accepts ({nameof(Quotas)}.{nameof(Quotas.Authors)})";
         if (HasTooManyKinds(source, newBatches))
         {
@@ -109,6 +111,13 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
     {
         ref var unknown = ref CollectionsMarshal.GetValueRefOrAddDefault(_unknownKinds, source, out _);
         (unknown ??= new HashSet<string>(StringComparer.Ordinal)).Add(kind);
+    }
+
+    /// <summary>Forgets the unknown kinds that occurred only in batches which a feed no longer has.</summary>
+    public void RecountKinds(Feed feed)
+    {
+        if (!_unknownKinds.Remove(feed.Source)) return;
+        for (var i = 0; i < feed.BatchCount; i++) NoteAdmitted(feed.Source, feed[i], now: null);
     }
 
     private ref (TokenBucket Updates, TokenBucket Bytes) RateOf(Source source, TimeSpan now)

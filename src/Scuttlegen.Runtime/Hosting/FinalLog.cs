@@ -210,8 +210,7 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     }
 
     private static string? FindObstacle(Replica<TState> replica) =>
-        replica.Completeness.Describe() is { } missing ? $"The state is incomplete: {missing}"
-        : SyncTracker<TState>.FindNeedOfUpgrade(replica);
+        replica.Completeness.Describe() is { } missing ? $"The state is incomplete: {missing}" : replica.FindNeedOfUpgrade()?.Reason;
 
     private async Task<FinalState<TState>> WaitForStateAsync(Predicate<Replica<TState>> isWanted, CancellationToken cancellationToken)
     {

@@ -42,6 +42,9 @@ internal abstract class Module
     /// <summary>Fills in this module's fields of a heartbeat that is about to be sent.</summary>
     public virtual HeartbeatMessage AddTo(HeartbeatMessage heartbeat) => heartbeat;
 
+    /// <summary>Fills in the problems that this module knows.</summary>
+    public virtual StoreHealth AddTo(StoreHealth health) => health;
+
     /// <summary>Reads this module's fields of another peer's heartbeat.</summary>
     public virtual void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {

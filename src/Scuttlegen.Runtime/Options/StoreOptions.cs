@@ -181,6 +181,13 @@ public sealed record StoreOptions
     public bool DismissesEarlierRejections { get; init; }
 
     /// <summary>
+    /// Whether the sync status counts only the transport's archive as the other side. Updates are then pending until the archive has them,
+    /// and the store is offline while the archive does not answer, even if other peers do. The store needs an archive, and must not have an
+    /// authority. Default <see langword="false"/>.
+    /// </summary>
+    public bool SyncRequiresArchive { get; init; }
+
+    /// <summary>
     /// Whether to check that reducers commute if they declare it (<see cref="ReducerAttribute.Commutes"/>). The store can apply late
     /// updates of such reducers to the newest state, without a replay of the updates that follow them. With this option it also replays,
     /// and raises <see cref="CommutationBroken"/> if the two states differ. This is slow, so use it for tests and debugging. Default

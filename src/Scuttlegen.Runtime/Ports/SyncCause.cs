@@ -20,7 +20,7 @@ public enum SyncCause
     /// <summary>The room has reached the size that its server allows. The store may be up to date nevertheless.</summary>
     RoomFull = 4,
 
-    /// <summary>The clocks of this device and of the other side differ by many hours. Ask the user to check the date.</summary>
+    /// <summary>The clocks of two peers differ by many hours, or did when an update was written. Check their dates.</summary>
     Clock = 5,
 
     /// <summary>This key's updates have had no verdict for 30 seconds.</summary>
@@ -29,7 +29,7 @@ public enum SyncCause
     /// <summary>This peer lacks a room key.</summary>
     MissingRoomKey = 7,
 
-    /// <summary>The snapshot with which the log begins is lost or unusable.</summary>
+    /// <summary>The snapshot with which the log begins is lost, unusable or not here yet.</summary>
     MissingSnapshot = 8,
 
     /// <summary>The history is halted (<see cref="StoreHealth.Halt"/>).</summary>
@@ -46,4 +46,7 @@ public enum SyncCause
 
     /// <summary>The host takes no pending updates, because this user may now only read.</summary>
     ReadOnly = 13,
+
+    /// <summary>One of this peer's <see cref="Quotas"/>, such as the limit of sources, keeps out the updates of a writer.</summary>
+    Quota = 14,
 }

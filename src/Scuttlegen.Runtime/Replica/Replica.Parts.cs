@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Scuttlegen.Gossip;
 using Scuttlegen.Runtime;
+using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -198,15 +199,32 @@ internal sealed partial class Replica<TState>
         BatchesWaiting = _intake.WaitingCount,
     });
 
-    /// <summary>Returns the health with the problems filled in that keep this peer from following the others.</summary>
-    public StoreHealth AddTo(StoreHealth health) => health with
+    /// <summary>Says why this build is too old. Only owners and writers can cause that, or anybody could show it on all screens.</summary>
+    public UpgradeNeeded? FindNeedOfUpgrade()
     {
-        Halt = _timeline.ReportedHalt,
-        CutFailure = CutMaker.Failure,
-        MissingCut = Completeness.LostCut?.Event,
-        UnreadableCut = Cuts.Unreadable?.Event,
-        UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.UpgradeNeeded ?? Order?.Shown.Unreadable
-            ?? Authority?.Order.FindHeldBack(),
-        AuthorityPause = Authority?.Pause.Reported,
-    };
+        if ((_minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? Order?.Shown.Unreadable) is { } need) return need;
+        if (Order is not null || Table.IsKeeper) return null;
+        return _intake.UnknownKinds.FirstOrDefault(used => Table.MayWriteIn(State, used.Source.Peer)).Kind is { } kind
+            ? new UpgradeNeeded($"A writer has used the kind '{kind}', which this version of the application does not know.")
+            : null;
+    }
+
+    /// <summary>Returns the health with the problems filled in that this peer and its modules know.</summary>
+    public StoreHealth AddTo(StoreHealth health)
+    {
+        health = health with
+        {
+            Halt = _timeline.ReportedHalt ?? (_timeline.Halt is { } reason ? new HistoryHalted(reason) : null),
+            CutFailure = CutMaker.Failure,
+            MissingCut = Completeness.LostCut?.Event,
+
+            // In an encrypted room, a keeper never gets that state.
+            MissingBeginning = Completeness.FindGaps().HasFlag(StateGaps.NoBeginning) && !Table.IsKeeper ? new BeginningMissing() : null,
+            UnreadableCut = Cuts.Unreadable?.Event,
+            UpgradeNeeded = FindNeedOfUpgrade() ?? _intake.UpgradeNeeded ?? Authority?.Order.FindHeldBack(),
+            AuthorityPause = Authority?.Pause.Reported,
+        };
+        foreach (var module in Context.Modules) health = module.AddTo(health);
+        return health;
+    }
 }

@@ -174,6 +174,13 @@ public sealed class OpenStore<TState>
 
         if (options.Hosting is not null) options = options with { IsAuthority = table.HasAuthority };
         options.Validate();
+        if (options.SyncRequiresArchive && table.HasAuthority)
+        {
+            throw new ArgumentException(
+                $"Remove {nameof(StoreOptions.SyncRequiresArchive)}: the store '{table.StoreName}' has an authority, "
+                + "so its updates are pending until they have a verdict.");
+        }
+
         return table.TakesGenesis && options.Genesis is null ? throw new GenesisMissingException(table.StoreName) : options;
     }
 

@@ -69,6 +69,12 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
             sync.Follow(archiver);
             yield return archiver;
         }
+        else if (driver.Options.SyncRequiresArchive)
+        {
+            throw new ArgumentException(
+                $"{nameof(StoreOptions.SyncRequiresArchive)} is set, but the store's transport has no archive. "
+                + "Give it one, for example with the option Archive of UseNats.");
+        }
 
         if (driver.Options.Cuts is { } cuts) yield return new CutSchedule<TState>(driver, cuts, logger);
         if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;

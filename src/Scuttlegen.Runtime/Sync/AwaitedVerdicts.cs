@@ -6,9 +6,6 @@ namespace Scuttlegen.Sync;
 /// <summary>The pending and rejected updates of a store with an authority. Only its verdicts change them.</summary>
 internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
 {
-    public const string OverdueDetail =
-        "This peer's updates have had no verdict for 30 seconds. The authority is away or paused, or cannot read them.";
-
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30), UsualWait = TimeSpan.FromSeconds(2);
 
     private readonly Replica<TState> _replica;
@@ -56,7 +53,7 @@ internal sealed class AwaitedVerdicts<TState> : Module, IPendingSource
     private OwnFeed Own => _replica.Parts.Own;
 
     // The order learns of an update at the end of the turn after its dispatch.
-    private int Count => _order.OwnVerdicts.Awaited.Count + (int)(Own.Outbox.LastSequence - Own.Feed.LastSequence);
+    public int Count => _order.OwnVerdicts.Awaited.Count + (int)(Own.Outbox.LastSequence - Own.Feed.LastSequence);
 
     public PendingList GetPending()
     {

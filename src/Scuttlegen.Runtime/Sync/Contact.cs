@@ -41,7 +41,13 @@ internal sealed class Contact<TState> : Module
     }
 
     /// <summary>Whether a peer that <see cref="Counts"/> or an archive answers.</summary>
-    public bool IsReached => _heard.Count > 0 || _archiveAnswers;
+    public bool IsReached => (_heard.Count > 0 && !RequiresArchive) || _archiveAnswers;
+
+    /// <inheritdoc cref="StoreOptions.SyncRequiresArchive"/>
+    public bool RequiresArchive => _context.Options.SyncRequiresArchive;
+
+    /// <summary>Whether the state reaches the position that the authority has named, if this peer needs such a proof.</summary>
+    public bool IsProved => _replica.Authority is not null || Proof?.IsProved != false;
 
     /// <summary>Set in a store with an authority. Peers that are cut off from it are then not the other side.</summary>
     public AuthorityProof<TState>? Proof { get; set; }
@@ -77,7 +83,7 @@ internal sealed class Contact<TState> : Module
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {
         if (!Counts(member.Source)) return;
-        LastContact = _context.Options.TimeProvider.GetUtcNow();
+        if (!RequiresArchive) LastContact = _context.Options.TimeProvider.GetUtcNow();
         if (Proof?.IsCutOff(member.Source) == true)
         {
             if (_heard.Contains(member.Source)) PeerLeft(member, now);
@@ -141,7 +147,7 @@ internal sealed class Contact<TState> : Module
         _replay = _replica.Rewriting is null ? null : _replay?.Changes == changes ? _replay : (changes, now);
         var isFetching = _gossip.Missing > 0 || _gossip.ReadsElsewhere || _replica.Snapshots.IsConverging || _replica.Cuts.IsConverging;
         if (isFetching) _hasCompared = false;
-        var hasCaughtUp = !isFetching && ((_hasCompared && !NeedsAnswer) || _isArchiveRead) && _news is null && IsApplied;
+        var hasCaughtUp = !isFetching && ((_hasCompared && !NeedsAnswer && !RequiresArchive) || _isArchiveRead) && _news is null && IsApplied;
         var isLate = now - _news?.Since > _context.Options.Gossip.PeerTimeout || now - _replay?.Since > LongReplay;
         IsCatchingUp = !IsReached || isFetching || isLate || (IsCatchingUp && !hasCaughtUp);
         if (!IsReached && IsApplied) _hasCompared = false;

@@ -20,6 +20,9 @@ internal sealed class PendingList(int count, Func<ImmutableArray<Update>> read)
 /// <summary>Knows which updates of this peer's key are pending.</summary>
 internal interface IPendingSource
 {
+    /// <summary>How many there are. Unlike <see cref="GetPending"/>, this keeps no part of the log.</summary>
+    int Count { get; }
+
     /// <summary>Returns the same object for as long as the same updates are pending.</summary>
     PendingList GetPending();
 }

@@ -12,6 +12,12 @@ public abstract class StoreSync
     /// <summary>The status now. It includes every action that this peer has dispatched before. Reading it scans no history.</summary>
     public abstract SyncStatus Status { get; }
 
+    /// <summary>
+    /// The time since the store was last in sync: up to date, and without pending updates that the other side does not take. It is measured
+    /// about once for each heartbeat, so it is rarely zero. After a restart, it counts from <see cref="SyncStatus.LastContact"/>.
+    /// </summary>
+    public abstract TimeSpan TimeSinceSync { get; }
+
     /// <summary>How many of the authority's verdicts this peer has had, also before a cut; 0 without an authority.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public abstract long DecidedCount { get; }
@@ -59,6 +65,8 @@ public abstract class StoreSync
     /// The authority asks no peer. It reads its archive, if it has one, and decides all updates that it can.
     /// After a crash of the authority, devices do not predict the updates of others. The call then waits until these are decided.
     /// With a host for attachments, the call also waits for pending files, unless the host refuses one.
+    /// Below the check level 0.6, the call ignores a missing beginning, updates that this peer refuses, and that only an archive has taken
+    /// this peer's updates because of their dates. <see cref="TryCatchUpAsync"/> reports these.
     /// </remarks>
     /// <param name="cancellationToken">Ends the wait, which otherwise lasts for as long as the store is in another phase.</param>
     /// <inheritdoc cref="WhenFirstSyncedAsync" path="/exception"/>

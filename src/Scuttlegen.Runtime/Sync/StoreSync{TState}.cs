@@ -26,9 +26,13 @@ internal sealed class StoreSync<TState> : StoreSync
         (_driver, _tracker) = (driver, tracker);
         _subscriptions = new Subscriptions<SyncStatus>(exception => driver.Raise(new SubscriberThrew(exception)));
         tracker.Rejections.Dismiss = DismissAsync;
+        tracker.ReadHealth = driver.GetHealth;
+        driver.MeasureSync = () => tracker.CanSync ? driver.Use(_ => tracker.Measure(driver.IsUsable)) : null;
     }
 
     public override SyncStatus Status => _driver.Use(_ => ReadStatus());
+
+    public override TimeSpan TimeSinceSync => _driver.Use(_ => _tracker.TimeSinceSync);
 
     public override long DecidedCount => _driver.Use(static replica => (long)(replica.Order?.Chain.End.Position ?? 0));
 
@@ -125,7 +129,7 @@ internal sealed class StoreSync<TState> : StoreSync
             return !(unpredicted ??= now).Overlaps(now);
         }
 
-        bool IsDone(SyncStatus status) => status is { Phase: SyncPhase.UpToDate, PendingCount: 0 } && _tracker.IsApplied
+        bool IsDone(SyncStatus status) => status is { EndsWaits: true, PendingCount: 0 } && _tracker.IsApplied
             && (status is { PendingFiles: 0 } or { FileRefusal: not null } || _driver.Options.AttachmentServer is null);
     }
 
@@ -139,7 +143,10 @@ internal sealed class StoreSync<TState> : StoreSync
         await Task.WhenAll(waits).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellationToken.ThrowIfCancellationRequested();
         await first.ConfigureAwait(false);
-        return first == waits[0] ? null : obstacle;
+        if (first != waits[0]) return obstacle;
+
+        // Below the check level 0.6, the first wait ends in spite of some obstacles.
+        return Status is { EndsWaits: true } last && IsBlocked(last) ? last : null;
 
         static bool IsBlocked(SyncStatus status) =>
             status is { Phase: not (SyncPhase.Offline or SyncPhase.CatchingUp or SyncPhase.UpToDate), Cause: not SyncCause.Throttled };
@@ -178,7 +185,7 @@ internal sealed class StoreSync<TState> : StoreSync
     private bool ThrowIfCannotSync() => _tracker.CanSync ? false : throw new InvalidOperationException(
         "The store has no transport that reaches other devices, so it would wait for ever. Give it one, for example UseWebSocket.");
 
-    private SyncStatus ReadStatus() => _tracker.GetStatus(_driver.GetHealth(), _driver.IsUsable);
+    private SyncStatus ReadStatus() => _tracker.GetStatus(_driver.IsUsable);
 
     private bool HasPulledAfter(long started)
     {

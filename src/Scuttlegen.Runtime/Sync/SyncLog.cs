@@ -13,4 +13,10 @@ internal static partial class SyncLog
 
     [LoggerMessage(1142, LogLevel.Warning, "The search for this peer's refused updates has failed. The store tries again later: {Reason}")]
     public static partial void RefusalsNotFound(this ILogger logger, string reason);
+
+    [LoggerMessage(1145, LogLevel.Warning, "The store has a problem ({Problem}): {Detail}")]
+    public static partial void ProblemBegan(this ILogger logger, string problem, string detail);
+
+    [LoggerMessage(1146, LogLevel.Information, "This problem ({Problem}) has ended: {Detail}")]
+    public static partial void ProblemEnded(this ILogger logger, string problem, string detail);
 }

@@ -22,6 +22,9 @@ public sealed class SyncStatus
     /// <summary>Why the store is <see cref="SyncPhase.Stalled"/>. In other phases, a limit or failure that the server has named.</summary>
     public SyncCause Cause { get; internal init; }
 
+    /// <summary>Whether the store is up to date, apart from conditions that waits ignore at its check level.</summary>
+    internal bool EndsWaits { get; init; }
+
     /// <summary>A sentence for logs that says why the store is in this phase. Its wording may change, so do not parse it.</summary>
     public string Detail { get; }
 
@@ -72,7 +75,7 @@ public sealed class SyncStatus
 
     /// <summary>Whether two statuses differ in nothing but <see cref="LastContact"/>.</summary>
     internal bool IsLike(SyncStatus? other) => other is not null
-        && (Phase, Detail, HasSynced, _pending) == (other.Phase, other.Detail, other.HasSynced, other._pending)
+        && (Phase, EndsWaits, Detail, HasSynced, _pending) == (other.Phase, other.EndsWaits, other.Detail, other.HasSynced, other._pending)
         && (Cause, PendingFiles, FileRefusal) == (other.Cause, other.PendingFiles, other.FileRefusal)
         && Progress == other.Progress
         && Rejected == other.Rejected;

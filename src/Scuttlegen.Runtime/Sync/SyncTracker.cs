@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Gossip;
-using Scuttlegen.Hosting;
+using Scuttlegen.Monitoring;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Sync;
@@ -12,13 +12,17 @@ internal sealed class SyncTracker<TState> : Module
     // contact has changed. If it does not use the status, the last contact alone is written only at closing.
     private static readonly TimeSpan ShortPause = TimeSpan.FromSeconds(1), LongPause = TimeSpan.FromMinutes(1);
 
-    private const string UndecidedDetail = "The authority answers, but has not decided this peer's updates for 30 seconds.";
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly Replica<TState> _replica;
     private readonly IKeyValueStorage? _storage;
     private readonly ILogger _logger;
     private readonly SideWriter _writer;
     private readonly IPendingSource _pending;
+    private readonly ConditionFinder<TState> _finder;
+    private readonly ProblemLog _log;
+    private readonly SyncAges _ages;
+    private (TimeSpan At, long Marks) _sampled = (-SampleInterval, 0);
 
     // Only in a store without an authority.
     private readonly HeldMarks? _marks;
@@ -55,19 +59,25 @@ internal sealed class SyncTracker<TState> : Module
         }
         else
         {
-            _marks = new HeldMarks(replica.Parts.Feeds, replica.Parts.Gossip, replica.Self.Peer, Contact.Counts);
+            _marks = new HeldMarks(
+                replica.Parts.Feeds, replica.Parts.Gossip, replica.Self.Peer, peer => !Contact.RequiresArchive && Contact.Counts(peer));
             _refusals = new RefusalSearch<TState>(replica, Rejections, logger);
             var unheld = new UnheldUpdates<TState>(replica, _marks);
             _pending = unheld;
             modules.AddRange([_marks, _refusals, unheld]);
         }
 
+        _finder = new ConditionFinder<TState>(replica, Contact, _pending);
+        _log = new ProblemLog(logger);
+        _ages = new SyncAges(replica.Context.Options.TimeProvider);
+        ReadHealth = () => replica.AddTo(new StoreHealth());
+
         // The writer comes last, so that it starts on the values of the others in the same turn.
-        Modules = [.. modules, Contact, this, _writer];
+        Modules = [.. modules, .. _finder.Modules, Contact, this, _writer];
     }
 
     /// <summary>All modules of the sync status, in the order in which they have to be called.</summary>
-    public Module[] Modules { get; }
+    public Module?[] Modules { get; }
 
     /// <summary><see langword="null"/> if the store has no authority.</summary>
     public AwaitedVerdicts<TState>? Verdicts { get; }
@@ -78,6 +88,12 @@ internal sealed class SyncTracker<TState> : Module
     public Contact<TState> Contact { get; }
 
     public Rejections<TState> Rejections { get; }
+
+    /// <summary>Returns the store's health. A driver knows more than the replica, such as why the transport is down.</summary>
+    public Func<StoreHealth> ReadHealth { get; set; }
+
+    /// <inheritdoc cref="StoreSync.TimeSinceSync"/>
+    public TimeSpan TimeSinceSync => IsAuthority && _replica.HasNoTransport ? TimeSpan.Zero : _ages.SinceSync;
 
     /// <summary>Returns the number of pending files, and why the host refuses one.</summary>
     public Func<(int Count, string? Refusal)>? CountFiles { get; set; }
@@ -104,11 +120,6 @@ internal sealed class SyncTracker<TState> : Module
         }
     }
 
-    private bool IsProved => IsAuthority || Contact.Proof?.IsProved != false;
-
-    // A prediction must not set a phase.
-    private TState State => Verdicts is null ? _replica.State : _replica.ConfirmedState;
-
     private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact) Unwritten =>
         (_replica.Self, _hasSynced, _marks?.Changes ?? 0, _refusals?.Progress, Contact.LastContact);
 
@@ -133,7 +144,7 @@ internal sealed class SyncTracker<TState> : Module
         }
 
         _written = Unwritten with { Source = stored };
-        _hasSynced |= (_replica.Order?.Shown.End.Position ?? 0) >= copied && FindObstacle() is null && FindNeedOfUpgrade(_replica) is null;
+        _hasSynced |= (_replica.Order?.Shown.End.Position ?? 0) >= copied && !LacksData();
 
         // Through keepers, only the first sync has to rest on an answer.
         Contact.NeedsAnswer &= !_hasSynced;
@@ -181,6 +192,7 @@ internal sealed class SyncTracker<TState> : Module
 
     public void NoteArchive(Archiver archiver)
     {
+        _finder.Refused.EndInArchive ??= archiver.EndOf;
         Contact.NoteArchive(archiver.Answers, archiver.IsRead);
         if (archiver.Answers) _marks?.NoteArchive(archiver.EndOf);
         Update();
@@ -205,6 +217,7 @@ internal sealed class SyncTracker<TState> : Module
     {
         Update();
         Contact.AskIfNeeded();
+        if (now - _sampled.At >= SampleInterval && !_replica.Context.IsClosing) Sample();
         if (now < Deadline) return;
         var former = _written.Source;
         (_written, _writtenAt) = (Unwritten, now);
@@ -214,27 +227,29 @@ internal sealed class SyncTracker<TState> : Module
         if (former != _replica.Self) _writer.Put(SyncRecord.KeyOf(former), null);
     }
 
-    /// <param name="health">The store's health.</param>
+    public override StoreHealth AddTo(StoreHealth health) => health with { Found = _finder.Find(health.Disconnection) };
+
+    /// <summary>The figures for metrics. Unlike a status, they keep no part of the log.</summary>
+    /// <inheritdoc cref="GetStatus" path="/param"/>
+    public SyncReading Measure(bool isOpen)
+    {
+        var health = ReadHealth();
+        return new(ChoosePhase(health.ListConditions(), health, isOpen).Phase, _pending.Count, _ages.SinceContact, TimeSinceSync);
+    }
+
     /// <param name="isOpen">Whether the store has neither stopped nor begun to close.</param>
-    public SyncStatus GetStatus(StoreHealth health, bool isOpen)
+    public SyncStatus GetStatus(bool isOpen)
     {
         Update();
-        var stall = FindObstacle() ?? FindDelay(health);
-        var (phase, detail) = ChoosePhase(health, isOpen, stall);
+        var health = ReadHealth();
+        var conditions = health.ListConditions();
+        var (phase, cause, detail) = ChoosePhase(conditions, health, isOpen);
         var (files, refusal) = CountFiles?.Invoke() ?? default;
         var (pending, rejected) = isOpen && Verdicts is not null ? Verdicts.ListForUser() : (_pending.GetPending(), Rejections.Listed);
         var status = new SyncStatus(phase, detail, _hasSynced, Contact.LastContact, pending, rejected)
         {
-            Cause = (phase, health.Disconnection?.Refusal) switch
-            {
-                (SyncPhase.Stalled, _) => stall!.Cause,
-                (SyncPhase.Offline, ConnectionRefusal.ServerFull) => SyncCause.ServerFull,
-                (SyncPhase.Offline, ConnectionRefusal.ServerFailure) => SyncCause.ServerFailure,
-                (SyncPhase.CatchingUp, _) when stall?.Cause == SyncCause.Throttled => SyncCause.Throttled,
-                (SyncPhase.UpToDate, _) when HasTrouble(HostTroubles.MirrorFails) => SyncCause.MirrorFailure,
-                (SyncPhase.UpToDate, _) => _replica.Conditions.OfServer?.Cause ?? SyncCause.None,
-                _ => SyncCause.None,
-            },
+            Cause = cause,
+            EndsWaits = ChoosePhase(conditions.FindAll(HoldsWaits), health, isOpen).Phase == SyncPhase.UpToDate,
             PendingFiles = files,
             Progress = phase == SyncPhase.CatchingUp && _replica.Snapshots.Download is { } fetch ? Math.Round(fetch.Progress, 2) : null,
             FileRefusal = refusal,
@@ -256,7 +271,8 @@ internal sealed class SyncTracker<TState> : Module
     private void Resume(SyncRecord record)
     {
         (_hasSynced, Contact.LastContact) = (record.HasSynced, record.LastContact);
-        _marks?.Load(record.Marks);
+        _ages.Resume(record.LastContact);
+        _marks?.Load(record.Marks.Where(mark => mark.Holder == default || !Contact.RequiresArchive));
         if (record.Progress is { } progress) _refusals?.Resume(progress);
     }
 
@@ -268,9 +284,7 @@ internal sealed class SyncTracker<TState> : Module
         hasCaughtUp &= Contact.Proof?.WasProved != false;
         if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))
         {
-            _hasSynced = FindNeedOfUpgrade(_replica) is null
-                && FindObstacle() is null
-                && _replica.Conditions.LastOfServer?.Cause != SyncCause.ServerPaused;
+            _hasSynced = !LacksData() && _replica.Conditions.LastOfServer?.Cause != SyncCause.ServerPaused;
 
             // Only this session can tell which rejections are older than the storage.
             if (_hasSynced && Rejections.WasDismissed is not null) Verdicts?.CompareAgain();
@@ -279,106 +293,57 @@ internal sealed class SyncTracker<TState> : Module
         Verdicts?.Update(Contact.IsReached || IsAuthority);
     }
 
-    private (SyncPhase Phase, string Detail) ChoosePhase(StoreHealth health, bool isOpen, Stall? stall)
+    private bool LacksData() => _replica.AddTo(new StoreHealth()).ListConditions().Exists(each => each.Rule.LacksData && HoldsWaits(each));
+
+    private bool HoldsWaits(StoreProblem problem) => !problem.Rule.IsFrom06 || _replica.Table.RefusesLosses;
+
+    /// <summary>Logs the conditions, and notes whether this peer is in sync: up to date, while its pending updates advance.</summary>
+    private void Sample()
     {
-        var disconnection = health.Disconnection;
-        if (disconnection?.Refusal == ConnectionRefusal.Forbidden) return (SyncPhase.LockedOut, disconnection.Reason);
-        if (_replica.Table.IsRevokedIn(State, _replica.Self.Peer)) return (SyncPhase.LockedOut, "This key's role was taken away.");
-        if (disconnection?.Refusal == ConnectionRefusal.Unauthenticated) return (SyncPhase.SignedOut, disconnection.Reason);
-        if (FindNeedOfUpgrade(_replica) is { } need) return (SyncPhase.UpgradeRequired, need);
+        var health = ReadHealth();
+        _log.Note(health);
+
+        // One writer's wrong clock must not take all other peers out of service.
+        var conditions = health.ListConditions().FindAll(static each => each.Condition != StoreCondition.WriterMuted);
+        var advances = _marks is null || _marks.Changes != _sampled.Marks || _pending.Count == 0;
+        _ages.Note(Contact.LastContact, advances && ChoosePhase(conditions, health, isOpen: true).Phase == SyncPhase.UpToDate);
+        _sampled = (_replica.Context.Now, _marks?.Changes ?? 0);
+    }
+
+    private (SyncPhase Phase, SyncCause Cause, string Detail) ChoosePhase(List<StoreProblem> conditions, StoreHealth health, bool isOpen)
+    {
+        var (phase, detail) = ChooseByContact(conditions, health, isOpen);
+        var first = conditions.Where(static each => each.Rule.Phase is not null).MinBy(static each => each.Rule.Phase);
+        if (first?.Rule.Phase is { } given && given < phase) return (given, first.Cause, first.Message);
+        if (phase == SyncPhase.UpToDate && !Contact.IsProved)
+            (phase, detail) = (SyncPhase.CatchingUp, "This peer is waiting for the authority's answer, or for the updates that it names.");
+        var cause = (phase, health.Disconnection?.Refusal) switch
+        {
+            (SyncPhase.Offline, ConnectionRefusal.ServerFull) => SyncCause.ServerFull,
+            (SyncPhase.Offline, ConnectionRefusal.ServerFailure) => SyncCause.ServerFailure,
+            (SyncPhase.CatchingUp, _) when first?.Cause == SyncCause.Throttled => SyncCause.Throttled,
+            (SyncPhase.UpToDate, _) => first?.Cause ?? SyncCause.None,
+            _ => SyncCause.None,
+        };
+        return (phase, cause, detail);
+    }
+
+    /// <summary>The phase that applies unless a condition gives an earlier one.</summary>
+    private (SyncPhase Phase, string Detail) ChooseByContact(List<StoreProblem> conditions, StoreHealth health, bool isOpen)
+    {
         if (!isOpen) return (SyncPhase.Offline, health.Fault?.Message ?? "The store is closed.");
         if (!CanSync) return (SyncPhase.Offline, "The store has no transport that reaches other devices.");
-        var silence = Verdicts is null ? "No peer with another key answers." : "Neither the authority nor a peer that hears it answers.";
+        var disconnection = health.Disconnection;
+        var silence = Contact.RequiresArchive ? "The archive does not answer."
+            : Verdicts is null ? "No peer with another key answers."
+            : "Neither the authority nor a peer that hears it answers.";
         if (!Contact.IsReached && !IsAuthority) return (SyncPhase.Offline, disconnection?.Reason ?? silence);
 
         // Behind a snapshot that this peer cannot read, catching up would never end.
-        if (Contact.IsCatchingUp && !IsAuthority && _replica.Cuts is { Unreadable: null, IsLocked: false })
+        var canEnd = !conditions.Exists(static it => it.Condition is StoreCondition.LockedSnapshot or StoreCondition.UnreadableSnapshot);
+        if (Contact.IsCatchingUp && !IsAuthority && canEnd)
             return (SyncPhase.CatchingUp, "This peer is fetching or applying the updates of others.");
         if (Verdicts?.Reasons.IsFetching == true) return (SyncPhase.CatchingUp, "This peer is fetching the reasons for rejections.");
-        if (stall is not null) return (SyncPhase.Stalled, stall.Detail);
-        if (!IsProved) return (SyncPhase.CatchingUp, "This peer is waiting for the authority's answer, or for the updates that it names.");
         return (SyncPhase.UpToDate, IsAuthority ? "This peer is the authority." : "This peer has all that the other side last reported.");
     }
-
-    /// <summary>Says why this build is too old. Only owners and writers can cause that, or anybody could show it on all screens.</summary>
-    public static string? FindNeedOfUpgrade(Replica<TState> replica)
-    {
-        if (replica.AddTo(new StoreHealth()).UpgradeNeeded is { MinimumVersion: not null } required) return required.Reason;
-        if (replica.Cuts.Unreadable?.Upgrade is { } snapshot) return snapshot.Message;
-        if (replica.Order is { } order) return order.Shown.Unreadable?.Reason;
-        var unknown = replica.Parts.Intake.UnknownKinds;
-        return unknown.FirstOrDefault(used => replica.Table.MayWriteIn(replica.State, used.Source.Peer)).Kind is { } kind
-            ? $"A writer has used the kind '{kind}', which this version of the application does not know."
-            : null;
-    }
-
-    /// <summary>Says why the state lacks updates that this peer has received.</summary>
-    private Stall? FindObstacle()
-    {
-        var (feeds, _, _, timeline, _) = _replica.Parts;
-        if (timeline.Halt is { } halt) return new(SyncCause.Halted, $"The history is halted: {UnappliedCause.Describe(halt)}");
-        if (_replica.Cuts.Unreadable is { } cut)
-            return new(_replica.Cuts.IsLocked ? SyncCause.MissingRoomKey : SyncCause.MissingSnapshot, cut.Event.Message);
-        if (_replica.Cuts.IsLocked)
-            return new(SyncCause.MissingRoomKey, "The snapshot of the log is encrypted with a room key that this peer does not hold.");
-        if (_replica.Order?.HasLockedConfirmations == true)
-            return new(SyncCause.MissingRoomKey, "Confirmations are encrypted with a room key that this peer lacks.");
-        if (_replica.Completeness.LostCut?.Event is { } missing) return new(SyncCause.MissingSnapshot, missing.Message);
-        foreach (var (source, key) in timeline.Decoder.Locked.Sources)
-        {
-            if (MayWrite(feeds[source].Source))
-                return new(SyncCause.MissingRoomKey, $"Updates are encrypted with the room key {key}, which this peer does not hold.");
-        }
-
-        return IsClockBehind() ? new(SyncCause.Clock, "Updates of others are far ahead of this device's clock. Check its date.") : null;
-    }
-
-    /// <summary>Whether this peer refuses the times of updates, and no other peer does the same.</summary>
-    private bool IsClockBehind()
-    {
-        var (feeds, _, _, _, gossip) = _replica.Parts;
-        var context = _replica.Context;
-        return _replica.Table.OrdersByClock
-            && feeds.TimeKeeper is null
-            && feeds.SourcesTooFarAhead.Any(MayWrite)
-            && context.Members.All.All(member => !Contact.Counts(member.Source) || gossip.HasNews(member.DigestHash ?? 0, context.Now));
-    }
-
-    /// <summary>Whether pending updates have stamps that the other side does not accept yet.</summary>
-    private bool AreStampsAhead() =>
-        _replica.Table.OrdersByClock
-        && _pending.GetPending().Count > 0
-        && _replica.OwnFeedsAfter(_replica.Conditions.OfServer?.TimeLimit ?? _replica.Parts.Feeds.LatestAcceptedTime).Any();
-
-    /// <summary>Says why new updates are not decided.</summary>
-    private Stall? FindDelay(StoreHealth health) =>
-        health.AuthorityPause is { } pause ? new(SyncCause.ServerPaused, pause.Message)
-        : _replica.Conditions.OfServer?.Cause is { } cause and not (SyncCause.None or SyncCause.RoomFull)
-            ? new(cause, Describe(cause))
-        : IsReadOnly() ? new(SyncCause.ReadOnly, "This user may now only read, so the host does not take the pending updates.")
-        : AreStampsAhead() ? new(SyncCause.Clock, "Pending updates are dated far ahead of the other side's clock. Check the date.")
-        : _replica.Conditions.OfServer?.Throttled.Contains(_replica.Self.Peer) == true && _pending.GetPending().Count > 0
-            ? new(SyncCause.Throttled, "This device or its user has written faster than the server allows. Updates wait for their turn.")
-        : Verdicts?.IsLate == true && HasTrouble(HostTroubles.DecisionFails)
-            ? new(SyncCause.DecisionFailure, "A decision fails on the server, and pending updates wait for it.")
-        : Verdicts?.IsOverdue == true
-            ? new(SyncCause.NoVerdict, Contact.Proof!.IsAnswered ? UndecidedDetail : AwaitedVerdicts<TState>.OverdueDetail)
-        : null;
-
-    private static string Describe(SyncCause ofServer) => ofServer switch
-    {
-        SyncCause.ServerPaused => "The server is paused, and may lack updates.",
-        SyncCause.MirrorFailure => "The server cannot read the rows of a table from its database.",
-        _ => "The server cannot decide now.",
-    };
-
-    private bool HasTrouble(HostTroubles trouble) => (_replica.Conditions.OfServer?.Troubles & trouble) == trouble;
-
-    /// <summary>Whether updates wait in vain, because a host takes none from a reader.</summary>
-    private bool IsReadOnly() => _pending.GetPending().Count > 0 && IsProved && !MayWrite(_replica.Self)
-        && _replica.Context.Members.All.Any(static member => member.Asks is not null);
-
-    private bool MayWrite(Source source) => _replica.Table.MayWriteIn(State, source.Peer);
-
-    private sealed record Stall(SyncCause Cause, string Detail);
 }

@@ -13,26 +13,27 @@ internal sealed class UnheldUpdates<TState>(Replica<TState> replica, HeldMarks m
     private PendingList _pending = PendingList.None;
     private Reader? _reader;
 
+    public int Count => (int)Math.Min(Ranges.Sum(static range => (long)(range.Last - range.After)), int.MaxValue);
+
+    // The history no longer has the updates that a cut covers.
+    private IEnumerable<(Feed Feed, ulong After, ulong Last)> Ranges => marks.Own
+        .Select(item => (
+            item.Feed,
+            After: Math.Max(item.Mark.Sequence, item.Feed.CoveredSequence),
+            Last: item.Feed == replica.Parts.Own.Feed ? replica.Parts.Own.Outbox.LastSequence : item.Feed.LastSequence))
+        .Where(static range => range.After < range.Last);
+
     public PendingList GetPending()
     {
-        // The history no longer has the updates that a cut covers.
-        var own = replica.Parts.Own;
-        var ranges = marks.Own
-            .Select(item => (
-                item.Feed,
-                After: Math.Max(item.Mark.Sequence, item.Feed.CoveredSequence),
-                Last: item.Feed == own.Feed ? own.Outbox.LastSequence : item.Feed.LastSequence))
-            .Where(static range => range.After < range.Last)
-            .ToArray();
+        var ranges = Ranges.ToArray();
         if (ranges.SequenceEqual(_ranges)) return _pending;
         (_ranges, _reader) = (ranges, ranges.Length == 0 ? null : _reader ?? new Reader(replica));
         if (_reader is not { } reader) return _pending = PendingList.None;
 
         var parts = Array.ConvertAll(ranges, static range => new FeedPart(
             range.Feed.Source, range.After, range.Feed.LastSequence, range.Feed.Snapshot(range.Feed.BatchCount)));
-        var outbox = ReadOutbox(own);
-        var count = ranges.Sum(static range => (long)(range.Last - range.After));
-        return _pending = new PendingList((int)Math.Min(count, int.MaxValue), () => reader.Read(parts, outbox));
+        var outbox = ReadOutbox(replica.Parts.Own);
+        return _pending = new PendingList(Count, () => reader.Read(parts, outbox));
     }
 
     /// <summary>Forgets the decoded updates, because a new room key may decrypt more of them.</summary>

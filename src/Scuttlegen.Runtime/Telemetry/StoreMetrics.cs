@@ -1,5 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
+using Scuttlegen.Monitoring;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen;
 
@@ -12,6 +14,9 @@ internal static class StoreMetrics
     private static readonly Meter Meter = new(StoreTelemetry.MeterName, StoreTelemetry.Version);
     private static readonly Lock Gate = new();
     private static readonly double[] Delays = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 60, 600, 3600, 86400];
+
+    private static readonly HashSet<string> ProblemNames =
+        [.. from rule in Enum.GetValues<StoreCondition>().Select(ConditionRule.Of) where rule.IsCounted select rule.Name];
 
     // The references are weak, so the garbage collector can free a store that is never disposed.
     private static readonly ConditionalWeakTable<IMeteredStore, object?> Open = [];
@@ -67,6 +72,12 @@ internal static class StoreMetrics
             "Open stores that have a problem",
             "scuttlegen.store.problem",
             static now => ProblemsOf(now.Health));
+        Sum(
+            "scuttlegen.sync.phase.count",
+            "{store}",
+            "Open stores that can sync",
+            "scuttlegen.sync.phase",
+            static now => PhasesOf(now.MeasureSync()));
         Sum("scuttlegen.peer.count", "{peer}", "Other peers that are present.", static now => now.Statistics.Peers);
         Sum("scuttlegen.source.count", "{source}", "Sources that have written to the log.", static now => now.Statistics.Sources);
         Sum("scuttlegen.update.count", "{update}", "Updates in the history.", static now => now.Statistics.Updates);
@@ -80,6 +91,11 @@ internal static class StoreMetrics
             "{update}",
             "Updates in the history that the authority has not decided yet.",
             static now => now.Statistics.UpdatesPending);
+        Sum(
+            "scuttlegen.update.unsent",
+            "{update}",
+            "This peer's updates that the other side does not hold yet or, with an authority, has not decided.",
+            static now => now.MeasureSync()?.Unsent ?? 0);
         Sum("scuttlegen.log.size", "By", "Size of the updates in the history.", static now => now.Statistics.LogBytes);
         Sum(
             "scuttlegen.storage.pending",
@@ -95,6 +111,14 @@ internal static class StoreMetrics
             "scuttlegen.convergence.lag",
             "For how long the state has lacked updates that this peer knows of; 0 if it lacks none.",
             static now => now.Lag);
+        Longest(
+            "scuttlegen.sync.contact.age",
+            "The time since the other side last answered.",
+            static now => now.MeasureSync()?.SinceContact ?? TimeSpan.Zero);
+        Longest(
+            "scuttlegen.sync.age",
+            "The time since the store was last up to date, and the other side took its updates.",
+            static now => now.MeasureSync()?.SinceSync ?? TimeSpan.Zero);
     }
 
     /// <summary>How long the storage took to write the updates of a turn, in seconds.</summary>
@@ -138,17 +162,14 @@ internal static class StoreMetrics
         }
     }
 
-    private static IEnumerable<(string Tag, double Value)> ProblemsOf(StoreHealth health) =>
-    [
-        ("fault", health.Fault is null ? 0 : 1),
-        ("halt", health.Halt is null ? 0 : 1),
-        ("cut", health is { UnreadableCut: null, MissingCut: null } ? 0 : 1),
-        ("upgrade", health.UpgradeNeeded is null ? 0 : 1),
-        ("divergence", health.Divergence is null ? 0 : 1),
-        ("disconnection", health.Disconnection is { IsFailure: true } ? 1 : 0),
-        ("authority", health.AuthorityPause is null ? 0 : 1),
-        ("archive", health.ArchiveFailure is null ? 0 : 1),
-    ];
+    private static IEnumerable<(string Tag, double Value)> ProblemsOf(StoreHealth health)
+    {
+        var present = health.ListConditions().FindAll(static problem => problem.Rule.IsCounted);
+        return ProblemNames.Select(name => (name, present.Exists(problem => problem.Name == name) ? 1.0 : 0));
+    }
+
+    private static IEnumerable<(string Tag, double Value)> PhasesOf(SyncReading? sync) =>
+        Enum.GetValues<SyncPhase>().Select(phase => (phase.ToString(), phase == sync?.Phase ? 1.0 : 0));
 
     /// <summary>Creates a counter, which adds up the values of open and closed stores.</summary>
     private static void Count(string name, string unit, string description, Func<StoreReading, double> read) =>

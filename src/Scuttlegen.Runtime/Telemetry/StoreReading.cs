@@ -1,3 +1,5 @@
+using Scuttlegen.Sync;
+
 namespace Scuttlegen;
 
 /// <summary>A store whose figures the metrics show.</summary>
@@ -17,10 +19,15 @@ internal interface IMeteredStore
 /// <param name="Replaying">For how long the store has merged and replayed updates since it was opened.</param>
 /// <param name="Lag">For how long the state has lacked updates that this peer knows of; zero if it lacks none.</param>
 /// <param name="Events">How often each event was raised, by the name of its type.</param>
+/// <param name="MeasureSync">Returns the figures of the sync status; <see langword="null"/> if the store cannot sync.</param>
 internal sealed record StoreReading(
     StoreStatistics Statistics,
     StoreHealth Health,
     long Dispatched,
     TimeSpan Replaying,
     TimeSpan Lag,
-    IEnumerable<(string Name, double Count)> Events);
+    IEnumerable<(string Name, double Count)> Events,
+    Func<SyncReading?> MeasureSync);
+
+/// <summary>The figures of a store's sync status.</summary>
+internal sealed record SyncReading(SyncPhase Phase, int Unsent, TimeSpan SinceContact, TimeSpan SinceSync);

@@ -21,7 +21,10 @@ internal enum AuthorityLink
 /// <param name="IsServer">Whether the sender is an authority or a host.</param>
 /// <param name="Cause">From a server: the cause for its devices' status. From a device: whether it is halted.</param>
 /// <param name="IsOnProbation">Whether a pending update may have killed the sender.</param>
-/// <param name="TimeLimit">From the authority of a store that orders by the clock: the latest logical time that it accepts now.</param>
+/// <param name="TimeLimit">
+/// In a store that orders by the clock, the latest logical time that the sender accepts now. An authority always sends it. Without one, a
+/// peer sends it while it refuses a writer's times.
+/// </param>
 internal sealed record PeerCondition(bool IsServer, SyncCause Cause, bool IsOnProbation = false, ulong? TimeLimit = null)
 {
     /// <summary>How many throttled keys a sender names at most.</summary>

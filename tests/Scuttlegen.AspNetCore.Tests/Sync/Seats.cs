@@ -22,6 +22,14 @@ public sealed record PaintedSeats(AccessControl Access, int Painted)
     public static PaintedSeats Initial { get; } = new(AccessControl.Initial, 0);
 }
 
+public sealed record RepaintedSeats(AccessControl Access, ImmutableSortedSet<int> Taken)
+{
+    public static RepaintedSeats Initial { get; } = new(AccessControl.Initial, []);
+
+    [Reducer]
+    public static RepaintedSeats Paint(RepaintedSeats state, SeatPainted action) => state with { Taken = state.Taken.Add(action.Seat) };
+}
+
 internal static class SeatRules
 {
     [Guard]
@@ -48,6 +56,17 @@ public sealed partial class ConfirmedSeatStore;
 
 [GossipStore(typeof(Seats), Name = "Seats", StateVersion = 1, Version = 2, HasAuthority = true)]
 public sealed partial class NextConfirmedSeatStore;
+
+[GossipStore(typeof(Seats), StateVersion = 1, OrdersByClock = true)]
+public sealed partial class TimedSeatStore;
+
+/// <summary>Only <see cref="ConditionTests"/> opens it, so that no other test changes its metrics.</summary>
+[GossipStore(typeof(Seats))]
+public sealed partial class MeteredSeatStore;
+
+/// <summary>A later build with the same form of the state, and one more action.</summary>
+[GossipStore(typeof(RepaintedSeats), Name = "Seats", StateVersion = 1)]
+public sealed partial class RepaintedSeatStore;
 
 [GossipStore(typeof(PaintedSeats), Name = "Seats", StateVersion = 2, Version = 2)]
 public sealed partial class LaterSeatStore;

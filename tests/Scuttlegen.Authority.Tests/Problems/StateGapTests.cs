@@ -22,7 +22,7 @@ public sealed class StateGapTests : IAsyncDisposable
     [InlineData("unreadable snapshot", "UpgradeRequired None: UnreadableCut UpgradeNeeded")]
     [InlineData("locked snapshot", "Stalled MissingRoomKey: UnreadableCut")]
     [InlineData("partial snapshot", "UpToDate None: ")]
-    [InlineData("no beginning", "CatchingUp None: ")]
+    [InlineData("no beginning", "Stalled MissingSnapshot: MissingBeginning")]
     [InlineData("locked confirmations", "Stalled MissingRoomKey: ")]
     public async Task A_device_shows_the_gap(string gap, string expected)
     {
@@ -36,6 +36,14 @@ public sealed class StateGapTests : IAsyncDisposable
             return $"{status.Phase} {status.Cause}: {string.Join(' ', set.Select(static property => property.Name))}";
         }
     }
+
+    /// <summary>A new gap needs a condition, and a case in both theories here.</summary>
+    [Theory]
+    [InlineData(nameof(A_device_shows_the_gap))]
+    [InlineData(nameof(An_authority_neither_confirms_nor_cuts))]
+    public void Each_gap_has_a_case(string theory) => Assert.Equal(
+        Enum.GetValues<StateGaps>().Length - 1,
+        GetType().GetMethod(theory)!.GetCustomAttributes(typeof(InlineDataAttribute), false).Length);
 
     [Theory]
     [InlineData("halted", "the history is halted")]

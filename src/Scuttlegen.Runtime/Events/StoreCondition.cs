@@ -1,0 +1,103 @@
+using Scuttlegen.Sync;
+using static Scuttlegen.Monitoring.ProblemSeverity;
+using static Scuttlegen.Sync.SyncPhase;
+
+namespace Scuttlegen.Monitoring;
+
+/// <summary>
+/// All that can be wrong with an open store. The sync status, health, health check, metrics and log derive from this list. If several
+/// conditions give the same phase, the first one gives its cause.
+/// </summary>
+internal enum StoreCondition
+{
+    Forbidden,
+    Revoked,
+    Unauthenticated,
+    Fault,
+    BelowMinimumVersion,
+    UnreadableUpdates,
+    LaterProtocol,
+    Halted,
+    LockedSnapshot,
+    UnreadableSnapshot,
+    LockedConfirmations,
+    LostSnapshot,
+    LockedUpdates,
+    ClockBehind,
+    AuthorityPaused,
+    NoBeginning,
+    ServerStalled,
+    ReadOnly,
+    Muted,
+    StampsAhead,
+    Throttled,
+    DecisionFails,
+    NoVerdict,
+    WriterOverQuota,
+    WriterMuted,
+    MirrorFails,
+    RoomFull,
+    DeviceOverQuota,
+    UpgradeAdvised,
+    Diverged,
+    ArchiveFails,
+    CutFails,
+    PoisonUpdate,
+    Disconnected,
+}
+
+/// <summary>How a condition is shown. <c>ConditionTests</c> has the reason for each place that ignores one.</summary>
+/// <param name="Name">Its label in metrics.</param>
+/// <param name="Severity">Its effect on the health check. A new cause of <see cref="Unhealthy"/> needs an option.</param>
+/// <param name="Phase">The phase that it gives; <see langword="null"/> if the phase ignores it.</param>
+/// <param name="Cause">The cause that goes with the phase.</param>
+internal readonly record struct ConditionRule(string Name, ProblemSeverity Severity, SyncPhase? Phase, SyncCause Cause = SyncCause.None)
+{
+    /// <summary>Whether the state lacks data that other peers have, so that the first sync is not complete.</summary>
+    public bool LacksData { get; init; }
+
+    /// <summary>Whether releases before 0.6.0 did not know the condition. Waits then ignore it below the check level 0.6.</summary>
+    public bool IsFrom06 { get; init; }
+
+    /// <summary>Whether the metric of problems counts it.</summary>
+    public bool IsCounted { get; init; } = true;
+
+    public static ConditionRule Of(StoreCondition condition) => condition switch
+    {
+        StoreCondition.Forbidden => new("access", Degraded, LockedOut),
+        StoreCondition.Revoked => new("access", Degraded, LockedOut),
+        StoreCondition.Unauthenticated => new("access", Degraded, SignedOut),
+        StoreCondition.Fault => new("fault", Unhealthy, Phase: null),
+        StoreCondition.BelowMinimumVersion => new("upgrade", Unhealthy, UpgradeRequired) { LacksData = true },
+        StoreCondition.UnreadableUpdates => new("upgrade", Degraded, UpgradeRequired) { LacksData = true },
+        StoreCondition.LaterProtocol => new("upgrade", Degraded, UpgradeRequired) { LacksData = true, IsFrom06 = true },
+        StoreCondition.Halted => new("halt", Unhealthy, Stalled, SyncCause.Halted) { LacksData = true },
+        StoreCondition.LockedSnapshot => new("key", Degraded, Stalled, SyncCause.MissingRoomKey) { LacksData = true },
+        StoreCondition.UnreadableSnapshot => new("cut", Unhealthy, Stalled, SyncCause.MissingSnapshot) { LacksData = true },
+        StoreCondition.LockedConfirmations => new("key", Degraded, Stalled, SyncCause.MissingRoomKey) { LacksData = true },
+        StoreCondition.LostSnapshot => new("cut", Unhealthy, Stalled, SyncCause.MissingSnapshot) { LacksData = true },
+        StoreCondition.LockedUpdates => new("key", Degraded, Stalled, SyncCause.MissingRoomKey) { LacksData = true },
+        StoreCondition.ClockBehind => new("clock", Degraded, Stalled, SyncCause.Clock) { LacksData = true },
+        StoreCondition.AuthorityPaused => new("authority", Unhealthy, Stalled, SyncCause.ServerPaused),
+        StoreCondition.NoBeginning => new("cut", Degraded, Stalled, SyncCause.MissingSnapshot) { LacksData = true, IsFrom06 = true },
+        StoreCondition.ServerStalled => new("server", Degraded, Stalled, SyncCause.ServerFailure),
+        StoreCondition.ReadOnly => new("access", Degraded, Stalled, SyncCause.ReadOnly),
+        StoreCondition.Muted => new("clock", Degraded, Stalled, SyncCause.Clock) { IsFrom06 = true },
+        StoreCondition.StampsAhead => new("clock", Degraded, Stalled, SyncCause.Clock),
+        StoreCondition.Throttled => new("server", Notice, Stalled, SyncCause.Throttled) { IsCounted = false },
+        StoreCondition.DecisionFails => new("server", Degraded, Stalled, SyncCause.DecisionFailure),
+        StoreCondition.NoVerdict => new("server", Degraded, Stalled, SyncCause.NoVerdict),
+        StoreCondition.WriterOverQuota => new("quota", Degraded, Stalled, SyncCause.Quota) { LacksData = true, IsFrom06 = true },
+        StoreCondition.WriterMuted => new("clock", Degraded, Stalled, SyncCause.Clock) { IsFrom06 = true },
+        StoreCondition.MirrorFails => new("server", Degraded, UpToDate, SyncCause.MirrorFailure),
+        StoreCondition.RoomFull => new("server", Degraded, UpToDate, SyncCause.RoomFull),
+        StoreCondition.DeviceOverQuota => new("quota", Degraded, Phase: null),
+        StoreCondition.UpgradeAdvised => new("upgrade", Degraded, Phase: null),
+        StoreCondition.Diverged => new("divergence", Degraded, Phase: null),
+        StoreCondition.ArchiveFails => new("archive", Degraded, Phase: null),
+        StoreCondition.CutFails => new("compaction", Degraded, Phase: null),
+        StoreCondition.PoisonUpdate => new("poison", Degraded, Phase: null) { IsCounted = false },
+        StoreCondition.Disconnected => new("disconnection", Notice, Phase: null),
+        _ => throw new ArgumentOutOfRangeException(nameof(condition), condition, "The condition has no rule."),
+    };
+}

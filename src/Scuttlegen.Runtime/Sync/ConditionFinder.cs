@@ -1,0 +1,163 @@
+using Scuttlegen.Hosting;
+using Scuttlegen.Monitoring;
+
+namespace Scuttlegen.Sync;
+
+/// <summary>Finds the conditions that have no property in <see cref="StoreHealth"/>. Needs the lock.</summary>
+internal sealed class ConditionFinder<TState>
+{
+    // The health has properties for the first four. A partial snapshot has all that this build can show; it only must not be cut again.
+    private const StateGaps NotFoundHere = StateGaps.Halted | StateGaps.LostSnapshot | StateGaps.UnreadableSnapshot | StateGaps.NoBeginning
+        | StateGaps.PartialSnapshot;
+
+    private readonly Replica<TState> _replica;
+    private readonly Contact<TState> _contact;
+    private readonly IPendingSource _pending;
+    private readonly MuteWatch? _muting;
+    private readonly List<StoreProblem> _found = [];
+
+    public ConditionFinder(Replica<TState> replica, Contact<TState> contact, IPendingSource pending)
+    {
+        (_replica, _contact, _pending) = (replica, contact, pending);
+        var (feeds, _, _, _, gossip) = replica.Parts;
+        var canBeMuted = replica.Table is { OrdersByClock: true, HasAuthority: false };
+        Refused = new RefusedFeeds<TState>(replica.Context, replica.Parts, Matters) { AnnouncesTimeLimit = canBeMuted };
+        var marks = canBeMuted ? new HeldMarks(feeds, gossip, replica.Self.Peer, contact.Counts) : null;
+        _muting = marks is null ? null : new MuteWatch(feeds, marks, source => replica.Table.RoleIn(State, source.Peer) != AccessRole.None);
+        Modules = [Refused, marks, _muting];
+    }
+
+    public Gossip.Module?[] Modules { get; }
+
+    public RefusedFeeds<TState> Refused { get; }
+
+    // A prediction must not set a phase.
+    private TState State => _replica.Order is null ? _replica.State : _replica.ConfirmedState;
+
+    /// <param name="disconnection">Why the transport is not connected, if it is not.</param>
+    public ProblemList Find(TransportDisconnected? disconnection)
+    {
+        // A keeper reads no update and knows no role, so it cannot tell a writer from a stranger.
+        if (_replica.Table.IsKeeper) return default;
+        _found.Clear();
+        FindInAccess(disconnection);
+        FindInState();
+        FindInRefusals();
+        FindOnServer();
+        FindInOwnUpdates();
+        return new ProblemList([.. _found]);
+    }
+
+    private void Add(StoreCondition condition, string message, SyncCause? cause = null) => _found.Add(new(condition, message, cause));
+
+    private void FindInAccess(TransportDisconnected? disconnection)
+    {
+        if (disconnection?.Refusal == ConnectionRefusal.Forbidden) Add(StoreCondition.Forbidden, disconnection.Reason);
+        if (disconnection?.Refusal == ConnectionRefusal.Unauthenticated) Add(StoreCondition.Unauthenticated, disconnection.Reason);
+        if (_replica.Table.IsRevokedIn(State, _replica.Self.Peer)) Add(StoreCondition.Revoked, "This key's role was taken away.");
+    }
+
+    /// <summary>Finds why the state lacks updates that this peer has received.</summary>
+    private void FindInState()
+    {
+        if (_replica.FindNeedOfUpgrade() is { MinimumVersion: null } need) Add(StoreCondition.UnreadableUpdates, need.Message);
+        var gaps = _replica.Completeness.FindGaps(ignored: NotFoundHere);
+        if (gaps.HasFlag(StateGaps.LockedSnapshot))
+            Add(StoreCondition.LockedSnapshot, "The snapshot of the log is encrypted with a room key that this peer does not hold.");
+        if (gaps.HasFlag(StateGaps.LockedConfirmations))
+            Add(StoreCondition.LockedConfirmations, "Confirmations are encrypted with a room key that this peer lacks.");
+        foreach (var (source, key) in _replica.Parts.Timeline.Decoder.Locked.Sources)
+        {
+            if (!MayWrite(_replica.Parts.Feeds[source].Source)) continue;
+            Add(StoreCondition.LockedUpdates, $"Updates are encrypted with the room key {key}, which this peer does not hold.");
+            return;
+        }
+    }
+
+    /// <summary>Finds why this peer does not take updates that others have.</summary>
+    private void FindInRefusals()
+    {
+        var isAuthority = _replica.Authority is not null;
+        if (Refused.Find(RefusalKind.OverQuota) is { } over)
+        {
+            var condition = isAuthority ? StoreCondition.DeviceOverQuota : StoreCondition.WriterOverQuota;
+            Add(condition, $"This peer lacks updates of the writer {over.Source:S}, because {over.Why}.");
+        }
+
+        // The authority's state is right without a device's updates, and the device says why they wait.
+        if (isAuthority) return;
+        if (Refused.Find(RefusalKind.TooNew) is { } newer)
+            Add(StoreCondition.LaterProtocol, $"This peer lacks updates of the writer {newer.Source:S}, which need a later Scuttlegen.");
+        if (Refused.Find(RefusalKind.TooFarAhead) is not { } ahead) return;
+        var lack = $"This peer lacks updates of the writer {ahead.Source:S}, whose times are too far ahead.";
+        if (!_replica.Table.OrdersByClock) Add(StoreCondition.WriterMuted, $"{lack} Compare its build and MaxClockLead with this one's.");
+        else if (IsAloneInRefusing(ahead)) Add(StoreCondition.ClockBehind, $"{lack} Check the date of this device, and of that one.");
+        else Add(StoreCondition.WriterMuted, $"{lack} Correct its date, and call Sync.RestampAsync there.");
+    }
+
+    private void FindOnServer()
+    {
+        if (HasTrouble(HostTroubles.MirrorFails)) Add(StoreCondition.MirrorFails, "The server cannot refresh rows from its database.");
+        var cause = _replica.Conditions.OfServer?.Cause ?? SyncCause.None;
+        if (cause == SyncCause.None) return;
+        var message = cause switch
+        {
+            SyncCause.RoomFull => "The room has reached the size that its server allows.",
+            SyncCause.ServerPaused => "The server is paused, and may lack updates.",
+            SyncCause.MirrorFailure => "The server cannot read the rows of a table from its database.",
+            _ => "The server cannot decide now.",
+        };
+        Add(cause == SyncCause.RoomFull ? StoreCondition.RoomFull : StoreCondition.ServerStalled, message, cause);
+    }
+
+    /// <summary>Finds why this peer's updates are not taken or not decided.</summary>
+    private void FindInOwnUpdates()
+    {
+        if (_contact.IsReached && _muting?.IsMuted == true)
+        {
+            Add(
+                StoreCondition.Muted,
+                "Other peers do not take this peer's updates, because one is dated far ahead. "
+                + "Make sure that this device's date is right, and then call Sync.RestampAsync.");
+        }
+
+        if (_pending.Count == 0) return;
+        var server = _replica.Conditions.OfServer;
+        if (IsReadOnly()) Add(StoreCondition.ReadOnly, "This user may now only read, so the host does not take the pending updates.");
+        if (_replica.Table.OrdersByClock && _replica.OwnFeedsAfter(server?.TimeLimit ?? _replica.Parts.Feeds.LatestAcceptedTime).Any())
+            Add(StoreCondition.StampsAhead, "Pending updates are dated far ahead of the other side's clock. Check the date.");
+        if (server?.Throttled.Contains(_replica.Self.Peer) == true)
+            Add(StoreCondition.Throttled, "This device or its user writes faster than the server allows. Updates wait for their turn.");
+        if (_pending is not AwaitedVerdicts<TState> verdicts) return;
+        if (verdicts.IsLate && HasTrouble(HostTroubles.DecisionFails))
+            Add(StoreCondition.DecisionFails, "A decision fails on the server, and pending updates wait for it.");
+        if (!verdicts.IsOverdue) return;
+        var overdue = _contact.Proof?.IsAnswered == true
+            ? "The authority answers, but has not decided this peer's updates for 30 seconds."
+            : "This peer's updates have had no verdict for 30 seconds. The authority is away or paused, or cannot read them.";
+        Add(StoreCondition.NoVerdict, overdue);
+    }
+
+    /// <summary>Whether this peer still refuses a time, and no other peer does the same.</summary>
+    private bool IsAloneInRefusing(LastingRefusal refusal)
+    {
+        var (feeds, _, _, _, gossip) = _replica.Parts;
+        var context = _replica.Context;
+        return feeds.TimeKeeper is null
+            && feeds.IsTooFarAhead(refusal.Time, feeds.LastTime)
+            && context.Members.All.All(member => !_contact.Counts(member.Source) || gossip.HasNews(member.DigestHash ?? 0, context.Now));
+    }
+
+    private bool HasTrouble(HostTroubles trouble) => (_replica.Conditions.OfServer?.Troubles & trouble) == trouble;
+
+    /// <summary>Whether updates wait in vain, because a host takes none from a reader.</summary>
+    private bool IsReadOnly() => _contact.IsProved && !MayWrite(_replica.Self)
+        && _replica.Context.Members.All.Any(static member => member.Asks is not null);
+
+    /// <summary>A device needs only the authority's feeds, because confirmations carry the accepted updates.</summary>
+    private bool Matters(Source source) => _replica is { Order: not null, Authority: null, Parts.Feeds.TimeKeeper: { } authority }
+        ? source.Peer == authority
+        : MayWrite(source);
+
+    private bool MayWrite(Source source) => _replica.Table.MayWriteIn(State, source.Peer);
+}

@@ -1,0 +1,21 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Monitoring;
+
+namespace Scuttlegen.Sync;
+
+/// <summary>Logs when a condition begins and ends. Those with a property in <see cref="StoreHealth"/> have their own messages.</summary>
+internal sealed class ProblemLog(ILogger logger)
+{
+    private StoreProblem[] _logged = [];
+
+    public void Note(StoreHealth health)
+    {
+        var present = Array.FindAll(health.Found.Items, static problem => problem.Severity > ProblemSeverity.Notice);
+        foreach (var begun in Except(present, _logged)) logger.ProblemBegan(begun.Name, begun.Message);
+        foreach (var ended in Except(_logged, present)) logger.ProblemEnded(ended.Name, ended.Message);
+        _logged = present;
+    }
+
+    private static IEnumerable<StoreProblem> Except(StoreProblem[] problems, StoreProblem[] others) =>
+        problems.ExceptBy(others.Select(static other => other.Condition), static problem => problem.Condition);
+}
