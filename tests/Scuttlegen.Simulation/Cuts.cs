@@ -74,4 +74,7 @@ internal enum Extras
 
     /// <summary>An authority confirms the order (<see cref="AuthorityScenario"/>). The seed decides on copies and cuts.</summary>
     Authority = 4,
+
+    /// <summary>Some obstacles stay, and the sync status has to show them (<see cref="StatusScenario"/>).</summary>
+    Status = 8,
 }

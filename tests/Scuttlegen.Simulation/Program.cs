@@ -19,7 +19,8 @@ if (!TryRead("--seeds", searches ? int.MaxValue : 1000, out var seeds)
 {
     Console.Error.WriteLine(
         "Usage: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
-        + "[--search MINUTES] [--seeds N] [--first S] [--plain] [--copies] [--cuts] [--authority] [--host] [--decisions] [--trace]");
+        + "[--search MINUTES] [--seeds N] [--first S] "
+        + "[--plain] [--copies] [--cuts] [--authority] [--status] [--host] [--decisions] [--trace]");
     return 2;
 }
 
@@ -33,6 +34,7 @@ if (args.Contains("--host") || args.Contains("--decisions"))
     return Scuttlegen.Simulation.Host.HostRuns.Run(first, seeds, args.Contains("--trace"), args.Contains("--decisions"));
 var extras = (args.Contains("--copies") ? Extras.Copies : Extras.None) | (args.Contains("--cuts") ? Extras.Cuts : Extras.None);
 if (args.Contains("--authority")) extras = Extras.Authority;
+if (args.Contains("--status")) extras = Extras.Status;
 var watch = Stopwatch.StartNew();
 if (args.Contains("--trace"))
 {

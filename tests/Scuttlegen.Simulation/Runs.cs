@@ -10,6 +10,7 @@ internal static class Runs
         string.Create(CultureInfo.InvariantCulture, $"dotnet run -c Release --project tests/Scuttlegen.Simulation -- --first {seed} ")
             + "--seeds 1 "
             + (extras.HasFlag(Extras.Authority) ? "--authority " : "")
+            + (extras.HasFlag(Extras.Status) ? "--status " : "")
             + $"{(extras.HasFlag(Extras.Copies) ? "--copies " : "")}{(extras.HasFlag(Extras.Cuts) ? "--cuts " : "")}--trace";
 
     /// <summary>Runs one seed.</summary>
@@ -19,7 +20,9 @@ internal static class Runs
         scenario = null;
         try
         {
-            scenario = extras.HasFlag(Extras.Authority) ? new AuthorityScenario(seed, trace) : new Scenario(seed, extras, trace);
+            scenario = extras.HasFlag(Extras.Authority) ? new AuthorityScenario(seed, trace)
+                : extras.HasFlag(Extras.Status) ? new StatusScenario(seed, trace)
+                : new Scenario(seed, extras, trace);
             scenario.Run();
             return null;
         }

@@ -14,6 +14,7 @@ internal static class Search
         Of("--copies", Extras.Copies),
         Of("--cuts", Extras.Cuts),
         Of("--authority", Extras.Authority),
+        Of("--status", Extras.Status),
         new("--host", Threads: 1, static seed => HostRuns.Run(seed, decides: false, trace: null, out _)),
         new("--decisions", Threads: 1, static seed => HostRuns.Run(seed, decides: true, trace: null, out _)),
     ];

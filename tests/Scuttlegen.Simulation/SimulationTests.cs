@@ -36,6 +36,15 @@ public class SimulationTests
     [MemberData(nameof(Blocks))]
     public void Peers_converge_and_lose_no_update_when_logs_are_cut(int block) => Assert.Empty(Run(Extras.Cuts, block).Failures);
 
+    [Fact]
+    public void Peers_that_are_up_to_date_and_run_the_same_build_have_the_same_state()
+    {
+        var seen = new HashSet<string>();
+        Assert.Empty(Runs.RunAll(first: 0, count: 100, Extras.Status, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)));
+        string[] conditions = ["ClockBehind", "LockedUpdates", "Muted", "UnreadableUpdates", "WriterMuted", "WriterOverQuota"];
+        Assert.All(conditions, condition => Assert.Contains($"the condition {condition}", seen));
+    }
+
     /// <summary>Each of these seeds has found a fault that few others find.</summary>
     [Theory]
     [InlineData(2001722, nameof(Extras.None))]
