@@ -16,6 +16,18 @@ namespace Scuttlegen;
 /// </content>
 internal sealed partial class FeedSet
 {
+    private readonly HashSet<Source> _claimed = [];
+
+    /// <summary>The sources in which re-issues claim places, although this peer has no fork proof of them.</summary>
+    public IEnumerable<Source> SourcesThatLackProofs => _claimed.Where(source => Proofs.Of(source) is null);
+
+    /// <summary>Signs the last batch of a frozen feed of this peer's key, if a fork has cut off the signature of its run.</summary>
+    public void SignEnd(Feed feed)
+    {
+        if (Signatures.AreRequired && feed.SignedCount < feed.BatchCount && IsProvable(feed))
+            feed.SignLast(Signatures.Sign(feed.Source, feed[feed.BatchCount - 1], feed.Head).Signature);
+    }
+
     /// <summary>
     /// Whether a run is the next one of its feed, and has a re-issue that claims a place which no fork proof has freed here yet. Until the
     /// proof arrives, the history would show that update under another id, and edits that name this id would be lost.

@@ -23,11 +23,20 @@ internal sealed partial class FeedSet
         ? []
         : _refusedTimes.Where(item => Proofs.Of(item.Key) is null && IsTooFarAhead(item.Value, LastTime)).Select(static item => item.Key);
 
+    /// <summary>Whether peers with this clock refuse the cut with which the log begins. A signed cut may have any time.</summary>
+    public bool IsCutTooFarAhead => !Signatures.AreRequired && _cutTime > _timeLimit.Latest(LastTime, cutTime: 0);
+
     private ulong LatestAfterTimeKeeper => FollowsTimeKeeper
         ? _feeds.Max(feed => feed.Source.Peer == TimeKeeper ? feed.LastTime : 0) + LeadAfterTimeKeeper
         : 0;
 
-    /// <summary>Lowers <see cref="LastTime"/>, so that new updates do not follow batches that the authority will not accept.</summary>
+    /// <summary>The feeds with batches after a logical time.</summary>
+    public IEnumerable<Feed> EndingAfter(ulong time) => _feeds.Where(feed => feed.BatchCount > 0 && feed.LastTime > time);
+
+    /// <inheritdoc cref="ForkProof.IsRestamp"/>
+    public bool IsRestamped(Source source) => Proofs.Of(source)?.IsRestamp == true;
+
+    /// <summary>Lowers <see cref="LastTime"/>, so that new updates do not follow batches that are gone or too far ahead.</summary>
     public void ForgetTimesAfter(ulong time) => LastTime = Math.Max(
         _cutTime, _feeds.Max(feed => feed.CountBatchesUntil(time) is > 0 and var count ? feed[count - 1].Header.LastTime : 0));
 

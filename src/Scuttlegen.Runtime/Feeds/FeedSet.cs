@@ -165,6 +165,7 @@ internal sealed partial class FeedSet
     {
         RemoveFromDigest(feed);
         feed.Append(batch, after);
+        if (batch.Header.Place is { } place) _claimed.Add(place.Source);
         Evidence.RemoveEntered(feed.Source, after.Prefix);
         AddToDigest(feed);
         LastTime = Math.Max(LastTime, batch.Header.LastTime);

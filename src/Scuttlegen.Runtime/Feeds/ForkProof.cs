@@ -24,6 +24,9 @@ internal sealed class ForkProof : IComparable<ForkProof>
     /// </summary>
     public const int MaxLinks = 2 * Feed.MaxRunBatches;
 
+    /// <summary>The kind in the batch that an author signs only to end its feed before stamps that are too far ahead.</summary>
+    public const string RivalKind = "$void";
+
     private const int Fields = 5;
 
     // A branch has the header and the body hash of its first batch, and a signature or null. Its links, if any, are a fourth field.
@@ -31,6 +34,7 @@ internal sealed class ForkProof : IComparable<ForkProof>
 
     // The record without signatures and links.
     private readonly byte[] _claim;
+    private bool? _isRestamp;
 
     private ForkProof(StoreId store, Source source, ChainHash before, ForkBranch one, ForkBranch other)
     {
@@ -62,6 +66,9 @@ internal sealed class ForkProof : IComparable<ForkProof>
     /// The first 8 bytes of the claim's SHA-256. Peers send it to each other to find out whether they hold the same proof.
     /// </summary>
     public ulong Hash { get; }
+
+    /// <summary>Whether the author has made this fork to give its updates new stamps.</summary>
+    public bool IsRestamp => _isRestamp ??= IsRival(One) || IsRival(Other);
 
     /// <summary>Whether the proof carries a signature, genuine or not.</summary>
     public bool IsSigned => !One.Signature.IsEmpty || !Other.Signature.IsEmpty;
@@ -115,6 +122,8 @@ internal sealed class ForkProof : IComparable<ForkProof>
         var order = FirstSequence.CompareTo(other.FirstSequence);
         return order != 0 ? order : _claim.AsSpan().SequenceCompareTo(other._claim);
     }
+
+    private static bool IsRival(ForkBranch branch) => BatchHeader.Read(branch.First.Header.Span).Kinds is [RivalKind];
 
     private static ForkBranch Claim(ForkBranch branch) => new(branch.First, Links: [], Signature: default);
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using Scuttlegen.Runtime;
 using Scuttlegen.Wire;
 
@@ -31,6 +32,20 @@ internal sealed partial class Timeline<TState>
         _decoder.Truncate(source, durable);
         Reissues.Remove(source, durable);
         return removed.ToImmutable();
+    }
+
+    /// <summary>Gives the local actions after a logical time the times that directly follow it, and returns the last of these.</summary>
+    public ulong MoveLocalActionsTo(ulong time)
+    {
+        if (_table.LocalKinds.IsEmpty) return time;
+        var moved = _log.View().Stretches.SelectMany(static stretch => MemoryMarshal.ToEnumerable(stretch))
+            .Where(IsLater)
+            .Select((entry, i) => new LogEntry(entry.Action, entry.Kind, time + 1 + (uint)i, sequence: 0, entry.WallClock, entry.Source))
+            .ToList();
+        if (moved.Count > 0) ChangeNow(new LogChange<TState>(IsLater, moved));
+        return time + (uint)moved.Count;
+
+        bool IsLater(LogEntry entry) => entry.Sequence == 0 && entry.Time > time;
     }
 
     /// <summary>Moves the updates that come after the last durable one of a feed to another feed. They keep their logical times.</summary>

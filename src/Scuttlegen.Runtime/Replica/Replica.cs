@@ -92,7 +92,7 @@ internal sealed partial class Replica<TState>
         _actions = new OwnActions<TState>(table, store, _own, _timeline, Output);
         _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output)
         {
-            WallClock = table.HasAuthority && table.OrdersByClock ? ReadWallClock : null,
+            WallClock = table.OrdersByClock ? ReadWallClock : null,
         };
         _admissions = new Admissions<TState>(Context, table, _timeline.Decoder, Answer);
         var forks = new ForkReports(Output);
@@ -107,6 +107,13 @@ internal sealed partial class Replica<TState>
             Output,
             Context.Refusals,
             forks);
+        Restamper = new Restamper<TState>(Context, table, _feeds, _intake, _own, _timeline)
+        {
+            WallClock = ReadWallClock,
+            ChangeSource = ChangeSource,
+            PassOnFeedChanges = PassOnFeedChanges,
+            HandOutBatches = HandOutBatches,
+        };
         _timeline.SavedBatchRead = _intake.NoteKinds;
         var fingerprint = Fingerprint.Of(table);
         _gossip = new GossipProtocol(Context, _feeds, _intake, forks, fingerprint);
@@ -134,6 +141,8 @@ internal sealed partial class Replica<TState>
     /// <summary>The modules, and what they share.</summary>
     public ModuleContext Context { get; }
 
+    public Restamper<TState> Restamper { get; }
+
     /// <summary>The batches, frames and events since the last call of <see cref="TakeOutput"/>.</summary>
     public TurnOutput Output { get; } = new();
 
@@ -150,7 +159,7 @@ internal sealed partial class Replica<TState>
         {
             // EndTurn writes again the updates that a fork has cut off, but only while no pull awaits its answer. If it can do so now,
             // begin the next turn at once.
-            if (_reissuer.IsDue && !_gossip.IsPulling) return Now;
+            if ((_reissuer.IsDue && !_gossip.IsPulling) || Restamper.IsDue) return Now;
             var due = _timeline.HasUnmerged && Rewriting is null ? _timeline.UnmergedSince + LongestWaitForPull : TimeSpan.MaxValue;
             if (Context.Jobs.Deadline < due) due = Context.Jobs.Deadline;
             foreach (var module in Context.Modules)
@@ -256,11 +265,13 @@ internal sealed partial class Replica<TState>
         }
 
         LoadAfterClosedGaps();
-        TakeBackWrongStamps();
+        if (Table.OrdersByClock && Order is not null && !_gossip.IsPulling && Conditions.TimeLimit is { } limit)
+            Restamper.FollowAuthority(Order, limit);
+        var hasTurnedBack = Table.OrdersByClock && Order is null && Restamper.EndTurn();
 
         // If a fork has cut off updates of this peer, write them again, but not while a pull awaits its answer. The answer may show that
         // another process of this peer has done so already.
-        if (_reissuer.IsDue && !_gossip.IsPulling) _reissuer.ReissueAll(Now);
+        if (_reissuer.IsDue && (hasTurnedBack || !_gossip.IsPulling)) _reissuer.ReissueAll(Now);
         HandOutBatches();
 
         // The order knows an update by the hash of its batch, so it reads this peer's updates only now.
@@ -269,7 +280,7 @@ internal sealed partial class Replica<TState>
         _gossip.BroadcastForks();
 
         // While a pull awaits its answer, delay the merge, but no longer than LongestWaitForPull.
-        var isDue = !_gossip.IsPulling || now - _timeline.UnmergedSince >= LongestWaitForPull;
+        var isDue = hasTurnedBack || !_gossip.IsPulling || now - _timeline.UnmergedSince >= LongestWaitForPull;
         if (_timeline.HasUnmerged && Rewriting is null && isDue) _timeline.Merge(DriverReplays);
 
         // The rest reads the history, so it waits until the history contains all received updates.
@@ -277,6 +288,9 @@ internal sealed partial class Replica<TState>
         _minimumVersion.Check(_timeline);
         if (_intake.WaitingCount > 0) _admissions.Ask(_intake, GetHistory);
     }
+
+    /// <inheritdoc cref="Restamper{TState}.OwnFeedsAfter"/>
+    public IEnumerable<Feed> OwnFeedsAfter(ulong time) => Restamper.OwnFeedsAfter(time);
 
     /// <summary>Returns the output since the last call.</summary>
     public TurnOutput TakeOutput() => Output.Take();
@@ -358,6 +372,7 @@ internal sealed partial class Replica<TState>
         try
         {
             _reissuer.Follow(_intake.Changes);
+            Restamper.Follow(_intake.Changes);
             _timeline.Follow(_intake.Changes, Now);
         }
         finally

@@ -111,6 +111,24 @@ public abstract class StoreSync
     public abstract Task ResumeAsync(CancellationToken cancellationToken = default);
 
     /// <summary>
+    /// Gives new stamps and dates to this peer's updates that are more than <see cref="StoreOptions.MaxClockLead"/> ahead of its clock, so
+    /// that other peers accept them. Correct the clock first. Completes when the result is durable, also while the store is offline.
+    /// </summary>
+    /// <remarks>
+    /// The updates keep their order and their ids, and each takes effect once. This peer changes to a new source, and all peers raise
+    /// <see cref="ForkDetected"/>. Without <see cref="GossipStoreAttribute.OrdersByClock"/>, the call does nothing.
+    /// </remarks>
+    /// <param name="cancellationToken">Ends the wait. The updates may be restamped nevertheless.</param>
+    /// <returns>How many updates were written again; 0 if none was too far ahead, as while the clock is still wrong.</returns>
+    /// <exception cref="InvalidOperationException">
+    /// The store has an authority: it then restamps by itself. Or work could be lost: updates of another peer or an unsigned cut are too
+    /// far ahead as well, a room key is missing, or a verifier could refuse the new updates.
+    /// </exception>
+    /// <exception cref="StoreFaultedException">The store stopped.</exception>
+    /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
+    public abstract Task<int> RestampAsync(CancellationToken cancellationToken = default);
+
+    /// <summary>
     /// Reads the updates that the authority has decided, the newest first. Those before the last checkpoint come from the host, a page at a
     /// time, and are not stored here. The list ends early where the host has erased or lost updates, or where a room key is missing.
     /// </summary>

@@ -181,6 +181,24 @@ internal sealed class StoreSync<TState> : StoreSync
 
     public override Task ResumeAsync(CancellationToken cancellationToken = default) => _driver.ResumeAsync(cancellationToken).AsTask();
 
+    public override async Task<int> RestampAsync(CancellationToken cancellationToken = default)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        _driver.ThrowIfUnusable();
+        if (!_driver.Table.OrdersByClock) return 0;
+        if (_driver.Table.HasAuthority)
+            throw new InvalidOperationException("A store with an authority restamps by itself. Correct the clock, and connect to it.");
+        var request = _driver.Use(static replica => replica.Restamper.Request());
+        _ = _driver.TakeTurnAsync();
+        await WaitUntilAsync(() => request.IsServed, cancellationToken).ConfigureAwait(false);
+        if (request.Obstacle is { } obstacle) throw new InvalidOperationException($"The updates cannot be restamped. {obstacle}");
+        var (written, replay) = _driver.Use(static replica => (replica.WrittenCount, replica.Rewriting));
+        await WaitUntilAsync(() => _driver.Use(IsDone), cancellationToken).ConfigureAwait(false);
+        return request.Count;
+
+        bool IsDone(Replica<TState> replica) => replica.DurableCount >= written && (replay is null || replica.Rewriting != replay);
+    }
+
     /// <returns><see langword="false"/>, so that a wait goes on.</returns>
     private bool ThrowIfCannotSync() => _tracker.CanSync ? false : throw new InvalidOperationException(
         "The store has no transport that reaches other devices, so it would wait for ever. Give it one, for example UseWebSocket.");

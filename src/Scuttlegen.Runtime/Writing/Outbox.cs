@@ -29,6 +29,9 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
     // The size of all batches in _sealed and _storing.
     private long _batchBytes;
 
+    // How many updates are being stored under the former source.
+    private ulong _leftBehind;
+
     /// <inheritdoc cref="BatchBuilder.MaxBytes"/>
     public int MaxBatchBytes
     {
@@ -97,6 +100,14 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
             _lastSealed = moved.Header.LastSequence;
             batch = moved;
         }
+    }
+
+    /// <summary>Lets the source change while batches are being stored. These stay in the old feed.</summary>
+    public void LeaveStoringBehind()
+    {
+        _leftBehind += (ulong)_storing.Sum(static item => item.Batch.Header.Count);
+        _batchBytes -= _storing.Sum(static item => (long)item.Batch.Length);
+        _storing.Clear();
     }
 
     /// <summary>Gets the payload of each newly dispatched update.</summary>
@@ -216,6 +227,7 @@ internal sealed class Outbox(ChainHash start, bool areEncrypted = false, int ver
     /// <summary>Notes that the batches which were handed out are durable.</summary>
     public void Stored()
     {
+        (DurableCount, _leftBehind) = (DurableCount + _leftBehind, 0);
         foreach (var (batch, _, _) in _storing)
         {
             _batchBytes -= batch.Length;

@@ -22,7 +22,7 @@ internal sealed class Reissuer<TState>(
     // The batches that ReportLeftBehind has reported, by the first 8 bytes of the chain hash after them.
     private readonly HashSet<ulong> _leftBehind = [];
 
-    /// <summary>The clock, if updates that are too far ahead keep their ids under new stamps and dates.</summary>
+    /// <summary>The clock, if the store orders by it. Updates that are too far ahead can then get new stamps and dates.</summary>
     public Func<long>? WallClock { get; init; }
 
     /// <summary>Whether there may be updates to write again.</summary>
@@ -41,7 +41,8 @@ internal sealed class Reissuer<TState>(
     public void ReissueAll(TimeSpan now)
     {
         IsDue = false;
-        foreach (var source in feeds.Evidence.Sources.Where(source => source.Peer == own.Source.Peer).Order().ToList())
+        var sources = feeds.Evidence.Sources.Where(source => source.Peer == own.Source.Peer).Order().ToLookup(IsRestampRequested);
+        foreach (var source in sources[false])
         {
             // The updates on the oldest branch of a frozen feed keep their places in the history (FormerPlaces). Without a fork proof, no
             // branch has this right, because the feed is not frozen: its updates were cut off by a snapshot that covers another branch.
@@ -57,6 +58,24 @@ internal sealed class Reissuer<TState>(
 
             if (stamps.Count > 0) output.Raise(new UpdatesReissued(source, stamps.ToImmutable()));
         }
+
+        RestampAll(sources[true], now);
+    }
+
+    /// <summary>Whether the application has asked for new stamps. The proof shows that, also after a restart.</summary>
+    private bool IsRestampRequested(Source source) => WallClock is not null && timeline.Order is null && feeds.IsRestamped(source);
+
+    /// <summary>Writes the batches of all these sources in their former order, and in one turn, so that no new update intervenes.</summary>
+    private void RestampAll(IEnumerable<Source> sources, TimeSpan now)
+    {
+        var stamps = sources.ToDictionary(static source => source, static _ => ImmutableArray.CreateBuilder<RestampedUpdate>());
+        var oldest = stamps.Keys.SelectMany(source => OldestBranch(feeds.Proofs.Of(source)!)).ToHashSet();
+        foreach (var source in stamps.Keys) ReportLeftBehind(source);
+        var batches = stamps.Keys.SelectMany(feeds.Evidence.Of, static (source, batch) => (source, batch));
+        foreach (var (source, batch) in batches.OrderBy(static item => item.batch.Batch.Header.BaseTime))
+            Reissue(source, batch, oldest.Contains(batch.After.Prefix), stamps[source], now);
+        foreach (var (source, written) in stamps.Where(static item => item.Value.Count > 0))
+            output.Raise(new UpdatesReissued(source, written.ToImmutable()));
     }
 
     /// <summary>
@@ -105,6 +124,7 @@ internal sealed class Reissuer<TState>(
         var opened = encryption.Open(source, cutOff.Batch);
         if (!opened.IsOpen) return;
         var updates = opened.Updates;
+        var mayRestamp = WallClock is not null && (timeline.Order is not null || IsRestampRequested(source));
         for (var i = 0; updates.MoveNext(); i++)
         {
             var origin = first with { Sequence = first.Sequence + (uint)i };
@@ -119,7 +139,7 @@ internal sealed class Reissuer<TState>(
             if (updates.Payload.Length > (kind == Confirmation.Kind ? Confirmation.MaxPayloadBytes : WireLimits.MaxPayloadBytes)) continue;
             if (own.Outbox.IsFull) return;
             var former = header.Place?.After(i) ?? new FormerPlace(source, updates.Sequence, updates.Time);
-            var isRestamped = WallClock is not null && feeds.IsTooFarAhead(former.Time, own.LastTime);
+            var isRestamped = mayRestamp && feeds.IsTooFarAhead(former.Time, own.LastTime);
 
             // The date of a confirmation is the server time that its updates were reduced with.
             var wallClock = isRestamped && kind != Confirmation.Kind ? Math.Clamp(WallClock!(), 0, updates.WallClock) : updates.WallClock;
@@ -131,7 +151,8 @@ internal sealed class Reissuer<TState>(
             // new logical time must then be later than the former one, so raise it if necessary: after a restore from a backup, this peer
             // may know only earlier times. But if the former time is too far ahead, the update gets a new place instead. Without
             // signatures, anybody can forge an update of this peer with a very high time.
-            FormerPlace? place = (keepsPlace || header.Place is not null) && !feeds.IsTooFarAhead(former.Time, time) ? former : null;
+            var isNear = (isRestamped && timeline.Order is null) || !feeds.IsTooFarAhead(former.Time, time);
+            FormerPlace? place = (keepsPlace || header.Place is not null) && isNear ? former : null;
             if (place is not null) time = Math.Max(time, former.Time + 1);
             var stamp = new Stamp(time, own.Source);
             own.Outbox.Reissue(origin, place, header.Version, kind, stamp.Time, wallClock, updates.Payload);

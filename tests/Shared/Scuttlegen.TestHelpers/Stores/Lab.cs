@@ -209,6 +209,9 @@ internal sealed class Lab(int seed, bool isSigned = false)
         /// <summary>The room keys, from the next start on.</summary>
         public TestCipher? Cipher { get; set; }
 
+        /// <summary>Returns the milliseconds since the Unix epoch, from the next start on.</summary>
+        public Func<long>? WallClock { get; set; }
+
         public bool IsUp => _driver is not null;
 
         public Replica<Ledger> Replica => _driver!.Replica;
@@ -233,7 +236,8 @@ internal sealed class Lab(int seed, bool isSigned = false)
                 _lab.NextIncarnation,
                 _lab.NewSigner(Disk.Self.Peer),
                 _lab.Secret,
-                Cipher) { MaxSourcesWithoutComparison = _lab.ComparesAlways ? 0 : 64 };
+                Cipher,
+                WallClock) { MaxSourcesWithoutComparison = _lab.ComparesAlways ? 0 : 64 };
             Disk.LoadInto(replica);
             replica.Connected(_lab.Now);
             _driver = new SynchronousDriver<Ledger>(replica, () => Disk.Batches);

@@ -38,6 +38,8 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
     /// <summary>The verifier of <see cref="Added"/>, if a test wants one.</summary>
     public Func<Update, FeedPrefix, bool>? Verifying { get; init; }
 
+    public bool VerifierReadsFeed { get; init; } = true;
+
     /// <summary>The signer of <see cref="Added"/>, if a test wants one.</summary>
     public Func<Added, SignerContext, CancellationToken, ValueTask<object>>? Signing { get; init; }
 
@@ -86,7 +88,7 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
 
     private KindHooks HooksOfAdded =>
         (Admitting is null ? KindHooks.None : KindHooks.Admission)
-        | (Verifying is null ? KindHooks.None : KindHooks.Verifier | KindHooks.FeedPrefix)
+        | (Verifying is null ? KindHooks.None : KindHooks.Verifier | (VerifierReadsFeed ? KindHooks.FeedPrefix : KindHooks.None))
         | (Signing is null ? KindHooks.None : KindHooks.AsyncSigner);
 
     public override bool Verify(int kind, object action, Update update, FeedPrefix prefix, ref string verifier) =>
