@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using ReleaseProgram;
+using Scuttlegen.Nats;
 
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>
-/// An unsigned peer of the board that runs the code of any release, with a chosen <see cref="StoreOptions.MaxClockLead"/>. The peers that
+/// A peer of the board that runs the code of any release, with a chosen <see cref="StoreOptions.MaxClockLead"/>. The peers that
 /// releases have left take no such option, so this class opens the store by reflection. A <see cref="Peer"/> is only its transport.
 /// </summary>
 internal sealed class ReleasedBoardPeer : IAsyncDisposable
@@ -28,6 +29,16 @@ internal sealed class ReleasedBoardPeer : IAsyncDisposable
     /// <summary>The name of the store that a keeper keeps.</summary>
     public string KeptStore { get; init; } = "board";
 
+    /// <summary>The address of a NATS server with an archive, which then is the only transport.</summary>
+    public string? Nats { get; init; }
+
+    /// <summary>The method of <see cref="Log"/> that chooses the key.</summary>
+    public string Signing { get; init; } = nameof(Log.Unsigned);
+
+    public TimeProvider Clock { get; init; } = TimeProvider.System;
+
+    public dynamic Store => _store!;
+
     /// <summary>The names of the types of all events.</summary>
     public IReadOnlyList<string> Events => [.. _events];
 
@@ -47,9 +58,12 @@ internal sealed class ReleasedBoardPeer : IAsyncDisposable
         var options = (dynamic)Activator.CreateInstance(_typeOf(typeof(StoreOptions)))!;
         if (maxClockLead is { } lead) options.GetType().GetProperty(nameof(StoreOptions.MaxClockLead)).SetValue(options, lead);
         options = Call(typeof(Log), nameof(Log.Quick), options);
-        options = Call(typeof(Log), nameof(Log.Unsigned), options);
+        options = Call(typeof(Log), Signing, options);
+        options.GetType().GetProperty(nameof(StoreOptions.TimeProvider)).SetValue(options, Clock);
         options = Call(typeof(SqliteStoreOptionsExtensions), nameof(SqliteStoreOptionsExtensions.UseSqlite), options, path);
-        options = Call(typeof(StoreOptionsExtensions), nameof(StoreOptionsExtensions.UseTransport), options, _transport);
+        options = Nats is null
+            ? Call(typeof(StoreOptionsExtensions), nameof(StoreOptionsExtensions.UseTransport), options, _transport)
+            : Call(typeof(NatsStoreOptionsExtensions), nameof(NatsStoreOptionsExtensions.UseNats), options, Nats, NewArchiveOptions());
         object configure = Returning(options);
         _store = await Call(store, "OpenAsync", store == typeof(StoreKeeper) ? [KeptStore, configure] : [configure]);
         _store.SubscribeToEvents((Action<object>)Note);
@@ -72,6 +86,13 @@ internal sealed class ReleasedBoardPeer : IAsyncDisposable
 
     private static object[] WithDefaults(MethodBase method, object[] arguments) =>
         [.. arguments, .. method.GetParameters().Skip(arguments.Length).Select(static _ => Type.Missing)];
+
+    private object NewArchiveOptions()
+    {
+        var archive = Activator.CreateInstance(_typeOf(typeof(NatsArchiveOptions)))!;
+        archive.GetType().GetProperty(nameof(NatsArchiveOptions.Timeout))!.SetValue(archive, TimeSpan.FromMinutes(1));
+        return archive;
+    }
 
     private dynamic Call(Type type, string name, params object[] arguments)
     {

@@ -9,6 +9,9 @@ namespace Scuttlegen;
 /// </summary>
 internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed own, GossipProtocol gossip, SnapshotTransfer snapshots)
 {
+    // The positions at which this peer has seen the proofs of restamped feeds.
+    private readonly Dictionary<Source, ulong> _proofPositions = [];
+
     public static ArchiveComparison Of<TState>(Replica<TState> replica) =>
         new(replica.StoreId, replica.Parts.Feeds, replica.Parts.Own, replica.Parts.Gossip, replica.Snapshots);
 
@@ -28,6 +31,18 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     /// <summary>Whether this peer holds no updates at all.</summary>
     public bool IsEmpty => feeds.DigestHash == 0;
 
+    /// <summary>The feeds that this peer adds at once: those that it has restamped, then its present one.</summary>
+    public Source[] OwnSources =>
+        [.. feeds.Proofs.All.Where(proof => proof.Source.Peer == Self.Peer && proof.IsRestamp).Select(static proof => proof.Source), Self];
+
+    /// <inheritdoc cref="FeedSet.SourcesThatLackProofs"/>
+    public Source[] SourcesThatLackProofs => [.. feeds.SourcesThatLackProofs];
+
+    /// <summary>Where the batches of a feed end in the archive, given its last entry. A restamp's proof follows the whole feed.</summary>
+    public ArchiveEntryInfo EndOfBatches(ArchiveEntryInfo last) => IsRestampProof(last) && feeds.TryGet(last.Source, out var feed)
+        ? last with { Sequence = feed.LastSequence, Hash = feed.Head.Prefix }
+        : last;
+
     /// <summary>The last sequence that this peer holds of a source; 0 if it holds none.</summary>
     public ulong LastSequenceOf(Source source) => feeds.TryGet(source, out var feed) ? feed.LastSequence : 0;
 
@@ -36,6 +51,8 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     {
         if (!feeds.TryGet(archived.Source, out var feed)) return archived.Sequence > 0;
         if (archived.Sequence <= feed.CoveredSequence || Holds(feed, archived)) return false;
+        if (feeds.IsRestamped(feed.Source) && feed.LastSequence < feed.FrozenAt) return true;
+        if (IsRestampProof(archived)) return false;
 
         // Of a frozen feed, this peer lacks batches only if it is their author and does not hold them as evidence yet. Nobody else needs
         // the batches beyond the feed's end: the author writes their updates again.
@@ -101,7 +118,7 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
         {
             var feed = feeds[i];
             var end = archived.GetValueOrDefault(feed.Source);
-            if (NextBatch(feed, end) >= 0 || ProofFor(feed, end) is not null) missing.Add(feed.Source);
+            if (LacksRestampProof(feed, end) || NextBatch(feed, end) >= 0 || ProofFor(feed, end) is not null) missing.Add(feed.Source);
         }
 
         return missing;
@@ -118,6 +135,7 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     public ArchiveEntry? NextEntry(Source source, ArchiveEntryInfo archived, int maxFrameBytes)
     {
         if (!feeds.TryGet(source, out var feed)) return null;
+        if (feeds.IsRestamped(source)) return NextOfRestamped(feed, archived, maxFrameBytes);
         if (ProofFor(feed, archived) is { } proof)
         {
             var (sequence, hash) = feeds.ProvableEnd(feed);
@@ -126,13 +144,49 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
                 ProofMessage.ToFrame(store, own.Source, proof));
         }
 
-        var next = NextBatch(feed, archived);
+        return EntryFrom(feed, NextBatch(feed, archived), archived, maxFrameBytes);
+    }
+
+    /// <summary>
+    /// The batches of a restamped feed, and then its proof. The proof's entry names a sequence and a hash that no feed has. So peers of all
+    /// versions read it, also if they hold the whole feed. Without the proof they would give the re-issued updates other ids.
+    /// </summary>
+    private ArchiveEntry? NextOfRestamped(Feed feed, ArchiveEntryInfo archived, int maxFrameBytes)
+    {
+        if (feed.Source.Peer == Self.Peer) feeds.SignEnd(feed);
+        if (!LacksRestampProof(feed, archived)) return EntryFrom(feed, NextBatch(feed, archived), archived, maxFrameBytes);
+
+        // Add the last run again. Its archived signature may also cover batches that are too far ahead, and peers refuse such a run.
+        var first = feeds.Signatures.AreRequired && archived.Sequence > feed.FrozenAt ? feed.BatchCount - 1 : -1;
+        while (first > 0 && feed.FirstSignedFrom(first - 1) == feed.BatchCount - 1) first--;
+        var proof = feeds.Proofs.Of(feed.Source)!;
+        return EntryFrom(feed, first, archived, maxFrameBytes) ?? new ArchiveEntry(
+            new ArchiveEntryInfo(feed.Source, feed.FrozenAt + 1, feed.FrozenAt + 1, proof.Hash, archived.Position),
+            ProofMessage.ToFrame(store, own.Source, proof));
+    }
+
+    private bool IsRestampProof(ArchiveEntryInfo entry) => feeds.Proofs.Of(entry.Source)?.Hash == entry.Hash;
+
+    /// <summary>Whether the archive has all batches of a restamped feed, but not the proof after them.</summary>
+    private bool LacksRestampProof(Feed feed, ArchiveEntryInfo archived)
+    {
+        if (!feeds.IsRestamped(feed.Source) || feed.LastSequence < feed.FrozenAt) return false;
+        var hasBatches = Math.Max(archived.Sequence, feed.CoveredSequence) >= feed.FrozenAt;
+        if (IsRestampProof(archived)) _proofPositions[feed.Source] = archived.Position;
+        else if (!hasBatches || archived.Hash == 0) _proofPositions.Remove(feed.Source);
+
+        // Earlier versions add the proof once more, in their own form. Leave that entry last, or both versions would add proofs for ever.
+        return hasBatches && archived.Position < _proofPositions.GetValueOrDefault(feed.Source, ulong.MaxValue);
+    }
+
+    private ArchiveEntry? EntryFrom(Feed feed, int next, ArchiveEntryInfo archived, int maxFrameBytes)
+    {
         if (next < 0) return null;
         var section = RunsFrom(feed, next, maxFrameBytes - ModuleContext.FrameOverhead);
         if (section.Count == 0) return null;
         var boundary = feed.BoundaryAt(section.First + section.Count - 1);
         return new ArchiveEntry(
-            new ArchiveEntryInfo(source, feed.FirstSequenceOf(section.First), boundary.Sequence, boundary.Hash, archived.Position),
+            new ArchiveEntryInfo(feed.Source, feed.FirstSequenceOf(section.First), boundary.Sequence, boundary.Hash, archived.Position),
             LiveMessage.ToFrame(store, own.Source, section));
     }
 
@@ -202,6 +256,7 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     /// </summary>
     private ForkProof? ProofFor(Feed feed, ArchiveEntryInfo archived) =>
         feed.IsFrozen && archived.Sequence > feed.CoveredSequence && !Holds(feed, archived) && archived.Sequence >= feed.LastSequence
+        && !feeds.IsRestamped(feed.Source)
             ? feeds.Proofs.Of(feed.Source)
             : null;
 

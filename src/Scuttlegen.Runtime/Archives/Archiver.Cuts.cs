@@ -227,7 +227,8 @@ internal sealed partial class Archiver
         await _archive.RemoveAsync(entries.ConvertAll(static entry => entry.Position), cancellationToken).ConfigureAwait(false);
         lock (_archived)
         {
-            foreach (var entry in entries.Where(entry => EndOf(entry.Source).Position == entry.Position)) _archived.Remove(entry.Source);
+            foreach (var entry in entries.Where(entry => LastEntryOf(entry.Source).Position == entry.Position))
+                _archived.Remove(entry.Source);
         }
     }
 

@@ -22,14 +22,18 @@ internal sealed partial class Archiver
     // The feeds of which the store still lacked batches after the archive was last read, each given by its last entry in the archive.
     private HashSet<ArchiveEntryInfo> _notTaken = [];
 
+    // The entries that ReadProofsAsync has read.
+    private readonly HashSet<ArchiveEntryInfo> _triedAsProofs = [];
+
     /// <summary>Reads what the store lacks. Then checks where this peer's own feed ends in the archive.</summary>
     private async ValueTask ReadAsync(CancellationToken cancellationToken)
     {
         await ReadLackingAsync(cancellationToken).ConfigureAwait(false);
+        await ReadProofsAsync(cancellationToken).ConfigureAwait(false);
 
         // The last entry of this peer's own feed is damaged if, even after reading, the store neither holds its batches nor knows of a
         // fork. Then add the whole feed to the archive again, because the earlier entries may be damaged too.
-        var own = EndOf(_store.Use(static peer => peer.Self));
+        var own = LastEntryOf(_store.Use(static peer => peer.Self));
         if (_store.Use(peer => peer.Differs(own))) RewriteFeedFromStart(own);
 
         // Fail if the archive's cut covers batches of this peer's own feed that this peer does not hold. This peer's storage may be an old
@@ -78,6 +82,21 @@ internal sealed partial class Archiver
         _notTaken = [.. FindLacking()];
         if (_notTaken.Count == 0) _readUpTo = _content.Position;
         await SuspectGapsAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Reads the fork proofs that re-issues need. A proof is its feed's last entry, and may look like a held batch.</summary>
+    private async ValueTask ReadProofsAsync(CancellationToken cancellationToken)
+    {
+        var ends = _store.Use(static peer => peer.SourcesThatLackProofs).Select(LastEntryOf)
+            .Where(end => end.Position > 0 && end.FirstSequence == end.Sequence && !_triedAsProofs.Contains(end))
+            .ToHashSet();
+        if (ends.Count == 0) return;
+        await foreach (var entry in _archive.ReadAsync(ends.Min(static end => end.Position), cancellationToken).ConfigureAwait(false))
+        {
+            if (ends.Contains(entry.Info)) await _store.TakeAsync([entry.Frame], cancellationToken).ConfigureAwait(false);
+        }
+
+        _triedAsProofs.UnionWith(ends);
     }
 
     private List<ArchiveEntryInfo> FindLacking()

@@ -34,11 +34,17 @@ internal sealed partial class Archiver
 
     private async ValueTask<ArchiveException?> TryWriteOwnAsync(CancellationToken cancellationToken)
     {
-        var self = _store.Use(static peer => peer.Self);
-        var failure = await TryAsync(async cancel => await WriteAsync(self, cancel).ConfigureAwait(false), cancellationToken)
-            .ConfigureAwait(false);
+        var failure = await TryAsync(WriteOwnAsync, cancellationToken).ConfigureAwait(false);
         if (failure is not null) _mustLook = true;
         return failure;
+    }
+
+    private async ValueTask WriteOwnAsync(CancellationToken cancellationToken)
+    {
+        foreach (var source in _store.Use(static peer => peer.OwnSources))
+        {
+            if (!await WriteAsync(source, cancellationToken).ConfigureAwait(false)) return;
+        }
     }
 
     /// <summary>
@@ -53,11 +59,11 @@ internal sealed partial class Archiver
         var missing = _store.Use(peer => peer.FindMissing(_archived).Where(source => source != peer.Self).ToList());
         foreach (var source in missing)
         {
-            if (_missedBefore.TryGetValue(source, out var before) && before == EndOf(source))
+            if (_missedBefore.TryGetValue(source, out var before) && before == LastEntryOf(source))
                 await WriteAsync(source, cancellationToken).ConfigureAwait(false);
         }
 
-        _missedBefore = missing.ToDictionary(static source => source, EndOf);
+        _missedBefore = missing.ToDictionary(static source => source, LastEntryOf);
     }
 
     /// <summary>Adds what the archive lacks of a feed.</summary>

@@ -182,7 +182,9 @@ internal sealed partial class Archiver : IStoreService
     private void LookAgain() => (_content, _lookDue, _mustLook) = (_content with { Position = 0 }, _lookedAt + FirstRetry, true);
 
     /// <summary>Where a feed ends in the archive, as far as this peer knows.</summary>
-    public ArchiveEntryInfo EndOf(Source source)
+    public ArchiveEntryInfo EndOf(Source source) => _store.Use(peer => peer.EndOfBatches(LastEntryOf(source)));
+
+    private ArchiveEntryInfo LastEntryOf(Source source)
     {
         lock (_archived) return _archived.GetValueOrDefault(source);
     }
@@ -194,7 +196,7 @@ internal sealed partial class Archiver : IStoreService
     /// </summary>
     private ArchiveEntryInfo EndWithSnapshot(ArchiveComparison peer, Source source)
     {
-        var end = EndOf(source);
+        var end = LastEntryOf(source);
         return _archivedCut is { } cut
             && cut.Covered.TryGetValue(source, out var covered)
             && covered.Sequence > end.Sequence
