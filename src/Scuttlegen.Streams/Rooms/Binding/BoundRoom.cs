@@ -5,7 +5,8 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// Keeps a room open while a window shows it: <c>rooms.Bind(store =&gt; new SiteViewModel(store))</c>. Set <see cref="Name"/> on the
-/// thread of the user interface. Changes are then reported on that thread.
+/// thread of the user interface. Changes are then reported on that thread. A room is shown once it has synced, or if it holds work of
+/// this device.
 /// </summary>
 /// <typeparam name="T">The view model of an open room.</typeparam>
 public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
@@ -26,8 +27,7 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
         (_open, _whenHeld, _time) = (open, whenHeld, time);
 
     /// <summary>Opens a room. The lease holds a function that creates the view model.</summary>
-    internal delegate Task<RoomLease<Func<T>>> Opener(
-        string room, IProgress<double> progress, IProgress<(SyncCause Cause, string Detail)> delays, CancellationToken cancellationToken);
+    internal delegate Task<RoomLease<Func<T>>> Opener(string room, Action<RoomPlaceholder> report, CancellationToken cancellationToken);
 
     /// <inheritdoc/>
     public event PropertyChangedEventHandler? PropertyChanged;
@@ -108,6 +108,12 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
         await using (lease.ConfigureAwait(continueOnCapturedContext: true))
         {
             left.ThrowIfCancellationRequested();
+            if (lease.Ended.IsCompleted)
+            {
+                Show(model: null, new RoomPlaceholder { IsGone = true }, left);
+                return;
+            }
+
             var model = lease.Store();
 
             // Other leases share the store.
@@ -124,12 +130,10 @@ public sealed class BoundRoom<T> : INotifyPropertyChanged, IDisposable
         {
             // Reports are posted, so one may arrive after its attempt has ended.
             var isOver = false;
-            var progress = new Progress<double>(share => Report(new RoomPlaceholder { Progress = share }));
-            var delays = new Progress<(SyncCause, string)>(delay => Report(new RoomPlaceholder { Delay = delay }));
             Exception refusal;
             try
             {
-                return await _open(room, progress, delays, left).ConfigureAwait(continueOnCapturedContext: true);
+                return await _open(room, Report, left).ConfigureAwait(continueOnCapturedContext: true);
             }
             catch (Exception failure) when (failure is UnauthorizedAccessException or IOException)
             {
