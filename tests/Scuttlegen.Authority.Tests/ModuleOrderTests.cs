@@ -8,7 +8,7 @@ public sealed class ModuleOrderTests : IDisposable
     private const string Common = "GossipProtocol PeerRulesWatch SnapshotTransfer StateHashes DivergenceTracer CutChoice";
     private const string OfAuthority = $"ConfirmationsOnly {Common} Confirmer Authority Conditions Farewell";
     private const string Status = "RefusedFeeds Contact SyncTracker SideWriter PresenceModule";
-    private const string PlainEnd = $"DownloadSaver HeldMarks RefusalSearch UnheldUpdates {Status}";
+    private const string PlainEnd = $"DownloadSaver HeldMarks RefusalSearch UnheldUpdates CutReview {Status}";
     private const string AuthorityEnd = $"StateConsent DownloadSaver AwaitedVerdicts ReasonClient AuthorityProof ReasonServer {Status}";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();

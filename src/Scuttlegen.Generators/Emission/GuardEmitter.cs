@@ -18,7 +18,12 @@ internal static class GuardEmitter
     {
         var kinds = binding.AllKinds;
         if (kinds.All(static kind => kind.Hooks.Guards.Count == 0)) return;
+        var onState = Enumerable.Range(0, kinds.Count).Where(i => kinds[i].Hooks.Guards.Any(ReadsState))
+            .Select(i => Extraction.Defaults.Literal(kinds[i].WrittenBy?.Kind ?? i)).Distinct().ToList();
+        var isOnState = onState.Count == 0 ? "false" : $"global::System.Array.IndexOf(new[] {{ {string.Join(", ", onState)} }}, kind) >= 0";
         writer.Line("public override bool HasGuards => true;")
+            .Line()
+            .Line($"public override bool HasGuardOnState(int kind) => {isOnState};")
             .Line()
             .Line("public override string? FindRefusingGuard(")
             .Indent()
@@ -79,6 +84,9 @@ internal static class GuardEmitter
             writer.Line($"if ({AuthorityEmitter.UnlessConfirmed(store, kind)}{refuses}) {refuse(name)}");
         }
     }
+
+    private static bool ReadsState(GuardBinding bound) =>
+        bound.Guard is { Reads: not { Count: 0 }, CallTarget: not "global::Scuttlegen.AccessControl.IsAllowed" };
 
     private static string Call(GuardBinding bound, KindBinding kind)
     {

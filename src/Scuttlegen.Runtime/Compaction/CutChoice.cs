@@ -49,6 +49,9 @@ internal sealed class CutChoice<TState>(
     /// <summary>Whether the log will soon begin with another cut.</summary>
     public bool HasNext => _next is not null;
 
+    /// <summary>Returns a job that examines another peer's cut and then adopts it; <see langword="null"/> to adopt it at once.</summary>
+    public Func<CutWithState<TState>, Job?>? Review { get; set; }
+
     public override bool IsConverging => HasNext || _decoding.IsRunning;
 
     /// <summary>Whether the current cut is stored, or there is none.</summary>
@@ -156,12 +159,18 @@ internal sealed class CutChoice<TState>(
         {
             // The constructors and migrations of the application's types may throw anything.
             if (TryDecrypt(chain, snapshot) is not { } read) return;
-            _decoding.Start(new Job<CutWithState<TState>>(_ => new(read()), Adopt, failure => ReportUndecodable(failure.Message)));
+            _decoding.Start(new Job<CutWithState<TState>>(_ => new(read()), Decoded, failure => ReportUndecodable(failure.Message)));
         }
         catch (WireFormatException malformed)
         {
             _locked = null;
             ReportUnreadable(chain, $"{malformed.Message}.");
+        }
+
+        void Decoded(CutWithState<TState> cut)
+        {
+            if (Review?.Invoke(cut) is { } review) _decoding.Start(review);
+            else Adopt(cut);
         }
 
         void ReportUndecodable(string reason) =>

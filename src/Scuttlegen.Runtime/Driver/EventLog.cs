@@ -35,6 +35,7 @@ internal static class EventLog
         [typeof(BodyVoided)] = (1027, LogLevel.Warning),
         [typeof(AdmissionThrew)] = (1028, LogLevel.Error),
         [typeof(ValueNotSerialized)] = (1029, LogLevel.Error),
+        [typeof(UpdatesInDoubt)] = (1030, LogLevel.Warning),
 
         // Peers that differ.
         [typeof(DivergenceDetected)] = (1041, LogLevel.Error),

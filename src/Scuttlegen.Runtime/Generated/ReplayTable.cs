@@ -227,6 +227,11 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether any kind has a guard. If not, <see cref="FindRefusingGuard"/> always returns <see langword="null"/>.</summary>
     public virtual bool HasGuards => false;
 
+    /// <summary>
+    /// Whether one of <see cref="Kinds"/> may have a guard that reads the state, in any version. The check for writers does not count.
+    /// </summary>
+    public virtual bool HasGuardOnState(int kind) => HasGuards;
+
     /// <summary>Calls the guards of an update's kind, as <see cref="Replay"/> does before it reduces the update.</summary>
     /// <param name="entry">The update. Its kind must not be <see cref="LogEntry.NoKind"/>.</param>
     /// <param name="state">The state before the update.</param>

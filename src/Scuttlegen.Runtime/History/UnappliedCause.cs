@@ -72,6 +72,7 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
         UnappliedReason.Verifier when Detail is null => $"The verifier '{DecidedBy}' refuses the update.",
         UnappliedReason.Verifier => $"The verifier '{DecidedBy}' threw {Detail}",
         UnappliedReason.Repeated => "The update repeats one that takes effect already.",
+        UnappliedReason.Guard when DecidedBy is null && Detail is not null => Detail,
         UnappliedReason.Guard => $"The guard '{DecidedBy}' refuses the update.",
         UnappliedReason.Exception => $"A reducer or guard of '{Kind}' threw {Detail}",
         UnappliedReason.Halted => $"The history is halted: {Detail}",

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Gossip;
 using Scuttlegen.Runtime;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Sync;
 
@@ -19,30 +20,38 @@ internal sealed class RefusalSearch<TState>(Replica<TState> replica, Rejections<
     private readonly SourceTable _sources = replica.Parts.Feeds.Sources;
     private readonly PeerId _self = replica.Self.Peer;
 
+    // The cuts after which a reviewed cut has followed; null stands for the beginning of the log.
+    private readonly HashSet<ChainHash?> _reviewed = [];
+
     // The history whose refusals are known; null if there is none.
     private Moment? _judged;
 
     // The last history before a cut, if it was not judged yet.
     private Moment? _beforeCut;
-    private bool _isOn, _isLastStarted;
+    private bool _isLastStarted;
+
+    public bool IsOn { get; private set; }
 
     /// <summary>A hash of the updates and the code that were judged last.</summary>
     public ulong? Progress { get; private set; }
 
     // Folding a halted history might crash the process.
-    private bool IsDue => _isOn
+    private bool IsDue => IsOn
         && replica.Parts.Timeline.Halt is null
         && (_judged?.Changes, _judged?.History.Count) != (replica.HistoryChanges, replica.UpdateCount);
 
-    public void Begin() => _isOn = replica.Table.HasGuards;
+    public void Begin() => IsOn = replica.Table.HasGuards;
 
     /// <summary>Goes on from the <see cref="Progress"/> of an earlier session.</summary>
     public void Resume(ulong progress)
     {
         Begin();
         Progress = progress;
-        if (_isOn && Take() is var now && now.Hash == progress) _judged = now;
+        if (IsOn && Take() is var now && now.Hash == progress) _judged = now;
     }
+
+    /// <summary>Notes that the verdicts of a <see cref="CutReview{TState}"/> overrule those of the present history.</summary>
+    public void NoteReviewed() => _reviewed.Add(replica.Parts.Timeline.Cut?.Hash);
 
     public override void Tick(TimeSpan now)
     {
@@ -123,15 +132,17 @@ internal sealed class RefusalSearch<TState>(Replica<TState> replica, Rejections<
 
     private void Apply(Findings findings, Moment moment)
     {
-        foreach (var (stamp, (sequence, _)) in rejections.Known)
+        foreach (var (stamp, (sequence, listed)) in rejections.Known)
         {
             // An update has left the history. If a cut covers it, its refusal is final. Otherwise it was written again with another stamp.
             var isGone = !(stamp <= findings.After) && !findings.Verdicts.ContainsKey(stamp);
-            if (isGone && !rejections.IsCovered(stamp, sequence)) rejections.Remove(stamp);
+            if (isGone && listed is not { IsInDoubt: true } && !rejections.IsCovered(stamp, sequence)) rejections.Remove(stamp);
         }
 
         foreach (var (update, refusal) in findings.Verdicts.Values)
         {
+            if (rejections.Known.GetValueOrDefault(update.Stamp).Update is { IsInDoubt: true }) continue;
+            if (_reviewed.Contains(moment.History.Cut?.Hash) && rejections.IsCovered(update.Stamp, update.Sequence)) continue;
             if (refusal is null) rejections.Remove(update.Stamp);
             else rejections.Add(update, refusal);
         }

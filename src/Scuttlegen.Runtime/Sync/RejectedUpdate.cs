@@ -1,6 +1,7 @@
 namespace Scuttlegen.Sync;
 
 /// <summary>An update of this peer's key that has no effect. The store keeps a copy of it until it is dismissed.</summary>
+/// <remarks>In <see cref="SyncStatus.InDoubt"/>, it stands for an update whose effect is unknown.</remarks>
 public sealed class RejectedUpdate
 {
     private readonly Func<Stamp, CancellationToken, Task> _dismiss;
@@ -14,8 +15,13 @@ public sealed class RejectedUpdate
     /// <summary>Why the update has no effect.</summary>
     public UnappliedCause Cause { get; }
 
+    internal bool IsInDoubt { get; init; }
+
+    /// <summary>Whether the update is in doubt, and was never listed as rejected. The store may then drop or erase its copy.</summary>
+    internal bool IsErasable => IsInDoubt && Cause.DecidedBy is null;
+
     /// <summary>
-    /// Removes the update from <see cref="SyncStatus.Rejected"/> at once, and deletes the copy. Completes when that is durable. Dismissing
+    /// Removes the update from the <see cref="SyncStatus"/> at once, and deletes the copy. Completes when that is durable. Dismissing
     /// an update again does nothing.
     /// </summary>
     /// <param name="cancellationToken">Ends the wait. The update is dismissed nevertheless.</param>
@@ -25,5 +31,7 @@ public sealed class RejectedUpdate
     public Task DismissAsync(CancellationToken cancellationToken = default) => _dismiss(Update.Stamp, cancellationToken);
 
     /// <summary>The kind and stamp of the update, and the cause.</summary>
-    public override string ToString() => $"Update {Update.Stamp:S} ({Update.Kind}) was rejected. {Cause.Message}";
+    public override string ToString() => IsInDoubt
+        ? $"Update {Update.Stamp:S} ({Cause.Kind}) may have been refused."
+        : $"Update {Update.Stamp:S} ({Update.Kind}) was rejected. {Cause.Message}";
 }

@@ -11,16 +11,17 @@ namespace Scuttlegen.Sync;
 /// <remarks>
 /// A value is <c>[sequence]</c> after the dismissal, and <c>[sequence, room key or null, content]</c> before. The room key encrypts the
 /// content: <c>[wall clock, kind, payload, reason, kind, decided by, detail, given reason]</c>. The last five are the cause. Texts may
-/// be null, and the given reason may be left out.
+/// be null, and the given reason may be left out. For an update in doubt, the room key and the content follow <c>[sequence]</c>. Versions
+/// up to 0.5 read that as a dismissal.
 /// </remarks>
 internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter writer)
 {
     private const string Purpose = "rejected update";
-    private const int ContentFields = 7, MaxTextLength = 4096;
+    private const int ContentFields = 7, MaxTextLength = 4096, MaxDoubts = 256;
 
     // The values that cannot be decrypted before a room key is added.
     private readonly List<(string Key, byte[] Value)> _locked = [];
-    private ImmutableArray<RejectedUpdate>? _listed = [];
+    private ImmutableArray<RejectedUpdate>? _listed = [], _inDoubt = [];
 
     /// <summary>Implements <see cref="RejectedUpdate.DismissAsync"/>.</summary>
     public Func<Stamp, CancellationToken, Task> Dismiss { get; set; } = null!;
@@ -31,16 +32,21 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     /// <summary>What all keys begin with.</summary>
     public string Prefix { get; } = $"sync/rejected/{replica.Self.Peer}/";
 
-    /// <summary>The known rejections. Those that were dismissed have no update.</summary>
+    /// <summary>The known rejections and doubts. Those that were dismissed have no update.</summary>
     public ImmutableDictionary<Stamp, (ulong Sequence, RejectedUpdate? Update)> Known
     {
         get;
-        private set => (field, _listed) = (value, null);
+        private set => (field, _listed, _inDoubt) = (value, null, null);
     } = ImmutableDictionary<Stamp, (ulong, RejectedUpdate?)>.Empty;
 
     /// <inheritdoc cref="SyncStatus.Rejected"/>
-    public ImmutableArray<RejectedUpdate> Listed => _listed ??=
-        [.. Known.Values.Select(static known => known.Update).OfType<RejectedUpdate>().OrderBy(static rejected => rejected.Update.Stamp)];
+    public ImmutableArray<RejectedUpdate> Listed => _listed ??= [.. Undismissed.Where(static listed => !listed.IsInDoubt)];
+
+    /// <inheritdoc cref="SyncStatus.InDoubt"/>
+    public ImmutableArray<RejectedUpdate> InDoubt => _inDoubt ??= [.. Undismissed.Where(static listed => listed.IsInDoubt)];
+
+    private IEnumerable<RejectedUpdate> Undismissed =>
+        Known.Values.Select(static known => known.Update).OfType<RejectedUpdate>().OrderBy(static rejected => rejected.Update.Stamp);
 
     private UpdateCodec<TState> Codec => field ??= new(replica.Table);
 
@@ -51,9 +57,9 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     {
         var stamp = Stamp.Parse(key.AsSpan(Prefix.Length), null);
         var reader = new CborReader(value);
-        var isDismissed = reader.ReadMessageHeader(1) == 0;
+        var isRejected = reader.ReadMessageHeader(1) > 0;
         var sequence = reader.ReadUInt64();
-        if (isDismissed)
+        if (!isRejected && reader.IsAtEnd)
         {
             if (IsCovered(stamp, sequence) && replica.Order?.Shown.Rejections.ContainsKey(stamp) != true) writer.Put(key, null);
             else Known = Known.SetItem(stamp, (sequence, null));
@@ -71,7 +77,7 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
         var hasReason = reader.ReadMessageHeader(ContentFields) > 0;
         var update = Codec.Decode(stamp, sequence, reader.ReadInt64(), ReadText(ref reader) ?? "", reader.ReadBytes());
         UnappliedCause cause = new((UnappliedReason)reader.ReadInt32(), ReadText(ref reader), ReadText(ref reader), ReadText(ref reader));
-        List(update, hasReason ? cause with { GivenReason = EncodedReason.Read(ref reader) } : cause);
+        List(update, hasReason ? cause with { GivenReason = EncodedReason.Read(ref reader) } : cause, isInDoubt: !isRejected);
     }
 
     /// <summary>Lists a rejected update and stores a copy, unless it is known.</summary>
@@ -81,6 +87,29 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
         List(update, cause);
         if (WasDismissed?.Invoke(update) == true) MarkDismissed(update.Stamp);
         else writer.Put(Prefix + update.Stamp, Encode(update, cause), isCopy: true);
+    }
+
+    /// <summary>Lists updates as in doubt, and drops the oldest ones beyond the limit. Call it only while a cut begins.</summary>
+    public void AddDoubts(List<(Update Update, UnappliedCause? Refusal)> doubts)
+    {
+        var refused = doubts.ToLookup(static doubt => doubt.Refusal is not null);
+        foreach (var (update, refusal) in refused[true].Concat(refused[false].TakeLast(MaxDoubts)))
+            PutDoubt(update, refusal ?? new(UnappliedReason.Guard, update.Kind, Detail: "A guard may have refused the update."));
+        foreach (var oldest in InDoubt.Where(static doubt => doubt.IsErasable).SkipLast(MaxDoubts)) RemoveBeforeCut(oldest.Update.Stamp);
+    }
+
+    /// <summary>Erases the actions that the beginning cut prunes. They may have taken effect, and hold data that has to go.</summary>
+    public void ErasePrunedDoubts()
+    {
+        foreach (var doubt in InDoubt.Where(doubt => doubt is { IsErasable: true, Update.Action: not null } && IsPruned(doubt.Update)))
+            PutDoubt(doubt.Update, doubt.Cause);
+    }
+
+    /// <summary>Forgets an update. A crash after the beginning cut does not bring it back.</summary>
+    public void RemoveBeforeCut(Stamp stamp)
+    {
+        if (Known.TryGetValue(stamp, out var known)) writer.PutBeforeCut(Prefix + stamp, EncodeDismissal(known.Sequence));
+        Remove(stamp);
     }
 
     /// <summary>Completes a listed rejection, if it waits for its reason.</summary>
@@ -109,10 +138,7 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     {
         if (!Known.TryGetValue(stamp, out var known)) return static () => true;
         Known = Known.SetItem(stamp, (known.Sequence, null));
-        var value = new CborWriter(new byte[FieldSize.Small + FieldSize.UInt64]);
-        value.WriteArrayHeader(1);
-        value.WriteUInt64(known.Sequence);
-        return writer.Put(Prefix + stamp, value.Written.ToArray(), isUrgent: true);
+        return writer.Put(Prefix + stamp, EncodeDismissal(known.Sequence), isUrgent: true);
     }
 
     /// <summary>Whether a cut has taken an update out of the history.</summary>
@@ -136,7 +162,26 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
         else writer.WriteString(Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text, 0, Math.Min(text.Length, MaxTextLength))));
     }
 
-    private byte[] Encode(Update update, UnappliedCause cause)
+    private static byte[] EncodeDismissal(ulong sequence)
+    {
+        var value = new CborWriter(new byte[FieldSize.Small + FieldSize.UInt64]);
+        value.WriteArrayHeader(1);
+        value.WriteUInt64(sequence);
+        return value.Written.ToArray();
+    }
+
+    // A re-issue that has kept its place has a sequence beyond the end of its feed.
+    private bool IsPruned(Update update) => replica.Parts.Feeds.TryGet(update.Source, out var feed)
+        && Math.Min(update.Sequence, feed.CoveredSequence) <= feed.Covered?.Forgotten;
+
+    private void PutDoubt(Update update, UnappliedCause cause)
+    {
+        if (cause.DecidedBy is null && IsPruned(update)) update = update with { Kind = null, Action = null };
+        List(update, cause, isInDoubt: true);
+        writer.PutBeforeCut(Prefix + update.Stamp, Encode(update, cause, isInDoubt: true));
+    }
+
+    private byte[] Encode(Update update, UnappliedCause cause, bool isInDoubt = false)
     {
         var payload = Codec.Encode(update);
         using var buffer = new GrowingBuffer();
@@ -151,7 +196,7 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
 
         var (roomKey, encrypted) = replica.Context.Encryption.Encrypt(Purpose, content.Written.ToArray());
         var value = new CborWriter(new byte[encrypted.Length + 64]);
-        value.WriteArrayHeader(3);
+        value.WriteArrayHeader(isInDoubt ? 1 : 3);
         value.WriteUInt64(update.Sequence);
         if (roomKey is { } id) value.WriteRoomKeyId(id);
         else value.WriteNull();
@@ -159,6 +204,9 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
         return value.Written.ToArray();
     }
 
-    private void List(Update update, UnappliedCause cause) =>
-        Known = Known.SetItem(update.Stamp, (update.Sequence, new RejectedUpdate(update, cause, (stamp, token) => Dismiss(stamp, token))));
+    private void List(Update update, UnappliedCause cause, bool isInDoubt = false)
+    {
+        var listed = new RejectedUpdate(update, cause, (stamp, token) => Dismiss(stamp, token)) { IsInDoubt = isInDoubt };
+        Known = Known.SetItem(update.Stamp, (update.Sequence, listed));
+    }
 }

@@ -18,6 +18,7 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
 
     private readonly JobLane _lane = context.Jobs.AddLane(backsOff: true);
     private readonly Dictionary<string, Write> _unwritten = new(StringComparer.Ordinal);
+    private readonly List<(string Key, byte[] Value)> _beforeCut = [];
     private long _given;
     private Exception? _failure;
 
@@ -38,12 +39,20 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
             || (_failure == earlier ? false : throw new IOException($"The sync status was not stored: {_failure!.Message}", _failure));
     }
 
+    /// <summary>Writes a value before the cut that begins in this turn.</summary>
+    public void PutBeforeCut(string key, byte[] value)
+    {
+        if (storage is not null) _beforeCut.Add((key, value));
+        if (_unwritten.ContainsKey(key)) Put(key, value);
+    }
+
     /// <summary>A cut deletes the originals of rejected updates, so it is stored only after their copies.</summary>
-    public override void CutBegun() => context.Output.Values =
-    [
-        .. context.Output.Values,
-        .. _unwritten.Values.Where(static write => write.IsCopy).Select(static write => (write.Key, write.Value!)),
-    ];
+    public override void CutBegun()
+    {
+        var copies = _unwritten.Values.Where(static write => write.IsCopy).Select(static write => (write.Key, write.Value!));
+        context.Output.Values = [.. context.Output.Values, .. copies, .. _beforeCut];
+        _beforeCut.Clear();
+    }
 
     public override void TurnStored(TimeSpan now)
     {

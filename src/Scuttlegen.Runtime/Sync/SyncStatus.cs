@@ -67,8 +67,19 @@ public sealed class SyncStatus
     /// <summary>
     /// The rejected updates of this peer's key that were not dismissed, in stamp order. They survive restarts and cuts of the log. Without
     /// an authority, these are the updates that a guard refuses now: an update leaves the list if a late update makes it count again.
+    /// It moves to <see cref="InDoubt"/> if a snapshot may have accepted it.
     /// </summary>
     public ImmutableArray<RejectedUpdate> Rejected { get; }
+
+    /// <summary>
+    /// The updates of this peer's key that a guard may have refused (<see cref="UpdatesInDoubt"/>), in stamp order. They may also have
+    /// taken effect, so check the state before you dispatch one again. They survive restarts until they are dismissed.
+    /// </summary>
+    /// <remarks>
+    /// The list keeps the latest 256 updates. Once the log has pruned an update, its <see cref="Update.Action"/> is erased here too.
+    /// Neither applies to updates that were in <see cref="Rejected"/> before.
+    /// </remarks>
+    public ImmutableArray<RejectedUpdate> InDoubt { get; internal init; } = [];
 
     /// <summary>The phase, the numbers of pending and rejected updates, and the detail.</summary>
     public override string ToString() => $"{Phase}, {PendingCount} pending, {Rejected.Length} rejected. {Detail}";
@@ -78,5 +89,6 @@ public sealed class SyncStatus
         && (Phase, EndsWaits, Detail, HasSynced, _pending) == (other.Phase, other.EndsWaits, other.Detail, other.HasSynced, other._pending)
         && (Cause, PendingFiles, FileRefusal) == (other.Cause, other.PendingFiles, other.FileRefusal)
         && Progress == other.Progress
+        && InDoubt == other.InDoubt
         && Rejected == other.Rejected;
 }

@@ -64,7 +64,9 @@ internal sealed class SyncTracker<TState> : Module
             _refusals = new RefusalSearch<TState>(replica, Rejections, logger);
             var unheld = new UnheldUpdates<TState>(replica, _marks);
             _pending = unheld;
-            modules.AddRange([_marks, _refusals, unheld]);
+            var review = new CutReview<TState>(replica.Context, replica.Table, replica.Parts, replica.Cuts, Rejections, _refusals, logger);
+            replica.Cuts.Review = review.CreateJob;
+            modules.AddRange([_marks, _refusals, unheld, review]);
         }
 
         _finder = new ConditionFinder<TState>(replica, Contact, _pending);
@@ -116,6 +118,9 @@ internal sealed class SyncTracker<TState> : Module
             if (now == _written) return TimeSpan.MaxValue;
             if (_replica.Context.IsClosing || (now.Source, now.HasSynced) != (_written.Source, _written.HasSynced)) return TimeSpan.Zero;
             if ((now.Marks, now.Progress) != (_written.Marks, _written.Progress)) return _writtenAt + (_isActive ? ShortPause : LongPause);
+
+            // After a crash, only the contact distinguishes half of a first sync from the log of a release without a status.
+            if (_isActive && !_hasSynced && _written.LastContact is null && _replica.UpdateCount > 0) return _writtenAt + ShortPause;
             return _isActive ? _writtenAt + LongPause : TimeSpan.MaxValue;
         }
     }
@@ -250,6 +255,7 @@ internal sealed class SyncTracker<TState> : Module
         {
             Cause = cause,
             EndsWaits = ChoosePhase(conditions.FindAll(HoldsWaits), health, isOpen).Phase == SyncPhase.UpToDate,
+            InDoubt = Rejections.InDoubt,
             PendingFiles = files,
             Progress = phase == SyncPhase.CatchingUp && _replica.Snapshots.Download is { } fetch ? Math.Round(fetch.Progress, 2) : null,
             FileRefusal = refusal,

@@ -116,7 +116,7 @@ public sealed partial class ReferencePages
         ("Updates that change nothing",
         [
             "UpdateRefused", "UpdateNoLongerRefused", "ReducerThrew", "UpdateVoided", "UnknownKind", "UpdatesUndecryptable", "BodyVoided",
-            "AdmissionThrew", "ValueNotSerialized",
+            "AdmissionThrew", "ValueNotSerialized", "UpdatesInDoubt",
         ]),
         ("Peers that differ",
         [

@@ -706,6 +706,8 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
 
         public override bool HasGuards => true;
 
+        public override bool HasGuardOnState(int kind) => global::System.Array.IndexOf(new[] { 2, 3, 4, 5, 6, 7, 8 }, kind) >= 0;
+
         public override string? FindRefusingGuard(
             in global::Scuttlegen.Runtime.LogEntry entry,
             global::Shop.Notes state,

@@ -366,6 +366,8 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
 
         public override bool HasGuards => true;
 
+        public override bool HasGuardOnState(int kind) => global::System.Array.IndexOf(new[] { 0, 1, 3 }, kind) >= 0;
+
         public override string? FindRefusingGuard(
             in global::Scuttlegen.Runtime.LogEntry entry,
             global::Shop.Auction state,

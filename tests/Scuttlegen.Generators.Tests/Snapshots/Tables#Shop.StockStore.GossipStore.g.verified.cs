@@ -294,6 +294,8 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
 
         public override bool HasGuards => true;
 
+        public override bool HasGuardOnState(int kind) => global::System.Array.IndexOf(new[] { 0, 1, 2 }, kind) >= 0;
+
         public override string? FindRefusingGuard(
             in global::Scuttlegen.Runtime.LogEntry entry,
             global::Shop.Stock state,

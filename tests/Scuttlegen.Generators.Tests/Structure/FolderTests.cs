@@ -66,8 +66,8 @@ public sealed class FolderTests
         ],
         ["Sync"] =
         [
-            "Actions", "Archives", "Audit", "Binding", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids",
-            "Jobs", "Modules", "Order", "Ports", "Reasons", "Replica", "Wire",
+            "Actions", "Archives", "Audit", "Binding", "Cuts", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History",
+            "Ids", "Jobs", "Modules", "Order", "Ports", "Reasons", "Replica", "Wire",
         ],
         ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
         ["Audit"] =

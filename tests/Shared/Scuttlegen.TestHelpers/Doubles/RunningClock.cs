@@ -14,7 +14,7 @@ internal sealed class RunningClock : TimeProvider
     private long _reads;
 
     /// <summary>A date that stands still, in place of the system's.</summary>
-    public DateTimeOffset? Date { get; init; }
+    public DateTimeOffset? Date { get; set; }
 
     /// <summary>Moves the date, but neither timestamps nor timers.</summary>
     public double DaysAhead { get; set; }
