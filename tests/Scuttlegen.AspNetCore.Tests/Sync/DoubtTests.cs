@@ -154,6 +154,26 @@ public sealed class DoubtTests : SyncTest, IAsyncLifetime
         Assert.All(doubts, static doubt => Assert.Equal((null, "seat.taken"), (doubt.Update.Action, doubt.Cause.Kind)));
     }
 
+    [Fact]
+    public async Task Updates_in_a_saved_state_are_judged_before_they_are_pruned()
+    {
+        var folder = Directory.CreateTempSubdirectory("scuttlegen-doubts-");
+        var file = new StoreOptions().UseSqlite(Path.Combine(folder.FullName, "ann.db"));
+        await RestartAsync(file.StorageFactory!(file));
+        _ben.Dispatch(new SeatTaken(1));
+
+        // Closing saves the state of so many updates.
+        for (var i = 0; i < 2_000; i++) _ann.Dispatch(new SeatFreed(0));
+        var stamp = _ann.Dispatch(new SeatTaken(1));
+        await DeliverBothAsync();
+        await RestartAsync(file.StorageFactory(file));
+        await CutAndReturnAsync(Everything);
+
+        Assert.Equal(stamp, Assert.Single(_ann.Sync.Status.InDoubt).Update.Stamp);
+        await _ann.DisposeAsync();
+        folder.Delete(recursive: true);
+    }
+
     private async Task<(SeatStore, InMemoryTransport)> OpenOfflineAsync(IFeedStorage storage)
     {
         var link = _network.Connect();
@@ -187,11 +207,11 @@ public sealed class DoubtTests : SyncTest, IAsyncLifetime
         await Eventually.Holds(() => _ann.Statistics.SnapshotBytes == _office.Statistics.SnapshotBytes);
     }
 
-    private async Task RestartAsync()
+    private async Task RestartAsync(IFeedStorage? storage = null)
     {
         await _ann.DisposeAsync();
         _annsLink.Disconnect();
-        (_ann, _annsLink) = await OpenOfflineAsync(_storage);
+        (_ann, _annsLink) = await OpenOfflineAsync(storage ?? _storage);
     }
 
     private async Task<SyncStatus> RestartAndReadAsync()
