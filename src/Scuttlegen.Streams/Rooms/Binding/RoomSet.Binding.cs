@@ -46,11 +46,11 @@ public sealed partial class RoomSet<TStore>
             if (status.HasSynced || status.HasUnsentWork() || !status.Rejected.IsEmpty) return true;
 
             // The application needs the store to ask for an upgrade or a room key.
-            if (status.Phase is SyncPhase.UpgradeRequired or SyncPhase.Stalled) return true;
+            if (status is { Phase: SyncPhase.UpgradeRequired } or { Cause: SyncCause.MissingRoomKey }) return true;
             report(status.Phase switch
             {
                 SyncPhase.SignedOut or SyncPhase.LockedOut => new() { Failure = new UnauthorizedAccessException(status.Detail) },
-                SyncPhase.Offline => new() { Delay = (status.Cause, status.Detail) },
+                SyncPhase.Offline or SyncPhase.Stalled => new() { Delay = (status.Cause, status.Detail) },
                 _ => new() { Progress = status.Progress },
             });
             return false;
