@@ -9,7 +9,8 @@ namespace Scuttlegen;
 /// device never replays more than a short tail, whatever the age of the room.
 /// </summary>
 internal sealed class CheckpointMaker<TState>(
-    Authority<TState> authority, CutMaker<TState> cutMaker, SnapshotTransfer snapshots, CheckpointPolicy policy, Func<long> wallClock) : Module
+    Authority<TState> authority, CutMaker<TState> cutMaker, SnapshotTransfer snapshots, CheckpointPolicy policy, Func<long> wallClock)
+    : Module
 {
     // Checkpoints take a tenth of the time at most.
     private const int PauseFactor = 10;

@@ -173,7 +173,6 @@ internal sealed partial class FeedSet
         // Check the signature unless the headers are refused. A fault in the signature overrides the verdict on the headers.
         if (judged.Outcome != BatchOutcome.Refused && FindFaultInSignature(source, batches, waiting) is { } fault)
             return new JudgedRun(fault, Batches: []);
-        if (judged.Outcome == BatchOutcome.NotYet) NoteNotYet(source, run[^1].Header.LastTime);
         return new JudgedRun(judged, batches);
     }
 

@@ -5,9 +5,6 @@ internal sealed partial class FeedSet
 {
     // Devices count on from the authority's last time, whatever their clocks say. This lead is ten seconds, or a million updates.
     private const ulong LeadAfterTimeKeeper = 1 << 20;
-    private const int MostRefusedRemembered = 64;
-
-    private readonly Dictionary<Source, ulong> _refusedTimes = [];
 
     /// <summary>The peer whose times are always accepted: the authority.</summary>
     public PeerId? TimeKeeper { get; set; }
@@ -17,11 +14,6 @@ internal sealed partial class FeedSet
 
     /// <summary>The latest time that a batch of any other peer may have now.</summary>
     public ulong LatestAcceptedTime => Math.Max(_timeLimit.Latest(LastTime, _cutTime), LatestAfterTimeKeeper);
-
-    /// <summary>The sources of batches that were too far ahead, and still are.</summary>
-    public IEnumerable<Source> SourcesTooFarAhead => _refusedTimes.Count == 0
-        ? []
-        : _refusedTimes.Where(item => Proofs.Of(item.Key) is null && IsTooFarAhead(item.Value, LastTime)).Select(static item => item.Key);
 
     /// <summary>Whether peers with this clock refuse the cut with which the log begins. A signed cut may have any time.</summary>
     public bool IsCutTooFarAhead => !Signatures.AreRequired && _cutTime > _timeLimit.Latest(LastTime, cutTime: 0);
@@ -42,10 +34,4 @@ internal sealed partial class FeedSet
 
     private string? FindFaultInTime(ulong time, ulong lastTime) =>
         _timeLimit.FindFault(time, lastTime, _cutTime) is { } fault && time > LatestAfterTimeKeeper ? fault : null;
-
-    private void NoteNotYet(Source source, ulong time)
-    {
-        if (_refusedTimes.Count == MostRefusedRemembered) _refusedTimes.Clear();
-        _refusedTimes[source] = time;
-    }
 }

@@ -25,7 +25,9 @@ internal sealed partial class Replica<TState>
         var formerRecord = Cut?.Record;
         if (!Cuts.TryAdvance(out var stored)) return;
         var (cut, covered) = (Cuts.Current, Cuts.Covered);
-        var surplus = Order is null ? [] : CoveredConfirmations.FindSurplus(Context, Order, _feeds, formerRecord, cut.Chain.Record, covered);
+        var surplus = Order is null
+            ? []
+            : CoveredConfirmations.FindSurplus(Context, Order, _feeds, formerRecord, cut.Chain.Record, covered);
 
         // Take a new source if this peer's own feed cannot go on after the snapshot, for example because the snapshot covers another branch
         // of it.

@@ -289,9 +289,6 @@ internal sealed partial class Replica<TState>
         if (_intake.WaitingCount > 0) _admissions.Ask(_intake, GetHistory);
     }
 
-    /// <inheritdoc cref="Restamper{TState}.OwnFeedsAfter"/>
-    public IEnumerable<Feed> OwnFeedsAfter(ulong time) => Restamper.OwnFeedsAfter(time);
-
     /// <summary>Returns the output since the last call.</summary>
     public TurnOutput TakeOutput() => Output.Take();
 

@@ -124,7 +124,8 @@ internal sealed class ConditionFinder<TState>
         if (_pending.Count == 0) return;
         var server = _replica.Conditions.OfServer;
         if (IsReadOnly()) Add(StoreCondition.ReadOnly, "This user may now only read, so the host does not take the pending updates.");
-        if (_replica.Table.OrdersByClock && _replica.OwnFeedsAfter(server?.TimeLimit ?? _replica.Parts.Feeds.LatestAcceptedTime).Any())
+        if (_replica.Table.OrdersByClock
+            && _replica.Restamper.OwnFeedsAfter(server?.TimeLimit ?? _replica.Parts.Feeds.LatestAcceptedTime).Any())
             Add(StoreCondition.StampsAhead, "Pending updates are dated far ahead of the other side's clock. Check the date.");
         if (server?.Throttled.Contains(_replica.Self.Peer) == true)
             Add(StoreCondition.Throttled, "This device or its user writes faster than the server allows. Updates wait for their turn.");

@@ -147,7 +147,8 @@ internal sealed class Contact<TState> : Module
         _replay = _replica.Rewriting is null ? null : _replay?.Changes == changes ? _replay : (changes, now);
         var isFetching = _gossip.Missing > 0 || _gossip.ReadsElsewhere || _replica.Snapshots.IsConverging || _replica.Cuts.IsConverging;
         if (isFetching) _hasCompared = false;
-        var hasCaughtUp = !isFetching && ((_hasCompared && !NeedsAnswer && !RequiresArchive) || _isArchiveRead) && _news is null && IsApplied;
+        var hasAll = (_hasCompared && !NeedsAnswer && !RequiresArchive) || _isArchiveRead;
+        var hasCaughtUp = !isFetching && hasAll && _news is null && IsApplied;
         var isLate = now - _news?.Since > _context.Options.Gossip.PeerTimeout || now - _replay?.Since > LongReplay;
         IsCatchingUp = !IsReached || isFetching || isLate || (IsCatchingUp && !hasCaughtUp);
         if (!IsReached && IsApplied) _hasCompared = false;

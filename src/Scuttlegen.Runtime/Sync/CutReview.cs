@@ -40,7 +40,7 @@ internal sealed class CutReview<TState>(
 
         void Fail(Exception failure)
         {
-            logger.RefusalsNotFound(failure.Message);
+            logger.CutNotReviewed(cut.Chain.Record.Number, failure.Message);
             cuts.Adopt(cut);
         }
     }

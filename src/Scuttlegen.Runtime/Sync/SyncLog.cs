@@ -19,4 +19,7 @@ internal static partial class SyncLog
 
     [LoggerMessage(1146, LogLevel.Information, "This problem ({Problem}) has ended: {Detail}")]
     public static partial void ProblemEnded(this ILogger logger, string problem, string detail);
+
+    [LoggerMessage(1147, LogLevel.Warning, "Cut {Number} may hide refusals of this peer's updates. The check has failed: {Reason}")]
+    public static partial void CutNotReviewed(this ILogger logger, uint number, string reason);
 }

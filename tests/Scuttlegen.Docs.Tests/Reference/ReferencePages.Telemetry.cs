@@ -97,7 +97,7 @@ public sealed partial class ReferencePages
 
         var page = Repository.Read("docs/how-to/operate.md");
         Assert.Empty(PrometheusName().Matches(page).Select(static name => name.Value).Except(known)
-            .Except(["scuttlegen_store_name", "scuttlegen_store_problem", "scuttlegen_event_name"]));
+            .Except(["scuttlegen_store_name", "scuttlegen_store_problem", "scuttlegen_event_name", "scuttlegen_sync_phase"]));
     }
 
     private static List<Instrument> Instruments()

@@ -42,62 +42,81 @@ public sealed class FolderTests
         [
             "Cuts", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules", "Options", "Wire",
         ],
+        ["Writing"] =
+        [
+            "Actions", "Cuts", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Modules", "Options", "Order",
+            "Output", "Ports", "Wire",
+        ],
+        ["Compaction"] =
+        [
+            "Cuts", "Encryption", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Options", "Order", "Output",
+            "Ports", "SnapshotTransfer", "Upgrades", "Wire", "Writing",
+        ],
+        ["Authority"] =
+        [
+            "Compaction", "Divergence", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Options", "Order", "Output",
+            "Ports", "SnapshotTransfer", "Wire", "Writing",
+        ],
         ["Replica"] =
         [
-            "Actions", "Cuts", "Divergence", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Jobs", "Modules",
-            "Options", "Order", "Output", "Ports", "Signing", "SnapshotTransfer", "Upgrades", "Wire",
+            "Actions", "Authority", "Compaction", "Cuts", "Divergence", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History",
+            "Ids", "Jobs", "Modules", "Options", "Order", "Output", "Ports", "Signing", "SnapshotTransfer", "Upgrades", "Wire", "Writing",
         ],
         ["Saving"] =
         [
-            "Divergence", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Replica",
-            "SnapshotTransfer", "Wire",
+            "Compaction", "Divergence", "Feeds", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "SnapshotTransfer",
+            "Wire",
         ],
-        ["Probation"] = ["Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire"],
         ["Telemetry"] = ["Events"],
         ["Driver"] =
         [
-            "Actions", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Options", "Output", "Ports", "Replica",
-            "Telemetry", "Wire",
+            "Actions", "Authority", "Compaction", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Options", "Output",
+            "Ports", "Replica", "Telemetry", "Wire", "Writing",
         ],
         ["Archives"] =
         [
             "Cuts", "Driver", "Events", "Feeds", "Gossip", "Ids", "Jobs", "Modules", "Options", "Ports", "Replica", "SnapshotTransfer",
-            "Wire",
+            "Wire", "Writing",
         ],
         ["Sync"] =
         [
-            "Actions", "Archives", "Audit", "Binding", "Cuts", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History",
-            "Ids", "Jobs", "Modules", "Order", "Ports", "Reasons", "Replica", "Wire",
+            "Actions", "Archives", "Audit", "Binding", "Compaction", "Cuts", "Driver", "Encryption", "Events", "Feeds", "Generated",
+            "Gossip", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Reasons", "Replica", "Telemetry", "Wire", "Writing",
         ],
         ["Presence"] = ["Actions", "Driver", "Events", "Feeds", "Ids", "Modules", "Ports", "Replica", "Signing", "Wire"],
         ["Audit"] =
         [
             "Driver", "Encryption", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Order", "Ports", "Replica", "Wire",
         ],
-        ["Attachments"] = ["Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire"],
+        ["Attachments"] =
+        [
+            "Compaction", "Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire",
+        ],
         ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Wire"],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
         [
-            "Access", "Actions", "Attachments", "Audit", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids",
-            "Jobs", "Options", "Order", "Ports", "Reasons", "Replica", "Saving", "Sync", "Tables", "Wire",
+            "Access", "Actions", "Attachments", "Audit", "Authority", "Driver", "Encryption", "Events", "Feeds", "Generated", "Gossip",
+            "History", "Ids", "Jobs", "Modules", "Options", "Order", "Ports", "Reasons", "Replica", "Saving", "Sync", "Tables", "Wire",
+            "Writing",
         ],
         ["Store"] =
         [
-            "Actions", "Archives", "Attachments", "Binding", "Cuts", "Driver", "Events", "Generated", "History", "Hosting",
-            "HotReload", "Ids", "Options", "Output", "Ports", "Presence", "Probation", "Replica", "Saving", "Sync", "Tables", "Telemetry",
-            "Wire",
+            "Actions", "Archives", "Attachments", "Authority", "Binding", "Cuts", "Driver", "Events", "Generated", "History", "Hosting",
+            "HotReload", "Ids", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Tables", "Telemetry",
+            "Wire", "Writing",
         ],
-        ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire"],
+        ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire", "Writing"],
     };
 
     private static readonly string[] Core =
     [
         "Ids", "Wire", "Signing", "Cuts", "Encryption", "Feeds", "Jobs", "Modules", "Gossip", "SnapshotTransfer", "History", "Divergence",
-        "Output", "Upgrades", "Order", "Replica", "Saving", "Values",
+        "Output", "Upgrades", "Order", "Writing", "Compaction", "Authority", "Replica", "Saving", "Values",
     ];
 
-    // The core does no I/O, reads no clock, waits for nothing and starts no thread.
+    // The core does no I/O, reads no clock, waits for nothing and starts no thread. Only the probation, which all rooms of a
+    // process share, has a lock and a timer.
     private static readonly string[] Forbidden =
         ["System.IO.File", "System.IO.Stream", "System.IO.Directory", "System.Net", "System.Diagnostics.Process", "System.Diagnostics.Stopwatch", "System.TimeProvider", "System.Threading.Thread", "System.Threading.Timer", "System.Threading.Lock", "System.Threading.Monitor", "System.Console"];
 
@@ -118,7 +137,9 @@ public sealed class FolderTests
 
     [Fact, Slow]
     public void The_core_has_no_clock_no_thread_and_no_files() =>
-        Assert.Empty(Uses.Value.Where(static use => Core.Contains(use.From) && Forbidden.Any(name => use.Type == name || use.Type.StartsWith(name + ".", StringComparison.Ordinal))).Select(static use => use.ToString()).Distinct());
+        Assert.Empty(Uses.Value.Where(static use => Core.Contains(use.From) && !use.File.StartsWith("Probation", StringComparison.Ordinal)
+            && Forbidden.Any(name => use.Type == name || use.Type.StartsWith(name + ".", StringComparison.Ordinal)))
+            .Select(static use => use.ToString()).Distinct());
 
     [Fact, Slow]
     public void The_driver_uses_few_members_of_the_replica()
@@ -134,6 +155,14 @@ public sealed class FolderTests
         var callers = Uses.Value.Where(use => steps.Contains(use.ReplicaMember) && use.File != "Replica.cs").Select(static use => use.File);
         Assert.Equal(["TurnSequence.cs"], callers.Distinct());
     }
+
+    [Fact]
+    public void No_module_adds_itself() => Assert.Equal(
+        ["Replica.cs", "SteppedReplica.cs", "StoreFeatures.cs"],
+        Folders().SelectMany(static folder => Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories))
+            .Where(static file => File.ReadAllText(file).Contains("Modules.Add(", StringComparison.Ordinal))
+            .Select(Path.GetFileName)
+            .Order(StringComparer.Ordinal));
 
     /// <summary>The parts of a class are the files whose names begin with its name and a dot.</summary>
     [Fact]

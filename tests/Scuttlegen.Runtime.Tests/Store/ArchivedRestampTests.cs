@@ -79,7 +79,7 @@ public class ArchivedRestampTests
 
     private async Task<Peer> OpenAsync(IFeedStorage? storage = null, int daysAhead = 0)
     {
-        var (clock, transport) = (new RunningClock { DaysAhead = daysAhead }, new Transport(_archive));
+        var (clock, transport) = (new RunningClock { DaysAhead = daysAhead }, new MemoryArchiveTransport(_archive));
         storage ??= new InMemoryFeedStorage();
         var store = await LedgerStore.OpenAsync(
             o => o.AllowUnsigned().UseTransport(transport) with { TimeProvider = clock, StorageFactory = _ => storage },
@@ -87,7 +87,7 @@ public class ArchivedRestampTests
         return new Peer(store, clock, transport);
     }
 
-    private sealed record Peer(LedgerStore Store, RunningClock Clock, Transport Transport) : IAsyncDisposable
+    private sealed record Peer(LedgerStore Store, RunningClock Clock, MemoryArchiveTransport Transport) : IAsyncDisposable
     {
         public ImmutableList<string> Notes => Store.State.Notes;
 
@@ -113,102 +113,5 @@ public class ArchivedRestampTests
         }
 
         public ValueTask DisposeAsync() => Store.DisposeAsync();
-    }
-
-    private sealed class Transport(MemoryArchive archive) : ITransport, IArchiveTransport
-    {
-        public InMemoryTransport Inner { get; } = new InMemoryNetwork().Connect();
-
-        public MemoryArchive Archive { get; } = archive.Share();
-
-        public ValueTask<ITransportLink> JoinAsync(
-            StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default) =>
-            Inner.JoinAsync(store, self, receiver, cancellationToken);
-
-        public IArchive OpenArchive(StoreId store) => Archive;
-
-        public ValueTask DisposeAsync() => Inner.DisposeAsync();
-    }
-
-    private sealed class MemoryArchive : IArchive
-    {
-        private Content _shared = new();
-
-        public ImmutableList<ArchiveEntry> Entries => _shared.Entries;
-
-        public int Reads => _shared.Reads;
-
-        /// <summary>The looks of one peer.</summary>
-        public int Looks { get; private set; }
-
-        private IEnumerable<ArchiveEntryInfo> Infos => Entries.Select(static entry => entry.Info);
-
-        public MemoryArchive Share() => new() { _shared = _shared };
-
-        public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken)
-        {
-            Looks++;
-            lock (_shared)
-            {
-                var ends = Infos.Reverse().DistinctBy(static entry => entry.Source);
-                return new(new ArchiveContent(_shared.Position, [.. ends]) { Cut = _shared.Cut });
-            }
-        }
-
-        public ValueTask<ArchiveEntryInfo?> FindAsync(ArchiveEntryInfo feed, ulong sequence, CancellationToken cancellationToken) =>
-            new(Infos.Where(entry => entry.Source == feed.Source && entry.Sequence > sequence).Cast<ArchiveEntryInfo?>().FirstOrDefault());
-
-        public IAsyncEnumerable<ArchiveEntry> ReadAsync(ulong first, CancellationToken cancellationToken)
-        {
-            lock (_shared) _shared.Reads++;
-            return Entries.Where(entry => entry.Info.Position >= first).ToAsyncEnumerable();
-        }
-
-        public ValueTask<ulong> AppendAsync(ArchiveEntry entry, CancellationToken cancellationToken)
-        {
-            lock (_shared)
-            {
-                if (Infos.LastOrDefault(info => info.Source == entry.Info.Source).Position != entry.Info.Position) return new(0);
-                _shared.Entries = Entries.Add(entry with { Info = entry.Info with { Position = ++_shared.Position } });
-                return new(_shared.Position);
-            }
-        }
-
-        public ValueTask<IReadOnlyList<ArchiveEntryInfo>> ListAsync(CancellationToken cancellationToken) => new(Infos.ToList());
-
-        public ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken)
-        {
-            lock (_shared) _shared.Entries = Entries.RemoveAll(entry => positions.Contains(entry.Info.Position));
-            return default;
-        }
-
-        public ValueTask<ReadOnlyMemory<byte>> ReadSnapshotAsync(CancellationToken cancellationToken) => new(_shared.Snapshot);
-
-        public ValueTask<bool> WriteCutAsync(
-            ReadOnlyMemory<byte> cut,
-            ReadOnlyMemory<byte> snapshot,
-            IReadOnlyDictionary<Source, ulong> covered,
-            CancellationToken cancellationToken)
-        {
-            lock (_shared) (_shared.Cut, _shared.Snapshot) = (cut, snapshot);
-            return new(true);
-        }
-
-        public ValueTask EndRemovalAsync(CancellationToken cancellationToken) => default;
-
-        public ValueTask DisposeAsync() => default;
-
-        private sealed class Content
-        {
-            public ImmutableList<ArchiveEntry> Entries { get; set; } = [];
-
-            public ReadOnlyMemory<byte> Cut { get; set; }
-
-            public ReadOnlyMemory<byte> Snapshot { get; set; }
-
-            public ulong Position { get; set; }
-
-            public int Reads { get; set; }
-        }
     }
 }

@@ -30,7 +30,6 @@ public abstract class RestampTests
         WriteAroundWrongDate(_box);
         _lab.Run(5);
         var notes = _box.Replica.State.Notes;
-        Assert.Single(_other.Replica.Parts.Feeds.SourcesTooFarAhead);
 
         if (restart == "before") _box.Start();
         _box.CrashesAfterRecording = restart == "during";
@@ -40,7 +39,6 @@ public abstract class RestampTests
         Add(3);
         AssertAllHave("abc");
         Assert.Equal(notes, _other.Replica.State.Notes);
-        Assert.Empty(_other.Replica.Parts.Feeds.SourcesTooFarAhead);
 
         Assert.Equal(0, Restamp(_box).Count);
         Write(_box, "d");

@@ -83,6 +83,10 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
 
     public override bool OrdersByClock => IsOrderedByClock;
 
+    public int Level { get; init; }
+
+    public override int CheckLevel => Level;
+
     public override ImmutableArray<KindHooks> Hooks =>
         HooksOfAdded == KindHooks.None ? [] : [HooksOfAdded, KindHooks.None, KindHooks.None, KindHooks.None];
 

@@ -1,0 +1,74 @@
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Tests;
+
+/// <summary>The sync status of peers that share an archive.</summary>
+public sealed class ArchivedStatusTests
+{
+    private readonly MemoryArchive _archive = new();
+    private readonly InMemoryNetwork _network = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(6)]
+    public async Task A_muted_peer_and_the_others_are_stalled_until_it_restamps(int checkLevel)
+    {
+        var clock = new RunningClock();
+        await using var office = await OpenAsync();
+        await using var box = await OpenAsync(o => o with { TimeProvider = clock }, checkLevel);
+        clock.DaysAhead = 365;
+        box.Dispatch(new Noted("early"));
+        clock.DaysAhead = 0;
+        await ShowsAsync(box, static status => status is { Phase: SyncPhase.Stalled, Cause: SyncCause.Clock, PendingCount: 0 });
+        await ShowsAsync(office, status => status.Detail.Contains($"{box.Source:S}", StringComparison.Ordinal));
+
+        // The wait has returned in earlier releases, because the archive has the update.
+        if (checkLevel == 0) await box.Sync.WhenUpToDateAsync(Cancel).WaitAsync(Eventually.Patience, Cancel);
+        else Assert.False(box.Sync.Status.EndsWaits);
+
+        Assert.Equal(1, await box.Sync.RestampAsync(Cancel));
+        await Eventually.Holds(() => office.State.Notes.Count == 1);
+        foreach (var store in (LedgerStore[])[box, office])
+            await ShowsAsync(store, status => status is { Phase: SyncPhase.UpToDate, PendingCount: 0 } && store.Health.Problems.IsEmpty);
+    }
+
+    [Fact]
+    public async Task A_peer_that_requires_the_archive_is_offline_behind_a_dead_uplink()
+    {
+        _archive.IsDown = true;
+        await using var neighbour = await OpenAsync();
+        await using var box = await OpenAsync(static o => o with { SyncRequiresArchive = true });
+        box.Dispatch(new Noted("mine"));
+        await neighbour.Sync.WhenUpToDateAsync(Cancel);
+        neighbour.Dispatch(new Noted("theirs"));
+        await neighbour.Sync.WhenUpToDateAsync(Cancel);
+        var status = box.Sync.Status;
+        Assert.Equal((SyncPhase.Offline, 1, false, null), (status.Phase, status.PendingCount, status.HasSynced, status.LastContact));
+
+        _archive.IsDown = false;
+        await box.Sync.WhenUpToDateAsync(Cancel);
+        Assert.Contains(_archive.Entries, entry => entry.Info.Source == box.Source);
+
+        _archive.IsDown = true;
+        box.Dispatch(new Noted("later"));
+        await ShowsAsync(box, static status => status is { Phase: SyncPhase.Offline, PendingCount: 1, HasSynced: true });
+    }
+
+    [Fact]
+    public async Task A_store_cannot_require_an_archive_that_it_lacks()
+    {
+        var refused = await Assert.ThrowsAsync<ArgumentException>(async () => await LedgerStore.OpenAsync(
+            o => o.AllowUnsigned().UseTransport(_network.Connect()) with { SyncRequiresArchive = true }));
+        Assert.Contains("has no archive", refused.Message, StringComparison.Ordinal);
+    }
+
+    private static Task ShowsAsync(LedgerStore store, Func<SyncStatus, bool> fits) =>
+        Eventually.Holds(() => fits(store.Sync.Status), () => $"{store.Sync.Status}");
+
+    private async Task<LedgerStore> OpenAsync(Func<StoreOptions, StoreOptions>? configure = null, int checkLevel = 0) =>
+        await LedgerStore.OpenAsync(
+            o => (configure?.Invoke(o) ?? o).AllowUnsigned().UseTransport(new MemoryArchiveTransport(_archive, _network)),
+            new LedgerTable { IsOrderedByClock = true, Level = checkLevel });
+}

@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+
+namespace Scuttlegen.Tests;
+
+/// <summary>A transport with an archive. Without a network, it reaches no peer.</summary>
+internal sealed class MemoryArchiveTransport(MemoryArchive archive, InMemoryNetwork? network = null) : ITransport, IArchiveTransport
+{
+    public InMemoryTransport Inner { get; } = (network ?? new InMemoryNetwork()).Connect();
+
+    public MemoryArchive Archive { get; } = archive.Share();
+
+    public ValueTask<ITransportLink> JoinAsync(
+        StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default) =>
+        Inner.JoinAsync(store, self, receiver, cancellationToken);
+
+    public IArchive OpenArchive(StoreId store) => Archive;
+
+    public ValueTask DisposeAsync() => Inner.DisposeAsync();
+}
+
+internal sealed class MemoryArchive : IArchive
+{
+    private Content _shared = new();
+
+    public ImmutableList<ArchiveEntry> Entries => _shared.Entries;
+
+    public int Reads => _shared.Reads;
+
+    /// <summary>The looks of one peer.</summary>
+    public int Looks { get; private set; }
+
+    /// <summary>Whether looks and appends fail, for all peers.</summary>
+    public bool IsDown { get => _shared.IsDown; set => _shared.IsDown = value; }
+
+    private IEnumerable<ArchiveEntryInfo> Infos => Entries.Select(static entry => entry.Info);
+
+    public MemoryArchive Share() => new() { _shared = _shared };
+
+    public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken)
+    {
+        Looks++;
+        ThrowIfDown();
+        lock (_shared)
+        {
+            var ends = Infos.Reverse().DistinctBy(static entry => entry.Source);
+            return new(new ArchiveContent(_shared.Position, [.. ends]) { Cut = _shared.Cut });
+        }
+    }
+
+    public ValueTask<ArchiveEntryInfo?> FindAsync(ArchiveEntryInfo feed, ulong sequence, CancellationToken cancellationToken) =>
+        new(Infos.Where(entry => entry.Source == feed.Source && entry.Sequence > sequence).Cast<ArchiveEntryInfo?>().FirstOrDefault());
+
+    public IAsyncEnumerable<ArchiveEntry> ReadAsync(ulong first, CancellationToken cancellationToken)
+    {
+        lock (_shared) _shared.Reads++;
+        return Entries.Where(entry => entry.Info.Position >= first).ToAsyncEnumerable();
+    }
+
+    public ValueTask<ulong> AppendAsync(ArchiveEntry entry, CancellationToken cancellationToken)
+    {
+        ThrowIfDown();
+        lock (_shared)
+        {
+            if (Infos.LastOrDefault(info => info.Source == entry.Info.Source).Position != entry.Info.Position) return new(0);
+            _shared.Entries = Entries.Add(entry with { Info = entry.Info with { Position = ++_shared.Position } });
+            return new(_shared.Position);
+        }
+    }
+
+    public ValueTask<IReadOnlyList<ArchiveEntryInfo>> ListAsync(CancellationToken cancellationToken) => new(Infos.ToList());
+
+    public ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken)
+    {
+        lock (_shared) _shared.Entries = Entries.RemoveAll(entry => positions.Contains(entry.Info.Position));
+        return default;
+    }
+
+    public ValueTask<ReadOnlyMemory<byte>> ReadSnapshotAsync(CancellationToken cancellationToken) => new(_shared.Snapshot);
+
+    public ValueTask<bool> WriteCutAsync(
+        ReadOnlyMemory<byte> cut,
+        ReadOnlyMemory<byte> snapshot,
+        IReadOnlyDictionary<Source, ulong> covered,
+        CancellationToken cancellationToken)
+    {
+        lock (_shared) (_shared.Cut, _shared.Snapshot) = (cut, snapshot);
+        return new(true);
+    }
+
+    public ValueTask EndRemovalAsync(CancellationToken cancellationToken) => default;
+
+    public ValueTask DisposeAsync() => default;
+
+    private void ThrowIfDown()
+    {
+        if (IsDown) throw new ArchiveException(ArchiveProblem.Unreachable, "The uplink is cut.");
+    }
+
+    private sealed class Content
+    {
+        public bool IsDown { get; set; }
+
+        public ImmutableList<ArchiveEntry> Entries { get; set; } = [];
+
+        public ReadOnlyMemory<byte> Cut { get; set; }
+
+        public ReadOnlyMemory<byte> Snapshot { get; set; }
+
+        public ulong Position { get; set; }
+
+        public int Reads { get; set; }
+    }
+}
