@@ -29,6 +29,7 @@ public sealed record StoreHealth
     public CutNotReadable? UnreadableCut { get; init; }
 
     /// <summary>Why this version of the application is too old for the store; <see langword="null"/> if nothing says so.</summary>
+    /// <remarks>Without an authority, the unknown actions of writers are listed only in <see cref="Problems"/>.</remarks>
     public UpgradeNeeded? UpgradeNeeded { get; init; }
 
     /// <summary>

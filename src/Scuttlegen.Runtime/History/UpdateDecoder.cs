@@ -99,6 +99,9 @@ internal sealed class UpdateDecoder<TState>
     /// </summary>
     public IReadOnlyList<(int Source, ulong Sequence)> Reported => _reported;
 
+    /// <summary>For each source, the last update with an unknown kind, also inside a group or under a room key that came later.</summary>
+    public Dictionary<Source, (ulong Time, string Kind)> LastUnknown { get; } = [];
+
     /// <summary>Creates a decoder that raises no events, and throws if memory or stack runs out.</summary>
     public static UpdateDecoder<TState> Quiet(ReplayTable<TState> table, RoomEncryption encryption) =>
         new(table, encryption, raise: static _ => { }, halt: System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw);
@@ -481,6 +484,9 @@ internal sealed class UpdateDecoder<TState>
 
     private void ReportUnknown(string kind, in Stamp stamp)
     {
+        // A saved state has to name one such batch of each source.
+        _hasRaised |= !LastUnknown.TryGetValue(stamp.Source, out var last);
+        if (stamp.Time > last.Time) LastUnknown[stamp.Source] = (stamp.Time, kind);
         const int maxKinds = 1024;
         if (_unknown.Count < maxKinds && _unknown.Add(kind)) _raise(new UnknownKind(stamp, kind));
     }

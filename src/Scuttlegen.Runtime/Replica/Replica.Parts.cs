@@ -221,7 +221,8 @@ internal sealed partial class Replica<TState>
             // In an encrypted room, a keeper never gets that state.
             MissingBeginning = Completeness.FindGaps().HasFlag(StateGaps.NoBeginning) && !Table.IsKeeper ? new BeginningMissing() : null,
             UnreadableCut = Cuts.Unreadable?.Event,
-            UpgradeNeeded = FindNeedOfUpgrade() ?? _intake.UpgradeNeeded ?? Authority?.Order.FindHeldBack(),
+            UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.UpgradeNeeded ?? Order?.Shown.Unreadable
+                ?? Authority?.Order.FindHeldBack(),
             AuthorityPause = Authority?.Pause.Reported,
         };
         foreach (var module in Context.Modules) health = module.AddTo(health);

@@ -60,7 +60,10 @@ internal sealed class ConditionFinder<TState>
     /// <summary>Finds why the state lacks updates that this peer has received.</summary>
     private void FindInState()
     {
-        if (_replica.FindNeedOfUpgrade() is { MinimumVersion: null } need) Add(StoreCondition.UnreadableUpdates, need.Message);
+        var need = _replica.FindNeedOfUpgrade();
+        if (need is { MinimumVersion: null }) Add(StoreCondition.UnreadableUpdates, need.Message);
+        if (need is null && _replica.Order is null && FindUnknownKind() is { } kind)
+            Add(StoreCondition.LaterWriter, $"A writer has used the kind '{kind}', which this version of the application does not know.");
         var gaps = _replica.Completeness.FindGaps(ignored: NotFoundHere);
         if (gaps.HasFlag(StateGaps.LockedSnapshot))
             Add(StoreCondition.LockedSnapshot, "The snapshot of the log is encrypted with a room key that this peer does not hold.");
@@ -87,7 +90,7 @@ internal sealed class ConditionFinder<TState>
         // The authority's state is right without a device's updates, and the device says why they wait.
         if (isAuthority) return;
         if (Refused.Find(RefusalKind.TooNew) is { } newer)
-            Add(StoreCondition.LaterProtocol, $"This peer lacks updates of the writer {newer.Source:S}, which need a later Scuttlegen.");
+            Add(StoreCondition.LaterWriter, $"This peer lacks updates of the writer {newer.Source:S}, which need a later Scuttlegen.");
         if (Refused.Find(RefusalKind.TooFarAhead) is not { } ahead) return;
         var lack = $"This peer lacks updates of the writer {ahead.Source:S}, whose times are too far ahead.";
         if (!_replica.Table.OrdersByClock) Add(StoreCondition.WriterMuted, $"{lack} Compare its build and MaxClockLead with this one's.");
@@ -137,6 +140,18 @@ internal sealed class ConditionFinder<TState>
             ? "The authority answers, but has not decided this peer's updates for 30 seconds."
             : "This peer's updates have had no verdict for 30 seconds. The authority is away or paused, or cannot read them.";
         Add(StoreCondition.NoVerdict, overdue);
+    }
+
+    /// <summary>Finds a writer's unknown kind that only decoding shows, because the header of its batch did not.</summary>
+    private string? FindUnknownKind()
+    {
+        foreach (var (source, (time, kind)) in _replica.Parts.Timeline.Decoder.LastUnknown)
+        {
+            var isInLog = _replica.Parts.Feeds.TryGet(source, out var feed) && time > (feed.Covered?.Time ?? 0) && time <= feed.LastTime;
+            if (isInLog && MayWrite(source)) return kind;
+        }
+
+        return null;
     }
 
     /// <summary>Whether this peer still refuses a time, and no other peer does the same.</summary>

@@ -82,7 +82,13 @@ public sealed class ConditionTests : SyncTest
     {
         // The first one adds details to a divergence. The second one is a problem only beyond the application's limit.
         string[] without = [nameof(StoreHealth.DivergenceCause), nameof(StoreHealth.StoringFor)];
-        object[] samples = ["a reason", new HistoryHalted(new InsufficientMemoryException()), new TransportDisconnected("It is down.")];
+        object[] samples =
+        [
+            "a reason",
+            new HistoryHalted(new InsufficientMemoryException()),
+            new TransportDisconnected("It is down."),
+            new ArchiveFailed(ArchiveProblem.Refused, "It is full."),
+        ];
         Assert.All(typeof(StoreHealth).GetProperties().Where(each => each.CanWrite && !without.Contains(each.Name)), property =>
         {
             var health = new StoreHealth();

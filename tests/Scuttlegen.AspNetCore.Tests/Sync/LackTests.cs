@@ -23,16 +23,19 @@ public sealed class LackTests : SyncTest
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task An_upgrade_is_needed_until_the_unknown_updates_are_covered_or_blocked(bool blocks)
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public async Task An_upgrade_is_needed_until_the_unknown_updates_are_covered_or_blocked(bool isInGroup, bool blocks)
     {
         await using var later = await RepaintedSeatStore.OpenAsync(Join, Cancel);
         await using var box = await OpenAsync(_network.Connect());
-        later.Dispatch(new SeatPainted(7));
+        if (isInGroup) later.Dispatch(new SeatPainted(7), new SeatPainted(8));
+        else later.Dispatch(new SeatPainted(7));
         await ShowsAsync(box, SyncPhase.UpgradeRequired);
         AssertDegraded(box, "upgrade");
-        Assert.NotNull(box.Health.UpgradeNeeded);
+        if (isInGroup) await SyncAsync(box);
 
         if (blocks) box.Block(later.Source.Peer, "a test");
         else await later.CutAsync(Everything, Cancel);

@@ -3,11 +3,13 @@ using System.Collections.Immutable;
 namespace Scuttlegen.Tests;
 
 /// <summary>What an archiver reads and writes when stamps are too far ahead. No two peers share a network.</summary>
-public class ArchivedRestampTests
+public sealed class ArchivedRestampTests : IAsyncDisposable
 {
     private readonly MemoryArchive _archive = new();
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _archive.DisposeAsync();
 
     [Fact]
     public async Task Refused_batches_are_taken_once_the_clock_reaches_them()

@@ -3,12 +3,14 @@ using Scuttlegen.Sync;
 namespace Scuttlegen.Tests;
 
 /// <summary>The sync status of peers that share an archive.</summary>
-public sealed class ArchivedStatusTests
+public sealed class ArchivedStatusTests : IAsyncDisposable
 {
     private readonly MemoryArchive _archive = new();
     private readonly InMemoryNetwork _network = new();
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _archive.DisposeAsync();
 
     [Theory]
     [InlineData(0)]
