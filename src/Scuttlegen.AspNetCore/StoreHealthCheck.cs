@@ -48,7 +48,7 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
         {
             return new(
                 problems[0].Severity == ProblemSeverity.Unhealthy ? failed : HealthStatus.Degraded,
-                string.Join(' ', problems.Select(static problem => problem.Message)),
+                string.Join(' ', problems.Select(static problem => problem.Message).Distinct()),
                 health.Fault ?? health.Halt?.Reason);
         }
 
@@ -66,7 +66,13 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
     private IEnumerable<(ProblemSeverity Severity, string Message)> FindByOptions(IGossipStore store, StoreHealth health)
     {
         if (options.SyncTimeout is { } timeout && store.Sync.TimeSinceSync is var age && age > timeout)
-            yield return (ProblemSeverity.Unhealthy, $"The store has not synced for {age.TotalSeconds:0} s: {store.Sync.Status}");
+        {
+            var status = store.Sync.Status;
+            var summary = $"It is {status.Phase}, with {status.PendingCount} pending updates.";
+            yield return (ProblemSeverity.Unhealthy, $"The store has not synced for {age.TotalSeconds:0} s. {summary}");
+            yield return (ProblemSeverity.Unhealthy, status.Detail);
+        }
+
         if (health.StoringFor <= options.StoringTimeout) yield break;
         var hanging = $"The storage has been writing for {health.StoringFor.TotalSeconds:0} s.";
         yield return (ProblemSeverity.Degraded, $"{hanging} Until it is done, updates are neither durable nor sent.");

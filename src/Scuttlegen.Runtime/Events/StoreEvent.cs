@@ -247,7 +247,7 @@ public sealed record IncarnationChanged(Source Old, Source New, string Reason, I
     /// <inheritdoc/>
     public override string Message =>
         $"This peer writes as {New:S} from now on, no longer as {Old:S}, because {Reason}. "
-        + "Its storage was copied or restored from a backup; no stored update is lost."
+        + "That follows a copy or a restore of its storage, or a restamp; no stored update is lost."
         + (Moved.IsEmpty ? "" : $" {Moved.Length} updates that were not stored yet have new stamps.");
 }
 

@@ -117,7 +117,7 @@ internal sealed partial class FeedIntake
         var waiting = _waiting?.Of(source) ?? [];
         var judged = _feeds.JudgeRun(source, chainBefore, run, waiting);
         if (judged.Verdict is { Outcome: BatchOutcome.NotYet } notYet)
-            NoteRefused(source, notYet == Verdict.TooNew ? RefusalKind.TooNew : RefusalKind.TooFarAhead, run[^1], notYet.Why);
+            NoteRefused(source, notYet == Verdict.TooNew ? RefusalKind.TooNew : RefusalKind.TooFarAhead, run, notYet.Why);
         if (judged.Verdict == Verdict.TooNew && UpgradeNeeded is null)
         {
             UpgradeNeeded = new UpgradeNeeded($"Peer {source:S} has written updates that only a later version of Scuttlegen can read.");
@@ -148,7 +148,8 @@ internal sealed partial class FeedIntake
         if (_quotas.FindExceeded(source, newBatches, _now, out var wait) is { } over)
         {
             _paused.Add(source, wait < _retryAfter ? _now + wait : _now + _retryAfter);
-            if (wait == TimeSpan.MaxValue && _quotas.AcceptsAuthor(source.Peer)) NoteRefused(source, RefusalKind.OverQuota, run[^1], over);
+            if (wait == TimeSpan.MaxValue && _quotas.AcceptsAuthor(source.Peer))
+                NoteRefused(source, RefusalKind.OverQuota, newBatches, over);
             return JudgedRun.Refuse(BatchOutcome.OverQuota, over);
         }
 
@@ -221,8 +222,8 @@ internal sealed partial class FeedIntake
         }
     }
 
-    private void NoteRefused(Source source, RefusalKind kind, Batch batch, string why) =>
-        Refused?.Invoke(new LastingRefusal(source, kind, batch.Header.LastSequence, batch.Header.LastTime, why));
+    private void NoteRefused(Source source, RefusalKind kind, ReadOnlySpan<Batch> run, string why) => Refused?.Invoke(
+        new LastingRefusal(source, kind, run[^1].Header.LastSequence, run[0].Header.BaseTime, run[^1].Header.LastTime, why));
 
     private JudgedRun? RefuseIfBlocked(Source source) => _blocked.TryGetValue(source.Peer, out var reason)
         ? JudgedRun.Refuse(BatchOutcome.Blocked, $"its author is blocked here: {reason}")
@@ -268,7 +269,7 @@ internal sealed partial class FeedIntake
         if (outcome == BatchOutcome.Accepted && !isStored && !_feeds.HasRoomFor(source))
         {
             const string Full = $"this peer has reached its limit of sources ({nameof(Quotas)}.{nameof(Quotas.MaxSources)})";
-            NoteRefused(source, RefusalKind.OverQuota, batch.Batch, Full);
+            NoteRefused(source, RefusalKind.OverQuota, [batch.Batch], Full);
             return new Verdict(BatchOutcome.NotYet, Full);
         }
 

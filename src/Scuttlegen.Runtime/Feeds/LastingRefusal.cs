@@ -12,6 +12,7 @@ internal enum RefusalKind
 /// <param name="Source">The author.</param>
 /// <param name="Kind">Why it was refused.</param>
 /// <param name="Sequence">The batch's last sequence.</param>
+/// <param name="FirstTime">The logical time of the first refused update.</param>
 /// <param name="Time">The batch's last logical time.</param>
 /// <param name="Why">The reason in words.</param>
-internal sealed record LastingRefusal(Source Source, RefusalKind Kind, ulong Sequence, ulong Time, string Why);
+internal sealed record LastingRefusal(Source Source, RefusalKind Kind, ulong Sequence, ulong FirstTime, ulong Time, string Why);

@@ -21,7 +21,7 @@ internal sealed class ConditionFinder<TState>
         (_replica, _contact, _pending) = (replica, contact, pending);
         var (feeds, _, _, _, gossip) = replica.Parts;
         var canBeMuted = replica.Table is { OrdersByClock: true, HasAuthority: false };
-        Refused = new RefusedFeeds<TState>(replica.Context, replica.Parts, Matters) { AnnouncesTimeLimit = canBeMuted };
+        Refused = new RefusedFeeds<TState>(replica.Context, replica.Table, replica.Parts, Matters) { AnnouncesTimeLimit = canBeMuted };
         var marks = canBeMuted ? new HeldMarks(feeds, gossip, replica.Self.Peer, contact.Counts) : null;
         _muting = marks is null ? null : new MuteWatch(feeds, marks, source => replica.Table.RoleIn(State, source.Peer) != AccessRole.None);
         Modules = [Refused, marks, _muting];

@@ -14,7 +14,7 @@ public abstract class StoreSync
 
     /// <summary>
     /// The time since the store was last in sync: up to date, and without pending updates that the other side does not take. It is measured
-    /// about once for each heartbeat, so it is rarely zero. After a restart, it counts from <see cref="SyncStatus.LastContact"/>.
+    /// about once for each heartbeat, so it is rarely zero. It survives a restart, unless the store has never had any contact.
     /// </summary>
     public abstract TimeSpan TimeSinceSync { get; }
 

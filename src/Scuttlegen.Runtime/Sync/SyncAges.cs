@@ -13,13 +13,20 @@ internal sealed class SyncAges(TimeProvider time)
 
     public TimeSpan SinceSync => Now - _syncedAt;
 
+    /// <summary>The date of the last sync by the present clock, or that of the opening if there was none.</summary>
+    public DateTimeOffset LastSync => new(Math.Max(0, time.GetUtcNow().UtcTicks - SinceSync.Ticks), TimeSpan.Zero);
+
     private TimeSpan Now => time.GetElapsedTime(_openedAt);
 
-    /// <summary>Goes on from the last contact of an earlier session, so that a restart does not hide an outage.</summary>
-    public void Resume(DateTimeOffset? lastContact)
+    /// <summary>Goes on from the dates of an earlier session, so that a restart does not hide an outage.</summary>
+    public void Resume(SyncRecord record)
     {
-        _lastContact = lastContact;
-        if (lastContact - time.GetUtcNow() is { Ticks: < 0 } before) _contactAt = _syncedAt = before;
+        _lastContact = record.LastContact;
+        _contactAt = Before(record.LastContact);
+        _syncedAt = Before(record.LastSync ?? record.LastContact);
+
+        // If the clock was set back, the age is unknown. It must not look like a recent sync.
+        TimeSpan Before(DateTimeOffset? date) => -(date - time.GetUtcNow())?.Duration() ?? TimeSpan.Zero;
     }
 
     public void Note(DateTimeOffset? lastContact, bool isInSync)

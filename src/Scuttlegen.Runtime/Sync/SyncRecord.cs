@@ -6,7 +6,8 @@ namespace Scuttlegen.Sync;
 /// The stored sync status of one log. It is stored under the log's source, because the tabs of a browser share the side store.
 /// </summary>
 /// <remarks>
-/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …]]</c>. Later versions may append fields.
+/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync]</c>. Releases up to 0.5.0 leave out
+/// the last field. Later versions may append fields.
 /// </remarks>
 /// <param name="HasSynced">Whether the store was up to date once.</param>
 /// <param name="LastContact">When the other side last answered.</param>
@@ -21,25 +22,28 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
 
     private const int Fields = 4, MarkItems = 3, MarkBytes = FieldSize.Source + FieldSize.UInt64 + FieldSize.PeerId;
 
+    /// <summary>When the store was last in sync; <see langword="null"/> if an earlier release has written the record.</summary>
+    public DateTimeOffset? LastSync { get; init; }
+
     public static string KeyOf(Source source) => Prefix + source;
 
     /// <exception cref="WireFormatException">The bytes are not such a record.</exception>
     public static SyncRecord Read(ReadOnlySpan<byte> bytes)
     {
         var reader = new CborReader(bytes);
-        reader.ReadMessageHeader(Fields);
+        var hasLastSync = reader.ReadMessageHeader(Fields) > 0;
         var hasSynced = reader.ReadBoolean();
         DateTimeOffset? lastContact = reader.TryReadNull() ? null : reader.ReadDateTimeOffset();
         ulong? progress = reader.TryReadNull() ? null : reader.ReadUInt64();
         var marks = new HeldMark[reader.ReadArrayHeader() / MarkItems];
         for (var i = 0; i < marks.Length; i++) marks[i] = new HeldMark(reader.ReadSource(), reader.ReadUInt64(), reader.ReadPeerId());
-        return new SyncRecord(hasSynced, lastContact, progress, marks);
+        return new SyncRecord(hasSynced, lastContact, progress, marks) { LastSync = hasLastSync ? reader.ReadDateTimeOffset() : null };
     }
 
     public byte[] ToBytes()
     {
-        var writer = new CborWriter(new byte[64 + (Marks.Length * MarkBytes)]);
-        writer.WriteArrayHeader(Fields);
+        var writer = new CborWriter(new byte[96 + (Marks.Length * MarkBytes)]);
+        writer.WriteArrayHeader(LastSync is null ? Fields : Fields + 1);
         writer.WriteBoolean(HasSynced);
         if (LastContact is { } lastContact) writer.WriteDateTimeOffset(lastContact);
         else writer.WriteNull();
@@ -53,6 +57,7 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
             writer.WritePeerId(mark.Holder);
         }
 
+        if (LastSync is { } lastSync) writer.WriteDateTimeOffset(lastSync);
         return writer.Written.ToArray();
     }
 }

@@ -222,13 +222,13 @@ internal sealed class SyncTracker<TState> : Module
     {
         Update();
         Contact.AskIfNeeded();
-        if (now - _sampled.At >= SampleInterval && !_replica.Context.IsClosing) Sample();
+        if (now - _sampled.At >= SampleInterval || _replica.Context.IsClosing) Sample();
         if (now < Deadline) return;
         var former = _written.Source;
         (_written, _writtenAt) = (Unwritten, now);
         var marks = (_marks?.Own ?? []).Select(static own => own.Mark).Where(static mark => mark.Sequence > 0);
         var record = new SyncRecord(_hasSynced, Contact.LastContact, _refusals?.Progress, [.. marks.TakeLast(SyncRecord.MaxMarks)]);
-        _writer.Put(SyncRecord.KeyOf(_replica.Self), record.ToBytes());
+        _writer.Put(SyncRecord.KeyOf(_replica.Self), (record with { LastSync = _ages.LastSync }).ToBytes());
         if (former != _replica.Self) _writer.Put(SyncRecord.KeyOf(former), null);
     }
 
@@ -277,7 +277,7 @@ internal sealed class SyncTracker<TState> : Module
     private void Resume(SyncRecord record)
     {
         (_hasSynced, Contact.LastContact) = (record.HasSynced, record.LastContact);
-        _ages.Resume(record.LastContact);
+        _ages.Resume(record);
         _marks?.Load(record.Marks.Where(mark => mark.Holder == default || !Contact.RequiresArchive));
         if (record.Progress is { } progress) _refusals?.Resume(progress);
     }
@@ -309,8 +309,10 @@ internal sealed class SyncTracker<TState> : Module
         var health = ReadHealth();
         _log.Note(health);
 
-        // One writer's wrong clock must not take all other peers out of service.
-        var conditions = health.ListConditions().FindAll(static each => each.Condition != StoreCondition.WriterMuted);
+        // One writer's wrong clock must not take all other peers out of service. Of only two peers, either may have the wrong one.
+        var conditions = health.ListConditions();
+        conditions.RemoveAll(each =>
+            each.Condition == StoreCondition.WriterMuted || (each.Condition == StoreCondition.ClockBehind && _replica.Members.Count < 2));
         var advances = _marks is null || _marks.Changes != _sampled.Marks || _pending.Count == 0;
         _ages.Note(Contact.LastContact, advances && ChoosePhase(conditions, health, isOpen: true).Phase == SyncPhase.UpToDate);
         _sampled = (_replica.Context.Now, _marks?.Changes ?? 0);

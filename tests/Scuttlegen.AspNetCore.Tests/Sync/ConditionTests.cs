@@ -116,11 +116,11 @@ public sealed class ConditionTests : SyncTest
             await ShowsAsync(store, SyncPhase.Offline);
             Assert.Equal(HealthStatus.Healthy, (await CheckAsync(before, "timed")).Status);
             clock.Jump(TimeSpan.FromDays(1));
+            clock.DaysAhead = 1;
             await AssertOfflineAsync(before);
         }
 
         // A restart does not hide the outage.
-        clock.DaysAhead = 1;
         await using var services = await RegisterAsync(_network.Connect(), OnDisk);
         await AssertOfflineAsync(services);
         await using var other = await OpenOtherAsync();

@@ -77,6 +77,48 @@ public sealed class LackTests : SyncTest
         Assert.Contains($"{stranger.Source:S}", status.Detail, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_refused_update_of_a_revoked_author_is_lacking_if_it_came_before_the_revocation(bool cameBefore)
+    {
+        await using var owner = await OpenAsync(_network.Connect(), new InMemoryFeedStorage(Owner));
+        await using var box = await SeatStore.OpenAsync(o => Join(o) with { Quotas = new Quotas { MaxSources = 2 } }, Cancel);
+        await using var former = await OpenAsync(_network.Connect());
+        owner.Dispatch(new SeatTaken(1));
+        await Eventually.Holds(() => box.History.Count == 1);
+        if (cameBefore) former.Dispatch(new SeatTaken(2));
+        await Eventually.Holds(() => owner.State.Taken.Contains(2) == cameBefore);
+        owner.Dispatch(new AccessRevoked(former.Source.Peer));
+        await ShowsAsync(former, SyncPhase.LockedOut);
+        former.Dispatch(new SeatTaken(3));
+        await Eventually.Holds(() => box.History.Count == 2 && box.Statistics.FramesRefused > 0);
+
+        if (cameBefore) await AssertStalledAsync(box, SyncCause.Quota, "quota");
+        else await AssertWellAsync(box);
+    }
+
+    [Fact]
+    public async Task The_time_since_the_last_sync_survives_a_restart_although_other_peers_answer()
+    {
+        var (clock, disk) = (new RunningClock(), new InMemoryFeedStorage());
+        await using var owner = await OpenAsync(_network.Connect(), new InMemoryFeedStorage(Owner));
+        await using (var box = await OpenBoxAsync())
+        {
+            owner.Dispatch(new AccessRevoked(box.Source.Peer));
+            await ShowsAsync(box, SyncPhase.LockedOut);
+            clock.Jump(TimeSpan.FromDays(1));
+            var before = box.Sync.Status.LastContact;
+            await Eventually.Holds(() => box.Sync.Status.LastContact != before);
+        }
+
+        await using var restarted = await OpenBoxAsync();
+        Assert.InRange(restarted.Sync.TimeSinceSync.TotalHours, 23, 25);
+
+        ValueTask<SeatStore> OpenBoxAsync() =>
+            SeatStore.OpenAsync(o => Join(o) with { TimeProvider = clock, StorageFactory = _ => disk }, Cancel);
+    }
+
     [Fact]
     public async Task A_peer_without_the_beginning_is_stalled_until_it_gets_it()
     {
