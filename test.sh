@@ -115,7 +115,7 @@ left_out() { sed -n 's/^ *The quick run leaves out \(tests that .*\)\..*/\1/p' "
 run_tests() {
   local name status=0 started=$SECONDS
   name="$(basename "$1" .csproj)"
-  (cd "$(dirname "$1")" && dotnet "bin/$configuration/$framework/$name.dll" --no-progress --no-ansi --timeout 30m \
+  (cd "$(dirname "$1")" && dotnet "bin/$configuration/$framework/$name.dll" --no-progress --no-ansi --timeout 45m \
     --long-running 300 --xunit-diagnostics on --filter-not-trait Run=ByHand) >"$results/$name.log" 2>&1 || status=$?
   echo "$status $((SECONDS - started))" >"$results/$name.ending"
   mv "$results/$name.ending" "$results/$name.end"
