@@ -64,8 +64,15 @@ internal static class ArchiveErrors
     /// <param name="subjects">The names of the archive.</param>
     /// <param name="options">What this peer asks of the archive.</param>
     /// <param name="session">The connection; <see langword="null"/> if there was none.</param>
+    /// <param name="hasAnswered">Whether JetStream has answered this peer before.</param>
     public static ArchiveException Explain(
-        Exception exception, string what, string place, ArchiveSubjects subjects, NatsArchiveOptions options, NatsSession? session)
+        Exception exception,
+        string what,
+        string place,
+        ArchiveSubjects subjects,
+        NatsArchiveOptions options,
+        NatsSession? session,
+        bool hasAnswered)
     {
         var (problem, cause, advice) = exception switch
         {
@@ -79,6 +86,12 @@ internal static class ArchiveErrors
                 $"The peer's permissions must allow it to subscribe to its inbox, which is {session.InboxPrefix}.>. Give it an inbox that "
                     + $"no other user may read: {nameof(NatsOpts.InboxPrefix)} in {nameof(NatsTransportOptions.ConfigureClient)}, or "
                     + "natsInbox in the configuration of scuttlegen serve"),
+
+            // A leaf node without its uplink gives the same answer as a server without JetStream.
+            NatsNoRespondersException when hasAnswered || options.Domain is not null => (
+                ArchiveProblem.Unreachable,
+                "JetStream does not answer. The uplink of a leaf node may be down, or a cluster may have no leader",
+                hasAnswered ? TriedAgain : $"{TriedAgain}. If this lasts, check {Options}.{nameof(NatsArchiveOptions.Domain)}"),
             NatsNoRespondersException => (
                 ArchiveProblem.NotEnabled,
                 "JetStream does not answer",

@@ -33,6 +33,9 @@ internal sealed class ArchiveReader
     // How many messages to ask for at once if only their headers are read.
     private const int HeadersPerFetch = 2000;
 
+    // How many entries to ask for at once if their bytes cannot be limited. The largest ones stay below a server's default max_pending.
+    private const int EntriesPerFetch = 128;
+
     // How many consumers to ask for within the timeout, while a server of the stream seems to be down.
     private const int MaxRequests = 20;
 
@@ -90,8 +93,7 @@ internal sealed class ArchiveReader
     {
         var messages = new List<ArchivedMessage>();
         if (_isAtEnd) return messages;
-        var part = _hasData ? new NatsJSFetchOpts { MaxBytes = BytesPerFetch } : new NatsJSFetchOpts { MaxMsgs = HeadersPerFetch };
-        await FetchAsync(part, messages, cancellationToken).ConfigureAwait(false);
+        await FetchAsync(ChoosePart(), messages, cancellationToken).ConfigureAwait(false);
 
         // The next message alone may be larger.
         if (messages.Count == 0) await FetchAsync(new NatsJSFetchOpts { MaxMsgs = 1 }, messages, cancellationToken).ConfigureAwait(false);
@@ -124,6 +126,14 @@ internal sealed class ArchiveReader
         await ended.CancelAsync().ConfigureAwait(false);
         return await first.ConfigureAwait(false);
     }
+
+    /// <summary>A server with <c>max_request_batch</c> refuses a request for bytes, because the client then asks for any number.</summary>
+    private NatsJSFetchOpts ChoosePart() => (_consumer.Info.Config.MaxBatch, _hasData) switch
+    {
+        ( > 0 and var most, _) => new() { MaxMsgs = Math.Min(most, _hasData ? EntriesPerFetch : HeadersPerFetch) },
+        (_, true) => new() { MaxBytes = BytesPerFetch },
+        _ => new() { MaxMsgs = HeadersPerFetch },
+    };
 
     private async ValueTask FetchAsync(NatsJSFetchOpts part, List<ArchivedMessage> messages, CancellationToken cancellationToken)
     {

@@ -178,7 +178,7 @@ internal sealed partial class NatsArchive : IArchive
         }
         catch (Exception exception) when (exception is not ArchiveException && !cancellationToken.IsCancellationRequested)
         {
-            throw ArchiveErrors.Explain(exception, what, _place, _subjects, _options, session);
+            throw ArchiveErrors.Explain(exception, what, _place, _subjects, _options, session, hasAnswered: _maxFrameBytes > 0);
         }
     }
 

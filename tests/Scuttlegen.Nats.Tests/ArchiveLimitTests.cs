@@ -9,6 +9,27 @@ namespace Scuttlegen.Nats.Tests;
 /// <summary>What a store says if JetStream does not do what the archive needs. The store itself goes on in every case.</summary>
 public sealed class ArchiveLimitTests
 {
+    [Theory]
+    [InlineData(3)]
+    [InlineData(1000)]
+    public async Task An_archive_is_read_from_a_server_that_limits_the_size_of_requests(int limit)
+    {
+        await using var server = await NatsServer.StartAsync($$"""jetstream { store_dir: ".", limits { max_request_batch: {{limit}} } }""");
+        await using (var author = await Archives.OpenAsync(server.Url))
+        {
+            for (var i = 0; i < 10; i++)
+            {
+                author.Dispatch(new Noted("an entry"));
+                await Archives.ConfirmAsync(author);
+            }
+        }
+
+        await using var reader = await Archives.OpenAsync(server.Url);
+        await Eventually.Holds(() => reader.State.Notes.Count == 10, () => $"{reader.Health.ArchiveFailure}");
+        await using var client = await Archives.Client.ConnectAsync(server);
+        Assert.Equal(10, (await client.Archive.ListAsync(TestContext.Current.CancellationToken)).Count);
+    }
+
     [Fact]
     public async Task JetStream_is_not_enabled()
     {

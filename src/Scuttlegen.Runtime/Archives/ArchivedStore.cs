@@ -8,6 +8,9 @@ internal interface IArchivedStore
     /// <inheritdoc cref="StoreDriver{TState}.NextProgress"/>
     Task NextProgress { get; }
 
+    /// <summary>How often another peer has joined.</summary>
+    long Joins { get; }
+
     /// <summary>Begins a turn, and completes at its end.</summary>
     Task TakeTurnAsync(CancellationToken cancellationToken);
 
@@ -35,6 +38,8 @@ internal sealed class ArchivedStore<TState>(StoreDriver<TState> driver) : IArchi
     public StoreOptions Options => driver.Options;
 
     public Task NextProgress => driver.NextProgress;
+
+    public long Joins => driver.Use(_ => driver.Notifier.CountOf(nameof(PeerJoined)));
 
     public Task TakeTurnAsync(CancellationToken cancellationToken) => driver.TakeTurnAsync().WaitAsync(cancellationToken);
 

@@ -19,6 +19,9 @@ internal sealed partial class Archiver : IStoreService
     // How long to wait after a failure. The wait doubles with each further one.
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(250), LongestRetry = TimeSpan.FromSeconds(30);
 
+    // The wait after a failed look while a caller waits for a sync, or once a peer has joined.
+    private static readonly TimeSpan UrgentRetry = TimeSpan.FromSeconds(1);
+
     private readonly IArchive _archive;
     private readonly IArchivedStore _store;
     private readonly TimeProvider _time;
@@ -38,6 +41,9 @@ internal sealed partial class Archiver : IStoreService
     private volatile bool _mustLook = true;
 
     private volatile bool _answers, _isRead;
+
+    private int _waiters;
+    private long _joinsAtLook;
 
     // How many rounds of the loop have begun.
     private volatile int _rounds;
@@ -74,6 +80,9 @@ internal sealed partial class Archiver : IStoreService
     /// <summary>Whether the archive <see cref="Answers"/>, and the store was given all that it lacked of the archive.</summary>
     public bool IsRead => Answers && _isRead;
 
+    /// <summary>Whether the last look has failed although the transport is connected, as behind a leaf node without its uplink.</summary>
+    private bool IsSilent => !_answers && !_isDisconnected && _failure is not null;
+
     private TimeSpan Now => _time.GetElapsedTime(_startedAt);
 
     /// <summary>After a new connection, the archive may be reachable again, or may hold less than it has confirmed.</summary>
@@ -82,6 +91,14 @@ internal sealed partial class Archiver : IStoreService
         NoteConnection(isConnected);
         if (isConnected) _retry.TrySetResult();
     }
+
+    /// <summary>Notes that a caller waits for a sync. Call <see cref="EndWaiting"/> afterwards.</summary>
+    public void BeginWaiting()
+    {
+        if (Interlocked.Increment(ref _waiters) == 1 && IsSilent) _ = _store.TakeTurnAsync(CancellationToken.None);
+    }
+
+    public void EndWaiting() => Interlocked.Decrement(ref _waiters);
 
     public async ValueTask DisposeAsync()
     {
@@ -118,6 +135,7 @@ internal sealed partial class Archiver : IStoreService
     private async ValueTask SyncAsync(CancellationToken cancellationToken)
     {
         (_lookedAt, _lookDue) = (Now, Now + (LookInterval * (0.5 + _random.NextDouble())));
+        _joinsAtLook = _store.Joins;
         if (await TryAsync(LookAsync, cancellationToken).ConfigureAwait(false) is { } lookFailure)
         {
             _store.SetReading(false);
@@ -212,6 +230,10 @@ internal sealed partial class Archiver : IStoreService
         {
             if (_retry.Task.IsCompleted) (_retry, _lookDue) = (NewSignal(), TimeSpan.Zero);
             var progress = _store.NextProgress;
+
+            // No new connection announces that an uplink is back. A peer that has joined may come from beyond it.
+            var isUrgent = IsSilent && (Volatile.Read(ref _waiters) > 0 || _store.Joins != _joinsAtLook);
+            if (isUrgent && _lookDue > _lookedAt + UrgentRetry) (_lookDue, _retryDelay) = (_lookedAt + UrgentRetry, UrgentRetry);
             if (Now >= _lookDue || (!_mustLook && _store.Use(HasOwnEntry))) return;
             await WaitAsync(Task.WhenAny(progress, _retry.Task), _lookDue - Now).ConfigureAwait(false);
         }

@@ -11,7 +11,8 @@ internal sealed class StoreSync<TState> : StoreSync
     private readonly StoreDriver<TState> _driver;
     private readonly SyncTracker<TState> _tracker;
     private readonly Subscriptions<SyncStatus> _subscriptions;
-    private volatile bool _isActive, _hasArchive;
+    private volatile bool _isActive;
+    private volatile Archiver? _archiver;
 
     // The following fields need the lock.
 
@@ -62,7 +63,7 @@ internal sealed class StoreSync<TState> : StoreSync
     /// <summary>Lets an archive count as the other side.</summary>
     public void Follow(Archiver archiver)
     {
-        _hasArchive = true;
+        _archiver = archiver;
         archiver.Changed += NoteArchive;
         NoteArchive();
 
@@ -115,7 +116,7 @@ internal sealed class StoreSync<TState> : StoreSync
             await WaitUntilAsync(() => HasPulledAfter(started), cancellationToken).ConfigureAwait(false);
         }
 
-        if (_tracker.IsAuthority && _hasArchive)
+        if (_tracker.IsAuthority && _archiver is not null)
             await WaitUntilAsync(() => _tracker.Contact.IsArchiveRead, cancellationToken).ConfigureAwait(false);
 
         HashSet<(int Source, ulong Sequence)>? unpredicted = null;
@@ -248,8 +249,17 @@ internal sealed class StoreSync<TState> : StoreSync
     /// <summary>Waits for a condition. Calls it with the lock, now and whenever the status may have changed.</summary>
     private async Task WaitUntilAsync(Func<bool> condition, CancellationToken cancellationToken)
     {
-        while (_driver.Use(_ => condition() ? null : NextChangeOrThrow()) is { } next)
-            await next.WaitAsync(cancellationToken).ConfigureAwait(false);
+        var archiver = _archiver;
+        archiver?.BeginWaiting();
+        try
+        {
+            while (_driver.Use(_ => condition() ? null : NextChangeOrThrow()) is { } next)
+                await next.WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            archiver?.EndWaiting();
+        }
 
         Task NextChangeOrThrow()
         {

@@ -58,6 +58,30 @@ public sealed class ArchivedStatusTests : IAsyncDisposable
         await ShowsAsync(box, static status => status is { Phase: SyncPhase.Offline, PendingCount: 1, HasSynced: true });
     }
 
+    /// <summary>The clock stands still in the end, so the backoff never runs out.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_caller_that_waits_or_a_peer_that_joins_ends_the_backoff(bool waits)
+    {
+        _archive.IsDown = true;
+        var (clock, transport) = (new RunningClock { Speed = 0, TimerSpeed = 100 }, new MemoryArchiveTransport(_archive, _network));
+        await using var box = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(transport) with { TimeProvider = clock });
+        box.Dispatch(new Noted("mine"));
+        await Eventually.Holds(() =>
+        {
+            if (transport.Archive.Looks > 8) return true;
+            clock.Jump(TimeSpan.FromSeconds(1));
+            return false;
+        });
+        _archive.IsDown = false;
+        clock.Jump(TimeSpan.FromSeconds(2));
+
+        await using var visitor = waits ? null : await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(_network.Connect()));
+        if (waits) await box.Sync.WhenUpToDateAsync(Cancel).WaitAsync(Eventually.Patience, Cancel);
+        await Eventually.Holds(() => _archive.Entries.Count == 1);
+    }
+
     [Fact]
     public async Task A_store_cannot_require_an_archive_that_it_lacks()
     {
