@@ -113,8 +113,9 @@ left_out() { sed -n 's/^ *The quick run leaves out \(tests that .*\)\..*/\1/p' "
 
 # Runs a test project, and notes its exit code and seconds beside its log. The log names each test that runs for five minutes.
 run_tests() {
-  local name status=0 started=$SECONDS
+  local name status=0 started=$SECONDS newest_nats="$PWD/artifacts/newest-nats/usr/sbin/nats-server"
   name="$(basename "$1" .csproj)"
+  if [ -x "$newest_nats" ] && grep -q "^$name .* newest-nats" eng/test-projects.txt; then export NATS_SERVER="${NATS_SERVER:-$newest_nats}"; fi
   (cd "$(dirname "$1")" && dotnet "bin/$configuration/$framework/$name.dll" --no-progress --no-ansi --timeout 45m \
     --long-running 300 --xunit-diagnostics on --filter-not-trait Run=ByHand) >"$results/$name.log" 2>&1 || status=$?
   echo "$status $((SECONDS - started))" >"$results/$name.ending"

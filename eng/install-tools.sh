@@ -31,6 +31,7 @@ missing_packages() {
       ;;
     # The build of Scuttlegen.Browser fetches libsodium with it.
     npm) has npm || echo npm ;;
+    newest-nats) ;; # See unpack_newest_nats.
     seaweedfs) ;; # Debian lacks it: see install_seaweedfs.
     # For native programs.
     linker)
@@ -55,6 +56,30 @@ install_seaweedfs() {
   micromamba create --yes --quiet --prefix "$PWD/artifacts/seaweedfs" --override-channels --channel conda-forge seaweedfs=4.18 >/dev/null
 }
 
+# Unpacks the nats-server of Debian's unstable suite, without changing the system's sources or packages. test.sh looks for it there.
+unpack_newest_nats() {
+  local root="$PWD/artifacts/newest-nats" keys=/usr/share/keyrings/debian-archive-keyring.gpg mirror
+  local lacking="Missing: the newest nats-server; name it in NATS_SERVER. Otherwise all tests use the installed one."
+  if [ -x "$root/usr/sbin/nats-server" ] || [ -n "${NATS_SERVER:-}" ]; then return; fi
+  if ! grep -qsx ID=debian /etc/os-release; then
+    echo "$lacking" >&2
+    return
+  fi
+  echo "Unpacking from Debian's unstable suite into artifacts/newest-nats: nats-server"
+  # shellcheck disable=SC2016
+  mirror="$(apt-get indextargets --no-release-info --format '$(REPO_URI)' | sed '/security/d' | sed -n 1p)"
+  mkdir -p "$root/apt/lists/partial" "$root/apt/archives/partial"
+  echo "deb [signed-by=$keys arch=$(dpkg --print-architecture)] $mirror sid main" >"$root/apt/sources"
+  local apt=(apt-get -qq -o "Dir::Etc::sourcelist=$root/apt/sources" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$root/apt/lists"
+    -o "Dir::Cache=$root/apt" -o Acquire::Retries=3 -o Acquire::Languages=none)
+  (cd "$root/apt" && "${apt[@]}" update && "${apt[@]}" download nats-server && dpkg-deb --extract nats-server_*.deb "$root") &&
+    "$root/usr/sbin/nats-server" --version && rm -r "$root/apt" && return
+  # That suite changes daily, and its programs may need a newer system.
+  rm -r "$root"
+  echo "$lacking" >&2
+}
+
+case " $* " in *" newest-nats "*) unpack_newest_nats ;; esac
 case " $* " in *" seaweedfs "*) install_seaweedfs ;; esac
 
 missing="$(for tool in "$@"; do missing_packages "$tool"; done | sort -u | tr '\n' ' ')"

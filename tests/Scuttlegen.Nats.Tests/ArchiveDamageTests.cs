@@ -60,6 +60,8 @@ public sealed class ArchiveDamageTests
     [Fact]
     public async Task A_stream_without_its_files_is_not_reported_as_full()
     {
+        // Version 2.15 reports no error at this point.
+        NatsServer.UsesInstalled.Value = true;
         await using var server = await Archives.StartAsync();
         await (await Archives.Client.ConnectAsync(server)).DisposeAsync();
         await LoseFilesAsync(server);

@@ -157,13 +157,14 @@ internal static class Archives
 
         public string Url => string.Join(',', Servers.Select(static server => server.Url));
 
-        public static async Task<Cluster> StartAsync()
+        /// <param name="configure">Gives the lines of each server's configuration that switch JetStream on, and further ones.</param>
+        public static async Task<Cluster> StartAsync(Func<int, string>? configure = null)
         {
             var cluster = new Cluster();
             var routes = string.Join(", ", cluster._routes.Select(static route => $"\"nats-route://127.0.0.1:{route.Port}\""));
             await Task.WhenAll(cluster.Servers.Select((server, i) => server.ComeUpAsync(string.Create(CultureInfo.InvariantCulture, $$"""
                 server_name: "server-{{i}}"
-                {{JetStream}}
+                {{configure?.Invoke(i) ?? JetStream}}
                 cluster { name: test, listen: "127.0.0.1:{{cluster._routes[i].Port}}", routes: [ {{routes}} ] }
                 """))));
             return cluster;

@@ -12,7 +12,7 @@ namespace Scuttlegen.Tests.Shared;
 
 /// <summary>
 /// A real nats-server of the test's own, on a free loopback port, in a temporary folder.
-/// Without an installed nats-server the test is skipped.
+/// Without an installed nats-server the test is skipped. The variable <c>NATS_SERVER</c> may name another program.
 /// </summary>
 public sealed class NatsServer : IAsyncDisposable
 {
@@ -29,6 +29,9 @@ public sealed class NatsServer : IAsyncDisposable
         _program = program;
         _configuration = configuration;
     }
+
+    /// <summary>Whether the running test uses the installed server in spite of <c>NATS_SERVER</c>.</summary>
+    public static AsyncLocal<bool> UsesInstalled { get; } = new();
 
     /// <summary>The port it listens on; kept when it is stopped and started again.</summary>
     public int Port { get; private set; }
@@ -155,6 +158,8 @@ public sealed class NatsServer : IAsyncDisposable
 
     private static NatsServer Create(string configuration)
     {
+        if (!UsesInstalled.Value && Environment.GetEnvironmentVariable("NATS_SERVER") is { Length: > 0 } named)
+            return new NatsServer(named, configuration);
         var name = OperatingSystem.IsWindows() ? "nats-server.exe" : "nats-server";
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
         var program = folders.Concat(["/usr/sbin", "/usr/local/sbin", "/usr/local/bin"]).Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
