@@ -62,8 +62,8 @@ internal sealed class LocalNats : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private static string Program() =>
-        (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Concat(["/usr/sbin", "/usr/local/sbin"])
+    private static string Program() => Environment.GetEnvironmentVariable("NATS_SERVER")
+        ?? (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Concat(["/usr/sbin", "/usr/local/sbin"])
             .Select(static folder => Path.Combine(folder, OperatingSystem.IsWindows() ? "nats-server.exe" : "nats-server"))
             .FirstOrDefault(File.Exists)
         ?? throw new FileNotFoundException("nats-server is not on PATH; on Debian: apt-get install nats-server.");

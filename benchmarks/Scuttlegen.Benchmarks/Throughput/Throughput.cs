@@ -39,6 +39,12 @@ internal static class Throughput
             case ["nats"]:
                 await NatsThroughput.RunAsync();
                 return 0;
+            case ["key-value"]:
+                await KeyValueComparison.RunAllAsync();
+                return 0;
+            case ["key-value", var contender]:
+                await KeyValueComparison.RunAsync(contender);
+                return 0;
             case ["rooms", .. var counts]:
                 await RoomFigures.RunAsync(counts);
                 return 0;
@@ -55,7 +61,7 @@ internal static class Throughput
             default:
                 await Console.Error.WriteLineAsync(
                     "throughput sqlite [folder] | throughput history [counter or folder] | throughput snapshot | throughput nats "
-                    + "| throughput authority [folder] | throughput rooms [peers or peersxrooms, …]");
+                    + "| throughput key-value [contender] | throughput authority [folder] | throughput rooms [peers or peersxrooms, …]");
                 return 1;
         }
     }
