@@ -114,7 +114,8 @@ internal sealed partial class NatsArchive
 
         // Peers of 0.2.0 read the first message of each subject.
         var reservations = messages.Where(message => message.Position < ends[message.Subject].Position);
-        await EraseAsync(jetStream, reservations.Select(static message => message.Position), cancel).ConfigureAwait(false);
+        var overwrites = !_options.FastCompaction || reservations.Any(static message => message.Size > 0);
+        await DeleteAsync(jetStream, reservations.Select(static message => message.Position), overwrites, cancel).ConfigureAwait(false);
         return true;
 
         async ValueTask<bool> IsCutReplacedAsync()

@@ -143,14 +143,20 @@ internal sealed partial class NatsArchive : IArchive
             return entries;
         }, cancellationToken);
 
-    public async ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken = default) =>
-        await AskAsync("delete updates from", async (_, jetStream, cancel) =>
-        {
-            await EraseAsync(jetStream, positions, cancel).ConfigureAwait(false);
-            return true;
-        }, cancellationToken).ConfigureAwait(false);
+    public ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken = default) =>
+        RemoveAsync(positions, overwrites: true, cancellationToken);
+
+    public ValueTask RemoveUnprunedAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken = default) =>
+        RemoveAsync(positions, overwrites: !_options.FastCompaction, cancellationToken);
 
     public ValueTask DisposeAsync() => default;
+
+    private async ValueTask RemoveAsync(IReadOnlyList<ulong> positions, bool overwrites, CancellationToken cancellationToken) =>
+        await AskAsync("delete updates from", async (_, jetStream, cancel) =>
+        {
+            await DeleteAsync(jetStream, positions, overwrites, cancel).ConfigureAwait(false);
+            return true;
+        }, cancellationToken).ConfigureAwait(false);
 
     /// <summary>Calls JetStream over the present connection, or the next one if that comes soon.</summary>
     /// <param name="what">What is done to the archive, for messages: "read", "write".</param>
@@ -194,8 +200,15 @@ internal sealed partial class NatsArchive : IArchive
         }
     }
 
-    /// <summary>Deletes messages one by one, which overwrites them. Purging would be faster, but leaves them in the files.</summary>
+    /// <summary>Deletes messages, and overwrites them in the server's files.</summary>
     private Task EraseAsync(NatsJSContext jetStream, IEnumerable<ulong> positions, CancellationToken cancellationToken) =>
+        DeleteAsync(jetStream, positions, overwrites: true, cancellationToken);
+
+    /// <summary>
+    /// Deletes messages one by one. Purging needs a further permission, and never overwrites. No request can overwrite a message after it
+    /// is deleted: its bytes stay until the server compacts or deletes their file.
+    /// </summary>
+    private Task DeleteAsync(NatsJSContext jetStream, IEnumerable<ulong> positions, bool overwrites, CancellationToken cancellationToken) =>
         Parallel.ForEachAsync(
             positions,
             new ParallelOptions { MaxDegreeOfParallelism = 16, CancellationToken = cancellationToken },
@@ -203,8 +216,8 @@ internal sealed partial class NatsArchive : IArchive
             {
                 try
                 {
-                    await jetStream.DeleteMessageAsync(_subjects.Stream, new StreamMsgDeleteRequest { Seq = position }, cancel)
-                        .ConfigureAwait(false);
+                    var request = new StreamMsgDeleteRequest { Seq = position, NoErase = !overwrites };
+                    await jetStream.DeleteMessageAsync(_subjects.Stream, request, cancel).ConfigureAwait(false);
                 }
                 catch (NatsJSApiException gone) when (ArchiveErrors.IsGone(gone.Error))
                 {

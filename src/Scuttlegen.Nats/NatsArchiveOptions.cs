@@ -28,6 +28,13 @@ public sealed record NatsArchiveOptions
     public bool KeepsHistory { get; init; }
 
     /// <summary>
+    /// Whether this peer deletes compacted updates without overwriting them, unless they are pruned too. Since version 2.11.7, the server
+    /// rewrites a file of up to 8 MiB to overwrite one message. But without overwriting, updates may stay in the server's files, even after
+    /// a later erasure. Default <see langword="false"/>.
+    /// </summary>
+    public bool FastCompaction { get; init; }
+
+    /// <summary>
     /// The JetStream domain that keeps the stream. If servers are linked as leaf nodes, all peers of a store must use the same domain,
     /// usually that of the hub. Default <see langword="null"/>: the JetStream of the server to which the peer is connected.
     /// </summary>

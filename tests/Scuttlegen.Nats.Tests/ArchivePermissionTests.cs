@@ -29,6 +29,29 @@ public sealed class ArchivePermissionTests
         Assert.Equal(0, log.Count(LogLevel.Warning, "Violation"));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Compaction_needs_no_permission_to_purge(bool isFast)
+    {
+        Assert.DoesNotContain("PURGE", User("kitchen"), StringComparison.Ordinal);
+        await using var server = await StartAsync(User("kitchen"));
+        var log = new LogRecorder();
+        await using var peer = await Archives.OpenAsync(
+            server.Url,
+            new() { FastCompaction = isFast },
+            log,
+            static o => o with { Room = "kitchen" },
+            static nats => nats with { Authentication = SignIn("kitchen") });
+        peer.Dispatch(new Added(1));
+        await Archives.ConfirmAsync(peer);
+
+        await peer.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero }, Cancel);
+        await Archives.ConfirmAsync(peer);
+
+        Assert.Equal(0, log.Count(LogLevel.Warning, "Violation"));
+    }
+
     [Fact]
     public async Task The_user_of_one_room_does_not_receive_the_archive_of_another()
     {

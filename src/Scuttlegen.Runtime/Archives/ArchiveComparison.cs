@@ -206,6 +206,10 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
         return covered;
     }
 
+    /// <summary>Whether an entry may hold updates that a cut has pruned. An erasing cut prunes all that it covers.</summary>
+    public bool IsPruned(ArchiveEntryInfo entry) =>
+        feeds.TryGet(entry.Source, out var feed) && feed.Covered is { Forgotten: > 0 } part && entry.FirstSequence <= part.Forgotten;
+
     /// <summary>Whether a cut belongs to this store, and was made by a peer that has the right to cut.</summary>
     public bool IsValid(CutChain chain) => snapshots.FindFault(chain) is null;
 

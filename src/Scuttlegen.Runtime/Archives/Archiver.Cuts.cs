@@ -15,6 +15,9 @@ internal sealed partial class Archiver
     // After each look, FindCoveredAsync examines the first entries of at most this many feeds, because each takes a few requests.
     private const int FirstEntriesPerLook = 16;
 
+    // A new batch of this peer waits for at most this many deletions of entries. A server may rewrite a file for each.
+    private const int DeletionsPerStep = 16;
+
     // For each feed that FindCoveredAsync has examined: the first sequence of its first entry. Cleared when a look finds another cut, and
     // when this peer has deleted the covered entries.
     private readonly Dictionary<Source, ulong> _firstSequences = [];
@@ -181,10 +184,14 @@ internal sealed partial class Archiver
     {
         // Examine every entry, not only the first ones of each feed. A covered entry may come after uncovered ones, because a feed is added
         // again from its beginning if one of its entries is damaged.
-        var entries = (await _archive.ListAsync(cancellationToken).ConfigureAwait(false)).Where(entry => covered.ContainsKey(entry.Source));
-        var feeds = entries.ToLookup(static entry => entry.Source);
+        var entries = await ListAsync().ConfigureAwait(false);
         await RemoveAsync([.. entries.Where(IsCovered)], cancellationToken).ConfigureAwait(false);
-        foreach (var feed in feeds.Where(feed => feed.Any(IsCoveredInPart)))
+        if (!entries.Any(IsCoveredInPart)) return true;
+
+        // This peer's feed grows during deletions. So list the entries again, and handle that feed before any further deletion.
+        var self = _store.Use(static peer => peer.Self);
+        var feeds = (await ListAsync().ConfigureAwait(false)).ToLookup(static entry => entry.Source);
+        foreach (var feed in feeds.Where(feed => feed.Any(IsCoveredInPart)).OrderBy(feed => feed.Key != self))
         {
             // An entry of this feed holds both covered and uncovered batches. Add the uncovered part of the feed again, so that the entry
             // can be deleted. That is possible only if this store has all of the feed.
@@ -215,20 +222,34 @@ internal sealed partial class Archiver
 
         return true;
 
+        async ValueTask<IEnumerable<ArchiveEntryInfo>> ListAsync() =>
+            (await _archive.ListAsync(cancellationToken).ConfigureAwait(false)).Where(entry => covered.ContainsKey(entry.Source));
+
         bool IsCovered(ArchiveEntryInfo entry) => entry.Sequence <= covered[entry.Source];
 
         bool IsCoveredInPart(ArchiveEntryInfo entry) => entry.FirstSequence <= covered[entry.Source] && !IsCovered(entry);
     }
 
-    /// <summary>Deletes entries from the archive. If the last entry of a feed is among them, forgets where that feed ends.</summary>
+    /// <summary>
+    /// Deletes entries from the archive, a few at a time, and adds this peer's new batches in between. If the last entry of a feed is among
+    /// them, forgets where that feed ends.
+    /// </summary>
     private async ValueTask RemoveAsync(List<ArchiveEntryInfo> entries, CancellationToken cancellationToken)
     {
-        if (entries.Count == 0) return;
-        await _archive.RemoveAsync(entries.ConvertAll(static entry => entry.Position), cancellationToken).ConfigureAwait(false);
-        lock (_archived)
+        var prunes = _store.Use(peer => entries.Exists(peer.IsPruned));
+        foreach (var step in entries.Chunk(DeletionsPerStep))
         {
-            foreach (var entry in entries.Where(entry => LastEntryOf(entry.Source).Position == entry.Position))
-                _archived.Remove(entry.Source);
+            var positions = Array.ConvertAll(step, static entry => entry.Position);
+            if (prunes) await _archive.RemoveAsync(positions, cancellationToken).ConfigureAwait(false);
+            else await _archive.RemoveUnprunedAsync(positions, cancellationToken).ConfigureAwait(false);
+            lock (_archived)
+            {
+                foreach (var entry in step.Where(entry => LastEntryOf(entry.Source).Position == entry.Position))
+                    _archived.Remove(entry.Source);
+            }
+
+            // Go on deleting after a failure, because the archive may be full. The next round reports the failure if it lasts.
+            if (!_mustLook && await TryAsync(WriteDurableAsync, cancellationToken).ConfigureAwait(false) is not null) LookAgain();
         }
     }
 

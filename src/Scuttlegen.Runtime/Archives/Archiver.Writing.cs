@@ -47,6 +47,13 @@ internal sealed partial class Archiver
         }
     }
 
+    /// <summary>Adds this peer's batches that are durable now. It returns even if the application never stops writing.</summary>
+    private async ValueTask WriteDurableAsync(CancellationToken cancellationToken)
+    {
+        var (self, last) = _store.Use(static peer => (peer.Self, peer.LastDurable));
+        await WriteAsync(self, last, cancellationToken).ConfigureAwait(false);
+    }
+
     /// <summary>
     /// Adds the batches of other peers that the archive lacks. Does so only for feeds that were incomplete at the previous look too, and
     /// have not grown in the archive since. So the author and other peers have had time to add the batches.
@@ -68,7 +75,11 @@ internal sealed partial class Archiver
 
     /// <summary>Adds what the archive lacks of a feed.</summary>
     /// <returns><see langword="false"/> if another peer has changed the feed in the archive since the last look.</returns>
-    private async ValueTask<bool> WriteAsync(Source source, CancellationToken cancellationToken)
+    private ValueTask<bool> WriteAsync(Source source, CancellationToken cancellationToken) =>
+        WriteAsync(source, last: null, cancellationToken);
+
+    /// <summary>Adds what the archive lacks of a feed, but stops after the entry with the sequence <paramref name="last"/>.</summary>
+    private async ValueTask<bool> WriteAsync(Source source, ulong? last, CancellationToken cancellationToken)
     {
         while (_store.Use(peer => peer.NextEntry(source, EndWithSnapshot(peer, source), _content.MaxFrameBytes)) is { } entry)
         {
@@ -91,6 +102,7 @@ internal sealed partial class Archiver
             if (_refused?.Source == source) _refused = null;
             lock (_archived) _archived[source] = entry.Info with { Position = position };
             Signal();
+            if (entry.Info.Sequence >= last) break;
         }
 
         return true;

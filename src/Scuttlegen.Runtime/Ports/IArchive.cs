@@ -62,6 +62,13 @@ public interface IArchive : IAsyncDisposable
     /// <summary>Deletes the entries at these positions. Some of them may be gone already.</summary>
     ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken = default);
 
+    /// <summary>
+    /// Deletes entries that a cut covers but does not prune, so that peers still keep their updates. The archive need not overwrite them.
+    /// Some of them may be gone already. The default calls <see cref="RemoveAsync"/>.
+    /// </summary>
+    ValueTask RemoveUnprunedAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken = default) =>
+        RemoveAsync(positions, cancellationToken);
+
     /// <summary>Reads the snapshot that belongs to <see cref="ArchiveContent.Cut"/>. The store keeps the returned memory.</summary>
     ValueTask<ReadOnlyMemory<byte>> ReadSnapshotAsync(CancellationToken cancellationToken = default);
 
