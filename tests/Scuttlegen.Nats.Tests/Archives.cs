@@ -116,13 +116,25 @@ internal static class Archives
     {
         var bytes = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64BigEndian(bytes, number);
-        return Directory.EnumerateFiles(server.Folder, "*", SearchOption.AllDirectories).Any(file =>
+        while (true)
+        {
+            try
+            {
+                return Directory.EnumerateFiles(server.Folder, "*", SearchOption.AllDirectories).Any(HasBytes);
+            }
+            catch (FileNotFoundException)
+            {
+                // The server has renamed a temporary file. Search again, because the bytes may be under the new name.
+            }
+        }
+
+        bool HasBytes(string file)
         {
             using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
             using var copy = new MemoryStream();
             stream.CopyTo(copy);
             return copy.ToArray().AsSpan().IndexOf(bytes) >= 0;
-        });
+        }
     }
 
     /// <summary>The archive of the ledger without a store, on a connection of its own.</summary>
