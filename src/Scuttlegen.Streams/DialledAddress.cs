@@ -15,6 +15,9 @@ internal sealed class DialledAddress(EndPoint endPoint, TimeProvider time)
         ? new FirefoxProbe(webSocket.Address, time)
         : null;
 
+    /// <summary>Under the transport's lock: whether the first attempt to connect has ended.</summary>
+    public bool IsTried { get; set; }
+
     /// <summary>Under the transport's lock: if connections do not tail, the stores that have caught up with a named neighbour.</summary>
     public HashSet<StoreId> CaughtUp { get; } = [];
 }

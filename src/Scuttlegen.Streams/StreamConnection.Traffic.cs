@@ -91,6 +91,7 @@ public sealed partial class StreamConnection
         _connectedSince = _time.GetUtcNow().UtcTicks;
         _timer.Change(_options.KeepAliveInterval, _options.KeepAliveInterval);
         _logger.Connected(Remote);
+        if (DialledFor is { } address) _ = _transport.NoteGreetedAsync(address);
         if (greeting.Refers && _options.Referrals) TakePartInReferrals();
     }
 

@@ -29,6 +29,13 @@ internal sealed class StreamLink(
 
     public int MaxFrameBytes => Math.Min(maxFrameBytes, _route.MaxFrameBytes);
 
+    public FirstAttempt FirstAttempt { get; } = new(transport.FirstAttempts);
+
+    public bool IsConnecting => FirstAttempt.IsRunning;
+
+    public Task WaitForFirstAttemptAsync(bool isClosing, CancellationToken cancellationToken = default) =>
+        FirstAttempt.WaitAsync(isClosing, cancellationToken);
+
     /// <summary>Under the transport's lock: takes a new route, and tells the receiver what it means. Its methods return at once.</summary>
     public void Reroute(Route route, string? reason)
     {
@@ -43,6 +50,7 @@ internal sealed class StreamLink(
         foreach (var lost in before.Neighbours.Except(route.Neighbours)) Receiver.OnNeighbourLost(lost);
         if (route.Neighbours.Except(before.Neighbours).Any()) Receiver.OnConnected();
         else if (route.IsEmpty && !before.IsEmpty) TellNobodyLeft($"No neighbour is left. {reason}".TrimEnd());
+        if (!route.IsEmpty) FirstAttempt.End(isConnected: true);
     }
 
     /// <summary>Under the transport's lock: tells each reason once, and each change of the refusal, until there is a neighbour.</summary>
@@ -150,6 +158,7 @@ internal sealed class StreamLink(
         // Before anything is awaited, so that a receiver that disposes its own link is recognised by its thread.
         var closing = Receiver.CloseAsync().ConfigureAwait(false);
         transport.Leave(this);
+        FirstAttempt.End();
         await closing;
     }
 }

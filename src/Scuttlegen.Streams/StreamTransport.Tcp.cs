@@ -16,6 +16,27 @@ public sealed partial class StreamTransport
     // each step there are fewer of them, or the way leads further down.
     private const int MaxReferrals = 16;
 
+    // The other side announces its stores right after its greeting, but does not mark the end of that list.
+    private static readonly TimeSpan TimeToAnnounce = TimeSpan.FromSeconds(1);
+
+    /// <summary>Called when a dialled peer has greeted. Stores that it does not announce soon stop waiting for it.</summary>
+    internal async Task NoteGreetedAsync(DialledAddress address)
+    {
+        await Task.Delay(TimeToAnnounce, TimeProvider.System, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        NoteTried(address);
+    }
+
+    private void NoteTried(DialledAddress address)
+    {
+        lock (_gate)
+        {
+            if (address.IsTried) return;
+            address.IsTried = true;
+            if (++_addressesTried < _options.Dial.Length) return;
+            foreach (var link in _links.Values.SelectMany(static links => links)) link.FirstAttempt.End();
+        }
+    }
+
     private async Task ListenAsync(IPEndPoint address)
     {
         var delay = _options.ReconnectDelayMin;
@@ -70,8 +91,10 @@ public sealed partial class StreamTransport
     {
         // Yields first, because the caller holds the lock.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        await KeepDialledAsync(new DialledAddress(address, _options.TimeProvider)).ConfigureAwait(false);
+        var dialled = new DialledAddress(address, _options.TimeProvider);
+        await KeepDialledAsync(dialled).ConfigureAwait(false);
         Interlocked.Decrement(ref _dials);
+        NoteTried(dialled);
     }
 
     /// <summary>
@@ -121,6 +144,7 @@ public sealed partial class StreamTransport
                     Fail($"{name} cannot be reached: {exception.Message}", (exception as ConnectionRefusedException)?.Refusal);
             }
 
+            NoteTried(address);
             (dialled, referrals) = (address.EndPoint, 0);
             delay = await BackOffAsync(delay).ConfigureAwait(false);
         }

@@ -23,6 +23,7 @@ public sealed partial class StreamTransport : ITransport
     private readonly Dictionary<StreamConnection, Task> _running = [];
     private readonly List<Task> _loops = [];
     private bool _isStarted;
+    private int _addressesTried;
     private Task? _disposing;
 
     // The last refusal since a dialled address was connected, for stores that join later.
@@ -66,6 +67,8 @@ public sealed partial class StreamTransport : ITransport
     /// Whether this transport dials nobody, and can be reached where it should listen. Then it is normal that nobody is connected.
     /// </summary>
     internal bool OnlyWaits => DialsUnderWay == 0 && (_options.Listen is null || _listensOn is not null);
+
+    internal FirstAttempt.Group FirstAttempts { get; } = new();
 
     internal Guid Id { get; } = Guid.NewGuid();
 
@@ -171,6 +174,7 @@ public sealed partial class StreamTransport : ITransport
             Reroute(store, null);
             Start();
             if (_lastFailure is { } failure) link.TellDown(failure, _lastRefusal);
+            if (_addressesTried == _options.Dial.Length) link.FirstAttempt.End();
             return ValueTask.FromResult<ITransportLink>(link);
         }
     }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Monitoring;
 using Scuttlegen.Sync;
 using Scuttlegen.Wire;
 
@@ -20,6 +21,10 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
     private volatile ConnectionRefusal _refusal;
     private volatile string _refusedBecause = "";
 
+    // Why the transport refuses direct frames now, and the event that has reported it.
+    private volatile string? _directRefusal;
+    private DirectFramesRefused? _directRefusalRaised;
+
     /// <summary>Raised when the transport has connected, or has lost its connection.</summary>
     public event Action<bool>? Changed;
 
@@ -36,6 +41,23 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
         var input = inbox.Take(mostBytes, out var hasMore);
         if (hasMore && mostBytes > 0) wakeup.Set();
         return input with { Link = _link is { } link ? (link.MaxFrameBytes, link.ReachesEveryPeer) : null };
+    }
+
+    /// <summary>Returns an event if the refusal of direct frames has begun or ended since the last turn.</summary>
+    public DirectFramesRefused? TakeDirectRefusal()
+    {
+        var (reason, raised) = (_directRefusal, _directRefusalRaised);
+        if (reason is null == raised is null) return null;
+        _directRefusalRaised = reason is null ? null : new DirectFramesRefused(reason);
+        return _directRefusalRaised ?? raised! with { HasEnded = true };
+    }
+
+    public static void ThrowIfTooNarrow(ITransportLink link)
+    {
+        if (link.MaxFrameBytes >= WireLimits.MinFragmentedFrameBytes) return;
+        throw new TransportUnavailableException(
+            $"The transport carries frames of at most {link.MaxFrameBytes} bytes, but peers need "
+            + $"{WireLimits.MinFragmentedFrameBytes} to exchange updates. Raise the medium's limit (for NATS: max_payload).");
     }
 
     /// <summary>Ignores frames from now on, because no turn will take them.</summary>
@@ -63,6 +85,9 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
             if (abandoned.IsCancellationRequested) await _link.DisposeAsync().ConfigureAwait(false);
             var leaving = ClosingStep.RunAsync(oldLink.DisposeAsync, logger, CancellationToken.None);
             LeavingFormerLinks = Task.WhenAll(LeavingFormerLinks, leaving);
+
+            // The old link can no longer report the end of a refusal.
+            _directRefusal = null;
         }
         catch (Exception exception)
         {
@@ -102,6 +127,11 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
 
     // As a frame, the news cannot overtake the peer's last records in the inbox, which would refute it.
     public void OnNeighbourLost(Source peer) => OnFrame(new Suspicion(peer).ToFrame(store, peer));
+
+    public void OnDirectFramesRefused(string? reason)
+    {
+        if (Interlocked.Exchange(ref _directRefusal, reason) != reason) wakeup.Set();
+    }
 
     public void OnFramesLost(string reason)
     {

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Monitoring;
 using Scuttlegen.Sync;
 using Scuttlegen.Upgrades;
 using Scuttlegen.Wire;
@@ -24,6 +25,7 @@ internal static class EventLog
         [typeof(PeerBlocked)] = (1008, LogLevel.Warning),
         [typeof(ArchiveReached)] = (1009, LogLevel.Information),
         [typeof(ArchiveFailed)] = (1010, LogLevel.Warning),
+        [typeof(DirectFramesRefused)] = (1031, LogLevel.Warning),
 
         // Whether updates take effect.
         [typeof(UpdateRefused)] = (1021, LogLevel.Warning),
@@ -85,7 +87,7 @@ internal static class EventLog
     public static void Write(ILogger logger, StoreEvent happened, Exception? exception = null)
     {
         var (id, level) = Entries[happened.GetType()];
-        if (happened is TransportDisconnected { IsFailure: false }) level = LogLevel.Information;
+        if (happened is TransportDisconnected { IsFailure: false } or DirectFramesRefused { HasEnded: true }) level = LogLevel.Information;
         logger.Log(level, new EventId(id, happened.GetType().Name), exception, "{Event}", happened.Message);
     }
 }

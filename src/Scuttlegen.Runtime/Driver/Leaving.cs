@@ -8,13 +8,19 @@ internal static class Leaving
     // Closing no longer waits for members that have fetched nothing for so long.
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(2);
 
-    /// <summary>Lets the turns go on while members fetch what they lack. Leaves half of the time limit for the rest of closing.</summary>
-    public static async Task ServeMembersAsync<TState>(StoreDriver<TState> driver, TurnSequence<TState> turns, CancellationToken abandoned)
+    /// <summary>
+    /// Lets the turns go on while a link with unsent updates is <paramref name="connecting"/>, and while members fetch what they lack.
+    /// Leaves half of the time limit for the rest of closing.
+    /// </summary>
+    public static async Task ServeMembersAsync<TState>(
+        StoreDriver<TState> driver, TurnSequence<TState> turns, ITransportLink? connecting, CancellationToken abandoned)
     {
         // Use the system's clock, because a test's fake clock does not advance while the store is disposed.
         var timeout = driver.Options.CloseTimeout;
         using var limit = new CancellationTokenSource(timeout == Timeout.InfiniteTimeSpan ? timeout : timeout / 2);
         using var silence = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, abandoned);
+        var attempt = connecting?.WaitForFirstAttemptAsync(isClosing: true, silence.Token) ?? Task.CompletedTask;
+        await attempt.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         (long, TimeSpan?)? last = null;
         for (var next = driver.TakeTurnAsync(); !silence.IsCancellationRequested; next = driver.NextProgress)
         {

@@ -12,11 +12,13 @@ internal sealed partial class StoreDriver<TState>
 
     private async Task CloseAsync()
     {
+        ITransportLink? connecting;
         using (_gate.Enter())
         {
             _isClosing = true;
             if (_fault is null) _turns.BeginFarewell();
-            _isLeaving = _turns.FarewellProgress is null;
+            connecting = _fault is null && _replica.WrittenCount > 0 && _connection.Link is { IsConnecting: true } first ? first : null;
+            _isLeaving = connecting is null && _turns.FarewellProgress is null;
         }
 
         using var timeout = new CancellationTokenSource(Options.CloseTimeout, _time);
@@ -26,7 +28,7 @@ internal sealed partial class StoreDriver<TState>
             .UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), _abandoned)
             .ConfigureAwait(false);
 
-        if (!_isLeaving) await AwaitAsync(Leaving.ServeMembersAsync(this, _turns, _abandoned.Token)).ConfigureAwait(false);
+        if (!_isLeaving) await AwaitAsync(Leaving.ServeMembersAsync(this, _turns, connecting, _abandoned.Token)).ConfigureAwait(false);
         _isLeaving = true;
         _connection.StopReceiving();
 

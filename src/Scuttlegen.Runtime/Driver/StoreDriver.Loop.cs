@@ -75,6 +75,7 @@ internal sealed partial class StoreDriver<TState>
         {
             if (_fault is not null) return;
             _replica.WatchesRefusals = _notifier.HasEventSubscribers;
+            if (_connection.TakeDirectRefusal() is { } refusal) _replica.GetEvents().Add(refusal);
             foreach (var frame in input.Frames!) (_framesReceived, _bytesReceived) = (_framesReceived + 1, _bytesReceived + frame.Length);
         }
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Runtime;
-using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
@@ -270,25 +269,22 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         while (true)
         {
             await next.WaitAsync(cancellationToken).ConfigureAwait(false);
+            if (_connection.Link is { IsConnecting: true } first)
+                await first.WaitForFirstAttemptAsync(isClosing: false, cancellationToken).ConfigureAwait(false);
             if (_connection.Link is not { } link) return;
+            var hadUnsent = Volatile.Read(ref _hasUnsent);
 
             // Throws if the network cannot be reached.
             await link.FlushAsync(cancellationToken).ConfigureAwait(false);
             foreach (var service in _services) await service.FlushAsync(cancellationToken).ConfigureAwait(false);
             using (_gate.Enter())
             {
-                if (link.MaxFrameBytes < WireLimits.MinFragmentedFrameBytes)
-                {
-                    throw new TransportUnavailableException(
-                        $"The transport carries frames of at most {link.MaxFrameBytes} bytes, but peers need "
-                        + $"{WireLimits.MinFragmentedFrameBytes} to exchange updates. Raise the medium's limit (for NATS: max_payload).");
-                }
+                Connection.ThrowIfTooNarrow(link);
+                if (!hadUnsent) return;
 
-                if (!_hasUnsent) return;
-
-                // Some updates are in no frame yet. Wait for a turn that sends them.
+                // Some updates were in no frame when the link was flushed. Flush it again after a turn has sent them.
                 ThrowIfUnusable();
-                next = NextProgress;
+                next = _hasUnsent ? NextProgress : Task.CompletedTask;
             }
         }
     }

@@ -84,6 +84,9 @@ public sealed record StoreHealth
     public ImmutableArray<StoreProblem> Problems =>
         [.. ListConditions().OrderByDescending(static problem => problem.Severity).DistinctBy(static problem => problem.Message)];
 
+    /// <summary>Why the server refuses frames to single peers; <see langword="null"/> if it does not.</summary>
+    internal string? DirectRefusal { get; init; }
+
     /// <summary>The problems that the sync status has found.</summary>
     internal ProblemList Found { get; init; }
 
@@ -100,6 +103,7 @@ public sealed record StoreHealth
         Add(StoreCondition.NoBeginning, MissingBeginning?.Message);
         Add(StoreCondition.UpgradeAdvised, UpgradeNeeded?.Message);
         Add(StoreCondition.Diverged, Divergence?.Message);
+        Add(StoreCondition.DirectFramesRefused, DirectRefusal);
         Add(StoreCondition.ArchiveFails, ArchiveFailure?.Message);
         Add(StoreCondition.CutFails, CutFailure is { } reason ? $"The log cannot be cut. {reason}" : null);
         Add(StoreCondition.PoisonUpdate, PoisonUpdate?.Message);
@@ -122,6 +126,7 @@ public sealed record StoreHealth
         DivergenceTraced traced => this with { DivergenceCause = traced },
         TransportDisconnected disconnection => this with { Disconnection = disconnection },
         TransportConnected => this with { Disconnection = null },
+        DirectFramesRefused refusal => this with { DirectRefusal = refusal.HasEnded ? null : refusal.Reason },
         ArchiveFailed failure => this with { ArchiveFailure = failure },
         ArchiveReached => this with { ArchiveFailure = null },
         _ => this,

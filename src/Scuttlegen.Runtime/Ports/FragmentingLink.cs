@@ -35,6 +35,11 @@ internal sealed class FragmentingLink : ITransportLink, ITransportReceiver
 
     public bool ReachesEveryPeer => _link!.ReachesEveryPeer;
 
+    public bool IsConnecting => _link!.IsConnecting;
+
+    public Task WaitForFirstAttemptAsync(bool isClosing, CancellationToken cancellationToken = default) =>
+        _link!.WaitForFirstAttemptAsync(isClosing, cancellationToken);
+
     /// <summary>Does the same as <see cref="ITransport.JoinAsync"/>, but puts this link in between.</summary>
     public static async ValueTask<ITransportLink> JoinAsync(
         ITransport transport, StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken)
@@ -76,6 +81,8 @@ internal sealed class FragmentingLink : ITransportLink, ITransportReceiver
     public void OnRefused(ConnectionRefusal refusal, string reason) => _receiver.OnRefused(refusal, reason);
 
     public void OnNeighbourLost(Source peer) => _receiver.OnNeighbourLost(peer);
+
+    public void OnDirectFramesRefused(string? reason) => _receiver.OnDirectFramesRefused(reason);
 
     public void OnFramesLost(string reason) => _receiver.OnFramesLost(reason);
 

@@ -55,6 +55,20 @@ public interface ITransportLink : IAsyncDisposable
     bool ReachesEveryPeer => true;
 
     /// <summary>
+    /// Whether the link's first attempt to connect is under way. If it succeeds, it ends only after
+    /// <see cref="ITransportReceiver.OnConnected"/> was called. Default <see langword="false"/>.
+    /// </summary>
+    bool IsConnecting => false;
+
+    /// <summary>
+    /// Waits while <see cref="IsConnecting"/> is true, for a limited time. A failed attempt causes no exception. The store calls this
+    /// before it flushes, and before it closes with unsent updates. By default, it does not wait.
+    /// </summary>
+    /// <param name="isClosing">Whether the store closes. Then wait a second at most, and only once for each transport.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    Task WaitForFirstAttemptAsync(bool isClosing, CancellationToken cancellationToken = default) => Task.CompletedTask;
+
+    /// <summary>
     /// Hands a frame to the medium for every other peer of the store. If the medium cannot be reached, the frame is dropped. The call never
     /// waits for a connection, only for room in a bounded buffer. Once the call has completed, the caller may reuse the frame's memory.
     /// </summary>
@@ -121,6 +135,12 @@ public interface ITransportReceiver
     /// need not call this. By default, it does nothing.
     /// </summary>
     void OnNeighbourLost(Source peer)
+    {
+    }
+
+    /// <summary>The medium carries this peer's broadcasts, but refuses its frames to single peers. By default, it does nothing.</summary>
+    /// <param name="reason">A sentence for people; <see langword="null"/> when the problem has ended.</param>
+    void OnDirectFramesRefused(string? reason)
     {
     }
 

@@ -55,6 +55,9 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
         // The medium over which each peer was heard last.
         private readonly ConcurrentDictionary<Source, Medium> _routes = new();
 
+        // Completes when the first medium with DecidesConnection has connected.
+        private readonly TaskCompletionSource _connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
         /// <param name="decides">For each medium, its <see cref="Medium.DecidesConnection"/>.</param>
         /// <param name="receiver">The store.</param>
         public JoinedLink(IEnumerable<bool> decides, ITransportReceiver receiver) =>
@@ -67,8 +70,17 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
         // Always false, so that the store relays batches from one medium to the others. It relays nothing if this is true.
         public bool ReachesEveryPeer => false;
 
+        public bool IsConnecting => Media.Any(static medium => medium.Link!.IsConnecting);
+
+        /// <summary>Closing waits for all media at the same time. A flush needs only one that is connected.</summary>
+        public async Task WaitForFirstAttemptAsync(bool isClosing, CancellationToken cancellationToken = default)
+        {
+            var all = Task.WhenAll(Media.Select(medium => medium.Link!.WaitForFirstAttemptAsync(isClosing, cancellationToken)));
+            await (isClosing ? all : Task.WhenAny(all, _connected.Task).Unwrap()).ConfigureAwait(false);
+        }
+
         public ValueTask BroadcastAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken = default) => ForAllAsync(
-            Media.Where(medium => !medium.HasHeardAll(frame.Span)), medium => medium.Link!.BroadcastAsync(frame, cancellationToken));
+            Media.Where(medium => !medium.HasHeardAll(frame.Span)), medium => medium.BroadcastAsync(frame, cancellationToken));
 
         public ValueTask SendAsync(Source peer, ReadOnlyMemory<byte> frame, CancellationToken cancellationToken = default) =>
             ForAllAsync(MediaTo(peer), medium => medium.Link!.SendAsync(peer, frame, cancellationToken));
@@ -126,7 +138,13 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
         /// <summary>One of the media. Passes its frames and reports on to the store.</summary>
         public sealed class Medium(JoinedLink joined, ITransportReceiver receiver) : ITransportReceiver
         {
+            // Peers fetch the rest by gossip, if the store stays open.
+            private const int MaxHeldBytes = 1024 * 1024;
+
             private readonly HeardBatches _heard = new();
+            private readonly ConcurrentQueue<byte[]> _held = [];
+            private int _heldBytes;
+            private volatile string? _directRefusal;
 
             // The medium's last report: _isConnected if it can be reached, _isDown if it is disconnected or has no peers. Both are false
             // before the first report. Only a medium with DecidesConnection ever sets _isConnected.
@@ -150,6 +168,25 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
             /// </summary>
             public bool HasHeardAll(ReadOnlySpan<byte> frame) => Link!.ReachesEveryPeer && _heard.HasAll(frame);
 
+            /// <summary>
+            /// The store sends its updates when the first medium connects. A slower medium holds them until its own first attempt has
+            /// ended, and sends them before the next broadcast, such as the leave message.
+            /// </summary>
+            public async ValueTask BroadcastAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken)
+            {
+                if (_isConnected || !Link!.IsConnecting)
+                {
+                    while (_held.TryDequeue(out var held)) await Link!.BroadcastAsync(held, cancellationToken).ConfigureAwait(false);
+                }
+                else if (_heldBytes < MaxHeldBytes && GossipFrame.UseOf(frame.Span) == GossipFrameUse.Tells)
+                {
+                    _heldBytes += frame.Length;
+                    _held.Enqueue(frame.ToArray());
+                }
+
+                await Link!.BroadcastAsync(frame, cancellationToken).ConfigureAwait(false);
+            }
+
             public void OnFrame(ReadOnlySpan<byte> frame)
             {
                 // Frames may arrive before JoinAsync has set Link. Then it is not known yet whether the medium reaches every peer, so note
@@ -165,6 +202,7 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
                 // A medium without DecidesConnection, such as the one between browser tabs, tells the store that it is connected only if no
                 // medium is down. Otherwise the store would seem connected although it may reach no other device.
                 if (DecidesConnection || !joined.Media.Any(static medium => medium._isDown)) receiver.OnConnected();
+                if (DecidesConnection) joined._connected.TrySetResult();
             }
 
             public void OnDisconnected(string reason)
@@ -199,6 +237,12 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
             }
 
             public void OnNeighbourLost(Source peer) => receiver.OnNeighbourLost(peer);
+
+            public void OnDirectFramesRefused(string? reason)
+            {
+                _directRefusal = reason;
+                receiver.OnDirectFramesRefused(joined.Media.Select(static any => any._directRefusal).OfType<string>().FirstOrDefault());
+            }
 
             public void OnFramesLost(string reason) => receiver.OnFramesLost(reason);
 

@@ -15,7 +15,13 @@ internal static class KeeperCheck
         // The check looks for its store among the registered ones.
         using var services = new ServiceCollection().AddSingleton<IStoreLifetime>(new OpenKeeper(keeper)).BuildServiceProvider();
         var context = new HealthCheckContext { Registration = Check };
-        return await Check.Factory(services).CheckHealthAsync(context, cancellationToken).ConfigureAwait(false);
+        var before = keeper.Health.DirectRefusal;
+        var result = await Check.Factory(services).CheckHealthAsync(context, cancellationToken).ConfigureAwait(false);
+
+        // A degraded relay answers 503. Earlier releases answered 200 if only direct frames were refused, so that is only described.
+        return result is { Status: HealthStatus.Degraded, Description: { } text } && (text == before || text == keeper.Health.DirectRefusal)
+            ? HealthCheckResult.Healthy(text, result.Data)
+            : result;
     }
 
     private static HealthCheckRegistration Register()

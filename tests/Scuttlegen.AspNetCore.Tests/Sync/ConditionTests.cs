@@ -22,6 +22,7 @@ public sealed class ConditionTests : SyncTest
         [StoreCondition.DeviceOverQuota] = ("status", "The authority's state is right. The device shows that it gets no verdict."),
         [StoreCondition.UpgradeAdvised] = ("status", "A stranger can cause it. The updates of a writer give a condition of their own."),
         [StoreCondition.Diverged] = ("status", "Any peer can claim another state, and the report stays until a restart."),
+        [StoreCondition.DirectFramesRefused] = ("status", "Broadcasts or an archive may still bring all updates."),
         [StoreCondition.ArchiveFails] = ("status", "Other peers may answer. Without them, or with SyncRequiresArchive, none is reached."),
         [StoreCondition.CutFails] = ("status", "The state is complete."),
         [StoreCondition.PoisonUpdate] = ("status metric", "The update is rejected, and the room works on. Its event is counted."),

@@ -111,7 +111,7 @@ public sealed partial class ReferencePages
         ("Peers and the network",
         [
             "PeerJoined", "PeerLeft", "TransportConnected", "TransportDisconnected", "TransportTooNarrow", "FramesLost", "FrameRefused",
-            "PeerBlocked", "ArchiveFailed", "ArchiveReached",
+            "PeerBlocked", "DirectFramesRefused", "ArchiveFailed", "ArchiveReached",
         ]),
         ("Updates that change nothing",
         [
