@@ -12,6 +12,10 @@ internal sealed class ClientLog(ILoggerFactory inner) : ILoggerFactory
 
     private readonly Lock _gate = new();
     private readonly List<Exception> _failures = [];
+    private long _serverErrors;
+
+    /// <summary>How many errors the client has read from the server. It logs each at once, but raises its event later.</summary>
+    public long ServerErrors => Interlocked.Read(ref _serverErrors);
 
     /// <summary>What the client logged as failed since the connection was created, oldest first.</summary>
     public IReadOnlyList<Exception> Failures
@@ -25,7 +29,7 @@ internal sealed class ClientLog(ILoggerFactory inner) : ILoggerFactory
     public ILogger CreateLogger(string categoryName)
     {
         var logger = inner.CreateLogger(categoryName);
-        return categoryName == ConnectionCategory ? new ConnectionLogger(this, logger) : logger;
+        return categoryName == ConnectionCategory ? new ConnectionLogger(this, logger) : new ErrorCounter(this, logger);
     }
 
     public void AddProvider(ILoggerProvider provider) => inner.AddProvider(provider);
@@ -41,6 +45,22 @@ internal sealed class ClientLog(ILoggerFactory inner) : ILoggerFactory
         {
             // One attempt fails at most once per server.
             if (_failures.Count < 16) _failures.Add(failure);
+        }
+    }
+
+    private sealed class ErrorCounter(ClientLog owner, ILogger inner) : ILogger
+    {
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => inner.BeginScope(state);
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning || inner.IsEnabled(logLevel);
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        {
+            if (logLevel >= LogLevel.Warning && formatter(state, exception).StartsWith("Server error", StringComparison.Ordinal))
+                Interlocked.Increment(ref owner._serverErrors);
+            inner.Log(logLevel, eventId, state, exception, formatter);
         }
     }
 

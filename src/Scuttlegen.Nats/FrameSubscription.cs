@@ -13,9 +13,6 @@ internal sealed class FrameSubscription(INatsConnection connection, string subje
 {
     public LinkInbox Inbox => inbox;
 
-    /// <summary>Whether the server did not take it. Written under the session's lock.</summary>
-    public bool IsRefused { get; set; }
-
     protected override ValueTask ReceiveInternalAsync(
         string subject, string? replyTo, ReadOnlySequence<byte>? headersBuffer, ReadOnlySequence<byte> payloadBuffer)
     {

@@ -31,8 +31,9 @@ internal sealed class LinkInbox : IAsyncDisposable
     private volatile bool _stopped;
     private volatile int _receiverThread;
 
-    public LinkInbox(ITransportReceiver receiver, int limit, ILogger logger)
+    public LinkInbox(ITransportReceiver receiver, int limit, FirstAttempt firstAttempt, ILogger logger)
     {
+        FirstAttempt = firstAttempt;
         _receiver = receiver;
         _limit = limit;
         _logger = logger;
@@ -44,8 +45,12 @@ internal sealed class LinkInbox : IAsyncDisposable
         Frame,
         Connected,
         Disconnected,
+        DirectRefusal,
         Lost,
     }
+
+    /// <summary>Ends when the receiver was first told whether it is connected.</summary>
+    public FirstAttempt FirstAttempt { get; }
 
     /// <summary>Copies a frame, or drops and counts it when too much waits already. Never throws and never waits.</summary>
     public void AddFrame(in ReadOnlySequence<byte> frame)
@@ -70,10 +75,13 @@ internal sealed class LinkInbox : IAsyncDisposable
 
     public void AddDisconnected(string reason) => Add(new Item(Kind.Disconnected, null, 0, reason));
 
+    public void AddDirectRefusal(string? reason) => Add(new Item(Kind.DirectRefusal, null, 0, reason));
+
     /// <summary>Drops what waits, and completes when the receiver's last call has returned, or after five seconds if it does not.</summary>
     public async ValueTask DisposeAsync()
     {
         _stopped = true;
+        FirstAttempt.End();
         _items.Writer.TryComplete();
 
         // The receiver itself disposes its link. Waiting for this call to return would never end.
@@ -132,6 +140,7 @@ internal sealed class LinkInbox : IAsyncDisposable
         if (item.Kind != Kind.Lost)
         {
             Call(item);
+            if (item.Kind is Kind.Connected or Kind.Disconnected) FirstAttempt.End(item.Kind == Kind.Connected);
             return;
         }
 
@@ -167,6 +176,9 @@ internal sealed class LinkInbox : IAsyncDisposable
                     break;
                 case Kind.Disconnected:
                     _receiver.OnDisconnected(item.Reason!);
+                    break;
+                case Kind.DirectRefusal:
+                    _receiver.OnDirectFramesRefused(item.Reason);
                     break;
                 default:
                     _receiver.OnFramesLost(item.Reason!);

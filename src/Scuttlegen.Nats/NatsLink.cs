@@ -21,7 +21,10 @@ internal sealed class NatsLink : ITransportLink
     private volatile NatsSession? _session;
     private volatile NatsLink[] _siblings = [];
     private volatile string? _downReason;
-    private volatile string? _muteReason;
+
+    // Each refusal is a new object, so that a check notices those that came after it began.
+    private volatile Refusal? _mute;
+    private volatile Task _checkingMute = Task.CompletedTask;
     private volatile bool _disposed;
     private bool _tooLongTold;
     private Task? _disposing;
@@ -49,10 +52,15 @@ internal sealed class NatsLink : ITransportLink
     /// <summary>The subjects this link listens to.</summary>
     public IEnumerable<string> ListensTo => [_subjects.All, _subjects.To(Self)];
 
-    /// <summary>The subject of broadcasts. A link that may not publish there only listens.</summary>
-    public string SpeaksTo => _subjects.All;
+    public NatsSubjects Subjects => _subjects;
 
-    /// <summary>Written under the transport's lock: the last attempt to attach to a session, which never throws.</summary>
+    /// <summary>Whether the server refuses broadcasts, so that this link only listens.</summary>
+    public bool IsMute => _mute is not null;
+
+    /// <summary>Written under the transport's lock: subscribes on the last connection.</summary>
+    public LinkAccess? Access { get; set; }
+
+    /// <summary>Written under the transport's lock: runs <see cref="Access"/>, and never throws.</summary>
     public Task Attaching { get; set; } = Task.CompletedTask;
 
     /// <summary>Written under the transport's lock: other links of the same store on the same connection.</summary>
@@ -65,16 +73,18 @@ internal sealed class NatsLink : ITransportLink
 
     public int MaxFrameBytes => _session?.MaxFrameBytes ?? NatsSession.DefaultMaxFrameBytes;
 
-    /// <summary>Written under the transport's lock: the session in which the server refused one of the subscriptions.</summary>
-    public NatsSession? RefusedIn { get; set; }
+    public bool IsConnecting => Inbox.FirstAttempt.IsRunning;
+
+    public Task WaitForFirstAttemptAsync(bool isClosing, CancellationToken cancellationToken = default) =>
+        Inbox.FirstAttempt.WaitAsync(isClosing, cancellationToken);
 
     /// <summary>Called under the transport's lock.</summary>
     public void GoUp(NatsSession session)
     {
-        if (_disposed) return;
+        if (_disposed || _session == session) return;
         _session = session;
         _downReason = null;
-        _muteReason = null;
+        _mute = null;
         _tooLongTold = false;
         _reasonsTold.Clear();
         Inbox.AddConnected();
@@ -82,9 +92,9 @@ internal sealed class NatsLink : ITransportLink
 
     /// <summary>
     /// Called under the transport's lock when the server refuses what this link broadcasts. The link goes on listening, and
-    /// <see cref="FlushAsync"/> throws.
+    /// <see cref="FlushAsync"/> throws until the server accepts a broadcast.
     /// </summary>
-    public void GoMute(string reason) => _muteReason = reason;
+    public void GoMute(string reason) => _mute = new Refusal(reason);
 
     /// <summary>Called under the transport's lock. Tells each reason once until the link is up again.</summary>
     public void GoDown(string reason)
@@ -102,6 +112,7 @@ internal sealed class NatsLink : ITransportLink
 
         // The server does not return a connection's own frames, so other links on the same connection get them here.
         foreach (var sibling in _siblings) sibling.Take(frame.Span);
+        if (_mute is { } mute && _checkingMute.IsCompleted) return BroadcastWhileMuteAsync(session, mute, frame, cancellationToken);
         return PublishAsync(session, _subjects.All, frame, cancellationToken);
     }
 
@@ -136,6 +147,7 @@ internal sealed class NatsLink : ITransportLink
         try
         {
             await session.PingAsync(either.Token).ConfigureAwait(false);
+            await _checkingMute.WaitAsync(either.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -146,7 +158,7 @@ internal sealed class NatsLink : ITransportLink
             throw Unavailable(exception);
         }
 
-        if (_muteReason is { } mute) throw new TransportUnavailableException(mute);
+        if (_mute is { } mute) throw new TransportUnavailableException(mute.Reason);
     }
 
     public ValueTask DisposeAsync()
@@ -166,6 +178,20 @@ internal sealed class NatsLink : ITransportLink
         await inbox;
         await _transport.LeaveAsync(this).ConfigureAwait(false);
         _session = null;
+    }
+
+    private async ValueTask BroadcastWhileMuteAsync(
+        NatsSession session, Refusal mute, ReadOnlyMemory<byte> frame, CancellationToken cancellationToken)
+    {
+        await PublishAsync(session, _subjects.All, frame, cancellationToken).ConfigureAwait(false);
+        _checkingMute = CheckAsync();
+
+        async Task CheckAsync()
+        {
+            var ping = session.PingAsync(session.ClosedToken);
+            await ping.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (ping.IsCompletedSuccessfully) Interlocked.CompareExchange(ref _mute, null, mute);
+        }
     }
 
     private TransportUnavailableException Unavailable(Exception? cause) => new(_downReason ?? _transport.NoConnection, cause);
@@ -258,4 +284,6 @@ internal sealed class NatsLink : ITransportLink
         else _logger.FrameDropped(exception);
         return default;
     }
+
+    private sealed record Refusal(string Reason);
 }

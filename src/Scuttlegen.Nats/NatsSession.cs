@@ -16,6 +16,9 @@ internal sealed class NatsSession : IAsyncDisposable
     /// <summary>What NATS servers carry unless they are told otherwise.</summary>
     public const int DefaultMaxFrameBytes = 1024 * 1024;
 
+    /// <summary>What a server says to a subscription beyond its limit.</summary>
+    public const string LimitError = "maximum subscriptions exceeded";
+
     private static readonly TimeSpan DisposeTimeout = TimeSpan.FromSeconds(5);
 
     // A server that answers within this time is not asked on other connections.
@@ -33,9 +36,10 @@ internal sealed class NatsSession : IAsyncDisposable
     private readonly Silence _silence = new();
     private readonly Lock _gate = new();
 
-    // In the order in which the server gets them. They must be held here, because the client only has weak references to them.
+    // They must be held here, because the client only has weak references to them.
     private readonly List<FrameSubscription> _subscriptions = [];
-    private readonly SemaphoreSlim _subscribing = new(1);
+    private long _errorsHandled, _limitErrors;
+    private TaskCompletionSource? _nextError;
     private Task _connecting = Task.CompletedTask;
     private volatile string? _serverError;
 
@@ -55,7 +59,7 @@ internal sealed class NatsSession : IAsyncDisposable
         _onServerError = onServerError;
         _log = new ClientLog(client.LoggerFactory);
         ClosedToken = _closing.Token;
-        _connection = new NatsConnection(client with { LoggerFactory = _log })
+        _connection = new NatsConnection(client with { LoggerFactory = _log, AuthOpts = NatsCredentials.Limit(client, ClosedToken) })
         {
             OnConnectingAsync = AllowFirstConnection,
             OnSocketAvailableAsync = RefuseSocketWhenDisposedAsync,
@@ -100,6 +104,9 @@ internal sealed class NatsSession : IAsyncDisposable
     /// <summary>The beginning of the subjects at which this connection gets answers.</summary>
     public string InboxPrefix => _connection.Opts.InboxPrefix;
 
+    /// <summary>Lets one link at a time subscribe again.</summary>
+    public SemaphoreSlim RetryTurn { get; } = new(1);
+
     /// <summary>Where it connects to.</summary>
     public ServerAddress Server { get; }
 
@@ -125,33 +132,27 @@ internal sealed class NatsSession : IAsyncDisposable
         }
     }
 
-    public async Task SubscribeAsync(string subject, LinkInbox inbox, CancellationToken cancellationToken)
+    /// <summary>Subscribes, in place of earlier subscriptions of this inbox to these subjects, and waits for the server.</summary>
+    /// <returns><see langword="false"/> if the server has reported its limit meanwhile. The subscriptions are then ended.</returns>
+    public async Task<bool> TrySubscribeAsync(string[] subjects, LinkInbox inbox, CancellationToken cancellationToken)
     {
-        await _subscribing.WaitAsync(cancellationToken).ConfigureAwait(false);
-        try
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(_connection.Opts.CommandTimeout);
+        await UnsubscribeAsync(IsOfThese).ConfigureAwait(false);
+        var before = Interlocked.Read(ref _limitErrors);
+        foreach (var subject in subjects)
         {
             var subscription = new FrameSubscription(_connection, subject, inbox, _logger);
             lock (_gate) _subscriptions.Add(subscription);
-            await _connection.AddSubAsync(subscription, cancellationToken).ConfigureAwait(false);
+            await _connection.AddSubAsync(subscription, limit.Token).ConfigureAwait(false);
         }
-        finally
-        {
-            _subscribing.Release();
-        }
-    }
 
-    /// <summary>
-    /// Called when the server says that there are too many subscriptions. It does not say which one it refused, but that is always the
-    /// latest. Returns the inbox of that one.
-    /// </summary>
-    public LinkInbox? RefuseLatest()
-    {
-        lock (_gate)
-        {
-            if (_subscriptions.FindLast(static subscription => !subscription.IsRefused) is not { } latest) return null;
-            latest.IsRefused = true;
-            return latest.Inbox;
-        }
+        await PingAsync(limit.Token).ConfigureAwait(false);
+        if (Interlocked.Read(ref _limitErrors) == before) return true;
+        await UnsubscribeAsync(IsOfThese).ConfigureAwait(false);
+        return false;
+
+        bool IsOfThese(FrameSubscription subscription) => subscription.Inbox == inbox && subjects.Contains(subscription.Subject);
     }
 
     /// <summary>What the server said when it did not allow this peer to use a subject that contains one of these texts.</summary>
@@ -224,6 +225,19 @@ internal sealed class NatsSession : IAsyncDisposable
             }
 
             await answer.ConfigureAwait(false);
+        }
+
+        // The answer can overtake the events of errors that the server has sent before it.
+        for (var read = _log.ServerErrors; ;)
+        {
+            Task next;
+            lock (_gate)
+            {
+                if (_errorsHandled >= read) return;
+                next = (_nextError ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+            }
+
+            await next.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -338,9 +352,23 @@ internal sealed class NatsSession : IAsyncDisposable
     private ValueTask OnServerErrorAsync(object? sender, NatsServerErrorEventArgs args)
     {
         var error = args.Error.Trim().Trim('\'');
+        if (error.Contains(LimitError, StringComparison.OrdinalIgnoreCase)) Interlocked.Increment(ref _limitErrors);
         if (args.Kind != NatsServerErrorKind.PermissionsViolation) _serverError = error;
-        else if (_refusals.Count < 100) _refusals.Enqueue(error);
-        _onServerError(error);
+        else if (_refusals.Count < 100 && !_refusals.Contains(error)) _refusals.Enqueue(error);
+        try
+        {
+            _onServerError(error);
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                _errorsHandled++;
+                _nextError?.SetResult();
+                _nextError = null;
+            }
+        }
+
         return default;
     }
 }

@@ -17,6 +17,14 @@ internal sealed class NatsSubjects(string prefix, StoreId store)
 
     public string All { get; } = $"{prefix}.{store}.all";
 
+    public string ToAny => $"{_toPrefix}*.*";
+
+    /// <summary>
+    /// For the subject of a peer of this store, returns that of its incarnation 0. It needs the same permission, and nobody listens to it.
+    /// </summary>
+    public string? ProbeFor(string subject) =>
+        subject.StartsWith(_toPrefix, StringComparison.Ordinal) ? $"{subject[..subject.LastIndexOf('.')]}.{0:x16}" : null;
+
     public string To(Source peer)
     {
         if (_to.TryGetValue(peer, out var subject)) return subject;

@@ -24,6 +24,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
     private readonly Lock _gate = new();
     private readonly List<NatsLink> _links = [];
     private readonly HashSet<string> _reasonsLogged = [];
+    private readonly FirstAttempt.Group _firstAttempts = new();
 
     // All fields below are guarded by _gate.
     private Task? _run;
@@ -74,8 +75,8 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         {
             ObjectDisposedException.ThrowIf(_disposing is not null, this);
             using var clean = CleanContext.ForNewWork();
-            var link = new NatsLink(
-                this, _options.SubjectPrefix, store, self, new LinkInbox(receiver, _options.ReceiveBufferBytes, _logger), _logger);
+            var inbox = new LinkInbox(receiver, _options.ReceiveBufferBytes, new FirstAttempt(_firstAttempts), _logger);
+            var link = new NatsLink(this, _options.SubjectPrefix, store, self, inbox, _logger);
             _links.Add(link);
             IntroduceSiblings(store);
             if (_session is { } session) link.Attaching = AttachAsync(link, session);
@@ -254,6 +255,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         {
             if (_errorsRepeated > 0) _logger.ErrorsRepeated(_addresses, _errorsRepeated);
             _errorsRepeated = 0;
+            foreach (var link in _session is null ? [] : _links) link.Inbox.AddDirectRefusal(null);
             _session = null;
             if (_nextSession.Task.IsCompleted) _nextSession = new(TaskCreationOptions.RunContinuationsAsynchronously);
             _downReason = reason;
@@ -264,23 +266,19 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         _logger.Disconnected(reason);
     }
 
-    /// <summary>Subscribes, and tells the link that it is up when the server has confirmed that. Never throws.</summary>
+    /// <summary>Keeps a link subscribed until it leaves or the connection ends. Never throws.</summary>
     private async Task AttachAsync(NatsLink link, NatsSession session)
     {
+        var access = link.Access = new LinkAccess(link, session, _gate, _addresses);
+
         // Yields first, because the caller holds the lock.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(session.ClosedToken, link.Leaving);
-        limit.CancelAfter(_client.CommandTimeout);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(session.ClosedToken, link.Leaving);
         try
         {
-            foreach (var subject in link.ListensTo) await session.SubscribeAsync(subject, link.Inbox, limit.Token).ConfigureAwait(false);
-            await session.PingAsync(limit.Token).ConfigureAwait(false);
-            lock (_gate)
-            {
-                if (_session == session && link.RefusedIn != session && _links.Contains(link)) link.GoUp(session);
-            }
+            await access.RunAsync(new Backoff(_options.ReconnectDelayMin, _options.ReconnectDelayMax), stop.Token).ConfigureAwait(false);
         }
-        catch (Exception) when (link.Leaving.IsCancellationRequested)
+        catch (Exception) when (stop.IsCancellationRequested)
         {
         }
         catch (Exception exception)
@@ -295,27 +293,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
     {
         lock (_gate)
         {
-            // A peer that may not publish can still listen, which is a valid use. One that may not subscribe receives nothing.
-            foreach (var link in error.Contains("Subscription", StringComparison.Ordinal) ? _links : [])
-            {
-                var refused = link.ListensTo.FirstOrDefault(subject => error.Contains(subject, StringComparison.OrdinalIgnoreCase));
-                if (refused is not null) Refuse(link, $"the subscription to {refused}: {error}. The peer's permissions must allow it");
-            }
-
-            if (error.Contains("maximum subscriptions exceeded", StringComparison.OrdinalIgnoreCase)
-                && _session?.RefuseLatest() is { } inbox
-                && _links.Find(link => link.Inbox == inbox) is { } late)
-            {
-                Refuse(late, $"a subscription of store {late.Store}: {error}. Each store needs two");
-            }
-
-            foreach (var link in error.Contains("Publish", StringComparison.Ordinal) ? _links : [])
-            {
-                if (!error.Contains(link.SpeaksTo, StringComparison.OrdinalIgnoreCase)) continue;
-                link.GoMute(
-                    $"NATS at {_addresses} refuses what this peer writes to {link.SpeaksTo}: {error}. The peer's permissions must "
-                        + "allow it; until then it only listens.");
-            }
+            foreach (var link in _links) link.Access?.NoteError(error);
 
             // The server repeats the error for each refused frame. Errors that differ only in the addressed peer count as one.
             if (_reasonsLogged.Count >= 100 || !_reasonsLogged.Add(error.Split(".to.")[0]))
@@ -326,13 +304,6 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         }
 
         _logger.ServerReportsError(_addresses, error);
-    }
-
-    /// <summary>Under the lock: a link that lacks a subscription receives nothing, so it counts as disconnected.</summary>
-    private void Refuse(NatsLink link, string what)
-    {
-        link.RefusedIn = _session;
-        link.GoDown($"NATS at {_addresses} refuses {what}; it is tried again with the next connection.");
     }
 
     /// <summary>Under the lock: tells the links of one store which others they reach without the server.</summary>

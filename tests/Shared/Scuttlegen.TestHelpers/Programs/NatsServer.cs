@@ -118,6 +118,15 @@ public sealed class NatsServer : IAsyncDisposable
         }
     }
 
+    /// <summary>Replaces a text in the configuration, and asks the server to reload it. Skips the test without signals.</summary>
+    public async Task ReloadAsync(string oldText, string newText)
+    {
+        if (OperatingSystem.IsWindows()) Assert.Skip("A server is asked to reload by a signal.");
+        var file = Path.Combine(Folder, "server.conf");
+        await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace(oldText, newText, StringComparison.Ordinal));
+        Assert.Equal(0, SendSignal(_process!.Id, 1));
+    }
+
     /// <summary>Lets a frozen process go on.</summary>
     public void Thaw() => Assert.Equal(0, SendSignal(_process!.Id, OperatingSystem.IsMacOS() ? 19 : 18));
 

@@ -1,0 +1,66 @@
+using NATS.Client.Core;
+
+namespace Scuttlegen.Nats.Tests;
+
+/// <summary>A store is closed or flushed before it has connected.</summary>
+public sealed class ShortLivedStoreTests
+{
+    [Theory]
+    [InlineData("own")]
+    [InlineData("shared")]
+    [InlineData("archive")]
+    [InlineData("beside a faster one")]
+    public async Task Closing_waits_for_the_first_connection(string transport)
+    {
+        await using var server = await Archives.StartAsync();
+        await using var listener = await Ledgers.OpenAsync(server.Url, static n => n);
+        await Ledgers.FlushAsync(listener, succeeds: true);
+
+        // A busy machine may need more than the second that closing waits.
+        await NatsServer.UntilAsync(async () =>
+        {
+            var signIn = new TaskCompletionSource<NatsAuthCred>();
+            await using var shared = new NatsTransport(After(signIn, server));
+            var job = await LedgerStore.OpenAsync(o => (transport switch
+            {
+                "own" => o.UseNats(server.Url, _ => After(signIn, server)),
+                "shared" => o.UseNats(shared),
+                "archive" => o.UseNats(server.Url, _ => After(signIn, server) with { Archive = new() }),
+                _ => o.UseTransports(it => it.UseNats(shared), static it => it.UseTransport(new InMemoryNetwork().Connect())),
+            }).AllowUnsigned());
+            await job.DispatchAsync(new Added(1));
+            var closing = job.DisposeAsync();
+            signIn.SetResult(NatsAuthCred.FromToken("any"));
+            await closing;
+            return listener.History.Count > 0;
+        });
+    }
+
+    [Fact]
+    public async Task Flushing_waits_for_the_first_connection()
+    {
+        await using var server = await NatsServer.StartAsync();
+        var signIn = new TaskCompletionSource<NatsAuthCred>();
+        await using var store = await Ledgers.OpenAsync(server.Url, _ => After(signIn, server));
+        var flushing = store.FlushAsync(TestContext.Current.CancellationToken);
+        signIn.SetResult(NatsAuthCred.FromToken("any"));
+        await flushing;
+    }
+
+    [Fact]
+    public async Task The_first_attempt_ends_if_the_server_is_down()
+    {
+        await using var server = NatsServer.Reserve();
+        await using var transport = new NatsTransport(new NatsTransportOptions { Url = server.Url });
+        var peer = await Peer.JoinAsync(transport);
+        await Eventually.Holds(() => !peer.Link.IsConnecting);
+        Assert.NotEmpty(peer.Probe.Outages);
+    }
+
+    private static NatsTransportOptions After(TaskCompletionSource<NatsAuthCred> signIn, NatsServer server) => new()
+    {
+        Url = server.Url,
+        Authentication = new() { AuthCredCallback = (_, _) => new(signIn.Task) },
+        ConfigureClient = static client => client with { ConnectTimeout = TimeSpan.FromSeconds(30) },
+    };
+}
