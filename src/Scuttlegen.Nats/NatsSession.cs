@@ -237,7 +237,7 @@ internal sealed class NatsSession : IAsyncDisposable
                 next = (_nextError ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
             }
 
-            await next.WaitAsync(cancellationToken).ConfigureAwait(false);
+            await next.WaitAsync(_connection.Opts.CommandTimeout, cancellationToken).ConfigureAwait(false);
         }
     }
 

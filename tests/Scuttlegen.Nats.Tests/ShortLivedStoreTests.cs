@@ -20,18 +20,15 @@ public sealed class ShortLivedStoreTests
         await NatsServer.UntilAsync(async () =>
         {
             var signIn = new TaskCompletionSource<NatsAuthCred>();
-            await using var shared = new NatsTransport(After(signIn, server));
-            var job = await LedgerStore.OpenAsync(o => (transport switch
+            var nats = new NatsTransport(After(signIn, server) with { Archive = transport == "archive" ? new() : null });
+            await using var spy = new WaitSpy(nats, () => signIn.SetResult(NatsAuthCred.FromToken("any")));
+            await using var job = await LedgerStore.OpenAsync(o => (transport switch
             {
-                "own" => o.UseNats(server.Url, _ => After(signIn, server)),
-                "shared" => o.UseNats(shared),
-                "archive" => o.UseNats(server.Url, _ => After(signIn, server) with { Archive = new() }),
-                _ => o.UseTransports(it => it.UseNats(shared), static it => it.UseTransport(new InMemoryNetwork().Connect())),
+                "own" or "archive" => o.UseTransport(_ => spy),
+                "shared" => o.UseTransport(spy),
+                _ => o.UseTransports(it => it.UseTransport(spy), static it => it.UseTransport(new InMemoryNetwork().Connect())),
             }).AllowUnsigned());
             await job.DispatchAsync(new Added(1));
-            var closing = job.DisposeAsync();
-            signIn.SetResult(NatsAuthCred.FromToken("any"));
-            await closing;
             return listener.History.Count > 0;
         });
     }

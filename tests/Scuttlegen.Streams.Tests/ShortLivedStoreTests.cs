@@ -19,11 +19,9 @@ public sealed class ShortLivedStoreTests
         await NatsServer.UntilAsync(async () =>
         {
             var greet = new TaskCompletionSource();
-            await using var job = await Node.OpenAsync(Dialling(server, greet.Task));
-            await job.Store.DispatchAsync(new Added(1), Stop);
-            var closing = job.Store.DisposeAsync();
-            greet.SetResult();
-            await closing;
+            await using var spy = new WaitSpy(new StreamTransport(Dialling(server, greet.Task)), greet.SetResult);
+            await using var job = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(spy));
+            await job.DispatchAsync(new Added(1), Stop);
             return server.Store.History.Count > 0;
         });
     }
