@@ -36,26 +36,6 @@ internal static class NatsCredentials
         return given;
     }
 
-    /// <summary>
-    /// Limits the wait for the application's callback. The client only cancels its token after the ConnectTimeout. A callback that ignores
-    /// the token may still be in time for the server, so it gets the CommandTimeout as well.
-    /// </summary>
-    public static NatsAuthOpts Limit(NatsOpts client, CancellationToken closed)
-    {
-        return client.AuthOpts.AuthCredCallback is null ? client.AuthOpts : client.AuthOpts with { AuthCredCallback = CallAsync };
-
-        async ValueTask<NatsAuthCred> CallAsync(Uri server, CancellationToken timeout)
-        {
-            // On another thread, because the callback may block.
-            var call = Task.Run(() => client.AuthOpts.AuthCredCallback!(server, timeout).AsTask(), closed);
-            await ((Task)call).WaitAsync(client.ConnectTimeout, closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await ((Task)call).WaitAsync(client.CommandTimeout, closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return call.IsCompleted && !call.IsCanceled
-                ? await call.ConfigureAwait(false)
-                : throw new IOException($"{nameof(NatsAuthOpts.AuthCredCallback)} did not answer in time");
-        }
-    }
-
     /// <summary>Adds the user and password, or the token, that an address contains. Those in the options take precedence.</summary>
     public static NatsAuthOpts SignInBy(Uri address, NatsAuthOpts given)
     {

@@ -52,14 +52,15 @@ internal sealed class NatsSession : IAsyncDisposable
     /// <param name="server">Where to connect to.</param>
     /// <param name="logger">Where to log.</param>
     /// <param name="onServerError">Called with each error that the server reports.</param>
-    public NatsSession(NatsOpts client, ServerAddress server, ILogger logger, Action<string> onServerError)
+    /// <param name="limit">Limits the wait for credentials.</param>
+    public NatsSession(NatsOpts client, ServerAddress server, ILogger logger, Action<string> onServerError, CallbackLimit limit)
     {
         Server = server;
         _logger = logger;
         _onServerError = onServerError;
         _log = new ClientLog(client.LoggerFactory);
         ClosedToken = _closing.Token;
-        _connection = new NatsConnection(client with { LoggerFactory = _log, AuthOpts = NatsCredentials.Limit(client, ClosedToken) })
+        _connection = new NatsConnection(client with { LoggerFactory = _log, AuthOpts = limit.Apply(client, ClosedToken) })
         {
             OnConnectingAsync = AllowFirstConnection,
             OnSocketAvailableAsync = RefuseSocketWhenDisposedAsync,

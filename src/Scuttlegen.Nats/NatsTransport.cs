@@ -25,6 +25,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
     private readonly List<NatsLink> _links = [];
     private readonly HashSet<string> _reasonsLogged = [];
     private readonly FirstAttempt.Group _firstAttempts = new();
+    private readonly CallbackLimit _callbackLimit = new();
 
     // All fields below are guarded by _gate.
     private Task? _run;
@@ -217,7 +218,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         foreach (var server in _servers.NextRound())
         {
             var client = _servers.OptionsFor(server) with { InboxPrefix = _inboxPrefix ?? _client.InboxPrefix };
-            var session = new NatsSession(client, server, _logger, OnServerError);
+            var session = new NatsSession(client, server, _logger, OnServerError, _callbackLimit);
             try
             {
                 await session.ConnectAsync(_stop.Token).ConfigureAwait(false);

@@ -14,6 +14,7 @@ public sealed class OldestServerTests
         ["outage"] = new ArchiveTests().An_outage_is_told_once_and_made_up_for,
         ["archive permissions"] = static () => new ArchivePermissionTests().The_permissions_of_the_guide_are_enough(inbox: null),
         ["erasure"] = new ArchiveErasureTests().A_short_session_does_not_put_erased_data_back,
+        ["compaction"] = new ArchiveCompactionTests().Fast_compaction_of_interleaved_feeds_writes_little_and_keeps_their_tails,
         ["limits"] = static () => new ArchiveLimitTests().An_archive_is_read_from_a_server_that_limits_the_size_of_requests(3),
         ["cluster"] = new ArchiveClusterTests().Updates_cuts_and_new_readers_work_after_a_server_was_killed,
         ["leaf nodes"] = new LeafNodeTests().Sites_go_on_while_their_uplinks_are_cut_and_meet_through_the_archive,

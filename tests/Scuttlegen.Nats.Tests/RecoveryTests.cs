@@ -123,6 +123,27 @@ public sealed class RecoveryTests
         Assert.Contains(peer.Probe.Outages, static reason => reason.Contains("AuthCredCallback did not answer", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_callback_for_credentials_that_is_always_slow_is_awaited_in_the_end()
+    {
+        await using var server = await NatsServer.StartAsync("authorization { token: enigma, timeout: 60 }");
+        var second = TimeSpan.FromSeconds(1);
+        await using var transport = new NatsTransport(new NatsTransportOptions
+        {
+            Url = server.Url,
+            Authentication = new() { AuthCredCallback = (_, _) => AskSlowVaultAsync() },
+            ConfigureClient = client => client with { ConnectTimeout = second, CommandTimeout = second },
+        });
+
+        Assert.NotEqual(0, (await Peer.ConnectAsync(transport)).Probe.Connections);
+
+        async ValueTask<NatsAuthCred> AskSlowVaultAsync()
+        {
+            await Task.Delay(second * 2.5, Stop);
+            return NatsAuthCred.FromToken("enigma");
+        }
+    }
+
     private static Task<NatsServer> StartAsync(string ofAnn) => NatsServer.StartAsync(Users(ofAnn));
 
     private static string Users(string ofAnn) =>
