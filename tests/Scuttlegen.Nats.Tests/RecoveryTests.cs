@@ -6,13 +6,15 @@ using Scuttlegen.Monitoring;
 namespace Scuttlegen.Nats.Tests;
 
 /// <summary>A peer comes back by itself when the server accepts again what it has refused.</summary>
-public sealed class RecoveryTests
+public sealed class RecoveryTests : IDisposable
 {
     private const string Everything = """{ publish: ">", subscribe: ">" }""";
 
     private readonly LogRecorder _log = new();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _log.Dispose();
 
     [Fact]
     public async Task A_refused_subscription_is_reported_once_and_tried_again()
