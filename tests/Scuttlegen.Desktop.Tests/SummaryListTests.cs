@@ -171,11 +171,11 @@ public sealed class SummaryListTests : IDisposable
     {
         var shown = new List<string>();
         using var room = new BoundRoom<string>(
-            (_, progress, delays, left) =>
+            (_, report, left) =>
             {
                 if (shown is [_]) throw new UnauthorizedAccessException();
-                delays.Report((Sync.SyncCause.None, ""));
-                progress.Report(0.5);
+                report(new() { Delay = (Sync.SyncCause.None, "") });
+                report(new() { Progress = 0.5 });
                 return new TaskCompletionSource<RoomLease<Func<string>>>().Task.WaitAsync(left);
             },
             static (_, _) => Task.CompletedTask,
@@ -205,7 +205,7 @@ public sealed class SummaryListTests : IDisposable
         _signOut.Token);
 
     private BoundRoom<string> BindRoom(List<string> opened) => new(
-        (room, _, _, _) =>
+        (room, _, _) =>
         {
             opened.Add(room);
             throw new ObjectDisposedException(room);
