@@ -16,7 +16,7 @@ internal sealed class NatsSession : IAsyncDisposable
     /// <summary>What NATS servers carry unless they are told otherwise.</summary>
     public const int DefaultMaxFrameBytes = 1024 * 1024;
 
-    /// <summary>What a server says to a subscription beyond its limit.</summary>
+    /// <summary>A server's error for a subscription beyond its limit.</summary>
     public const string LimitError = "maximum subscriptions exceeded";
 
     private static readonly TimeSpan DisposeTimeout = TimeSpan.FromSeconds(5);

@@ -4,7 +4,7 @@ using NATS.Client.JetStream;
 
 namespace Scuttlegen.Nats.Tests;
 
-/// <summary>What deleting many entries costs the server and the application, and what it leaves in the server's files.</summary>
+/// <summary>The cost of deleting many entries, and the data that stays in the server's files.</summary>
 public sealed class ArchiveCompactionTests
 {
     private const long Secret = 0x1234567890ABCDEF;
@@ -186,7 +186,7 @@ public sealed class ArchiveCompactionTests
         return Archives.ConfirmAsync(author);
     }
 
-    /// <summary>What the server has written to files and sockets. The name of its file of ports ends with its process id.</summary>
+    /// <summary>The bytes that the server has written to files and sockets. The name of its ports file ends with its process id.</summary>
     private static long CountWrittenBytes(NatsServer server)
     {
         var process = Path.GetFileNameWithoutExtension(Directory.GetFiles(server.Folder, "*.ports").Single()).Split('_')[^1];

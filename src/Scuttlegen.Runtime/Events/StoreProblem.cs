@@ -2,7 +2,7 @@ using Scuttlegen.Sync;
 
 namespace Scuttlegen.Monitoring;
 
-/// <summary>What a <see cref="StoreProblem"/> means for a health check.</summary>
+/// <summary>The effect of a <see cref="StoreProblem"/> on a health check.</summary>
 public enum ProblemSeverity
 {
     /// <summary>The store is made for this situation, such as being offline. It stays healthy.</summary>
@@ -27,7 +27,7 @@ public sealed record StoreProblem
     /// <summary>The kind of problem, as in the metric <c>scuttlegen.store.problem.count</c>. Later versions may add names.</summary>
     public string Name => Rule.Name;
 
-    /// <summary>What the problem means for a health check.</summary>
+    /// <summary>The effect of the problem on a health check.</summary>
     public ProblemSeverity Severity => Rule.Severity;
 
     /// <summary>Says what is wrong. Its wording may change, so do not parse it.</summary>

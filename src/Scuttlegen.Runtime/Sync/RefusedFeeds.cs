@@ -38,7 +38,7 @@ internal sealed class RefusedFeeds<TState> : Module
     /// <summary>Whether heartbeats tell a muted writer which times this peer accepts.</summary>
     public bool AnnouncesTimeLimit { get; init; }
 
-    /// <summary>Finds a refusal that matters; <see langword="null"/> if there is none.</summary>
+    /// <summary>Finds a refused batch that could change the state, or returns <see langword="null"/>.</summary>
     public LastingRefusal? Find(RefusalKind kind)
     {
         foreach (var (refusal, _) in _refused.Values)

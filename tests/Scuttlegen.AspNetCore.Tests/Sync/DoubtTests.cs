@@ -5,7 +5,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.AspNetCore.Tests.Sync;
 
-/// <summary>What Ann learns about her updates if the office cuts the log while she is away. Ben begins offline.</summary>
+/// <summary>The status of Ann's updates if the office cuts the log while she is away. Ben begins offline.</summary>
 public sealed class DoubtTests : SyncTest, IAsyncLifetime
 {
     private static readonly CutOptions WithoutPruning = new() { OlderThan = TimeSpan.Zero };
