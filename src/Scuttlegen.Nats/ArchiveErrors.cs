@@ -57,6 +57,9 @@ internal static class ArchiveErrors
     public static bool ShowsBrokenStream(NatsException failure) => failure is NatsNoRespondersException or NatsJSPublishNoResponseException
         || (failure is NatsJSApiException api && IsFileMissing(api.Error.Description));
 
+    public static bool IsUnanswered(Exception exception) =>
+        exception is NatsJSPublishNoResponseException or NatsJSApiNoResponseException or NatsNoReplyException;
+
     /// <summary>Converts an exception of the client to one that says what to do.</summary>
     /// <param name="exception">The exception.</param>
     /// <param name="what">What was done to the archive: "read", "write".</param>
@@ -99,10 +102,10 @@ internal static class ArchiveErrors
                     + $"a hub from a leaf node, name its domain in {Options}.{nameof(NatsArchiveOptions.Domain)}"),
             NatsPayloadTooLargeException => (
                 ArchiveProblem.EntryTooLarge, exception.Message, "Raise the server's max_payload"),
-            NatsJSPublishNoResponseException or NatsJSApiNoResponseException or NatsNoReplyException => (
+            _ when IsUnanswered(exception) => (
                 ArchiveProblem.Unreachable,
                 string.Create(CultureInfo.InvariantCulture, $"there was no answer within {options.Timeout.TotalSeconds:0.###} s"),
-                TriedAgain),
+                session is { HasReachedLimit: true } ? "Raise the server's max_subscriptions: the archive needs two more" : TriedAgain),
             OperationCanceledException or ObjectDisposedException => (ArchiveProblem.Unreachable, "the connection was lost", TriedAgain),
             IOException => (ArchiveProblem.Unreachable, exception.Message, TriedAgain),
             _ => (ArchiveProblem.Refused, exception.Message, TriedAgain),

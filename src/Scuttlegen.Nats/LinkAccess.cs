@@ -71,7 +71,8 @@ internal sealed class LinkAccess(NatsLink link, NatsSession session, Lock gate, 
         }
     }
 
-    private void RefuseInbox()
+    /// <summary>Notes that the server may have refused the subscription to the answers of JetStream.</summary>
+    public void RefuseInbox()
     {
         Volatile.Write(ref _isInboxRefused, true);
         _refused.Writer.TryWrite(true);

@@ -184,6 +184,7 @@ internal sealed partial class NatsArchive : IArchive
         }
         catch (Exception exception) when (exception is not ArchiveException && !cancellationToken.IsCancellationRequested)
         {
+            if (session is { HasReachedLimit: true } && ArchiveErrors.IsUnanswered(exception)) _transport.RetryInbox(session);
             throw ArchiveErrors.Explain(exception, what, _place, _subjects, _options, session, hasAnswered: _maxFrameBytes > 0);
         }
     }

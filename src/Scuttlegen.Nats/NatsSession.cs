@@ -105,6 +105,9 @@ internal sealed class NatsSession : IAsyncDisposable
     /// <summary>The beginning of the subjects at which this connection gets answers.</summary>
     public string InboxPrefix => _connection.Opts.InboxPrefix;
 
+    /// <summary>Whether the server has refused a subscription as one too many. It does not say which.</summary>
+    public bool HasReachedLimit => Interlocked.Read(ref _limitErrors) > 0;
+
     /// <summary>Lets one link at a time subscribe again.</summary>
     public SemaphoreSlim RetryTurn { get; } = new(1);
 

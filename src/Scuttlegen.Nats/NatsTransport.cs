@@ -118,6 +118,15 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         }
     }
 
+    /// <summary>Renews the connection as soon as the server accepts a subscription to its inbox.</summary>
+    internal void RetryInbox(NatsSession session)
+    {
+        lock (_gate)
+        {
+            if (_session == session) _links.FirstOrDefault()?.Access?.RefuseInbox();
+        }
+    }
+
     internal async Task LeaveAsync(NatsLink link)
     {
         Task attaching;

@@ -56,6 +56,21 @@ public sealed class RecoveryTests : IDisposable
     }
 
     [Fact]
+    public async Task An_archive_beyond_the_limit_of_subscriptions_works_when_another_store_leaves()
+    {
+        await using var server = await Archives.StartAsync("max_subscriptions: 4");
+        var options = new NatsTransportOptions { Url = server.Url, Archive = new() { Timeout = TimeSpan.FromSeconds(1) } };
+        await using var shared = new NatsTransport(As("ann", options));
+        var (first, _) = (await Peer.ConnectAsync(shared), await Peer.ConnectAsync(shared));
+        await using var archive = shared.OpenArchive(Archives.Store)!;
+        var refused = await Assert.ThrowsAsync<ArchiveException>(async () => await archive.LookAsync(0, Stop));
+        Assert.Contains("max_subscriptions", refused.Message, StringComparison.Ordinal);
+
+        await first.Link.DisposeAsync();
+        await NatsServer.UntilAsync(async () => await Record.ExceptionAsync(async () => await archive.LookAsync(0, Stop)) is null);
+    }
+
+    [Fact]
     public async Task A_peer_that_may_only_listen_is_healthy_and_flushes_once_it_may_write()
     {
         const string wrong = """{ publish: "other" }""";
