@@ -41,7 +41,7 @@ internal sealed class KeyValueComparison(LocalNats server, Func<Task> write, Cha
     {
         // The first of each warms up.
         await MeasureDelayAsync();
-        await MeasureCostAsync(seconds: 6);
+        await MeasureCostAsync(seconds: 15);
         var costs = new List<double>();
         for (var i = 0; i < 3; i++) costs.Add(await MeasureCostAsync(seconds: 3));
         var delay = await MeasureDelayAsync();

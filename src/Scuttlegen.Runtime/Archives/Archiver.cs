@@ -28,6 +28,7 @@ internal sealed partial class Archiver : IStoreService
     private readonly long _startedAt;
     private readonly Random _random = new(RandomNumberGenerator.GetInt32(int.MaxValue));
     private readonly CancellationTokenSource _stop = new();
+    private readonly WritePace _pace = new();
     private readonly Task _loop;
 
     // The ends of the feeds in the archive, as far as this peer knows.
@@ -95,6 +96,7 @@ internal sealed partial class Archiver : IStoreService
     /// <summary>Notes that a caller waits for a sync. Call <see cref="EndWaiting"/> afterwards.</summary>
     public void BeginWaiting()
     {
+        _pace.Reset();
         if (Interlocked.Increment(ref _waiters) == 1 && IsSilent) _ = _store.TakeTurnAsync(CancellationToken.None);
     }
 
@@ -118,7 +120,7 @@ internal sealed partial class Archiver : IStoreService
             {
                 _rounds++;
                 if (Now >= _lookDue) await SyncAsync(_stop.Token).ConfigureAwait(false);
-                else if (await TryWriteOwnAsync(_stop.Token).ConfigureAwait(false) is { } failure) Failed(failure);
+                else await WriteAndPauseAsync().ConfigureAwait(false);
                 await WaitForWorkAsync().ConfigureAwait(false);
             }
         }
@@ -126,6 +128,13 @@ internal sealed partial class Archiver : IStoreService
         {
             // The store is closing. FinishAsync adds this peer's last batches and its cut.
         }
+    }
+
+    private async ValueTask WriteAndPauseAsync()
+    {
+        var began = Now;
+        if (await TryWriteOwnAsync(_stop.Token).ConfigureAwait(false) is { } failure) Failed(failure);
+        else await WaitAsync(_retry.Task, _pace.NoteWrite(began, Now)).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -242,10 +251,8 @@ internal sealed partial class Archiver : IStoreService
     /// <summary>Waits for a task, but no longer than the given time, or until this object is disposed.</summary>
     private async ValueTask WaitAsync(Task task, TimeSpan longest)
     {
-        // The task may never complete, so the wait also ends when the time is up.
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-        await Task.WhenAny(task, Task.Delay(longest > TimeSpan.Zero ? longest : TimeSpan.Zero, _time, ended.Token)).ConfigureAwait(false);
-        await ended.CancelAsync().ConfigureAwait(false);
+        if (longest <= TimeSpan.Zero) return;
+        await task.WaitAsync(longest, _time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Tells the application that the archive can be used again, if it could not, or that it has a wrong setting.</summary>
