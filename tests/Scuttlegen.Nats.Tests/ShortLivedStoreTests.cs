@@ -34,6 +34,32 @@ public sealed class ShortLivedStoreTests
     }
 
     [Fact]
+    public async Task The_unsent_updates_of_an_earlier_run_are_broadcast()
+    {
+        // The listener may not ask for anything.
+        await using var server = NatsServer.Reserve("""
+            no_auth_user: job
+            authorization { users: [ { user: job }, { user: mute, password: test, permissions: { publish: "other" } } ] }
+            """);
+        var disk = new InMemoryFeedStorage();
+        for (var run = 0; run < 2; run++)
+        {
+            await using var offline = await OpenJobAsync();
+            offline.Dispatch(new Added(1));
+        }
+
+        await server.ComeUpAsync();
+        await using var listener = await Ledgers.OpenAsync(
+            server.Url, static n => n with { Authentication = new() { Username = "mute", Password = "test" } });
+        await NatsServer.UntilAsync(async () => await server.CountSubscriptionsAsync(".all") == 1);
+        await using (var online = await OpenJobAsync()) await Ledgers.FlushAsync(online, succeeds: true);
+        await Eventually.Holds(() => listener.History.Count == 2);
+
+        ValueTask<LedgerStore> OpenJobAsync() =>
+            LedgerStore.OpenAsync(o => o.AllowUnsigned().UseNats(server.Url) with { StorageFactory = _ => disk });
+    }
+
+    [Fact]
     public async Task Flushing_waits_for_the_first_connection()
     {
         await using var server = await NatsServer.StartAsync();

@@ -6,8 +6,8 @@ namespace Scuttlegen.Sync;
 /// The stored sync status of one log. It is stored under the log's source, because the tabs of a browser share the side store.
 /// </summary>
 /// <remarks>
-/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync]</c>. Releases up to 0.5.0 leave out
-/// the last field. Later versions may append fields.
+/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync, unsent after]</c>. Releases up to 0.5.0
+/// leave out the last two fields, which may be null. Later versions may append fields.
 /// </remarks>
 /// <param name="HasSynced">Whether the store was up to date once.</param>
 /// <param name="LastContact">When the other side last answered.</param>
@@ -25,25 +25,32 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
     /// <summary>When the store was last in sync; <see langword="null"/> if an earlier release has written the record.</summary>
     public DateTimeOffset? LastSync { get; init; }
 
+    /// <inheritdoc cref="OwnFeed.UnsentAfter"/>
+    public ulong? UnsentAfter { get; init; }
+
     public static string KeyOf(Source source) => Prefix + source;
 
     /// <exception cref="WireFormatException">The bytes are not such a record.</exception>
     public static SyncRecord Read(ReadOnlySpan<byte> bytes)
     {
         var reader = new CborReader(bytes);
-        var hasLastSync = reader.ReadMessageHeader(Fields) > 0;
+        var added = reader.ReadMessageHeader(Fields);
         var hasSynced = reader.ReadBoolean();
         DateTimeOffset? lastContact = reader.TryReadNull() ? null : reader.ReadDateTimeOffset();
         ulong? progress = reader.TryReadNull() ? null : reader.ReadUInt64();
         var marks = new HeldMark[reader.ReadArrayHeader() / MarkItems];
         for (var i = 0; i < marks.Length; i++) marks[i] = new HeldMark(reader.ReadSource(), reader.ReadUInt64(), reader.ReadPeerId());
-        return new SyncRecord(hasSynced, lastContact, progress, marks) { LastSync = hasLastSync ? reader.ReadDateTimeOffset() : null };
+        return new SyncRecord(hasSynced, lastContact, progress, marks)
+        {
+            LastSync = added < 1 || reader.TryReadNull() ? null : reader.ReadDateTimeOffset(),
+            UnsentAfter = added < 2 || reader.TryReadNull() ? null : reader.ReadUInt64(),
+        };
     }
 
     public byte[] ToBytes()
     {
         var writer = new CborWriter(new byte[96 + (Marks.Length * MarkBytes)]);
-        writer.WriteArrayHeader(LastSync is null ? Fields : Fields + 1);
+        writer.WriteArrayHeader(Fields + (UnsentAfter is not null ? 2 : LastSync is not null ? 1 : 0));
         writer.WriteBoolean(HasSynced);
         if (LastContact is { } lastContact) writer.WriteDateTimeOffset(lastContact);
         else writer.WriteNull();
@@ -58,6 +65,8 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
         }
 
         if (LastSync is { } lastSync) writer.WriteDateTimeOffset(lastSync);
+        else if (UnsentAfter is not null) writer.WriteNull();
+        if (UnsentAfter is { } sent) writer.WriteUInt64(sent);
         return writer.Written.ToArray();
     }
 }

@@ -14,6 +14,9 @@ internal sealed class SyncTracker<TState> : Module
 
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(500);
 
+    // A longer backlog of earlier runs is not broadcast. Peers pull it at their own pace.
+    private const ulong MostResent = 1000;
+
     private readonly Replica<TState> _replica;
     private readonly IKeyValueStorage? _storage;
     private readonly ILogger _logger;
@@ -31,7 +34,7 @@ internal sealed class SyncTracker<TState> : Module
     private SyncStatus? _status;
 
     // What the record in the side store says, or will say soon.
-    private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact) _written;
+    private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact, ulong? UnsentAfter) _written;
     private TimeSpan _writtenAt;
 
     /// <summary>Creates the modules for a replica that has loaded its log.</summary>
@@ -125,8 +128,11 @@ internal sealed class SyncTracker<TState> : Module
         }
     }
 
-    private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact) Unwritten =>
-        (_replica.Self, _hasSynced, _marks?.Changes ?? 0, _refusals?.Progress, Contact.LastContact);
+    private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact, ulong? UnsentAfter) Unwritten =>
+        (_replica.Self, _hasSynced, _marks?.Changes ?? 0, _refusals?.Progress, Contact.LastContact, UnsentAfter);
+
+    // An authority asks for the updates that it lacks, and its devices wait for their verdicts.
+    private ulong? UnsentAfter => _marks is not null && CanSync ? _replica.Parts.Own.UnsentAfter : null;
 
     /// <summary>Reads what earlier sessions have stored. What cannot be read is logged and left out.</summary>
     /// <param name="stored">The source that the storage named when it was opened.</param>
@@ -158,7 +164,8 @@ internal sealed class SyncTracker<TState> : Module
         {
             var values = await ((ISharedStorage)_storage).ReadValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
             var synced = values.Values.Select(static value => SyncRecord.Read(value)).Where(static record => record.HasSynced);
-            if (synced.MaxBy(static record => record.LastContact) is { } last) Resume(last with { Progress = null });
+            if (synced.MaxBy(static record => record.LastContact) is { } last)
+                Resume(last with { Progress = null, UnsentAfter = null });
         }
 
         Task TryReadAsync(string key, Action<byte[]> use) => TryAsync(key, async _ =>
@@ -228,7 +235,7 @@ internal sealed class SyncTracker<TState> : Module
         (_written, _writtenAt) = (Unwritten, now);
         var marks = (_marks?.Own ?? []).Select(static own => own.Mark).Where(static mark => mark.Sequence > 0);
         var record = new SyncRecord(_hasSynced, Contact.LastContact, _refusals?.Progress, [.. marks.TakeLast(SyncRecord.MaxMarks)]);
-        _writer.Put(SyncRecord.KeyOf(_replica.Self), (record with { LastSync = _ages.LastSync }).ToBytes());
+        _writer.Put(SyncRecord.KeyOf(_replica.Self), (record with { LastSync = _ages.LastSync, UnsentAfter = UnsentAfter }).ToBytes());
         if (former != _replica.Self) _writer.Put(SyncRecord.KeyOf(former), null);
     }
 
@@ -280,6 +287,11 @@ internal sealed class SyncTracker<TState> : Module
         _ages.Resume(record);
         _marks?.Load(record.Marks.Where(mark => mark.Holder == default || !Contact.RequiresArchive));
         if (record.Progress is { } progress) _refusals?.Resume(progress);
+
+        // A short run may end before any peer has asked for the updates of earlier runs, and its own updates would wait behind that gap.
+        var own = _replica.Parts.Own;
+        if (CanSync && record.UnsentAfter is { } sent && sent < own.Feed.LastSequence && own.Feed.LastSequence - sent <= MostResent)
+            own.UnsentAfter = sent;
     }
 
     private void Update()

@@ -25,8 +25,6 @@ internal sealed class OwnFeed : IConfirmingFeed
     // How many updates the outbox had taken when the last confirmation was added.
     private ulong _countAtConfirmation;
 
-    // The index of the first batch that was not sent yet; null if all were sent.
-    private int? _firstUnsent;
     private bool _isConnected;
 
     /// <param name="store">The store and room.</param>
@@ -68,7 +66,10 @@ internal sealed class OwnFeed : IConfirmingFeed
     public bool IsNetworkBusy { get; set; }
 
     /// <summary>Whether some batches still have to be sent, because the network was busy or disconnected.</summary>
-    public bool HasUnsent => _firstUnsent is not null;
+    public bool HasUnsent => UnsentAfter is not null;
+
+    /// <summary>The sequence before the first batch that was not sent yet; <see langword="null"/> if all were sent.</summary>
+    public ulong? UnsentAfter { get; set; }
 
     public bool IsStoringConfirmation => Outbox.DurableCount < _countAtConfirmation;
 
@@ -125,7 +126,7 @@ internal sealed class OwnFeed : IConfirmingFeed
         Outbox.MoveTo(Feed.Head);
 
         // Do not send the unsent batches of the old feed. Other peers can still ask for them.
-        _firstUnsent = null;
+        UnsentAfter = null;
     }
 
     /// <summary>
@@ -164,7 +165,7 @@ internal sealed class OwnFeed : IConfirmingFeed
     /// </returns>
     public int? HandOutBatches(TurnOutput output)
     {
-        var first = Feed.BatchCount;
+        var (first, last) = (Feed.BatchCount, Feed.LastSequence);
         var batches = Outbox.BeginStoring(_encrypt, _sign);
         foreach (var (batch, before, after) in batches)
         {
@@ -175,7 +176,7 @@ internal sealed class OwnFeed : IConfirmingFeed
         if (HasNoTransport) return null;
 
         // While the network is busy or disconnected, new batches count as unsent. They are sent when it is free and connected again.
-        if (batches.Count > 0 && (!_isConnected || IsNetworkBusy)) _firstUnsent ??= first;
+        if (batches.Count > 0 && (!_isConnected || IsNetworkBusy)) UnsentAfter ??= last;
         if (IsNetworkBusy) return null;
         if (_isConnected && HasUnsent) return TakeUnsent();
 
@@ -203,8 +204,8 @@ internal sealed class OwnFeed : IConfirmingFeed
 
     private int? TakeUnsent()
     {
-        var first = _firstUnsent;
-        _firstUnsent = null;
+        int? first = UnsentAfter is { } sent ? Feed.FirstBatchAfter(sent) : null;
+        UnsentAfter = null;
         return first;
     }
 }
