@@ -96,7 +96,10 @@ internal sealed partial class Archiver
         // Do not delay closing if the archive was unreachable or denied access at the last try. But try anyway if this peer has made a cut
         // that is not finished in the archive: the purpose of the cut may be to erase data.
         var mustErase = _hasMadeCut && _store.Use(FindUnconfirmedCut) is not null;
-        if (!mustErase && _failure?.Exception is { Problem: ArchiveProblem.Unreachable or ArchiveProblem.NotPermitted } known) return known;
+
+        // A leaf node says at once that its uplink is cut, and does not say when that is back. So another try costs little.
+        var mustTry = mustErase || (IsSilent && _failure is { WasQuick: true });
+        if (!mustTry && _failure?.Exception is { Problem: ArchiveProblem.Unreachable or ArchiveProblem.NotPermitted } known) return known;
 
         // Look at the archive, then write. Repeat that if the write finds that the archive has changed since the look (_mustLook).
         do

@@ -159,7 +159,10 @@ internal sealed partial class Archiver : IStoreService
 
         // Now the store may ask other peers for what the archive does not have.
         _store.SetReading(false);
-        var writing = await TryWriteAsync(IsCutDue(), cancellationToken).ConfigureAwait(false);
+
+        // Deleting the entries that a cut covers may take minutes, and the first sync must not wait for that.
+        Signal();
+        var writing = await TryWriteAsync(HasLookedSinceConnecting && IsCutDue(), cancellationToken).ConfigureAwait(false);
         var helping = await TryAsync(WriteOthersAsync, cancellationToken).ConfigureAwait(false);
         var finding = await TryAsync(FindCoveredAsync, cancellationToken).ConfigureAwait(false);
         if ((writing ?? readingCut ?? reading ?? helping ?? finding ?? FindOpenGap()) is { } failure) Failed(failure);
@@ -273,7 +276,7 @@ internal sealed partial class Archiver : IStoreService
         _lookDue = Now + _retryDelay;
         _retryDelay = new Backoff(FirstRetry, LongestRetry).After(_retryDelay);
         if (_problemsTold.Add(failure.Problem)) _store.Tell(new ArchiveFailed(failure.Problem, failure.Message));
-        _failure = new Failure(failure, _rounds);
+        _failure = new Failure(failure, _rounds, WasQuick: Now - _lookedAt < Patience);
         Signal();
     }
 
@@ -283,5 +286,5 @@ internal sealed partial class Archiver : IStoreService
         Interlocked.Exchange(ref _changed, NewSignal()).TrySetResult();
     }
 
-    private sealed record Failure(ArchiveException Exception, int Round);
+    private sealed record Failure(ArchiveException Exception, int Round, bool WasQuick);
 }

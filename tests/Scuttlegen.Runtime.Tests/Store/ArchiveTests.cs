@@ -229,6 +229,38 @@ public class ArchiveTests
         Assert.Equal(1, archive.Looks);
     }
 
+    [Fact]
+    public async Task Closing_tries_an_archive_again_that_has_failed_at_once()
+    {
+        var (archive, clock) = (new MemoryArchive { IsDown = true }, new Microsoft.Extensions.Time.Testing.FakeTimeProvider());
+        await using (var author = await LedgerStore.OpenAsync(o => Use(o, archive) with { TimeProvider = clock }))
+        {
+            await author.DispatchAsync(new Added(1), TestContext.Current.CancellationToken);
+            await Eventually.Holds(() => author.Health.ArchiveFailure is not null);
+            archive.IsDown = false;
+        }
+
+        Assert.Single(archive.Entries);
+    }
+
+    [Fact]
+    public async Task The_first_sync_does_not_wait_for_an_unfinished_compaction()
+    {
+        var (disk, table, mayCut) = (new InMemoryFeedStorage(), new LedgerTable { HashesStates = true }, new TaskCompletionSource());
+        await using (var cutter = await LedgerStore.OpenAsync(o => o with { StorageFactory = _ => disk }, table))
+        {
+            cutter.Dispatch(new Noted("covered"));
+            await cutter.CutAsync(Everything, TestContext.Current.CancellationToken);
+        }
+
+        var mayLook = new TaskCompletionSource();
+        var archive = new EmptyArchive { Looking = mayLook.Task, WritingCut = _ => mayCut.Task };
+        await using var store = await LedgerStore.OpenAsync(o => Use(o, archive) with { StorageFactory = _ => disk }, table);
+        mayLook.SetResult();
+        await Eventually.Holds(() => store.Sync.Status.Phase == Sync.SyncPhase.UpToDate);
+        mayCut.SetResult();
+    }
+
     private static StoreOptions Use(StoreOptions options, IArchive archive, ITransport? connection = null) =>
         options.AllowUnsigned().UseTransport(new ArchivingTransport(connection ?? new InMemoryNetwork().Connect(), archive));
 
