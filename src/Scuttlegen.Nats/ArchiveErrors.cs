@@ -67,6 +67,7 @@ internal static class ArchiveErrors
     /// <param name="subjects">The names of the archive.</param>
     /// <param name="options">What this peer asks of the archive.</param>
     /// <param name="session">The connection; <see langword="null"/> if there was none.</param>
+    /// <param name="errorsBefore">How many errors the server had reported before the attempt.</param>
     /// <param name="hasAnswered">Whether JetStream has answered this peer before.</param>
     public static ArchiveException Explain(
         Exception exception,
@@ -75,15 +76,16 @@ internal static class ArchiveErrors
         ArchiveSubjects subjects,
         NatsArchiveOptions options,
         NatsSession? session,
+        long errorsBefore,
         bool hasAnswered)
     {
         var (problem, cause, advice) = exception switch
         {
             NatsJSApiException api => Explain(api.Error.ErrCode, api.Error.Description ?? "", subjects, options),
-            _ when session?.FindRefusal("$JS.", subjects.All[..^1]) is { } refusal => (
+            _ when session?.FindRefusal(errorsBefore, "$JS.", subjects.All[..^1]) is { } refusal => (
                 ArchiveProblem.NotPermitted, refusal,
                 "The peer's permissions must allow the subjects that docs/reference/nats-archive.md lists"),
-            _ when session?.FindRefusal($"Subscription to \"{session.InboxPrefix}.") is { } refusal => (
+            _ when session?.FindRefusal(since: 0, $"Subscription to \"{session.InboxPrefix}.") is { } refusal => (
                 ArchiveProblem.NotPermitted,
                 refusal,
                 $"The peer's permissions must allow it to subscribe to its inbox, which is {session.InboxPrefix}.>. Give it an inbox that "

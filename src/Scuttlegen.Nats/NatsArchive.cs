@@ -167,9 +167,11 @@ internal sealed partial class NatsArchive : IArchive
         string what, Func<NatsSession, NatsJSContext, CancellationToken, ValueTask<T>> call, CancellationToken cancellationToken)
     {
         NatsSession? session = null;
+        var errors = 0L;
         try
         {
             session = await _transport.GetSessionAsync(_options.Timeout, cancellationToken).ConfigureAwait(false);
+            errors = session.ErrorCount;
             using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, session.ClosedToken);
             var jetStream = session.GetJetStream(_options.Domain, _options.Timeout);
             try
@@ -185,7 +187,7 @@ internal sealed partial class NatsArchive : IArchive
         catch (Exception exception) when (exception is not ArchiveException && !cancellationToken.IsCancellationRequested)
         {
             if (session is { HasReachedLimit: true } && ArchiveErrors.IsUnanswered(exception)) _transport.RetryInbox(session);
-            throw ArchiveErrors.Explain(exception, what, _place, _subjects, _options, session, hasAnswered: _maxFrameBytes > 0);
+            throw ArchiveErrors.Explain(exception, what, _place, _subjects, _options, session, errors, hasAnswered: _maxFrameBytes > 0);
         }
     }
 

@@ -43,8 +43,8 @@ internal sealed class NatsSession : IAsyncDisposable
     private Task _connecting = Task.CompletedTask;
     private volatile string? _serverError;
 
-    // What the server did not allow this peer, oldest first.
-    private readonly ConcurrentQueue<string> _refusals = [];
+    // What the server did not allow this peer, with the last ErrorCount at which it said so.
+    private readonly ConcurrentDictionary<string, long> _refusals = [];
     private volatile bool _disposing;
 
     /// <summary>Creates a session, which <see cref="ConnectAsync"/> connects.</summary>
@@ -108,6 +108,9 @@ internal sealed class NatsSession : IAsyncDisposable
     /// <summary>Whether the server has refused a subscription as one too many. It does not say which.</summary>
     public bool HasReachedLimit => Interlocked.Read(ref _limitErrors) > 0;
 
+    /// <summary>How many errors the server has reported.</summary>
+    public long ErrorCount => Interlocked.Read(ref _errorsHandled);
+
     /// <summary>Lets one link at a time subscribe again.</summary>
     public SemaphoreSlim RetryTurn { get; } = new(1);
 
@@ -160,9 +163,10 @@ internal sealed class NatsSession : IAsyncDisposable
     }
 
     /// <summary>What the server said when it did not allow this peer to use a subject that contains one of these texts.</summary>
-    public string? FindRefusal(params ReadOnlySpan<string> subjects)
+    /// <remarks>Only errors since that <see cref="ErrorCount"/> count, because a permission may be back.</remarks>
+    public string? FindRefusal(long since, params ReadOnlySpan<string> subjects)
     {
-        foreach (var refusal in _refusals)
+        foreach (var (refusal, _) in _refusals.Where(refusal => refusal.Value >= since))
         {
             foreach (var subject in subjects)
             {
@@ -358,7 +362,7 @@ internal sealed class NatsSession : IAsyncDisposable
         var error = args.Error.Trim().Trim('\'');
         if (error.Contains(LimitError, StringComparison.OrdinalIgnoreCase)) Interlocked.Increment(ref _limitErrors);
         if (args.Kind != NatsServerErrorKind.PermissionsViolation) _serverError = error;
-        else if (_refusals.Count < 100 && !_refusals.Contains(error)) _refusals.Enqueue(error);
+        else if (_refusals.Count < 100 || _refusals.ContainsKey(error)) _refusals[error] = ErrorCount;
         try
         {
             _onServerError(error);
