@@ -22,7 +22,6 @@ internal sealed partial class Archiver
     /// <exception cref="ArchiveException">The archive does not accept the batches or the cut at the moment.</exception>
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
-        _pace.Reset();
         var round = _rounds;
         var (self, last) = _store.Use(static peer => (peer.Self, peer.LastDurable));
         Failure? answered = null;

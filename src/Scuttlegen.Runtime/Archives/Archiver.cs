@@ -28,7 +28,6 @@ internal sealed partial class Archiver : IStoreService
     private readonly long _startedAt;
     private readonly Random _random = new(RandomNumberGenerator.GetInt32(int.MaxValue));
     private readonly CancellationTokenSource _stop = new();
-    private readonly WritePace _pace = new();
     private readonly Task _loop;
 
     // The ends of the feeds in the archive, as far as this peer knows.
@@ -96,7 +95,6 @@ internal sealed partial class Archiver : IStoreService
     /// <summary>Notes that a caller waits for a sync. Call <see cref="EndWaiting"/> afterwards.</summary>
     public void BeginWaiting()
     {
-        _pace.Reset();
         if (Interlocked.Increment(ref _waiters) == 1 && IsSilent) _ = _store.TakeTurnAsync(CancellationToken.None);
     }
 
@@ -120,7 +118,7 @@ internal sealed partial class Archiver : IStoreService
             {
                 _rounds++;
                 if (Now >= _lookDue) await SyncAsync(_stop.Token).ConfigureAwait(false);
-                else await WriteAndPauseAsync().ConfigureAwait(false);
+                else if (await TryWriteOwnAsync(_stop.Token).ConfigureAwait(false) is { } failure) Failed(failure);
                 await WaitForWorkAsync().ConfigureAwait(false);
             }
         }
@@ -128,13 +126,6 @@ internal sealed partial class Archiver : IStoreService
         {
             // The store is closing. FinishAsync adds this peer's last batches and its cut.
         }
-    }
-
-    private async ValueTask WriteAndPauseAsync()
-    {
-        var began = Now;
-        if (await TryWriteOwnAsync(_stop.Token).ConfigureAwait(false) is { } failure) Failed(failure);
-        else await WaitAsync(_retry.Task, _pace.NoteWrite(began, Now)).ConfigureAwait(false);
     }
 
     /// <summary>
