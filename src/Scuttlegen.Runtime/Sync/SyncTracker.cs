@@ -32,6 +32,7 @@ internal sealed class SyncTracker<TState> : Module
     private readonly RefusalSearch<TState>? _refusals;
     private bool _isActive, _hasSynced;
     private SyncStatus? _status;
+    private Archiver? _archiver;
 
     // What the record in the side store says, or will say soon.
     private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact, ulong? UnsentAfter) _written;
@@ -204,6 +205,7 @@ internal sealed class SyncTracker<TState> : Module
 
     public void NoteArchive(Archiver archiver)
     {
+        _archiver = archiver;
         _finder.Refused.EndInArchive ??= archiver.EndOf;
         Contact.NoteArchive(archiver.Answers, archiver.IsRead);
         if (archiver.Answers) _marks?.NoteArchive(archiver.EndOf);
@@ -227,6 +229,8 @@ internal sealed class SyncTracker<TState> : Module
 
     public override void TurnStored(TimeSpan now)
     {
+        // The archive may have answered before a turn had noted the connection.
+        if (_archiver is { Answers: true } && !Contact.ArchiveAnswers && _replica.Context.IsConnected) NoteArchive(_archiver);
         Update();
         Contact.AskIfNeeded();
         if (now - _sampled.At >= SampleInterval || _replica.Context.IsClosing) Sample();
