@@ -32,6 +32,7 @@ internal sealed class Notifier<TState> : IAsyncDisposable
     // Whether there ever was a subscriber to events. Until then, events stay in the queue. Only the loop uses this field.
     private bool _hadEventSubscribers;
     private volatile bool _isStopping;
+    private bool _hasMerged;
     private volatile bool _isStopped;
     private volatile Exception? _fault;
 
@@ -119,6 +120,15 @@ internal sealed class Notifier<TState> : IAsyncDisposable
     public void TellImmediateSubscribers()
     {
         if (!_immediate.Subscriptions.IsEmpty) _immediate.NotifyIfChanged();
+    }
+
+    /// <summary>Notes that something other than a dispatch has changed the state.</summary>
+    public void NoteMerge() => Volatile.Write(ref _hasMerged, true);
+
+    /// <summary>For the store's loop, which must leave a dispatched change to the thread that has dispatched it.</summary>
+    public void TellImmediateSubscribersOfMerge()
+    {
+        if (Interlocked.Exchange(ref _hasMerged, false)) TellImmediateSubscribers();
     }
 
     /// <summary>Keeps the exception that stopped the store. Observers get it when the store is disposed.</summary>

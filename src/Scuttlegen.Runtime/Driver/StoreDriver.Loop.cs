@@ -38,7 +38,7 @@ internal sealed partial class StoreDriver<TState>
         }
 
         if (_turns.TakeEarlyFrames() is [_, ..] early) _sender.AddEarly(early);
-        _notifier.TellImmediateSubscribers();
+        _notifier.TellImmediateSubscribersOfMerge();
         await pauses.PauseIfDueAsync().ConfigureAwait(false);
         var beganStoring = _time.GetTimestamp();
         if (!await TryStoreAsync(output).ConfigureAwait(false)) return;
@@ -53,7 +53,7 @@ internal sealed partial class StoreDriver<TState>
             if (!isLast) ScheduleNextTurn();
         }
 
-        _notifier.TellImmediateSubscribers();
+        _notifier.TellImmediateSubscribersOfMerge();
 
         // Write the mark before sending. If other peers saw updates beyond the mark, a restored backup that lacks these updates could go
         // unnoticed.

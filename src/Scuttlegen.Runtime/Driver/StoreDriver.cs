@@ -386,7 +386,9 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     /// <summary>Publishes the state if something other than a dispatch has changed it, and tells the new events. Needs the lock.</summary>
     public void PublishMerged()
     {
+        var before = _published;
         if (_replica.HistoryChanges != _lastHistoryChanges) Publish();
+        if (_published != before) _notifier.NoteMerge();
         _lastHistoryChanges = _replica.HistoryChanges;
         TellEvents();
     }
