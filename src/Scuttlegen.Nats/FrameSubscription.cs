@@ -11,8 +11,6 @@ namespace Scuttlegen.Nats;
 internal sealed class FrameSubscription(INatsConnection connection, string subject, LinkInbox inbox, ILogger logger)
     : NatsSubBase(connection, connection.SubscriptionManager, subject, queueGroup: null, opts: null)
 {
-    public LinkInbox Inbox => inbox;
-
     protected override ValueTask ReceiveInternalAsync(
         string subject, string? replyTo, ReadOnlySequence<byte>? headersBuffer, ReadOnlySequence<byte> payloadBuffer)
     {

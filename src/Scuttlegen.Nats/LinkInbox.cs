@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Numerics;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
+using NATS.Client.Core;
 
 namespace Scuttlegen.Nats;
 
@@ -10,7 +11,7 @@ namespace Scuttlegen.Nats;
 /// The frames and news that wait for one receiver, in order and bounded in bytes. One task hands them over. So a receiver gets one call at
 /// a time, and none after the inbox is disposed. A slow receiver delays neither the socket nor other stores.
 /// </summary>
-internal sealed class LinkInbox : IAsyncDisposable
+internal sealed class LinkInbox : ISubscriber, IAsyncDisposable
 {
     // Counted for each frame beside its bytes, so that empty frames are bounded too.
     private const int FrameOverhead = 64;
@@ -51,6 +52,8 @@ internal sealed class LinkInbox : IAsyncDisposable
 
     /// <summary>Ends when the receiver was first told whether it is connected.</summary>
     public FirstAttempt FirstAttempt { get; }
+
+    public NatsSubBase Subscribe(INatsConnection connection, string subject) => new FrameSubscription(connection, subject, this, _logger);
 
     /// <summary>Copies a frame, or drops and counts it when too much waits already. Never throws and never waits.</summary>
     public void AddFrame(in ReadOnlySequence<byte> frame)

@@ -58,4 +58,16 @@ internal static partial class NatsLog
 
     [LoggerMessage(3016, LogLevel.Debug, "The NATS client did not close cleanly")]
     public static partial void ClosingFailed(this ILogger logger, Exception exception);
+
+    [LoggerMessage(3017, LogLevel.Warning, "The bridge at {Subject} has a problem. {Problem}")]
+    public static partial void BridgeFails(this ILogger logger, string subject, string problem);
+
+    [LoggerMessage(3018, LogLevel.Warning, "The bridge at {Subject} dropped a request, because {Reason}. Dropped so far: {Count}")]
+    public static partial void RequestDropped(this ILogger logger, string subject, string reason, long count);
+
+    [LoggerMessage(3019, LogLevel.Error, "The application's code for {Subject} threw. Failures of this bridge so far: {Count}")]
+    public static partial void EndpointThrew(this ILogger logger, Exception exception, string subject, long count);
+
+    [LoggerMessage(3020, LogLevel.Debug, "The bridge at {Subject} could not send a reply")]
+    public static partial void ReplyLost(this ILogger logger, Exception exception, string subject);
 }

@@ -37,7 +37,7 @@ internal sealed class NatsSession : IAsyncDisposable
     private readonly Lock _gate = new();
 
     // They must be held here, because the client only has weak references to them.
-    private readonly List<FrameSubscription> _subscriptions = [];
+    private readonly List<Subscription> _subscriptions = [];
     private long _errorsHandled, _limitErrors;
     private TaskCompletionSource? _nextError;
     private Task _connecting = Task.CompletedTask;
@@ -68,6 +68,9 @@ internal sealed class NatsSession : IAsyncDisposable
         _connection.ConnectionDisconnected += OnDisconnectedAsync;
         _connection.ServerError += OnServerErrorAsync;
     }
+
+    /// <summary>Raised with each error that the server reports.</summary>
+    public event Action<string>? ErrorReported;
 
     /// <summary>Completes when the connection is lost, with what ended it.</summary>
     public Task<string> Closed => _closed.Task;
@@ -141,7 +144,7 @@ internal sealed class NatsSession : IAsyncDisposable
 
     /// <summary>Subscribes, in place of earlier subscriptions of this inbox to these subjects, and waits for the server.</summary>
     /// <returns><see langword="false"/> if the server has reported its limit meanwhile. The subscriptions are then ended.</returns>
-    public async Task<bool> TrySubscribeAsync(string[] subjects, LinkInbox inbox, CancellationToken cancellationToken)
+    public async Task<bool> TrySubscribeAsync(string[] subjects, ISubscriber inbox, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(_connection.Opts.CommandTimeout);
@@ -149,8 +152,8 @@ internal sealed class NatsSession : IAsyncDisposable
         var before = Interlocked.Read(ref _limitErrors);
         foreach (var subject in subjects)
         {
-            var subscription = new FrameSubscription(_connection, subject, inbox, _logger);
-            lock (_gate) _subscriptions.Add(subscription);
+            var subscription = inbox.Subscribe(_connection, subject);
+            lock (_gate) _subscriptions.Add(new Subscription(inbox, subscription));
             await _connection.AddSubAsync(subscription, limit.Token).ConfigureAwait(false);
         }
 
@@ -159,7 +162,7 @@ internal sealed class NatsSession : IAsyncDisposable
         await UnsubscribeAsync(IsOfThese).ConfigureAwait(false);
         return false;
 
-        bool IsOfThese(FrameSubscription subscription) => subscription.Inbox == inbox && subjects.Contains(subscription.Subject);
+        bool IsOfThese(Subscription subscription) => subscription.Inbox == inbox && subjects.Contains(subscription.OfClient.Subject);
     }
 
     /// <summary>What the server said when it did not allow this peer to use a subject that contains one of these texts.</summary>
@@ -178,11 +181,11 @@ internal sealed class NatsSession : IAsyncDisposable
     }
 
     /// <summary>Ends every subscription that fills <paramref name="inbox"/>.</summary>
-    public Task UnsubscribeAsync(LinkInbox inbox) => UnsubscribeAsync(subscription => subscription.Inbox == inbox);
+    public Task UnsubscribeAsync(ISubscriber inbox) => UnsubscribeAsync(subscription => subscription.Inbox == inbox);
 
-    private async Task UnsubscribeAsync(Func<FrameSubscription, bool> which)
+    private async Task UnsubscribeAsync(Func<Subscription, bool> which)
     {
-        FrameSubscription[] subscriptions;
+        Subscription[] subscriptions;
         lock (_gate)
         {
             subscriptions = [.. _subscriptions.Where(which)];
@@ -192,16 +195,16 @@ internal sealed class NatsSession : IAsyncDisposable
         await Task.WhenAll(subscriptions.Select(UnsubscribeAsync)).ConfigureAwait(false);
     }
 
-    private async Task UnsubscribeAsync(FrameSubscription subscription)
+    private async Task UnsubscribeAsync(Subscription subscription)
     {
         try
         {
-            await subscription.DisposeAsync().ConfigureAwait(false);
+            await subscription.OfClient.DisposeAsync().ConfigureAwait(false);
         }
         catch (Exception exception)
         {
             // The connection is gone, and the server has forgotten the subscription with it.
-            _logger.UnsubscribingFailed(exception, subscription.Subject);
+            _logger.UnsubscribingFailed(exception, subscription.OfClient.Subject);
         }
     }
 
@@ -212,6 +215,11 @@ internal sealed class NatsSession : IAsyncDisposable
             subject, frame, serializer: FrameSerializer.Instance, cancellationToken: cancellationToken);
         return publishing.IsCompleted ? publishing : _silence.WaitAsync(publishing);
     }
+
+    /// <summary>Publishes a message that may have headers.</summary>
+    public ValueTask PublishAsync(string subject, byte[] body, NatsHeaders? headers, CancellationToken cancellationToken) =>
+        _connection.PublishAsync(
+            subject, body, headers, serializer: NatsRawSerializer<byte[]>.Default, cancellationToken: cancellationToken);
 
     /// <summary>
     /// Completes when the server has taken everything that was written before. If the server does not answer soon, it is asked on all other
@@ -366,6 +374,7 @@ internal sealed class NatsSession : IAsyncDisposable
         try
         {
             _onServerError(error);
+            ErrorReported?.Invoke(error);
         }
         finally
         {
@@ -379,4 +388,6 @@ internal sealed class NatsSession : IAsyncDisposable
 
         return default;
     }
+
+    private sealed record Subscription(ISubscriber Inbox, NatsSubBase OfClient);
 }

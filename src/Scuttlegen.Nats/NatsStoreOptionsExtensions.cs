@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Nats;
+using Scuttlegen.Nats.Bridge;
+using Scuttlegen.Runtime;
 
 namespace Scuttlegen;
 
@@ -64,4 +66,18 @@ public static class NatsStoreOptionsExtensions
     /// <param name="options">The store's options.</param>
     /// <param name="shared">The connection.</param>
     public static StoreOptions UseNats(this StoreOptions options, NatsTransport shared) => options.UseTransport(shared);
+
+    /// <summary>
+    /// Lets programs that are not peers read parts of the state and dispatch chosen actions, as JSON over the store's NATS connection.
+    /// Commands are written in this peer's name, so guard the bridge's subjects with NATS permissions.
+    /// </summary>
+    /// <param name="options">The store's options. The store also needs <c>UseNats</c>.</param>
+    /// <param name="bridge">The values and commands.</param>
+    /// <exception cref="ArgumentException">An option is invalid, or the store has a bridge already.</exception>
+    public static StoreOptions UseNatsBridge<TState>(this StoreOptions options, NatsBridgeOptions<TState> bridge)
+    {
+        ArgumentNullException.ThrowIfNull(bridge);
+        bridge.Validate();
+        return BridgedStore<TState>.Attach(options, bridge.DuplicateWindow, store => new NatsBridge<TState>(bridge, store));
+    }
 }

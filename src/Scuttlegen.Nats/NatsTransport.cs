@@ -63,6 +63,10 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
     /// </summary>
     internal bool ServesOneStore { get; init; }
 
+    internal string SubjectPrefix => _options.SubjectPrefix;
+
+    internal Backoff Backoff => new(_options.ReconnectDelayMin, _options.ReconnectDelayMax);
+
     /// <summary>The message while there is no connection and no reason is known.</summary>
     internal string NoConnection => $"There is no connection to NATS at {_addresses} at the moment. {_retry}";
 
@@ -181,7 +185,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
             // because the network is real.
             await Task.Delay(
                 delay * (0.5 + (Random.Shared.NextDouble() / 2)), _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            delay = new Backoff(_options.ReconnectDelayMin, _options.ReconnectDelayMax).After(delay);
+            delay = Backoff.After(delay);
         }
     }
 
@@ -286,7 +290,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(session.ClosedToken, link.Leaving);
         try
         {
-            await access.RunAsync(new Backoff(_options.ReconnectDelayMin, _options.ReconnectDelayMax), stop.Token).ConfigureAwait(false);
+            await access.RunAsync(Backoff, stop.Token).ConfigureAwait(false);
         }
         catch (Exception) when (stop.IsCancellationRequested)
         {

@@ -87,6 +87,9 @@ public sealed record StoreHealth
     /// <summary>Why the server refuses frames to single peers; <see langword="null"/> if it does not.</summary>
     internal string? DirectRefusal { get; init; }
 
+    /// <summary>Why the store's bridge does not work; <see langword="null"/> if it does.</summary>
+    internal string? BridgeFailure { get; init; }
+
     /// <summary>The problems that the sync status has found.</summary>
     internal ProblemList Found { get; init; }
 
@@ -105,6 +108,7 @@ public sealed record StoreHealth
         Add(StoreCondition.Diverged, Divergence?.Message);
         Add(StoreCondition.DirectFramesRefused, DirectRefusal);
         Add(StoreCondition.ArchiveFails, ArchiveFailure?.Message);
+        Add(StoreCondition.BridgeFails, BridgeFailure);
         Add(StoreCondition.CutFails, CutFailure is { } reason ? $"The log cannot be cut. {reason}" : null);
         Add(StoreCondition.PoisonUpdate, PoisonUpdate?.Message);
         Add(StoreCondition.Disconnected, Disconnection is { IsFailure: true } failure ? failure.Message : null);

@@ -60,6 +60,9 @@ public sealed record StoreOptions
     /// <summary>Set if a server opens the store as one of its rooms, or for its projections.</summary>
     internal Hosting.StoreHosting? Hosting { get; init; }
 
+    /// <summary>Opens the store's bridge, if it has one. Its type depends on that of the state.</summary>
+    internal object? Bridge { get; init; }
+
     /// <summary>Set only by a simulation, so that pauses and new incarnations follow from its seed.</summary>
     internal Random? Random { get; init; }
 
@@ -398,7 +401,8 @@ public static class StoreOptionsExtensions
             throw new ArgumentException("UseTransports takes at least one function that sets a transport.", nameof(media));
 
         // Check the functions now. Otherwise a mistake would only show when the store is opened.
-        foreach (var medium in media) Configure(options, medium);
+        if (media.Any(medium => Configure(options, medium).Bridge != options.Bridge))
+            throw new ArgumentException("A function of UseTransports adds a bridge. Add it after UseTransports instead.", nameof(media));
         return options.UseTransport(o => Join([.. media.Select(medium => Configure(o, medium))]));
 
         static StoreOptions Configure(StoreOptions options, Func<StoreOptions, StoreOptions> medium) =>

@@ -12,6 +12,8 @@ namespace Scuttlegen;
 /// <param name="media">The transports. <c>IsOwned</c> says whether to dispose them together with this one.</param>
 internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool IsOwned)> media) : ITransport, IArchiveTransport
 {
+    public IEnumerable<ITransport> Transports => media.Select(static medium => medium.Transport);
+
     public bool StaysOnDevice => media.All(static medium => medium.Transport.StaysOnDevice);
 
     public async ValueTask<ITransportLink> JoinAsync(

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Attachments;
+using Scuttlegen.Bridging;
 using Scuttlegen.Gossip;
 using Scuttlegen.Hosting;
 using Scuttlegen.Storage;
@@ -10,6 +11,8 @@ namespace Scuttlegen.Runtime;
 /// <summary>Lists the optional features of a store, each with its condition. An opening calls the methods in their order here.</summary>
 internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorage storage, ILogger logger)
 {
+    private Func<StoreDriver<TState>, ITransport?, IStoreService>? _startBridge;
+
     private ModuleList Modules => replica.Context.Modules;
 
     /// <returns>The saver, with which the log is loaded; <see langword="null"/> if this store saves no states.</returns>
@@ -29,6 +32,14 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
     /// <param name="cancellationToken">Cancels the call.</param>
     public async ValueTask AfterLoadingAsync(string? restored, CancellationToken cancellationToken)
     {
+        if (replica.Context.Options.Bridge is { } bridge)
+        {
+            var opening = bridge as IBridgeOpening<TState>
+                ?? throw new ArgumentException($"The bridge is for another state. This store's state is {typeof(TState).Name}.");
+            (var module, _startBridge) = await opening.LoadAsync(replica, storage, cancellationToken).ConfigureAwait(false);
+            Modules.Add(module);
+        }
+
         if (storage is not IKeyValueStorage values) return;
         if (replica.Authority is { } authority)
         {
@@ -57,6 +68,7 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         StoreDriver<TState> driver, StoreSync<TState> sync, StoreAttachments<TState> attachments, ITransport? transport)
     {
         yield return attachments;
+        if (_startBridge is not null) yield return _startBridge(driver, transport);
         if (storage is ISharedStorage shared)
         {
             sync.ShareWith(shared);

@@ -27,7 +27,9 @@ internal sealed class OwnActions<TState>(
     public Stamp Dispatch(int kind, object action, long wallClock)
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
-        var tag = (action as ActionGroup)?.Tag ?? default;
+        var (tag, accepted) = action is ActionGroup group ? (group.Tag, group.Accepted) : default;
+        if (accepted is not null && FindObstacle(kind, action, wallClock, states: null) is { } cause)
+            throw new ActionRefusedException(cause.Kind ?? ActionGroup.Kind, cause.Message) { Cause = cause };
         Unwrap(ref kind, ref action);
         _encoder.IsTrial = false;
         var entry = ToEntry(kind, action, wallClock, out var payload);
@@ -61,6 +63,7 @@ internal sealed class OwnActions<TState>(
             if (timeline.Decoder.HasFeedReadingVerifiers) timeline.Decoder.NoteOwn(in entry, own.Source);
         }
 
+        accepted?.Invoke();
         _losses.ReportFound();
         return new Stamp(time, own.Source);
     }

@@ -76,6 +76,9 @@ internal sealed class OwnFeed : IConfirmingFeed
     /// <summary>The updates that are not durable yet.</summary>
     public Outbox Outbox { get; }
 
+    /// <summary>Called when all updates of the outbox have entered the feed and a turn's output.</summary>
+    public Action<TurnOutput>? HandedOut { get; set; }
+
     /// <summary>The latest logical time that this peer knows.</summary>
     public ulong LastTime => Math.Max(_lastLocalTime, Math.Max(_feeds.LastTime, Outbox.LastTime));
 
@@ -173,6 +176,7 @@ internal sealed class OwnFeed : IConfirmingFeed
             _feeds.Append(Feed, batch, after);
         }
 
+        if (batches.Count > 0) HandedOut?.Invoke(output);
         if (HasNoTransport) return null;
 
         // While the network is busy or disconnected, new batches count as unsent. They are sent when it is free and connected again.

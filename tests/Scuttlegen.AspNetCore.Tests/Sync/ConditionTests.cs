@@ -24,6 +24,7 @@ public sealed class ConditionTests : SyncTest
         [StoreCondition.Diverged] = ("status", "Any peer can claim another state, and the report stays until a restart."),
         [StoreCondition.DirectFramesRefused] = ("status", "Broadcasts or an archive may still bring all updates."),
         [StoreCondition.ArchiveFails] = ("status", "Other peers may answer. Without them, or with SyncRequiresArchive, none is reached."),
+        [StoreCondition.BridgeFails] = ("status", "Its clients are not peers."),
         [StoreCondition.CutFails] = ("status", "The state is complete."),
         [StoreCondition.PoisonUpdate] = ("status metric", "The update is rejected, and the room works on. Its event is counted."),
         [StoreCondition.Disconnected] = ("status check log", "A store works offline. The contact gives the phase, and an event is logged."),

@@ -1,0 +1,97 @@
+using System.Text;
+using System.Text.Json;
+using Scuttlegen.Monitoring;
+using Scuttlegen.Runtime;
+
+namespace Scuttlegen.Nats.Bridge;
+
+/// <summary>Answers the requests to one subject.</summary>
+internal abstract class Endpoint(string name, string subject)
+{
+    public string Name => name;
+
+    public string Subject => subject;
+
+    public EndpointStatistics Statistics { get; } = new();
+
+    /// <summary>Exceptions of the application's code reach the caller.</summary>
+    public abstract ValueTask<BridgeReply> AnswerAsync(string? id, byte[] body);
+}
+
+/// <summary>A part of the state. Its version rises whenever its JSON changes.</summary>
+internal sealed class ValueEndpoint<TState>(BridgedStore<TState> store, BridgeSubjects subjects, string name, Func<TState, byte[]> write)
+    : Endpoint($"get-{name}", subjects.Get + name)
+{
+    private readonly Lock _gate = new();
+    private (object? State, byte[] Json, BridgeReply Reply)? _last;
+    private long _changes;
+
+    public string ChangedSubject { get; } = subjects.Changed + name;
+
+    public override ValueTask<BridgeReply> AnswerAsync(string? id, byte[] body) => new(Read());
+
+    /// <summary>Returns the same object as long as the value is unchanged.</summary>
+    public BridgeReply Read()
+    {
+        if (store.Health.Problems is [{ Severity: ProblemSeverity.Unhealthy } problem, ..])
+            return BridgeReply.Of(BridgeError.Unavailable, $"The store is unhealthy: {problem.Name}.");
+        lock (_gate)
+        {
+            var state = store.State;
+            var value = _last is { } same && ReferenceEquals(same.State, state) ? same.Json : write(state);
+            _last = (state, value, _last is { } last && last.Json.AsSpan().SequenceEqual(value) ? last.Reply : Wrap(value));
+            return _last.Value.Reply;
+        }
+    }
+
+    private BridgeReply Wrap(byte[] value) => BridgeReply.Of(json =>
+    {
+        json.WriteString("peer", store.Peer.ToString());
+
+        // A string of fixed length compares alike in all languages. JavaScript would round so large a number.
+        json.WriteString("version", $"{store.Run:D15}-{++_changes:D15}");
+        json.WritePropertyName("value");
+        json.WriteRawValue(value, skipInputValidation: true);
+    });
+}
+
+/// <summary>Dispatches one kind of command.</summary>
+internal sealed class CommandEndpoint<TState>(
+    BridgedStore<TState> store, BridgeSubjects subjects, string name, Func<byte[], Func<TState, IGossipAction>> parse)
+    : Endpoint($"do-{name}", subjects.Do + name)
+{
+    private readonly byte[] _name = Encoding.ASCII.GetBytes($"{name} ");
+
+    public override async ValueTask<BridgeReply> AnswerAsync(string? id, byte[] body)
+    {
+        if (string.IsNullOrEmpty(id))
+            return BridgeReply.Of(BridgeError.Malformed, $"Give the command one header {BridgeRequest.IdHeader}, such as a new UUID.");
+        try
+        {
+            // A repeated command is not parsed again: after an upgrade, that could report an error for a stored command.
+            byte[] request = [.. _name, .. body];
+            var (isRepeated, isConflict, refusal) =
+                await store.DispatchOnceAsync(id, request, state => parse(body)(state)).ConfigureAwait(false);
+            if (refusal is not null) return BridgeReply.Of(BridgeError.Refused, refusal.Message, refusal);
+            if (isConflict) return BridgeReply.Of(BridgeError.Conflict, "Another request has used this id. Give each command its own.");
+            return BridgeReply.Of(json =>
+            {
+                json.WriteString("peer", store.Peer.ToString());
+                json.WriteBoolean("durable", store.IsDurable);
+                json.WriteBoolean("repeated", isRepeated);
+            });
+        }
+        catch (JsonException malformed)
+        {
+            return BridgeReply.Of(BridgeError.Malformed, malformed.Message);
+        }
+        catch (StoreBusyException busy)
+        {
+            return BridgeReply.Of(BridgeError.Unavailable, busy.Message);
+        }
+        catch (Exception stopped) when (stopped is StoreFaultedException or HistoryHaltedException or ObjectDisposedException)
+        {
+            return BridgeReply.Of(BridgeError.Unavailable, "The store has stopped. Repeat the command later, with the same id.");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using Scuttlegen.Nats.Bridge;
+
+namespace Scuttlegen.Nats.Tests.Bridge;
+
+public sealed class BridgeSetupTests : BridgeTest
+{
+    [Fact]
+    public async Task Wrong_options_are_refused_before_the_store_is_open()
+    {
+        await RefusesAsync("UseNats", static o => o.UseNatsBridge(Offer));
+        await RefusesAsync("one bridge", o => Connect(o).UseNatsBridge(Offer).UseNatsBridge(Offer));
+        await RefusesAsync("after UseTransports", o => o.UseTransports(inner => Connect(inner).UseNatsBridge(Offer)));
+        await RefusesAsync("overlap", o => Connect(o).UseNatsBridge(Offer with { InboxPrefixes = ["scuttlegen.x"] }));
+        await RefusesAsync("overlap", o => Connect(o).UseNatsBridge(Offer with { InboxPrefixes = ["ledger"] }));
+        await RefusesAsync("not valid", o => Connect(o).UseNatsBridge(Offer with { InboxPrefixes = ["$JS"] }));
+        await RefusesAsync("used twice", o => Connect(o).UseNatsBridge(Offer.WithCommand<Added>("add")));
+        await RefusesAsync("JsonSerializable", o => Connect(o).UseNatsBridge(Offer.WithCommand<Multiplied>("multiply")));
+        var ofText = new NatsBridgeOptions<string>("text", LedgerJson.Default);
+        await RefusesAsync("offers nothing", o => Connect(o).UseNatsBridge(ofText));
+        await RefusesAsync("another state", o => Connect(o).UseNatsBridge(ofText.WithCommand<Added>("add")));
+    }
+
+    [Fact]
+    public async Task An_encrypted_room_must_allow_plain_text()
+    {
+        await RefusesAsync("AllowsPlainText", o => Encrypt(o).UseNatsBridge(Offer));
+        await using var store = await LedgerStore.OpenAsync(o => Encrypt(o).UseNatsBridge(Offer with { AllowsPlainText = true }));
+        await ListensAsync();
+        Assert.Equal("new", await SendAsync("id"));
+
+        StoreOptions Encrypt(StoreOptions options) =>
+            options.AllowUnsigned().UseTransports(Connect) with { RoomCipherFactory = static _ => new TestCipher(seed: 1, 1) };
+    }
+
+    [Fact]
+    [Slow]
+    public async Task The_official_JavaScript_client_discovers_reads_and_writes()
+    {
+        await RunAsync(OperatingSystem.IsWindows() ? "npm.cmd" : "npm", "ci", "--no-audit", "--no-fund");
+        await using var store = await OpenAsync();
+        await RunAsync("node", "client.mjs", Server.Url);
+        Assert.Equal(11, store.State.Value);
+    }
+
+    private static async Task RefusesAsync(string message, Func<StoreOptions, StoreOptions> configure)
+    {
+        var refused = await Assert.ThrowsAsync<ArgumentException>(async () => await LedgerStore.OpenAsync(configure));
+        Assert.Contains(message, refused.Message, StringComparison.Ordinal);
+    }
+
+    private static async Task RunAsync(string program, params string[] arguments)
+    {
+        using var process = Process.Start(new ProcessStartInfo(program, arguments)
+        {
+            WorkingDirectory = Path.Combine(AppContext.BaseDirectory, "Bridge", "javascript"),
+            RedirectStandardError = true,
+        })!;
+        var errors = await process.StandardError.ReadToEndAsync(Stop);
+        await process.WaitForExitAsync(Stop);
+        Assert.True(process.ExitCode == 0, errors);
+    }
+}
