@@ -55,7 +55,7 @@ internal readonly struct DotContext
     public DotContext With(DotSet dots)
     {
         var context = this;
-        for (var index = 0; index < dots.Count; index++) context = context.With(dots[index]);
+        foreach (var dot in dots) context = context.With(dot);
         return context;
     }
 

@@ -73,7 +73,7 @@ internal static class DotContextCodec
     public static void Write(ref CborWriter writer, DotSet dots, Source[] sources)
     {
         writer.WriteArrayHeader(ItemsPerDot * dots.Count);
-        for (var index = 0; index < dots.Count; index++) Write(ref writer, dots[index], sources);
+        foreach (var dot in dots) Write(ref writer, dot, sources);
     }
 
     /// <summary>Reads dots that ascend, each of them seen by <paramref name="context"/>.</summary>

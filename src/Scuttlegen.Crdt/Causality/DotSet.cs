@@ -1,85 +1,98 @@
 using System.Diagnostics.CodeAnalysis;
+using Scuttlegen.Crdt.Collections;
+using Dots = Scuttlegen.Crdt.Collections.SortedMap<
+    Scuttlegen.Crdt.Dot, Scuttlegen.Crdt.Collections.Presence, Scuttlegen.Crdt.Collections.NaturalOrder<Scuttlegen.Crdt.Dot>>;
 
 namespace Scuttlegen.Crdt.Causality;
 
 /// <summary>
-/// The dots of one element. Nearly always one: as many as there are sources that added the element and had not seen each other do it. A single dot takes 40 bytes where an array of one takes 80; several are an ascending array.
+/// The dots of one element or flag: one for each source that has added it since its last removal. Usually that is one dot, which takes
+/// 40 bytes. Several are a tree, so that an element which all sources add stays cheap.
 /// </summary>
 internal readonly struct DotSet : IEquatable<DotSet>
 {
-    // The only dot, or all dots if they are several.
+    // The only dot, or the root of the tree if they are several.
     private readonly object? _dots;
 
     public DotSet(Author author, ulong sequence, uint n) => _dots = new Single(author, sequence, n);
 
-    private DotSet(Single single) => _dots = single;
-
-    private DotSet(Dot[] several) => _dots = several;
+    private DotSet(object? dots) => _dots = dots;
 
     public bool IsEmpty => _dots is null;
 
-    public int Count => _dots switch
+    public int Count => _dots is Single ? 1 : Tree.Count;
+
+    /// <summary>The least dot. There must be one.</summary>
+    public Dot First => _dots is Single single ? single.Dot : FirstOf(Tree);
+
+    private Dots Tree => _dots is Single single ? default(Dots).Set(single.Dot, default) : Dots.Of((Dots.Node?)_dots);
+
+    public static DotSet Of(Dot dot) => new(new Author(dot.Source), dot.Sequence, dot.N);
+
+    /// <summary>The set of dots that ascend strictly.</summary>
+    public static DotSet Of(Dot[] dots) => dots switch
     {
-        null => 0,
-        Single => 1,
-        _ => ((Dot[])_dots).Length,
+        [] => default,
+        [var only] => Of(only),
+        _ => Of(Dots.FromSorted(Array.ConvertAll(dots, static dot => (dot, default(Presence))))),
     };
 
-    public Dot this[int index] => _dots is Dot[] several ? several[index] : ((Single)_dots!).Dot;
-
-    private bool AreSeveral => _dots is Dot[];
-
-    /// <summary>The set of dots that ascend strictly; of several, the array itself.</summary>
-    public static DotSet Of(Dot[] dots) => dots.Length switch
+    /// <summary>The dots, ascending.</summary>
+    public Dot[] ToArray()
     {
-        0 => default,
-        1 => new DotSet(new Author(dots[0].Source), dots[0].Sequence, dots[0].N),
-        _ => new DotSet(dots),
-    };
+        var (dots, count) = (IsEmpty ? [] : new Dot[Count], 0);
+        foreach (var dot in this) dots[count++] = dot;
+        return dots;
+    }
 
-    /// <summary>The dots, ascending; of several, the array itself.</summary>
-    public Dot[] ToArray() => _dots switch
-    {
-        null => [],
-        Single single => [single.Dot],
-        _ => (Dot[])_dots,
-    };
+    public Enumerator GetEnumerator() => new(this);
 
-    public bool Contains(Dot dot) => _dots switch
-    {
-        null => false,
-        Single single => single.Dot == dot,
-        _ => DotSets.Contains((Dot[])_dots, dot),
-    };
+    public bool Contains(Dot dot) => _dots is Single single ? single.Dot == dot : Tree.TryGetValue(dot, out _);
 
     public DotSet Union(DotSet other)
     {
         if (other.IsEmpty || Equals(other)) return this;
-        return IsEmpty ? other : Of(DotSets.Union(ToArray(), other.ToArray()));
+        return IsEmpty ? other : Of(Tree.Merge(other.Tree, default(UnionRule<Dot, Presence, Presence>)));
     }
 
     /// <summary>The dots that are not in <paramref name="others"/>.</summary>
     public DotSet Except(DotSet others)
     {
         if (IsEmpty || others.IsEmpty) return this;
-        if (AreSeveral) return Of(DotSets.Except((Dot[])_dots!, others.ToArray()));
-        return others.Contains(this[0]) ? default : this;
+        if (_dots is Single single) return others.Contains(single.Dot) ? default : this;
+        if (Count <= others.Count) return Without(others.Contains);
+        var kept = Tree;
+        foreach (var dot in others) kept = kept.Remove(dot);
+        return Of(kept);
     }
 
     /// <summary>The dots that the source of <paramref name="dot"/> made before it.</summary>
     public DotSet OwnEarlier(Dot dot)
     {
         if (IsEmpty) return this;
-        if (AreSeveral) return Of(DotSets.OwnEarlier((Dot[])_dots!, dot));
-        return DotSets.IsOwnEarlier(this[0], dot) ? this : default;
+        if (_dots is Single single) return DotSets.IsOwnEarlier(single.Dot, dot) ? this : default;
+        var earlier = default(Dots);
+        for (var own = From(dot.Source); own.MoveNext() && DotSets.IsOwnEarlier(own.Current.Key, dot);)
+            earlier = earlier.Set(own.Current.Key, default);
+        return Of(earlier);
     }
 
     /// <summary>The dots that <paramref name="context"/> has not seen.</summary>
     public DotSet Unseen(DotContext context)
     {
         if (IsEmpty) return this;
-        if (AreSeveral) return Of(DotSets.Unseen((Dot[])_dots!, context));
-        return context.Contains(this[0]) ? default : this;
+        if (_dots is Single single) return context.Contains(single.Dot) ? default : this;
+        if (Count <= context.SourceCount) return Without(context.Contains);
+        var kept = Tree;
+        foreach (var (source, seen) in context.InNoOrder)
+        {
+            for (var own = From(source); own.MoveNext() && own.Current.Key.Source == source;)
+            {
+                if (seen.Contains(own.Current.Key.Position)) kept = kept.Remove(own.Current.Key);
+            }
+        }
+
+        return Of(kept);
     }
 
     /// <summary>These dots, a single one with the instance of its source that <paramref name="context"/> has: every delta that was received brings its own.</summary>
@@ -96,21 +109,43 @@ internal readonly struct DotSet : IEquatable<DotSet>
     public static DotSet Merge(DotSet left, DotContext leftContext, DotSet right, DotContext rightContext)
     {
         if (left.Equals(right)) return left;
-        return left.AreSeveral || right.AreSeveral
-            ? Of(DotSets.Merge(left.ToArray(), leftContext, right.ToArray(), rightContext))
-            : left.Unseen(rightContext).Union(right.Unseen(leftContext));
+        var onlyRight = right.Except(left);
+        var merged = left.Unseen(rightContext).Union(right.Except(onlyRight)).Union(onlyRight.Unseen(leftContext));
+        return merged.Equals(left) ? left : merged;
     }
 
-    public bool Equals(DotSet other) => ReferenceEquals(_dots, other._dots) || _dots switch
-    {
-        null => false,
-        Single single => other._dots is Single otherSingle && single.Equals(otherSingle),
-        _ => other._dots is Dot[] several && DotSets.AreEqual((Dot[])_dots, several),
-    };
+    public bool Equals(DotSet other) => _dots is Single single
+        ? single.Equals(other._dots as Single)
+        : other._dots is not Single && Dots.AreEqual(Tree, other.Tree, default(OwnEquality<Presence>));
 
     public override bool Equals([NotNullWhen(true)] object? obj) => obj is DotSet other && Equals(other);
 
-    public override int GetHashCode() => IsEmpty ? 0 : HashCode.Combine(Count, this[0]);
+    public override int GetHashCode() => IsEmpty ? 0 : HashCode.Combine(Count, First);
+
+    private static DotSet Of(Dots dots) => dots.Count == 1 ? Of(FirstOf(dots)) : new DotSet(dots.Root);
+
+    private static Dot FirstOf(Dots dots) => dots.GetEnumerator() is var all && all.MoveNext() ? all.Current.Key : default;
+
+    // Sequences begin at 1.
+    private Dots.Enumerator From(Source source) => Tree.GetEnumeratorAbove(new Dot(source, 0, 0));
+
+    private DotSet Without(Predicate<Dot> isRemoved)
+    {
+        var kept = Array.FindAll(ToArray(), dot => !isRemoved(dot));
+        return kept.Length == Count ? this : Of(kept);
+    }
+
+    /// <summary>Allocates nothing for a single dot.</summary>
+    public struct Enumerator(DotSet set)
+    {
+        private readonly Single? _single = set._dots as Single;
+        private Dots.Enumerator _several = Dots.Of(set._dots as Dots.Node).GetEnumerator();
+        private int _moves;
+
+        public readonly Dot Current => _single?.Dot ?? _several.Current.Key;
+
+        public bool MoveNext() => _single is null ? _several.MoveNext() : _moves++ == 0;
+    }
 
     private sealed class Single(Author author, ulong sequence, uint n) : IEquatable<Single>
     {

@@ -7,14 +7,6 @@ internal static class DotSets
 {
     public static bool Contains(Dot[] dots, Dot dot) => Array.BinarySearch(dots, dot) >= 0;
 
-    public static Dot[] With(Dot[] dots, Dot dot)
-    {
-        var place = Array.BinarySearch(dots, dot);
-        if (place >= 0) return dots;
-        place = ~place;
-        return [.. dots.AsSpan(0, place), dot, .. dots.AsSpan(place)];
-    }
-
     public static Dot[] Union(Dot[] left, Dot[] right)
     {
         if (right.Length == 0) return left;
@@ -54,25 +46,6 @@ internal static class DotSets
 
     /// <summary>Whether the source of <paramref name="dot"/> made <paramref name="earlier"/>, and before it.</summary>
     public static bool IsOwnEarlier(Dot earlier, Dot dot) => earlier.Position < dot.Position && earlier.Source == dot.Source;
-
-    /// <summary>The dots of <paramref name="dots"/> that <paramref name="context"/> has not seen; the same instance if that is all of them.</summary>
-    public static Dot[] Unseen(Dot[] dots, DotContext context)
-    {
-        if (dots.Length == 1) return context.Contains(dots[0]) ? [] : dots;
-        return Array.Exists(dots, context.Contains) ? Array.FindAll(dots, dot => !context.Contains(dot)) : dots;
-    }
-
-    /// <summary>
-    /// The merge of observed-remove: a dot stays if both sides have it, or one side has it and the other has not seen it.
-    /// </summary>
-    /// <returns><paramref name="left"/> itself if it is the result.</returns>
-    public static Dot[] Merge(Dot[] left, DotContext leftContext, Dot[] right, DotContext rightContext)
-    {
-        if (AreEqual(left, right)) return left;
-        var kept = Array.FindAll(left, dot => Contains(right, dot) || !rightContext.Contains(dot));
-        var merged = Union(kept, Unseen(Except(right, left), leftContext));
-        return AreEqual(merged, left) ? left : merged;
-    }
 
     public static bool AreEqual(Dot[] left, Dot[] right) => ReferenceEquals(left, right) || left.AsSpan().SequenceEqual(right);
 

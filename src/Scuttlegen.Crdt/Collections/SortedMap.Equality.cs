@@ -8,6 +8,15 @@ internal readonly partial struct SortedMap<TKey, TValue, TOrder>
     {
         if (AreSame(left, right)) return true;
         if (left.Count != right.Count) return false;
+
+        // After one change, two versions share all but one path.
+        while (left._root is Branch one && right._root is Branch other)
+        {
+            if (Sharing.AreOne(one.Left, other.Left)) (left, right) = (new(one.Right), new(other.Right));
+            else if (Sharing.AreOne(one.Right, other.Right)) (left, right) = (new(one.Left), new(other.Left));
+            else break;
+        }
+
         var (ours, theirs) = (left.GetEnumerator(), right.GetEnumerator());
         var order = TOrder.Current;
         while (ours.MoveNext())

@@ -10,7 +10,9 @@ public sealed partial class ResettableCounter : INestedCrdt<ResettableCounter>, 
 
     bool INestedCrdt<ResettableCounter>.IsBottom => IsBottom;
 
-    bool INestedCrdt<ResettableCounter>.IsAbsent => _counted.Equals(_reset);
+    // No source has more reset than counted, so equal sums mean equal counts.
+    bool INestedCrdt<ResettableCounter>.IsAbsent =>
+        _counted.Increments.Value == _reset.Increments.Value && _counted.Decrements.Value == _reset.Decrements.Value;
 
     DotContext INestedDelta<ResettableCounter>.Seen => default;
 

@@ -29,8 +29,8 @@ namespace Scuttlegen.Crdt;
 /// always holds in a reducer and on the source's own replica. See <see cref="ORSet{T}.Add"/>.
 /// </para>
 /// <para>
-/// <b>Complexity,</b> for s sources and d ≤ s concurrent changes (usually one): enable and disable take O(d + log s). A merge takes
-/// O(d log s + m log(s/m + 1)), where the smaller side has m sources. A disabled flag keeps one dot for each source that disabled it.
+/// <b>Complexity,</b> for s sources: a change takes O(log s), and as much for each observed dot. A merge takes
+/// O(m log s), where the smaller side has m sources. A disabled flag keeps one dot for each source that disabled it.
 /// </para>
 /// <para>Almeida, Shoker and Baquero 2018 (disable-wins flag). In the paper, the flag starts enabled.</para>
 /// </remarks>

@@ -20,9 +20,9 @@ public sealed partial class EWFlag : INestedCrdt<EWFlag>, INestedDelta<EWFlag>
 
     EWFlag INestedCrdt<EWFlag>.Join(DotContext seen, EWFlag other, DotContext otherSeen) => Join(seen, other, otherSeen);
 
-    bool INestedCrdt<EWFlag>.HasSameStore(EWFlag other) => DotSets.AreEqual(_dots, other._dots);
+    bool INestedCrdt<EWFlag>.HasSameStore(EWFlag other) => _dots.Equals(other._dots);
 
-    INestedDelta<EWFlag> INestedCrdt<EWFlag>.Reset() => new EWFlag([], default(DotContext).With(_dots));
+    INestedDelta<EWFlag> INestedCrdt<EWFlag>.Reset() => new EWFlag(default, default(DotContext).With(_dots));
 
     int INestedCrdt<EWFlag>.GetMaxStoreSize() => DotContextCodec.GetMaxSize(_dots);
 
@@ -38,18 +38,18 @@ public sealed partial class EWFlag : INestedCrdt<EWFlag>, INestedDelta<EWFlag>
 
     INestedDelta<EWFlag> INestedDelta<EWFlag>.Join(DotContext seen, INestedDelta<EWFlag> other, DotContext otherSeen) => Join(seen, (EWFlag)other, otherSeen);
 
-    bool INestedDelta<EWFlag>.HasSameStore(INestedDelta<EWFlag> other) => DotSets.AreEqual(_dots, ((EWFlag)other)._dots);
+    bool INestedDelta<EWFlag>.HasSameStore(INestedDelta<EWFlag> other) => _dots.Equals(((EWFlag)other)._dots);
 
     int INestedDelta<EWFlag>.GetMaxStoreSize() => DotContextCodec.GetMaxSize(_dots);
 
     void INestedDelta<EWFlag>.WriteStore(ref CborWriter writer, Source[] sources) => DotContextCodec.Write(ref writer, _dots, sources);
 
     private static EWFlag ReadStore(ref CborReader reader, DotContext context, Source[] sources) =>
-        new(DotContextCodec.Read(ref reader, context, sources), default);
+        new(DotContextCodec.ReadSet(ref reader, context, sources), default);
 
     private EWFlag Join(DotContext seen, EWFlag other, DotContext otherSeen)
     {
-        var dots = DotSets.Merge(_dots, seen, other._dots, otherSeen);
-        return ReferenceEquals(dots, _dots) ? this : new EWFlag(dots, _context);
+        var dots = DotSet.Merge(_dots, seen, other._dots, otherSeen);
+        return dots.Equals(_dots) ? this : new EWFlag(dots, _context);
     }
 }

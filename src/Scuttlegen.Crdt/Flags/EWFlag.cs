@@ -29,8 +29,8 @@ namespace Scuttlegen.Crdt;
 /// always holds in a reducer and on the source's own replica. See <see cref="ORSet{T}.Add"/>.
 /// </para>
 /// <para>
-/// <b>Complexity,</b> for s sources and d ≤ s concurrent enables (usually one): enable and disable take O(d + log s). A merge takes
-/// O(d log s + m log(s/m + 1)), where the smaller side has m sources.
+/// <b>Complexity,</b> for s sources: a change takes O(log s), and as much for each observed dot. A merge takes
+/// O(m log s), where the smaller side has m sources.
 /// </para>
 /// <para>Almeida, Shoker and Baquero 2018 (enable-wins flag).</para>
 /// </remarks>
@@ -39,20 +39,20 @@ public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFl
 {
     private const int ItemCount = 2;
 
-    private readonly Dot[] _dots;
+    private readonly DotSet _dots;
     private readonly DotContext _context;
 
-    private EWFlag(Dot[] dots, DotContext context) => (_dots, _context) = (dots, context);
+    private EWFlag(DotSet dots, DotContext context) => (_dots, _context) = (dots, context);
 
     /// <summary>The initial flag: disabled, with an empty causal context.</summary>
-    public static EWFlag Empty { get; } = new([], default);
+    public static EWFlag Empty { get; } = new(default, default);
 
     /// <summary>Whether the flag is enabled.</summary>
-    public bool IsEnabled => _dots.Length > 0;
+    public bool IsEnabled => _dots.Count > 0;
 
     internal DotContext Context => _context;
 
-    private string DebuggerDisplay => IsEnabled ? $"enabled by {_dots.Length}" : "disabled";
+    private string DebuggerDisplay => IsEnabled ? $"enabled by {_dots.Count}" : "disabled";
 
     /// <summary>
     /// Enables the flag, even if it is already enabled. The new enable survives disables that observed only the older enables.
@@ -68,17 +68,17 @@ public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFl
         var isNew = !_context.Contains(dot);
         var context = _context.WithPrefix(dot, out _);
         var added = _context.Added(dot);
-        var superseded = DotSets.OwnEarlier(_dots, dot);
-        if (!isNew && superseded.Length == 0 && added.IsEmpty) return new(this, Empty);
+        var superseded = _dots.OwnEarlier(dot);
+        if (!isNew && superseded.IsEmpty && added.IsEmpty) return new(this, Empty);
 
-        var kept = DotSets.Except(_dots, superseded);
+        var alive = isNew ? DotSet.Of(dot) : default;
         return new(
-            new EWFlag(isNew ? DotSets.With(kept, dot) : kept, context),
-            new EWFlag(isNew ? [dot] : [], added.With(superseded)));
+            new EWFlag(_dots.Except(superseded).Union(alive), context),
+            new EWFlag(alive, added.With(superseded)));
     }
 
     /// <summary>Prepares a disable: collects the dots of the enables that this flag holds now. Put the result into the action.</summary>
-    public ObservedDots Observe() => new(_dots);
+    public ObservedDots Observe() => new(_dots.ToArray());
 
     /// <summary>
     /// Cancels the observed enables. This includes enables that have not arrived yet. Concurrent enables stay, and keep the flag enabled.
@@ -88,7 +88,7 @@ public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFl
     {
         ArgumentNullException.ThrowIfNull(observed);
         if (observed.IsEmpty) return new(this, Empty);
-        var delta = new EWFlag([], default(DotContext).With(observed.Array));
+        var delta = new EWFlag(default, default(DotContext).With(observed.Array));
         return new(Merge(delta), delta);
     }
 
@@ -104,9 +104,9 @@ public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFl
     {
         ArgumentNullException.ThrowIfNull(other);
         if (ReferenceEquals(this, other)) return this;
-        var dots = DotSets.Merge(_dots, _context, other._dots, other._context);
+        var dots = DotSet.Merge(_dots, _context, other._dots, other._context);
         var isKnown = other._context.IsSubsetOf(_context);
-        return isKnown && ReferenceEquals(dots, _dots) ? this : new EWFlag(dots, isKnown ? _context : _context.Merge(other._context));
+        return isKnown && dots.Equals(_dots) ? this : new EWFlag(dots, isKnown ? _context : _context.Merge(other._context));
     }
 
     /// <inheritdoc/>
@@ -126,13 +126,13 @@ public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFl
     /// <summary>Whether both have the same enable operations, and the same causal context.</summary>
     /// <remarks>To compare the flags alone, compare <see cref="IsEnabled"/>.</remarks>
     public bool Equals([NotNullWhen(true)] EWFlag? other) =>
-        ReferenceEquals(this, other) || (other is not null && DotSets.AreEqual(_dots, other._dots) && _context.SetEquals(other._context));
+        ReferenceEquals(this, other) || (other is not null && _dots.Equals(other._dots) && _context.SetEquals(other._context));
 
     /// <inheritdoc/>
     public override bool Equals([NotNullWhen(true)] object? obj) => Equals(obj as EWFlag);
 
     /// <inheritdoc/>
-    public override int GetHashCode() => HashCode.Combine(_dots.Length, _context.GetHashCode());
+    public override int GetHashCode() => HashCode.Combine(_dots.Count, _context.GetHashCode());
 
     /// <inheritdoc/>
     public static int GetMaxSize(EWFlag value)
@@ -159,7 +159,7 @@ public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFl
         reader.ReadArrayHeader(ItemCount);
         reader.Enter();
         var context = DotContextCodec.Read(ref reader, out var sources);
-        var dots = DotContextCodec.Read(ref reader, context, sources);
+        var dots = DotContextCodec.ReadSet(ref reader, context, sources);
         reader.Leave();
         return new EWFlag(dots, context);
     }

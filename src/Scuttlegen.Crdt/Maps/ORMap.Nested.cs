@@ -10,7 +10,19 @@ public sealed partial class ORMap<TKey, TValue> : INestedCrdt<ORMap<TKey, TValue
 
     bool INestedCrdt<ORMap<TKey, TValue>>.IsBottom => _entries.IsEmpty && _generations.IsEmpty;
 
-    bool INestedCrdt<ORMap<TKey, TValue>>.IsAbsent => Count == 0;
+    bool INestedCrdt<ORMap<TKey, TValue>>.IsAbsent
+    {
+        get
+        {
+            if (!TValue.LeavesTraces) return _entries.IsEmpty;
+            foreach (var entry in _entries.InNoOrder)
+            {
+                if (!entry.Value.IsAbsent) return false;
+            }
+
+            return true;
+        }
+    }
 
     ORMap<TKey, TValue> INestedCrdt<ORMap<TKey, TValue>>.Within(DotContext context) => new(_entries, _generations, context);
 

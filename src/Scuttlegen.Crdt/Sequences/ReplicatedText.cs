@@ -103,7 +103,7 @@ public sealed partial class ReplicatedText : IDeltaCrdt<ReplicatedText, Replicat
             var part = place.Piece.Content.Text.AsSpan(skipped);
             text.Append(part[..Math.Min(part.Length, length - text.Length)]);
             skipped = 0;
-            _sequence.TryNextPiece(ref place);
+            if (text.Length < length) _sequence.MoveToNextVisible(ref place);
         }
 
         return text.ToString();

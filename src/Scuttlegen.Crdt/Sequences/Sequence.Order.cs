@@ -3,9 +3,9 @@ namespace Scuttlegen.Crdt.Sequences;
 internal partial struct Sequence<TSlice>
 {
     /// <summary>Where a run belongs whose place is known. Its parent and right origin are integrated. O(log n) and, only where others inserted at the same place, the number of their pieces there.</summary>
-    /// <param name="piece">The run.</param>
+    /// <param name="piece">The run, which the caller must integrate next.</param>
     /// <param name="left">Its nearest ancestor before it.</param>
-    private readonly Place<TSlice> FindGap(Piece<TSlice> piece, out Id left)
+    private Place<TSlice> FindGap(Piece<TSlice> piece, out Id left)
     {
         var parent = default(Place<TSlice>);
         if (piece.IsLeftChild)
@@ -13,6 +13,12 @@ internal partial struct Sequence<TSlice>
             TryFind(piece.Right, out parent);
             left = parent.Left;
             if (IsRightBehind(parent, left)) return parent;
+            if (_leftChildren.TryAdd(parent.Id, Own(piece.First)) is { } listed)
+            {
+                _leftChildren = listed.Index;
+                TryFind(listed.Next, out var before);
+                return before;
+            }
         }
         else
         {
@@ -23,7 +29,9 @@ internal partial struct Sequence<TSlice>
         var next = gap;
         if (!TryElementAt(ref next)) return gap;
         if (!piece.IsLeftChild && next.Left != left) return gap;
-        return FindAmongSiblings(piece, left, anchor, parent, gap, next);
+        var found = FindAmongSiblings(piece, left, anchor, parent, gap, next);
+        if (Place<TSlice>.Compare(found, gap) != 0) _leftChildren = _leftChildren.With(Own(piece.First));
+        return found;
     }
 
     /// <summary>Whether an element comes right behind its left anchor: it has no left children, and no one else inserted there.</summary>

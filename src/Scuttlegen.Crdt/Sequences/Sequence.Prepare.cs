@@ -46,7 +46,7 @@ internal partial struct Sequence<TSlice>
                 width -= rest;
             }
 
-            TryNextPiece(ref place);
+            MoveToNextVisible(ref place);
         }
     }
 

@@ -29,6 +29,7 @@ internal partial struct Sequence<TSlice>
     private Elements? _latest;
     private ulong _latestSequence;
     private WaitingPieces<TSlice> _waiting;
+    private LeftChildren _leftChildren;
 
     // Where something was changed last, and most likely will be next. Good until nodes split.
     private int _recentLeaf;
@@ -154,6 +155,14 @@ internal partial struct Sequence<TSlice>
         }
 
         return TryNeighbour(Root, 0, ref place, step: 1);
+    }
+
+    /// <summary>Moves to the next piece that has a width. There must be one. O(log n), however many tombstones come first.</summary>
+    public readonly void MoveToNextVisible(ref Place<TSlice> place)
+    {
+        do TryNextPiece(ref place);
+        while (place.Piece.Width == 0 && place.Leaf.Width > 0);
+        if (place.Piece.Width == 0) FindWidth(WidthBefore(place), out place);
     }
 
     /// <summary>The piece before the one at a place, if any.</summary>

@@ -45,7 +45,7 @@ public sealed partial class ORSet<T>
         internal SortedMap<T, Change, ElementOrder<T>> Entries => _alive.IsEmpty ? _entries : EntriesOf(_added!, _alive, default);
 
         /// <summary>Every dot of the entries, and the positions where their sources made none.</summary>
-        internal DotContext Context => _alive.IsEmpty ? _context : _context.Added(_alive[0]);
+        internal DotContext Context => _alive.IsEmpty ? _context : _context.Added(_alive.First);
 
         /// <summary>
         /// Creates the delta of an add from its dot alone. The delta is correct on every replica and in any order, even if the source's
@@ -62,7 +62,7 @@ public sealed partial class ORSet<T>
             ArgumentNullException.ThrowIfNull(element);
             dot.Validate(nameof(dot));
             EnsureSupported();
-            return Of(element, DotSet.Of([dot]), default, default(DotContext).With(dot));
+            return Of(element, DotSet.Of(dot), default, default(DotContext).With(dot));
         }
 
         /// <inheritdoc/>
