@@ -18,6 +18,9 @@ namespace Scuttlegen.Crdt;
 [JsonConverter(typeof(CrdtJsonConverter<ObservedDots>))]
 public sealed class ObservedDots : IEquatable<ObservedDots>, ICborCodec<ObservedDots>, IJsonReadable
 {
+    /// <summary>The size of a part of <see cref="Split"/>: half of what an update holds.</summary>
+    internal const int PartBytes = 16 * 1024;
+
     internal ObservedDots(Dot[] dots) => Array = dots;
 
     /// <summary>The dots, ascending.</summary>
@@ -27,6 +30,14 @@ public sealed class ObservedDots : IEquatable<ObservedDots>, ICborCodec<Observed
     public bool IsEmpty => Array.Length == 0;
 
     internal Dot[] Array { get; }
+
+    /// <summary>
+    /// Splits an observation that may be too large for one action, because hundreds of sources have written. Dispatch each part as an
+    /// update of its own. Together they have the effect of the whole, but that is not atomic: peers see the states in between.
+    /// </summary>
+    /// <returns>At least one part. Each takes at most 16 KiB, apart from its element or key.</returns>
+    public IReadOnlyList<ObservedDots> Split() =>
+        IsEmpty ? [this] : [.. Array.Chunk((PartBytes / Dot.GetMaxSize(default)) - 1).Select(static dots => new ObservedDots(dots))];
 
     /// <summary>Whether both observed the same dots.</summary>
     public bool Equals([NotNullWhen(true)] ObservedDots? other) => other is not null && DotSets.AreEqual(Array, other.Array);

@@ -112,6 +112,13 @@ internal readonly partial struct SortedMap<TKey, TValue, TOrder>
 
     public Enumerator GetEnumerator() => new(_root);
 
+    public (TKey Key, TValue Value)[] ToArray()
+    {
+        var (pairs, count) = (new (TKey, TValue)[Count], 0);
+        foreach (var pair in this) pairs[count++] = pair;
+        return pairs;
+    }
+
     /// <summary>Walks the pairs whose keys are above <paramref name="key"/>. Finding the first is O(log n).</summary>
     public Enumerator GetEnumeratorAbove(TKey key) => Enumerator.Above(_root, key);
 

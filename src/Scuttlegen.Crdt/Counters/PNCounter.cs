@@ -161,6 +161,11 @@ public sealed partial class PNCounter : IDeltaCrdt<PNCounter, PNCounter>, ICborC
     /// <summary>The counts that exceed those in <paramref name="other"/>.</summary>
     internal PNCounter Exceeding(PNCounter other) => Of(Increments.Exceeding(other.Increments), Decrements.Exceeding(other.Decrements));
 
+    /// <summary>Divides the sources. The increments and decrements of one source stay together.</summary>
+    internal IEnumerable<PNCounter> Halve() => RemovalParts.Halve(BySource().ToArray()).Select(static half => Of(
+        GCounter.FromSorted([.. half.Where(static count => count.Up > 0).Select(static count => (count.Source, count.Up))]),
+        GCounter.FromSorted([.. half.Where(static count => count.Down > 0).Select(static count => (count.Source, count.Down))])));
+
     internal static PNCounter Of(GCounter increments, GCounter decrements) => Empty.With(increments, decrements);
 
     /// <summary>Who counted, ascending, and how much in either direction.</summary>

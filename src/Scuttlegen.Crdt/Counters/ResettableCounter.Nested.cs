@@ -45,6 +45,9 @@ public sealed partial class ResettableCounter : INestedCrdt<ResettableCounter>, 
 
     bool INestedDelta<ResettableCounter>.HasSameStore(INestedDelta<ResettableCounter> other) => Equals((ResettableCounter)other);
 
+    INestedDelta<ResettableCounter>[] INestedDelta<ResettableCounter>.Halve() =>
+        [.. _reset.Halve().Select(static half => Empty.With(half, half))];
+
     int INestedDelta<ResettableCounter>.GetMaxStoreSize() => GetMaxSize(this);
 
     void INestedDelta<ResettableCounter>.WriteStore(ref CborWriter writer, Source[] sources) => Write(ref writer, this);

@@ -20,6 +20,10 @@ public sealed partial class ResettableCounter
         /// <summary>Whether no count was observed. Such a reset changes nothing.</summary>
         public bool IsEmpty => _counted.Equals(PNCounter.Empty);
 
+        /// <inheritdoc cref="ObservedDots.Split"/>
+        public IReadOnlyList<Observation> Split() =>
+            RemovalParts.Split(ToDelta()).ConvertAll(static part => new Observation(((ResettableCounter)part)._reset));
+
         /// <summary>Whether both observed the same counts.</summary>
         public bool Equals([NotNullWhen(true)] Observation? other) => other is not null && _counted.Equals(other._counted);
 

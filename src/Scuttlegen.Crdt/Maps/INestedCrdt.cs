@@ -73,6 +73,12 @@ public interface INestedDelta<TCrdt>
 
     internal bool HasSameStore(INestedDelta<TCrdt> other);
 
+    /// <summary>The dots that a removal lists; <see langword="null"/> if it removes all dots of its context.</summary>
+    internal DotContext? ListedDots => null;
+
+    /// <summary>The two halves of a removal, without contexts; none if it cannot be divided.</summary>
+    internal INestedDelta<TCrdt>[] Halve() => [];
+
     internal int GetMaxStoreSize();
 
     internal void WriteStore(ref CborWriter writer, Source[] sources);

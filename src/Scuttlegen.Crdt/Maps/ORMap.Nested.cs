@@ -71,6 +71,13 @@ public sealed partial class ORMap<TKey, TValue> : INestedCrdt<ORMap<TKey, TValue
 
         bool INestedDelta<ORMap<TKey, TValue>>.HasSameStore(INestedDelta<ORMap<TKey, TValue>> other) => HasSameStore((Delta)other);
 
+        DotContext? INestedDelta<ORMap<TKey, TValue>>.ListedDots => Entries.ToArray().Aggregate(
+            (DotContext?)default(DotContext), static (all, entry) => entry.Value.ListedDots is { } dots ? all?.Merge(dots) : null);
+
+        INestedDelta<ORMap<TKey, TValue>>[] INestedDelta<ORMap<TKey, TValue>>.Halve() => Entries.ToArray() is [var (key, change)]
+            ? [.. change.Halve().Select(half => new Delta(Entries.Set(key, half), Generations, default))]
+            : [.. RemovalParts.Halve(Entries).Select(half => new Delta(half, Generations, default))];
+
         int INestedDelta<ORMap<TKey, TValue>>.GetMaxStoreSize() => GetMaxStoreSize();
 
         void INestedDelta<ORMap<TKey, TValue>>.WriteStore(ref CborWriter writer, Source[] sources) => WriteStore(ref writer, sources);

@@ -27,6 +27,9 @@ public sealed partial class ORMap<TKey, TValue>
         /// <summary>Whether no content was observed. Such a removal changes nothing.</summary>
         public bool IsEmpty => _reset.SaysNothing;
 
+        /// <inheritdoc cref="ObservedDots.Split"/>
+        public IReadOnlyList<Removal> Split() => RemovalParts.Split(_reset).ConvertAll(part => new Removal(Key, part));
+
         /// <summary>Whether both remove the same content of the same key.</summary>
         public bool Equals([NotNullWhen(true)] Removal? other) =>
             other is not null && ElementOrder<TKey>.Current.Compare(Key, other.Key) == 0 && _reset.Seen.SetEquals(other._reset.Seen) && _reset.HasSameStore(other._reset);

@@ -65,6 +65,13 @@ public sealed partial class ORSet<T> : INestedCrdt<ORSet<T>>
         bool INestedDelta<ORSet<T>>.HasSameStore(INestedDelta<ORSet<T>> other) =>
             SortedMap<T, Change, ElementOrder<T>>.AreEqual(Entries, ((Delta)other).Entries, default(ChangeEquality));
 
+        DotContext? INestedDelta<ORSet<T>>.ListedDots =>
+            Entries.ToArray().Aggregate(default(DotContext), static (dots, entry) => dots.With(entry.Value.Removed));
+
+        INestedDelta<ORSet<T>>[] INestedDelta<ORSet<T>>.Halve() => Entries.ToArray() is [var (element, change)]
+            ? [.. RemovalParts.Halve(change.Removed.ToArray()).Select(dots => Of(element, default, DotSet.Of(dots), default))]
+            : [.. RemovalParts.Halve(Entries).Select(static half => new Delta(half, default))];
+
         int INestedDelta<ORSet<T>>.GetMaxStoreSize() => GetMaxStoreSize();
 
         void INestedDelta<ORSet<T>>.WriteStore(ref CborWriter writer, Source[] sources) => WriteStore(ref writer, sources);

@@ -31,6 +31,9 @@ public sealed partial class ORSet<T>
         /// <summary>Whether no add was observed. Such a removal changes nothing.</summary>
         public bool IsEmpty => _dots.Length == 0;
 
+        /// <inheritdoc cref="ObservedDots.Split"/>
+        public IReadOnlyList<Removal> Split() => [.. new ObservedDots(_dots).Split().Select(part => new Removal(Element, part.Array))];
+
         /// <summary>Whether both remove the same adds of the same element.</summary>
         public bool Equals([NotNullWhen(true)] Removal? other) =>
             other is not null && ElementOrder<T>.Current.Compare(Element, other.Element) == 0 && DotSets.AreEqual(_dots, other._dots);

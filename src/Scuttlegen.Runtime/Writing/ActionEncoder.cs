@@ -92,5 +92,6 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     private static ActionRefusedException TooLarge(string kind, int bytes) => new(
         kind,
         $"The action '{kind}' has {bytes} bytes, but an update holds at most {WireLimits.MaxPayloadBytes}. "
-            + "Split it, or add large content as an attachment.");
+            + "Split it, or add large content as an attachment. If it holds an observation of a CRDT, "
+            + "dispatch one update for each part of Observe().Split().");
 }
