@@ -33,9 +33,8 @@ namespace Scuttlegen.Crdt;
 /// whole update becomes a no-op on every peer. Check <see cref="RightsOf"/> before you dispatch.
 /// </para>
 /// <para>
-/// <b>Complexity,</b> for s sources and t pairs of sources with transfers: increment, decrement, transfer and reading rights take O(log s).
-/// Reading the value takes O(1). A merge takes O(m log(s/m + 1)), where the smaller side has m sources, plus O(t) if it brings new
-/// transfers.
+/// <b>Complexity,</b> for s sources: increment, decrement, transfer and reading rights take O(log s).
+/// Reading the value takes O(1). A merge takes O(m log s), where the smaller side has m sources and transfers.
 /// </para>
 /// <para>
 /// V. Balegas, D. Serra, S. Duarte, C. Ferreira, M. Shapiro, R. Rodrigues, N. Preguiça, "Extending Eventually Consistent Cloud Databases for Enforcing Numeric Invariants", SRDS 2015 (Bounded Counter);
@@ -118,7 +117,14 @@ public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedC
         ArgumentNullException.ThrowIfNull(other);
         var counted = _counted.Merge(other._counted);
         var given = _given.Merge(other._given, default(UnionRule<Source, GCounter, Joined>));
-        if (!Transfers.AreSame(given, _given)) return Of(counted, given);
+        if (!Transfers.AreSame(given, _given))
+        {
+            var (larger, smaller) = _given.Count + _received.Count < other._given.Count + other._received.Count
+                ? (other, this)
+                : (this, other);
+            return new BoundedCounter(counted, given, larger.ReceivedWith(smaller._given));
+        }
+
         return ReferenceEquals(counted, _counted) ? this : new BoundedCounter(counted, _given, _received);
     }
 
@@ -158,16 +164,23 @@ public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedC
     /// <summary>Whether they differ in the counts or transfers of any source.</summary>
     public static bool operator !=(BoundedCounter? left, BoundedCounter? right) => !(left == right);
 
-    private static BoundedCounter Of(PNCounter counted, Transfers given)
+    private static BoundedCounter Of(PNCounter counted, Transfers given) => new(counted, given, Empty.ReceivedWith(given));
+
+    /// <summary>The sums by receiver after a merge with these transfers.</summary>
+    private Received ReceivedWith(Transfers transfers)
     {
-        var received = default(Received);
-        foreach (var giver in given)
+        var received = _received;
+        foreach (var (giver, gifts) in transfers)
         {
-            foreach (var gift in giver.Value.BySource)
-                received = received.Set(gift.Key, received.TryGetValue(gift.Key, out var before) ? before + gift.Value : gift.Value);
+            var known = GivenBy(giver);
+            foreach (var (receiver, total) in gifts.Exceeding(known).BySource)
+            {
+                received.TryGetValue(receiver, out var before);
+                received = received.Set(receiver, before + (total - known.CountOf(receiver)));
+            }
         }
 
-        return new BoundedCounter(counted, given, received);
+        return received;
     }
 
     private GCounter GivenBy(Source source) => _given.TryGetValue(source, out var given) ? given : GCounter.Empty;
