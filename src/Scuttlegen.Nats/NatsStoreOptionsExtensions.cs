@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Nats;
 using Scuttlegen.Nats.Bridge;
@@ -39,6 +40,23 @@ public static class NatsStoreOptionsExtensions
             {
                 ServesOneStore = true,
             });
+    }
+
+    /// <summary>
+    /// Exchanges updates with other peers over NATS, with the settings of a configuration. The address is <c>ConnectionStrings:nats</c>, as
+    /// Aspire provides it, or else <c>Nats:Url</c>. The section <c>Nats</c> may also have <c>SubjectPrefix</c>, <c>Authentication</c>,
+    /// <c>Tls</c> and <c>Archive</c>, named as in <see cref="NatsTransportOptions"/>. Without <c>Nats:Archive</c>, there is no archive.
+    /// </summary>
+    /// <param name="options">The store's options.</param>
+    /// <param name="configuration">The application's configuration, not its section <c>Nats</c>. It is read once.</param>
+    /// <param name="configure">Changes the options that were read. Default <see langword="null"/>: none.</param>
+    /// <exception cref="ArgumentException">The address is missing, or a setting is unknown or invalid; the message names it.</exception>
+    public static StoreOptions UseNatsFrom(
+        this StoreOptions options, IConfiguration configuration, Func<NatsTransportOptions, NatsTransportOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(configuration);
+        var nats = new NatsConfiguration(configuration).Read();
+        return options.UseNats(nats.Url, _ => configure is null ? nats : configure(nats));
     }
 
     /// <summary>
