@@ -14,7 +14,7 @@ public sealed partial class ConsumerTests
         Assert.True(consumers.IsBuilt(tests), consumers.Output);
         var run = await consumers.RunAsync(tests);
         Assert.True(run.ExitCode == 0, run.Output);
-        Assert.Contains($"Total: {(kind == "offline" ? 5 : 3)}, Errors: 0, Failed: 0", run.Output, StringComparison.Ordinal);
+        Assert.Contains($"Total: {(kind is "offline" or "worker" ? 5 : 3)}, Errors: 0, Failed: 0", run.Output, StringComparison.Ordinal);
     }
 
     /// <summary>Without its script, the page is shown, but its buttons do nothing.</summary>

@@ -9,7 +9,7 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     private string[] _lines = [];
 
     /// <summary>The kinds of applications that the templates create.</summary>
-    public static readonly string[] Kinds = ["console", "blazor", "server", "offline"];
+    public static readonly string[] Kinds = ["console", "blazor", "server", "worker", "offline"];
 
     // A quick run builds only these: with the runtime, with a finding, with the analyzers alone, and from a template.
     private static readonly string[] Quick = ["Converging", "Impure", "OwnFolds", "my-console"];

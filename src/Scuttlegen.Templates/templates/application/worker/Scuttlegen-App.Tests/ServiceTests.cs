@@ -1,0 +1,58 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.Extensions.Logging;
+
+namespace Shopping.Tests;
+
+/// <summary>Runs the real service in memory, while NATS cannot be reached.</summary>
+public sealed class ServiceTests : IDisposable
+{
+    private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("shopping-");
+
+    // Holds a port without listening on it, so that the tests never reach a real server.
+    private readonly Socket _nats = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+
+    public ServiceTests() => _nats.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _nats.Dispose();
+        _data.Delete(recursive: true);
+    }
+
+    [Fact]
+    public async Task An_item_that_was_added_offline_survives_a_restart()
+    {
+        await using (var service = new Service(this))
+            (await service.CreateClient().PutAsync("/items/milk", null, Cancel)).EnsureSuccessStatusCode();
+
+        await using var restarted = new Service(this);
+        Assert.Equal("""["milk"]""", await restarted.CreateClient().GetStringAsync("/items", Cancel));
+    }
+
+    [Fact(Timeout = 60_000)]
+    public async Task An_offline_service_raises_an_alarm_but_stays_alive()
+    {
+        await using var service = new Service(this);
+        var client = service.CreateClient();
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
+        while ((await client.GetAsync("/health", Cancel)).StatusCode != HttpStatusCode.ServiceUnavailable)
+            await poll.WaitForNextTickAsync(Cancel);
+
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/alive", Cancel)).StatusCode);
+        Assert.Contains("scuttlegen_peer_count", await client.GetStringAsync("/metrics", Cancel));
+    }
+
+    private sealed class Service(ServiceTests test) : WebApplicationFactory<Program>
+    {
+        protected override void ConfigureWebHost(IWebHostBuilder builder) => builder
+            .UseSetting("ConnectionStrings:nats", $"nats://{test._nats.LocalEndPoint}")
+            .UseSetting("Data", test._data.FullName)
+            .UseSetting("SyncTimeoutSeconds", "0.1")
+            .ConfigureLogging(logging => logging.ClearProviders());
+    }
+}

@@ -1,0 +1,43 @@
+using System.Text.Json.Serialization;
+using OpenTelemetry.Metrics;
+using Scuttlegen;
+using Scuttlegen.AspNetCore;
+using Shopping;
+
+var builder = WebApplication.CreateSlimBuilder(args);
+var data = builder.Configuration["Data"] ?? "data";
+var syncTimeout = TimeSpan.FromSeconds(builder.Configuration.GetValue("SyncTimeoutSeconds", 120.0));
+Directory.CreateDirectory($"{data}/log");
+
+// An update is pending until the archive has it, even if a peer nearby has it.
+builder.Services.AddShoppingStore((_, o) => (o with { SyncRequiresArchive = true })
+    .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
+    .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
+    .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json
+builder.Services.AddHealthChecks()
+    .AddStoreCheck<ShoppingStore>("alive")
+    .AddStoreCheck<ShoppingStore>("synced", options: new() { SyncTimeout = syncTimeout });
+builder.Services.AddScuttlegenInstrumentation();
+builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddPrometheusExporter());
+builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolver = ApiJson.Default);
+
+var app = builder.Build();
+app.MapPrometheusScrapingEndpoint();
+
+// Use /health for alarms only: an offline site still works, and a restart does not bring its uplink back.
+// Use /alive for liveness and readiness probes.
+app.MapHealthChecks("/health");
+app.MapHealthChecks("/alive", new() { Predicate = check => check.Name == "alive" });
+
+// Add authorization before you open these to others.
+// Declare each return type: the generator of endpoints cannot see the generated members of the store.
+app.MapGet("/items", string[] (ShoppingStore store) => [.. store.State.Items]);
+app.MapPut("/items/{name}", async Task (string name, ShoppingStore store) =>
+    await store.DispatchAsync(new ItemAdded(name)));
+app.MapDelete("/items/{name}", async Task (string name, ShoppingStore store) =>
+    await store.DispatchAsync(new ItemBought(name)));
+app.Run();
+
+// Native AOT needs to know each type that an endpoint reads or returns.
+[JsonSerializable(typeof(string[]))]
+internal sealed partial class ApiJson : JsonSerializerContext;
