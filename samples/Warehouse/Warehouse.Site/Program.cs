@@ -1,0 +1,40 @@
+using OpenTelemetry.Metrics;
+using Scuttlegen;
+using Scuttlegen.AspNetCore;
+using Warehouse;
+
+var builder = WebApplication.CreateSlimBuilder(args);
+var data = builder.Configuration["Data"] ?? "data";
+var syncTimeout = TimeSpan.FromSeconds(builder.Configuration.GetValue("SyncTimeoutSeconds", 120.0));
+Directory.CreateDirectory($"{data}/log");
+
+// An update is pending until the archive has it, even if a peer nearby has it.
+builder.Services.AddStockStore((_, o) => (o with { SyncRequiresArchive = true })
+    .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
+    .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
+    .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json
+builder.Services.AddHealthChecks()
+    .AddStoreCheck<StockStore>("alive")
+    .AddStoreCheck<StockStore>("synced", options: new() { SyncTimeout = syncTimeout });
+builder.Services.AddScuttlegenInstrumentation();
+builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddPrometheusExporter());
+
+var app = builder.Build();
+app.MapPrometheusScrapingEndpoint();
+
+// Use /health for alarms only: an offline site still works, and a restart does not bring its uplink back.
+// Use /alive for liveness and readiness probes.
+app.MapHealthChecks("/health");
+app.MapHealthChecks("/alive", new() { Predicate = check => check.Name == "alive" });
+
+// Add authorization before you open these to others.
+app.MapGet("/stock", (StockStore store) => store.State.Describe());
+app.MapPost("/ship/{parcels}", async Task (uint parcels, StockStore store) =>
+    await store.DispatchAsync(new ParcelsShipped(parcels)));
+app.MapPost("/carrier/{name}", async Task (string name, StockStore store) =>
+    await store.DispatchAsync(new CarrierChosen(name)));
+app.MapPost("/hold/{lot}", async Task (string lot, StockStore store) =>
+    await store.DispatchAsync(new LotHeld(lot)));
+app.MapPost("/release/{lot}", async Task (string lot, StockStore store) =>
+    await store.DispatchAsync(new LotReleased(store.State.OnHold.Observe(lot))));
+await app.RunAsync();
