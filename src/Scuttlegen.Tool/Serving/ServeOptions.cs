@@ -50,6 +50,21 @@ internal sealed record ServeOptions
     /// <summary>A file with credentials for that server.</summary>
     public string? NatsCredentials { get; init; }
 
+    /// <summary>A file with the NKey seed for that server.</summary>
+    public string? NatsNKey { get; init; }
+
+    /// <summary>A file with the authority of that server's certificate.</summary>
+    public string? NatsCa { get; init; }
+
+    /// <summary>A file with the client certificate.</summary>
+    public string? NatsCert { get; init; }
+
+    /// <summary>A file with the key of the client certificate.</summary>
+    public string? NatsKey { get; init; }
+
+    /// <summary>The prefix of the stores' subjects.</summary>
+    public string? NatsPrefix { get; init; }
+
     /// <summary>The prefix of the subjects on which that server answers. No other user should be allowed to read them.</summary>
     public string NatsInbox { get; init; } = "_INBOX";
 
@@ -80,7 +95,7 @@ internal sealed record ServeOptions
             throw new UsageException("The archive needs a NATS server. Name it, as in --nats nats://127.0.0.1:4222.");
 
         // The extension method checks the address and the archive, and says what is wrong with them.
-        if (Nats is not null) _ = new StoreOptions().UseNats(Nats, nats => nats with { Archive = NatsArchive });
+        if (Nats is not null) _ = new StoreOptions().UseNats(Nats, _ => ToNatsOptions(Nats));
         foreach (var origin in Origins)
         {
             // Browsers send exactly this form, so another one would match no page.
@@ -92,11 +107,19 @@ internal sealed record ServeOptions
         }
     }
 
+    /// <inheritdoc cref="NatsAccess.ToOptions"/>
+    public NatsTransportOptions ToNatsOptions(string servers) =>
+        new NatsAccess(NatsNKey, NatsCredentials, NatsCa, NatsCert, NatsKey, NatsPrefix).ToOptions(servers) with { Archive = NatsArchive };
+
     private ServeOptions RelativeTo(string folder) => this with
     {
         Data = Path.Combine(folder, Data),
         Key = Key is null ? null : Path.Combine(folder, Key),
         NatsCredentials = NatsCredentials is null ? null : Path.Combine(folder, NatsCredentials),
+        NatsNKey = NatsNKey is null ? null : Path.Combine(folder, NatsNKey),
+        NatsCa = NatsCa is null ? null : Path.Combine(folder, NatsCa),
+        NatsCert = NatsCert is null ? null : Path.Combine(folder, NatsCert),
+        NatsKey = NatsKey is null ? null : Path.Combine(folder, NatsKey),
         Stores = [.. Stores.Select(store => store with
         {
             File = store.File is null ? null : Path.Combine(folder, store.File),

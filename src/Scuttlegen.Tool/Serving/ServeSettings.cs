@@ -6,7 +6,7 @@ using Spectre.Console.Cli;
 namespace Scuttlegen.Tool.Serving;
 
 /// <summary>The command line of <see cref="ServeCommand"/>.</summary>
-internal sealed class ServeSettings : CommandSettings
+internal sealed class ServeSettings : NatsSettings
 {
     [CommandArgument(0, "[STORE]")]
     [Description("The name of a store to keep: that of its type, unless [[GossipStore(Name = …)]] gives another one.")]
@@ -99,10 +99,18 @@ internal sealed class ServeSettings : CommandSettings
             Origins = Origins.Length > 0 ? [.. Origins] : options.Origins,
             Dial = Dial.Length > 0 ? [.. Dial] : options.Dial,
             Nats = Nats ?? options.Nats,
+            NatsNKey = NatsNKey ?? (NatsCredentials is null ? options.NatsNKey : null),
+            NatsCredentials = NatsCredentials ?? (NatsNKey is null ? options.NatsCredentials : null),
+            NatsCa = NatsCa ?? options.NatsCa,
+            NatsCert = NatsCert ?? options.NatsCert,
+            NatsKey = NatsKey ?? options.NatsKey,
+            NatsPrefix = NatsPrefix ?? options.NatsPrefix,
             NatsArchive = options.NatsArchive ?? (NatsArchive ? new NatsArchiveOptions() : null),
             Monitor = Monitor ?? options.Monitor,
             Stores = Store is null ? options.Stores : options.Stores.Add(ToStore(Store)),
         };
+        Access.RequireFiles();
+        if (Access != default && options.Nats is null) throw new UsageException("The options for NATS need a server: add --nats URL.");
         if (options.Stores.IsDefaultOrEmpty)
             throw new UsageException("Name a store, as in 'scuttlegen serve BoardStore', or a configuration file with --config.");
         if (options.Stores.GroupBy(static store => (store.Name, store.Room, store.Genesis)).FirstOrDefault(static same => same.Count() > 1)

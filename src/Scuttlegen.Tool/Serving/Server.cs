@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
-using NATS.Client.Core;
 using Scuttlegen.AspNetCore;
 using Scuttlegen.Ed25519;
 using Scuttlegen.Nats;
@@ -126,11 +125,8 @@ internal sealed class Server : IAsyncDisposable
         }
 
         if (options.Nats is not { } url) return [o => o.UseTcp(streams)];
-        var nats = new NatsTransport(new NatsTransportOptions
+        var nats = new NatsTransport(options.ToNatsOptions(url) with
         {
-            Url = url,
-            Authentication = new NatsAuthOpts { CredsFile = options.NatsCredentials },
-            Archive = options.NatsArchive,
             ConfigureClient = client => client with { InboxPrefix = options.NatsInbox },
             LoggerFactory = log,
         });
