@@ -377,6 +377,22 @@ public sealed class ServeTests : IDisposable
         Assert.DoesNotContain("problem", await client.GetStringAsync("health", Cancel), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_relay_whose_only_problem_is_refused_direct_frames_answers_200()
+    {
+        await using var nats = await NatsServer.StartAsync(
+            Sites.Users(("site", ""), ("relay", """permissions: { publish: { allow: "scuttlegen.*.all" } }""")));
+        await using var site = await Sites.OpenAsync(1, o => o.UseNats(nats.As("site")), "card");
+        await using var server = await StartAsync(
+            new ServeOptions { Listen = ServeOptions.Nowhere, Monitor = "127.0.0.1:0", Nats = nats.As("relay") },
+            new KeptStore { Name = "board" });
+        await Eventually.Holds(() => server.Stores[0].Keeper.Health.Problems is [{ Name: "access" }]);
+        Assert.Contains("single peers", server.Stores[0].Keeper.Health.Problems[0].Message, StringComparison.Ordinal);
+        using var client = new HttpClient { BaseAddress = server.Monitor };
+        using var answer = await client.GetAsync("health", Cancel);
+        Assert.Equal(200, (int)answer.StatusCode);
+    }
+
     private static Func<StoreOptions, StoreOptions> Dial(Server server) => o => o.UseTcp(dial: [server.ListensOn!.ToString()]);
 
     private static Task HasAsync(Server server, params long[] updates) => Eventually.Holds(
