@@ -3,6 +3,7 @@ using Scuttlegen.Sqlite;
 using Scuttlegen.Tool.Files;
 using Scuttlegen.Tool.Keys;
 using Scuttlegen.Tool.Logs;
+using Scuttlegen.Tool.Peers;
 using Scuttlegen.Tool.Serving;
 using Spectre.Console.Cli;
 
@@ -28,13 +29,13 @@ internal static partial class ToolApplication
         }
         catch (Exception refused) when (refused is UsageException or CommandAppException or ArgumentException or FormatException)
         {
-            terminal.WriteNote($"Error: {Reword(refused.Message, arguments)}");
+            terminal.WriteNote($"Error: {HidePasswords(Reword(refused.Message, arguments), arguments)}");
             return ExitCode.Usage;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or InvalidOperationException
             or InvalidDataException or Wire.WireFormatException or PlatformNotSupportedException)
         {
-            terminal.WriteNote($"Error: {failure.Message}{AdviceOn(failure)}");
+            terminal.WriteNote($"Error: {HidePasswords(failure.Message, arguments)}{AdviceOn(failure)}");
             return ExitCode.Failure;
         }
         catch (OutOfMemoryException)
@@ -84,6 +85,8 @@ internal static partial class ToolApplication
             log.AddCommand<RecoverCommand>("recover").WithData(terminal)
                 .WithDescription("Makes a damaged log usable: keeps what is intact, and the damaged file under another name.");
         });
+        configuration.AddCommand<PeersCommand>("peers").WithData(terminal)
+            .WithDescription("Lists the peers of a room on NATS, with their versions and how far each is behind.");
         configuration.AddBranch("files", files =>
         {
             files.SetDescription("Lists and checks the attachments in the folder of a room host.");
@@ -110,6 +113,14 @@ internal static partial class ToolApplication
                 .WithDescription("Prints the invitation, and how to join the store with it.");
         });
     }
+
+    /// <summary>An address that is mistyped or misplaced is quoted by code that knows nothing of passwords.</summary>
+    private static string HidePasswords(string message, string[] arguments) => arguments
+        .Select(static argument => UserInfo().Match(argument)).Where(static match => match.Success)
+        .Aggregate(message, static (text, match) => text.Replace(match.Value, "", StringComparison.Ordinal));
+
+    [GeneratedRegex("(?<=://).+@")]
+    private static partial Regex UserInfo();
 
     /// <summary>Takes the names of parameters and types out of a message. Users of the command line do not know them.</summary>
     private static string Reword(string message, string[] arguments)

@@ -15,6 +15,8 @@ internal sealed class RunningCommand : IAsyncDisposable
 
     public string[] Lines => _output.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
+    public string Error => _error.ToString();
+
     /// <summary>Waits for a line that contains a text.</summary>
     public async Task<string> SeesAsync(string text)
     {

@@ -32,21 +32,21 @@ internal sealed class Import(
     /// <summary>Ends when the peer has all actions.</summary>
     public async Task IntoPeerAsync(CancellationToken cancellationToken)
     {
-        var transport = new StreamTransport();
-        await using var _ = transport.ConfigureAwait(false);
-        var store = await OpenAsync(options => options.UseTcp(transport), cancellationToken).ConfigureAwait(false);
+        var peer = await settings.FindPeerAsync(cancellationToken).ConfigureAwait(false);
+        var connection = peer.Connect();
+        await using var _ = connection.ConfigureAwait(false);
+        var store = await OpenAsync(connection.Configure, cancellationToken).ConfigureAwait(false);
         await using var __ = store.ConfigureAwait(false);
 
         // With the times of the peer's updates, the new ones get their places after them.
         await terminal
             .WithProgressAsync(
-                "Fetching",
-                report => PeerSession.SynchroniseAsync(
-                    transport, store, settings.Peer!, StreamDirection.TakeOnly, report, cancellationToken))
+                "Fetching", report => connection.SynchroniseAsync(store, StreamDirection.TakeOnly, report, cancellationToken))
             .ConfigureAwait(false);
+        if (actions.Count == 0) return;
         await DispatchAllAsync(store, cancellationToken).ConfigureAwait(false);
         HasWritten = true;
-        await new PeerDelivery(terminal, settings, keys, store).RunAsync(transport, (ulong)actions.Count, cancellationToken)
+        await new PeerDelivery(terminal, peer, settings, keys, store).RunAsync(connection, (ulong)actions.Count, cancellationToken)
             .ConfigureAwait(false);
     }
 

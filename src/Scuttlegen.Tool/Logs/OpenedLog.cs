@@ -1,4 +1,5 @@
 using Scuttlegen.Sqlite;
+using Scuttlegen.Tool.Peers;
 
 namespace Scuttlegen.Tool.Logs;
 
@@ -23,25 +24,22 @@ internal sealed class OpenedLog : IDisposable
         }
 
         if (settings.Log is not null) throw new UsageException("Name either the file of a log, or a running peer with --peer.");
-        return await CopyAsync(terminal, settings, keys, cancellationToken).ConfigureAwait(false);
+        var peer = await settings.FindPeerAsync(cancellationToken).ConfigureAwait(false);
+        return await terminal.WithProgressAsync("Fetching", report => CopyAsync(peer, settings, keys, report, cancellationToken))
+            .ConfigureAwait(false);
     }
 
-    /// <summary>Copies the log of the running peer that the settings name, and shows the progress.</summary>
-    /// <inheritdoc cref="CopyAsync(LogSettings, RoomKeys, Action{double}, CancellationToken)"/>
-    public static Task<OpenedLog> CopyAsync(Terminal terminal, LogSettings settings, RoomKeys keys, CancellationToken cancellationToken) =>
-        terminal.WithProgressAsync("Fetching", report => CopyAsync(settings, keys, report, cancellationToken));
-
-    /// <summary>Copies the log of the running peer that the settings name.</summary>
+    /// <summary>Copies the log of a running peer.</summary>
     /// <exception cref="UsageException">The store was not named, or the key of the log's snapshot was not.</exception>
     /// <exception cref="IOException">The peer cannot be reached.</exception>
     public static async Task<OpenedLog> CopyAsync(
-        LogSettings settings, RoomKeys keys, Action<double> report, CancellationToken cancellationToken)
+        RunningPeer peer, StoreSettings settings, RoomKeys keys, Action<double> report, CancellationToken cancellationToken)
     {
         var folder = Directory.CreateTempSubdirectory("scuttlegen-");
         try
         {
             var path = Path.Combine(folder.FullName, "copy.db");
-            await PeerSession.FetchAsync(settings, keys, path, report, cancellationToken).ConfigureAwait(false);
+            await PeerSession.FetchAsync(peer, settings, keys, path, report, cancellationToken).ConfigureAwait(false);
             RequireKeyOfSnapshot(path, keys);
             var reader = LogReader.Open(path);
             if (OperatingSystem.IsWindows()) return new OpenedLog(reader, folder);

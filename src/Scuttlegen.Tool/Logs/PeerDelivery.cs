@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Scuttlegen.Streams;
+using Scuttlegen.Tool.Peers;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Tool.Logs;
@@ -9,10 +10,11 @@ namespace Scuttlegen.Tool.Logs;
 /// ends early, this class tells the user how to import the rest.
 /// </summary>
 /// <param name="terminal">Where to tell.</param>
-/// <param name="settings">The peer, the store, and how many actions were skipped.</param>
+/// <param name="peer">Gets the updates.</param>
+/// <param name="settings">The store, and how many actions were skipped.</param>
 /// <param name="keys">The keys of the room.</param>
 /// <param name="store">Holds the updates, under a source of their own.</param>
-internal sealed class PeerDelivery(Terminal terminal, ImportCommand.Settings settings, RoomKeys keys, ImportedStore store)
+internal sealed class PeerDelivery(Terminal terminal, RunningPeer peer, ImportCommand.Settings settings, RoomKeys keys, ImportedStore store)
 {
     // A quota per second may let nothing in for a while.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
@@ -21,11 +23,11 @@ internal sealed class PeerDelivery(Terminal terminal, ImportCommand.Settings set
 
     /// <summary>Sends until the peer holds all updates. The store here is gone afterwards, so nobody could send them later.</summary>
     /// <exception cref="IOException">The peer refuses updates, or has gone away.</exception>
-    public async Task RunAsync(StreamTransport transport, ulong written, CancellationToken cancellationToken)
+    public async Task RunAsync(IPeerConnection connection, ulong written, CancellationToken cancellationToken)
     {
         try
         {
-            await terminal.WithProgressAsync("Sending", report => SendAsync(transport, written, report, cancellationToken))
+            await terminal.WithProgressAsync("Sending", report => SendAsync(connection, written, report, cancellationToken))
                 .ConfigureAwait(false);
         }
         catch (Exception early) when (early is OperationCanceledException or IOException)
@@ -35,13 +37,12 @@ internal sealed class PeerDelivery(Terminal terminal, ImportCommand.Settings set
         }
     }
 
-    private async Task SendAsync(StreamTransport transport, ulong written, Action<double> report, CancellationToken cancellationToken)
+    private async Task SendAsync(IPeerConnection connection, ulong written, Action<double> report, CancellationToken cancellationToken)
     {
-        var (peer, arrived, waited) = (settings.Peer!, 0UL, Stopwatch.StartNew());
+        var (arrived, waited) = (0UL, Stopwatch.StartNew());
         while (true)
         {
-            await PeerSession.SynchroniseAsync(transport, store, peer, StreamDirection.Both, NoReport, cancellationToken)
-                .ConfigureAwait(false);
+            await connection.SynchroniseAsync(store, StreamDirection.Both, NoReport, cancellationToken).ConfigureAwait(false);
             var before = arrived;
             arrived = await CountArrivedAsync(cancellationToken).ConfigureAwait(false);
             if (arrived >= written) return;
@@ -49,7 +50,7 @@ internal sealed class PeerDelivery(Terminal terminal, ImportCommand.Settings set
             if (arrived > before) waited.Restart();
             if (arrived > 0 && waited.Elapsed < Patience) continue;
             throw new IOException(
-                $"The peer at {peer} took only {arrived} of {written} updates, and refuses the others. Its log says why: "
+                $"The peer at {peer.Address} took only {arrived} of {written} updates, and refuses the others. Its log says why: "
                 + "perhaps its quotas do not list this author, or it blocks it.");
         }
     }
@@ -76,7 +77,7 @@ internal sealed class PeerDelivery(Terminal terminal, ImportCommand.Settings set
 
     private async Task<ulong> CountArrivedAsync(CancellationToken cancellationToken)
     {
-        using var copy = await OpenedLog.CopyAsync(settings, keys, NoReport, cancellationToken).ConfigureAwait(false);
+        using var copy = await OpenedLog.CopyAsync(peer, settings, keys, NoReport, cancellationToken).ConfigureAwait(false);
         var last = copy.Reader.ReadCut()?.Covered.FirstOrDefault(part => part.Source == store.Source).Sequence ?? 0;
         foreach (var (_, author, header) in copy.Reader.ReadHeaders())
         {

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Scuttlegen.Ed25519;
 using Scuttlegen.Sqlite;
 using Scuttlegen.Streams;
+using Scuttlegen.Tool.Peers;
 
 namespace Scuttlegen.Tool.Logs;
 
@@ -9,6 +10,7 @@ namespace Scuttlegen.Tool.Logs;
 internal static class PeerFollower
 {
     /// <summary>Runs until it is cancelled. If the connection is lost, dials the peer again and again.</summary>
+    /// <param name="terminal">Gets a note if a peer on NATS stops answering.</param>
     /// <param name="settings">The store and the peer.</param>
     /// <param name="keys">The keys of the room.</param>
     /// <param name="copy">The copy of its log.</param>
@@ -16,13 +18,18 @@ internal static class PeerFollower
     /// <param name="end">Ends the call when it completes, with its exception if it has one.</param>
     /// <param name="cancellationToken">Ends the call, without an exception.</param>
     public static async Task FollowAsync(
-        LogSettings settings, RoomKeys keys, LogReader copy, Action<LoggedUpdate> added, Task end, CancellationToken cancellationToken)
+        Terminal terminal, LogSettings settings, RoomKeys keys, LogReader copy, Action<LoggedUpdate> added, Task end,
+        CancellationToken cancellationToken)
     {
         using var key = Ed25519Key.Create();
+        var connection = (await settings.FindPeerAsync(cancellationToken).ConfigureAwait(false)).Connect();
+        await using var _ = connection.ConfigureAwait(false);
+        var nats = connection as NatsPeerConnection;
         var keeper = await StoreKeeper.OpenAsync(settings.RequireStore(), Configure, cancellationToken).ConfigureAwait(false);
         await using (keeper.ConfigureAwait(false))
         {
-            await end.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var stopped = end.WaitAsync(cancellationToken);
+            await (nats?.WatchAsync(terminal.WriteNote, stopped) ?? stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (end.IsCompleted) await end.ConfigureAwait(false);
         }
 
@@ -32,7 +39,7 @@ internal static class PeerFollower
             {
                 StorageFactory = _ => new FollowedStorage(key.Peer, copy, keys.CreateEncryption(copy.Store), added),
             };
-            options = options.UseTcp(
+            options = nats?.Configure(options) ?? options.UseTcp(
                 dial: [settings.Peer!],
                 configure: static tcp => tcp with { Dialled = new StreamConnectionOptions { Direction = StreamDirection.TakeOnly } });
             return settings.Unsigned ? options.AllowUnsigned() : options.UseEd25519(key);

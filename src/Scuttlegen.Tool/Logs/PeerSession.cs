@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Net.WebSockets;
 using Scuttlegen.Ed25519;
 using Scuttlegen.Streams;
+using Scuttlegen.Tool.Peers;
 
 namespace Scuttlegen.Tool.Logs;
 
@@ -19,17 +20,17 @@ internal static class PeerSession
     /// <summary>Copies the log of a running peer into a new file. Other peers do not notice.</summary>
     /// <exception cref="IOException">The peer cannot be reached, or does not have this store.</exception>
     public static async Task FetchAsync(
-        LogSettings settings, RoomKeys keys, string path, Action<double> report, CancellationToken cancellationToken)
+        RunningPeer peer, StoreSettings settings, RoomKeys keys, string path, Action<double> report, CancellationToken cancellationToken)
     {
-        var address = settings.Peer!;
+        var address = peer.Address;
         using var key = Ed25519Key.Create();
-        var transport = new StreamTransport();
-        await using var _ = transport.ConfigureAwait(false);
+        var connection = peer.Connect();
+        await using var _ = connection.ConfigureAwait(false);
         var keeper = await StoreKeeper.OpenAsync(settings.RequireStore(), Configure, cancellationToken).ConfigureAwait(false);
         await using var __ = keeper.ConfigureAwait(false);
         string? refused = null;
         using var events = keeper.SubscribeToEvents(happened => refused = (happened as FrameRefused)?.Message ?? refused);
-        await SynchroniseAsync(transport, keeper, address, StreamDirection.TakeOnly, report, cancellationToken).ConfigureAwait(false);
+        await connection.SynchroniseAsync(keeper, StreamDirection.TakeOnly, report, cancellationToken).ConfigureAwait(false);
         if (keeper.Statistics is { Updates: 0, UpdatesCut: 0, FramesRefused: > 0 })
         {
             throw new IOException(
@@ -41,7 +42,7 @@ internal static class PeerSession
 
         StoreOptions Configure(StoreOptions options)
         {
-            options = keys.Configure(settings.Configure(options)).UseTcp(transport).UseSqlite(path);
+            options = connection.Configure(keys.Configure(settings.Configure(options))).UseSqlite(path);
             return settings.Unsigned ? options.AllowUnsigned() : options.UseEd25519(key);
         }
     }

@@ -60,8 +60,16 @@ internal sealed class RecoverCommand : ToolCommand<RecoverCommand.Settings>
         }
     }
 
-    internal sealed class Settings : StoreSettings
+    internal sealed class Settings : StoreIdSettings
     {
+        [CommandOption("--unsigned")]
+        [Description("The peers of the store sign nothing (AllowUnsigned).")]
+        public bool Unsigned { get; init; }
+
+        [CommandOption("--max-clock-lead <NUMBER>")]
+        [Description("The MaxClockLead of the store's peers, if the application has raised it.")]
+        public ulong? MaxClockLead { get; init; }
+
         [CommandArgument(0, "<LOG>")]
         [Description("The file of the log. No store may have it open.")]
         public string Log { get; init; } = "";

@@ -24,7 +24,8 @@ internal sealed class TailCommand : ToolCommand<TailCommand.Settings>
             terminal.Flush();
             if (!settings.Follow) return ExitCode.Success;
             terminal.WatchOutput(() => outputEnded.TrySetResult());
-            await PeerFollower.FollowAsync(settings, keys, log.Reader, PrintNow, outputEnded.Task, cancellationToken).ConfigureAwait(false);
+            await PeerFollower.FollowAsync(terminal, settings, keys, log.Reader, PrintNow, outputEnded.Task, cancellationToken)
+                .ConfigureAwait(false);
         }
 
         return ExitCode.Success;

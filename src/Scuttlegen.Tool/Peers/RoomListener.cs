@@ -1,0 +1,74 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Security.Cryptography;
+using Scuttlegen.Nats;
+using Scuttlegen.Tool.Logs;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen.Tool.Peers;
+
+/// <summary>Finds the peers of a room on NATS by their heartbeats. Sends nothing.</summary>
+internal sealed class RoomListener : ITransportReceiver
+{
+    // Limits the default wait to about a minute, which is enough for 200 peers.
+    private const uint MostIntervals = 40;
+
+    private readonly ConcurrentDictionary<Source, HeartbeatMessage> _heard = new();
+    private volatile bool _isConnected;
+    private volatile string? _failure;
+
+    // In a large room, a peer pauses for up to 1.5 times the intervals that its heartbeats name.
+    private double DefaultSeconds => 1.5 * (1 + Math.Min(MostIntervals, _heard.Values.Max(static heartbeat => heartbeat.Intervals) ?? 1));
+
+    /// <summary>Ends early only if <paramref name="wanted"/> is the full source of a peer, because names need not be unique.</summary>
+    /// <exception cref="IOException">The server cannot be reached, or refuses the user.</exception>
+    public static async Task<List<NatsPeer>> ListenAsync(
+        NatsTransportOptions options, StoreSettings settings, string? wanted, CancellationToken cancellationToken)
+    {
+        if (settings.NatsWait < 1 || settings.NatsTimeout < 1)
+            throw new UsageException("--nats-wait and --nats-timeout take a number of seconds from 1 on.");
+        var (room, self) = (new RoomListener(), new Source(RandomNumberGenerator.GetBytes(Source.Size)));
+        var transport = new NatsTransport(options);
+        await using var _ = transport.ConfigureAwait(false);
+        var link = await transport.JoinAsync(settings.RequireStoreId(), self, room, cancellationToken).ConfigureAwait(false);
+        await using var __ = link.ConfigureAwait(false);
+        await WaitAsync(seconds => room._isConnected || seconds > settings.NatsTimeout).ConfigureAwait(false);
+        if (!room._isConnected) throw new IOException($"NATS at {NatsPeer.Describe(options)} does not answer.");
+        await WaitAsync(seconds => seconds > (settings.NatsWait ?? room.DefaultSeconds)
+            || (Source.TryParse(wanted, null, out var source) && room._heard.ContainsKey(source))).ConfigureAwait(false);
+        return
+        [
+            .. room._heard.Select(peer => new NatsPeer(options, peer.Key, peer.Value, TimeSpan.FromSeconds(settings.NatsTimeout)))
+                .OrderBy(static peer => peer.Address, StringComparer.Ordinal),
+        ];
+
+        async Task WaitAsync(Func<double, bool> isDone)
+        {
+            for (var waited = Stopwatch.StartNew(); room._failure is null && !isDone(waited.Elapsed.TotalSeconds);)
+                await Task.Delay(20, cancellationToken).ConfigureAwait(false);
+            if (room._failure is { } failure) throw new IOException(failure);
+        }
+    }
+
+    public void OnFrame(ReadOnlySpan<byte> frame)
+    {
+        if (FrameHead.TryRead(frame) is not { Type: MessageType.Heartbeat } head) return;
+        try
+        {
+            var reader = new CborReader(frame[head.Length..]);
+            _heard[head.Sender] = HeartbeatMessage.Read(ref reader);
+        }
+        catch (WireFormatException)
+        {
+            // Peers ignore such a heartbeat, too.
+        }
+    }
+
+    public void OnConnected() => _isConnected = true;
+
+    // The transport promises further attempts, but the command ends.
+    public void OnDisconnected(string reason) => _failure = reason.Split(" It is tried again")[0]
+        .Replace("it is tried again and again", "see 'scuttlegen permissions --tool'", StringComparison.Ordinal);
+
+    public void OnFramesLost(string reason) => _failure = reason;
+}
