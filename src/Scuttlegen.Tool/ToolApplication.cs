@@ -87,6 +87,8 @@ internal static partial class ToolApplication
         });
         configuration.AddCommand<PeersCommand>("peers").WithData(terminal)
             .WithDescription("Lists the peers of a room on NATS, with their versions and how far each is behind.");
+        configuration.AddCommand<PermissionsCommand>("permissions").WithData(terminal)
+            .WithDescription("Prints the NATS permissions that a peer needs.");
         configuration.AddBranch("files", files =>
         {
             files.SetDescription("Lists and checks the attachments in the folder of a room host.");
