@@ -22,11 +22,19 @@ public sealed class PermissionsTests : IDisposable
     public async Task The_server_refuses_nothing_that_peers_and_the_tool_need(string prefix, params string[] archive)
     {
         string[] room = ["--store", "shared notebook", "--room", "a", "--genesis", Identities.Genesis.ToString(), "--nats-prefix", prefix];
-        await using var nats = await NatsServer.StartAsync("jetstream { store_dir: \".\", domain: hub }\n" + Sites.Users(
+
+        // Only a leaf node checks the subjects of a domain. The hub itself translates them first.
+        var (jetStream, uplink) = ("jetstream { store_dir: '.', domain: hub }\n", $"127.0.0.1:{Ports.Reserve()}");
+        await using var hub = archive is ["--domain", _]
+            ? await NatsServer.StartAsync($"{jetStream}leafnodes {{ listen: '{uplink}' }}")
+            : null;
+        var role = hub is null ? jetStream : $"leafnodes {{ remotes: [{{ url: 'nats://{uplink}' }}] }}\n";
+        await using var nats = await NatsServer.StartAsync(role + Sites.Users(
             ("site1", await PrintAsync([.. room, .. archive, "--key", _place.CopyOfRelease("author.key")])),
             ("site2", await PrintAsync([.. room, .. archive, "--peer-id", Identities.KeyOf(2).Peer.ToString()])),
             ("tool", await PrintAsync([.. room, "--tool"]))));
         await using var writer = await OpenAsync(1);
+        if (hub is not null) await writer.Sync.WhenFirstSyncedAsync(Cancel).WaitAsync(Eventually.Patience, Cancel);
         await writer.DispatchAsync(new ReleaseProgram.Noted("a"), Cancel);
         await writer.FlushAsync(Cancel);
         await writer.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
