@@ -54,6 +54,7 @@ internal sealed class Network(string server, CancellationToken stop) : IAsyncDis
             $"--contentRoot={AppContext.BaseDirectory}",
             "--urls=http://127.0.0.1:0",
             $"--ConnectionStrings:nats=nats://{nats}",
+            $"--Site={name}",
             $"--Data={name}",
             "--SyncTimeoutSeconds=3",
         ]);

@@ -4,12 +4,13 @@ using Scuttlegen.AspNetCore;
 using Warehouse;
 
 var builder = WebApplication.CreateSlimBuilder(args);
+var site = builder.Configuration["Site"] ?? Environment.MachineName;
 var data = builder.Configuration["Data"] ?? "data";
 var syncTimeout = TimeSpan.FromSeconds(builder.Configuration.GetValue("SyncTimeoutSeconds", 120.0));
 Directory.CreateDirectory($"{data}/log");
 
 // An update is pending until the archive has it, even if a peer nearby has it.
-builder.Services.AddStockStore((_, o) => (o with { SyncRequiresArchive = true })
+builder.Services.AddStockStore((_, o) => (o with { PeerName = site, SyncRequiresArchive = true })
     .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
     .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
     .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json

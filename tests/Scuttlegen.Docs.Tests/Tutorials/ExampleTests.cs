@@ -60,6 +60,27 @@ public sealed partial class ExampleTests
     }
 
     [Fact]
+    public async Task The_examples_of_a_service_on_NATS_compile_with_the_store_of_the_template()
+    {
+        var page = Example().Matches(Repository.Read("docs/how-to/services-on-nats.md")).Select(static it => it.Groups[1].Value).ToList();
+        var template = Repository.Read("src/Scuttlegen.Templates/templates/application/common/Scuttlegen-App/ShoppingList.cs");
+        var files = new Dictionary<string, string>
+        {
+            ["List.cs"] = Regex.Replace(
+                template, @"public sealed record ShoppingList.*?\n}", page[0], RegexOptions.Singleline, Timeout.InfiniteTimeSpan),
+            ["Program.cs"] = $$"""
+                using Scuttlegen; using Scuttlegen.Nats.Bridge; using Shopping;
+                var (site, id) = (args[0], args[1]);
+                await using var store = await ShoppingStore.OpenAsync(o => ({{page[1]}}){{page[3]}});
+                await using var office = await ShoppingStore.OpenAsync(o => {{page[5]}});
+                {{page[2]}}{{page[4]}}
+                static class ApiJson { public static System.Text.Json.Serialization.JsonSerializerContext Default => null!; }
+                """,
+        };
+        Assert.Empty((await Compiler.CompileAsync(files, runAnalyzers: false, TestContext.Current.CancellationToken)).Findings);
+    }
+
+    [Fact]
     public async Task The_examples_of_a_host_compile()
     {
         const string Globals = """

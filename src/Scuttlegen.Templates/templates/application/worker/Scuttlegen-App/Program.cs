@@ -5,12 +5,13 @@ using Scuttlegen.AspNetCore;
 using Shopping;
 
 var builder = WebApplication.CreateSlimBuilder(args);
+var site = builder.Configuration["Site"] ?? Environment.MachineName;
 var data = builder.Configuration["Data"] ?? "data";
 var syncTimeout = TimeSpan.FromSeconds(builder.Configuration.GetValue("SyncTimeoutSeconds", 120.0));
 Directory.CreateDirectory($"{data}/log");
 
 // An update is pending until the archive has it, even if a peer nearby has it.
-builder.Services.AddShoppingStore((_, o) => (o with { SyncRequiresArchive = true })
+builder.Services.AddShoppingStore((_, o) => (o with { PeerName = site, SyncRequiresArchive = true })
     .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
     .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
     .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json
@@ -39,5 +40,6 @@ app.MapDelete("/items/{name}", async Task (string name, ShoppingStore store) =>
 app.Run();
 
 // Native AOT needs to know each type that an endpoint reads or returns.
+[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(string[]))]
 internal sealed partial class ApiJson : JsonSerializerContext;
