@@ -52,12 +52,7 @@ internal readonly struct DotContext
         return context;
     }
 
-    public DotContext With(DotSet dots)
-    {
-        var context = this;
-        foreach (var dot in dots) context = context.With(dot);
-        return context;
-    }
+    public DotContext With(DotSet dots) => dots.Count == 1 ? With(dots.First) : With(dots.ToArray());
 
     /// <summary>This context, <paramref name="dot"/> and every hole before it, on the word of the dot's author.</summary>
     /// <param name="dot">A dot whose source's earlier dots have all been seen.</param>

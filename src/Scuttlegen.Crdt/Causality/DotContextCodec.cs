@@ -64,7 +64,7 @@ internal static class DotContextCodec
 
     public static int GetMaxSize(DotSet dots) => checked(5 + (MaxDotSize * dots.Count));
 
-    public static void Write(ref CborWriter writer, ReadOnlySpan<Dot> dots, Source[] sources)
+    public static void Write(ref CborWriter writer, scoped ReadOnlySpan<Dot> dots, Source[] sources)
     {
         writer.WriteArrayHeader(ItemsPerDot * dots.Length);
         foreach (var dot in dots) Write(ref writer, dot, sources);
@@ -72,8 +72,8 @@ internal static class DotContextCodec
 
     public static void Write(ref CborWriter writer, DotSet dots, Source[] sources)
     {
-        writer.WriteArrayHeader(ItemsPerDot * dots.Count);
-        foreach (var dot in dots) Write(ref writer, dot, sources);
+        if (dots.Count == 1) Write(ref writer, [dots.First], sources);
+        else Write(ref writer, dots.ToArray(), sources);
     }
 
     /// <summary>Reads dots that ascend, each of them seen by <paramref name="context"/>.</summary>

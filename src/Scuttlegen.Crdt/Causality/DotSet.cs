@@ -23,7 +23,7 @@ internal readonly struct DotSet : IEquatable<DotSet>
     public int Count => _dots is Single ? 1 : Tree.Count;
 
     /// <summary>The least dot. There must be one.</summary>
-    public Dot First => _dots is Single single ? single.Dot : FirstOf(Tree);
+    public Dot First => _dots is Single single ? single.Dot : Tree.First.Key;
 
     private Dots Tree => _dots is Single single ? default(Dots).Set(single.Dot, default) : Dots.Of((Dots.Node?)_dots);
 
@@ -40,12 +40,11 @@ internal readonly struct DotSet : IEquatable<DotSet>
     /// <summary>The dots, ascending.</summary>
     public Dot[] ToArray()
     {
+        if (_dots is Single single) return [single.Dot];
         var (dots, count) = (IsEmpty ? [] : new Dot[Count], 0);
-        foreach (var dot in this) dots[count++] = dot;
+        foreach (var (dot, _) in Tree) dots[count++] = dot;
         return dots;
     }
-
-    public Enumerator GetEnumerator() => new(this);
 
     public bool Contains(Dot dot) => _dots is Single single ? single.Dot == dot : Tree.TryGetValue(dot, out _);
 
@@ -62,7 +61,7 @@ internal readonly struct DotSet : IEquatable<DotSet>
         if (_dots is Single single) return others.Contains(single.Dot) ? default : this;
         if (Count <= others.Count) return Without(others.Contains);
         var kept = Tree;
-        foreach (var dot in others) kept = kept.Remove(dot);
+        foreach (var dot in others.ToArray()) kept = kept.Remove(dot);
         return Of(kept);
     }
 
@@ -122,9 +121,7 @@ internal readonly struct DotSet : IEquatable<DotSet>
 
     public override int GetHashCode() => IsEmpty ? 0 : HashCode.Combine(Count, First);
 
-    private static DotSet Of(Dots dots) => dots.Count == 1 ? Of(FirstOf(dots)) : new DotSet(dots.Root);
-
-    private static Dot FirstOf(Dots dots) => dots.GetEnumerator() is var all && all.MoveNext() ? all.Current.Key : default;
+    private static DotSet Of(Dots dots) => dots.Count == 1 ? Of(dots.First.Key) : new DotSet(dots.Root);
 
     // Sequences begin at 1.
     private Dots.Enumerator From(Source source) => Tree.GetEnumeratorAbove(new Dot(source, 0, 0));
@@ -133,18 +130,6 @@ internal readonly struct DotSet : IEquatable<DotSet>
     {
         var kept = Array.FindAll(ToArray(), dot => !isRemoved(dot));
         return kept.Length == Count ? this : Of(kept);
-    }
-
-    /// <summary>Allocates nothing for a single dot.</summary>
-    public struct Enumerator(DotSet set)
-    {
-        private readonly Single? _single = set._dots as Single;
-        private Dots.Enumerator _several = Dots.Of(set._dots as Dots.Node).GetEnumerator();
-        private int _moves;
-
-        public readonly Dot Current => _single?.Dot ?? _several.Current.Key;
-
-        public bool MoveNext() => _single is null ? _several.MoveNext() : _moves++ == 0;
     }
 
     private sealed class Single(Author author, ulong sequence, uint n) : IEquatable<Single>

@@ -24,6 +24,9 @@ internal readonly partial struct SortedMap<TKey, TValue, TOrder>
 
     public bool IsEmpty => _root is null;
 
+    /// <summary>The pair with the least key. The map must not be empty.</summary>
+    public (TKey Key, TValue Value) First => FirstOf(_root!);
+
     internal Node? Root => _root;
 
     /// <summary>Whether both are one tree: whether a map came out of an update as it went in. Whoever asks promises what <see cref="Sharing"/> asks for.</summary>

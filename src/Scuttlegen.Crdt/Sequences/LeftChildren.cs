@@ -10,7 +10,7 @@ namespace Scuttlegen.Crdt.Sequences;
 /// An index of all left children of those elements that were integrated after a concurrent insertion at the same place. Without it, each
 /// insertion before such an element would pass the whole concurrent one. It is not stored, and never changes a result.
 /// </summary>
-internal readonly struct LeftChildren(SortedMap<Id, Ids, NaturalOrder<Id>> byParent)
+internal readonly struct LeftChildren(SortedMap<Id, Ids.Node?, NaturalOrder<Id>> byParent)
 {
     /// <summary>Begins to list the left children of a new element.</summary>
     public LeftChildren With(Id element) => new(byParent.Set(element, default));
@@ -19,15 +19,15 @@ internal readonly struct LeftChildren(SortedMap<Id, Ids, NaturalOrder<Id>> byPar
     /// <returns>The new index, and the element directly after the child in the document.</returns>
     public (LeftChildren Index, Id Next)? TryAdd(Id parent, Id child)
     {
-        if (!byParent.TryGetValue(parent, out var siblings)) return null;
+        if (!byParent.TryGetValue(parent, out var root)) return null;
+        var siblings = Ids.Of(root);
         var next = siblings.TryCeiling(child, out var sibling, out _) ? FirstBelow(sibling) : parent;
-        return (new LeftChildren(byParent.Set(parent, siblings.Set(child, default))).With(child), next);
+        return (new LeftChildren(byParent.Set(parent, siblings.Set(child, default).Root)).With(child), next);
     }
 
     private Id FirstBelow(Id element)
     {
-        while (byParent.TryGetValue(element, out var children) && children.GetEnumerator() is var first && first.MoveNext())
-            element = first.Current.Key;
+        while (byParent.TryGetValue(element, out var children) && children is not null) element = Ids.Of(children).First.Key;
         return element;
     }
 }
