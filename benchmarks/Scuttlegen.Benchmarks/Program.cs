@@ -115,6 +115,12 @@ if (args is ["rich-text"])
     return 0;
 }
 
+if (args is ["lists"])
+{
+    ListFigures.Run();
+    return 0;
+}
+
 if (args is ["text", var folder])
 {
     TraceFigures.Run(folder);
