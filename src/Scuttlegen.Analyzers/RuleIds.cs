@@ -60,6 +60,7 @@ internal static class RuleIds
     public const string ObservedFromState = "SCUT4010";
     public const string LostComparer = "SCUT4013";
     public const string RejectedPlaceLost = "SCUT4014";
+    public const string DotCollision = "SCUT4015";
 
     public const string CommutesUnproven = "SCUT5001";
     public const string CommutesCouldBeDeclared = "SCUT5002";

@@ -22,6 +22,7 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
         new DeviceClockRule(),
         new DeviceKeyRule(),
         new DisplayNameRule(),
+        new DotCollisionRule(),
         new DroppedResultRule(),
         new FollowsCutRule(),
         new ObservedFromStateRule(),

@@ -86,7 +86,7 @@ public sealed class RuleTable
         + string.Concat(OfLevel06.Select(static id => $"dotnet_diagnostic.{id}.severity = error\n")));
 
     /// <summary>Warnings on code that earlier releases compiled. Only the check level makes errors of them, and no preset does.</summary>
-    private static readonly string[] OfLevel06 = ["SCUT3029"];
+    private static readonly string[] OfLevel06 = ["SCUT3029", RuleIds.DotCollision];
 
     /// <summary>The store decides how severe these are, so no preset names them.</summary>
     private static readonly HashSet<string> OnGuards =

@@ -1,0 +1,81 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.FlowAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.State;
+
+namespace Scuttlegen.Analyzers.Dots;
+
+/// <content>Calls of CRDTs, of helpers, and of the collections in which reducers keep CRDTs and edits.</content>
+internal sealed partial class PathRun
+{
+    private Term Invoke(IInvocationOperation call, Scope scope)
+    {
+        var (method, self) = (call.TargetMethod, Evaluate(call.Instance, scope));
+        if (method.Name == "With" && reading.Crdts!.IsCrdt(method.ContainingType))
+            return Fill(self, call.Arguments, scope);
+        var given = call.Arguments.Select(argument => (argument.Parameter?.Ordinal, Value: Evaluate(argument.Value, scope)));
+        Term[] arguments = [.. given.OrderBy(static pair => pair.Ordinal).Select(static pair => pair.Value)];
+        var (callee, declared) = (reading.Values.Enter(call, scope.Frame, reading.Cancellation), method.OriginalDefinition);
+        var local = method.MethodKind == MethodKind.LocalFunction ? FindLocalFunction(scope.Graph, declared) : null;
+        var result = CrdtTypes.IsInLibrary(method.ContainingType) ? InvokeLibrary(call, self, arguments, scope)
+            : local is not null ? Run(new Scope(scope.Frame, scope.Self, local), declared, arguments)
+            : callee is not null ? Run(callee, self, arguments)
+            : InvokeOther(call, call.Instance is null ? arguments : [self, .. arguments], scope);
+        foreach (var argument in call.Arguments.Where(static argument => argument.Parameter?.RefKind is RefKind.Ref or RefKind.Out))
+        {
+            var written = callee is not null || local is not null ? Variable(declared.Parameters[argument.Parameter!.Ordinal])
+                : method.Name == "TryGetValue" ? Member(self, KeyOf(arguments[0]))
+                : Term.Unknown();
+            Assign(argument.Value, written, scope);
+        }
+
+        return result;
+    }
+
+    private static ControlFlowGraph? FindLocalFunction(ControlFlowGraph? graph, IMethodSymbol function) => graph is null ? null
+        : graph.LocalFunctions.Contains(function, SymbolEqualityComparer.Default) ? graph.GetLocalFunctionControlFlowGraph(function)
+        : FindLocalFunction(graph.Parent, function);
+
+    private Term InvokeLibrary(IInvocationOperation call, Term self, Term[] arguments, Scope scope)
+    {
+        var method = call.TargetMethod;
+        if (method.Name == "From" && arguments is [_, var number])
+            return AsDot(number);
+
+        // The values of an ORMap share its causal context.
+        if (method.Name == "Update" && arguments is [var key, { Call: { } change }])
+            return change([self with { Place = self.Place + KeyOf(key) }]) with { Place = self.Place };
+        if (DotUse.ParameterOf(method) is null)
+            return CrdtTypes.IsMutation(call.Type) ? self with { Id = new() } : Opaque(call, [self, .. arguments]);
+        var use = new DotUse(method, arguments, self.Place + string.Concat(arguments.Select(KeyOf)));
+        if (_stepsLeft > 0 && self.Uses.Exists(use.CollidesWith))
+            reading.Report(call, scope.Frame, method, use.Advice);
+        return self with { Id = new(), Uses = self.Uses.Add(use) };
+    }
+
+    private Term InvokeOther(IInvocationOperation call, Term[] operands, Scope scope) => (call.TargetMethod.Name, operands) switch
+    {
+        ("<Clone>$" or "GetEnumerator" or "ToArray" or "ToList" or "ToImmutableArray", [var same]) => same,
+        ("Invoke", [{ Call: { } lambda }, ..]) => lambda([.. operands.Skip(1)]),
+        ("SetItem", [var map, var key, var value]) => map.With(KeyOf(key), value),
+        ("GetValueOrDefault", [var map, var key, ..]) => Member(map, KeyOf(key)),
+        ("Range", [{ Id: long first }, _]) => Term.Unknown() with { Item = index => new(first + index) },
+        ("Index", [var items]) => Term.Unknown() with { Item = index => Term.Tuple([new(index), items.Item(index)]) },
+        ("Select", [var items, { Call: { } map }]) => Term.Unknown() with { Item = index => map([items.Item(index), new(index)]) },
+        ("Aggregate", [var items, var seed, { Call: { } fold }]) => fold([fold([seed, items.Item(0)]), items.Item(1)]),
+        ("ForEach", [var items, { Call: { } visit }]) => Term.Tuple([visit([items.Item(0)]), visit([items.Item(1)])]),
+        ("MoveNext", [var items]) when call.Instance is { } enumerator => MoveNext(enumerator, items, scope),
+        _ => Opaque(call, operands),
+    };
+
+    private Term MoveNext(IOperation enumerator, Term items, Scope scope)
+    {
+        Assign(enumerator, items.With("Current", items.Item(0)) with { Item = index => items.Item(index + 1) }, scope, isWhole: false);
+        return Term.Unknown();
+    }
+
+    /// <summary>The same question gets the same answer, so that a branch excludes the one with the opposite condition.</summary>
+    private Term Opaque(IInvocationOperation call, Term[] operands) => call.Type?.SpecialType == SpecialType.System_Boolean
+        ? new((call.TargetMethod, string.Concat(operands.Select(KeyOf))))
+        : Term.Unknown();
+}

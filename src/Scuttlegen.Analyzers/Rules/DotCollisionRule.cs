@@ -1,0 +1,35 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Dots;
+using Scuttlegen.Analyzers.Entries;
+using Scuttlegen.Analyzers.Values;
+
+namespace Scuttlegen.Analyzers.Rules;
+
+/// <summary>SCUT4015: a reducer changes one CRDT twice, with dots that overlap.</summary>
+internal sealed class DotCollisionRule() : ReducerRule(Descriptor, needsCrdts: true)
+{
+    private static readonly DiagnosticDescriptor Descriptor = new(
+        RuleIds.DotCollision,
+        "Changes of one action share a dot and lose data",
+        "{0} calls '{1}' ({2}) with a dot that collides with an earlier change of the same value, so data is lost; {3}; "
+            + "renumbering needs a new action, because old logs must replay as they did",
+        RuleDescriptor.State,
+        DiagnosticSeverity.Warning,
+        isEnabledByDefault: true,
+        description: "A CRDT ignores a dot that it has seen. An edit of a text or list uses one dot for each character or item.",
+        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.DotCollision));
+
+    public override bool Concerns(EntryKind kind) => kind == EntryKind.Reducer;
+
+    public override void Enter(Frame frame, Reading reading)
+    {
+        if (frame.Caller is null && UsesDots(frame, new(SymbolEqualityComparer.Default), reading))
+            PathRun.Explore(frame, reading);
+    }
+
+    private static bool UsesDots(Frame frame, HashSet<IMethodSymbol> seen, Reading reading) =>
+        seen.Add(frame.Method) && frame.Body.Steps.OfType<IInvocationOperation>().Any(call =>
+            DotUse.ParameterOf(call.TargetMethod) is not null
+            || (reading.Values.Enter(call, frame, reading.Cancellation) is { } callee && UsesDots(callee, seen, reading)));
+}
