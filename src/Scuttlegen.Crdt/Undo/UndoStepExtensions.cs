@@ -88,6 +88,10 @@ public static class UndoStepExtensions
             now.Invert(edit, before, after, undo));
 
     /// <summary>Inverts the creation, move or removal of a node. Move the node to the result, where it becomes the last child.</summary>
+    /// <remarks>
+    /// A node goes to the trash with all nodes below it, also those that others have put there since. With <c>ScuttlegenCheckLevel</c>,
+    /// the stack refuses the undo if this peer shows such nodes.
+    /// </remarks>
     /// <param name="step">The step.</param>
     /// <param name="select">Reads the tree.</param>
     /// <param name="node">The node. For a creation, that is <c>new TreeNodeId(step.Dot)</c>.</param>
@@ -101,7 +105,14 @@ public static class UndoStepExtensions
         var (before, after, now) = Read(step, select, ReplicatedTree<T>.Empty);
         if (!after.TryGetParent(node, out var written) || !now.TryGetParent(node, out var parent) || parent != written) return null;
         if (!before.TryGetParent(node, out var former)) former = TreeNodeId.Trash;
-        return former == parent || now.IsBelow(former, node) || (before.Contains(former) && !now.Contains(former)) ? null : former;
+        if (former == parent || now.IsBelow(former, node) || (before.Contains(former) && !now.Contains(former))) return null;
+
+        // The stack has undone its own later steps, so any new node below is from elsewhere. Sources do not tell: users may share a store.
+        if (former.IsTrash && now.Contains(node) && now.Below(node).ExceptBy(after.Below(node).Select(IdOf), IdOf).Any())
+            step.ReportLoss("Removing the node would also remove the nodes that others have put below it.");
+        return former;
+
+        static TreeNodeId IdOf(TreeNode<T> below) => below.Id;
     }
 
     /// <summary>Inverts an add to a set. The adds of others stay. To undo a removal, add the element again.</summary>

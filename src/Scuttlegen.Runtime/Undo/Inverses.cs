@@ -9,7 +9,8 @@ namespace Scuttlegen.Undo;
 /// <param name="Actions">The inverses; none if nothing is left to undo.</param>
 /// <param name="Notes">Their notes.</param>
 /// <param name="Left">How many actions of the original update still have to be undone afterwards.</param>
-internal sealed record Inversion(List<IGossipAction> Actions, List<object> Notes, int Left);
+/// <param name="Refusal">Why the inverses must not be dispatched; <see langword="null"/> if they may.</param>
+internal sealed record Inversion(List<IGossipAction> Actions, List<object> Notes, int Left, UnappliedCause? Refusal = null);
 
 /// <summary>The application's inverses by kind of action. Turns a recorded update into the update that reverses it.</summary>
 internal sealed class Inverses<TState>(ReplayTable<TState> table)
@@ -51,6 +52,8 @@ internal sealed class Inverses<TState>(ReplayTable<TState> table)
             if (update.IsGroup) bytes += _encoder.Encode(part.Kind, inverse).Length + Encoding.UTF8.GetByteCount(part.KindName);
             if (actions.Count > 0 && bytes + (BytesPerPart * (actions.Count + 1)) > WireLimits.MaxPayloadBytes) break;
             actions.Add(inverse);
+            if (step.Loss is { } loss && table.RefusesLosses)
+                return new Inversion(actions, notes, left, new UnappliedCause(UnappliedReason.NotLogged, part.KindName, Detail: loss));
             notes.AddRange(step.NewNotes);
             if (!step.IsUnfinished) left--;
             if (left == 0 || !update.IsGroup) break;

@@ -114,6 +114,7 @@ public sealed partial class UndoStack<TState>
             }
 
             if (inversion is not { Actions.Count: > 0 }) continue;
+            if (inversion.Refusal is { } refusal) throw new NothingToDispatchException(refusal);
             var group = _inverses.Kinds.Join(inversion.Actions);
             if ((FindIncompleteRow(group) ?? _replica.FindObstacle(ActionGroup.KindIndex, group, _driver.WallClock)) is { } cause)
                 throw new NothingToDispatchException(cause);

@@ -50,6 +50,8 @@ public sealed class UndoStep<TState>
 
     internal bool IsUnfinished { get; private set; }
 
+    internal string? Loss { get; private set; }
+
     /// <summary>Gets the value that the action has replaced, unless the value has changed again since.</summary>
     /// <remarks>
     /// Values are compared with <see cref="object.Equals(object)"/>, and arrays item by item. Select the value of a register, not the
@@ -90,4 +92,12 @@ public sealed class UndoStep<TState>
     /// <summary>For the inverses of CRDTs. Says that the inverse reverses only a part of the action, so the stack calls it again.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public void CallAgain() => IsUnfinished = true;
+
+    /// <summary>
+    /// For the inverses of CRDTs. Says that the inverse would remove the work of others. With <c>ScuttlegenCheckLevel</c>, the stack then
+    /// refuses it, and returns <paramref name="detail"/> in the cause.
+    /// </summary>
+    /// <exception cref="ArgumentNullException"><paramref name="detail"/> is <see langword="null"/>.</exception>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public void ReportLoss(string detail) => Loss = detail ?? throw new ArgumentNullException(nameof(detail));
 }
