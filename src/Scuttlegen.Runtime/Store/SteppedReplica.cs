@@ -114,6 +114,21 @@ public sealed class SteppedReplica<TState>
     /// <summary>When the next turn has to begin at the latest.</summary>
     public TimeSpan NextDeadline => _driver.NextDeadline;
 
+    /// <summary>
+    /// The state that an action would give, without dispatching it. Signers and verifiers do not run. If a guard refuses the action or a
+    /// reducer throws, the result is <see cref="State"/>.
+    /// </summary>
+    /// <exception cref="ActionRefusedException">The store has no such action.</exception>
+    public TState Preview(IGossipAction action)
+    {
+        ArgumentNullException.ThrowIfNull(action);
+        var (own, state, wallClock) = (_replica.Parts.Own, State, _replica.WallClock!());
+        var kind = _kinds.Join([action]).Parts[0].Kind;
+        var entry = new LogEntry(action, kind, own.NextTime(wallClock), own.Outbox.NextSequence, wallClock, own.Index);
+        var judge = new UpdateJudge<TState>(_replica.Table, _replica.Parts.Timeline.NewContext());
+        return judge.Fold(in entry, ref state) is null ? state : State;
+    }
+
     /// <summary>Dispatches an action, as the store's <c>Dispatch</c> does. Waits for a signer that is asynchronous.</summary>
     /// <param name="action">An action of the store, or a list of several actions to dispatch as one update.</param>
     /// <param name="wallClock">The time that the peer's clock shows.</param>

@@ -69,14 +69,14 @@ internal sealed class ApplicationVersion<TState>(ReplayTable<TState> table, Type
     public Invariant<TState>? Invariant { get; init; }
 
     /// <summary>Makes the actions that peers of this version dispatch at random.</summary>
-    public Func<Random, TState, int, object?>? Actions { get; init; }
+    public Func<Choices, SteppedReplica<TState>, int, object?>? Actions { get; init; }
 
     /// <summary>What an upgrade from this version must keep; <see langword="null"/> if this is the newest version.</summary>
     public UpgradeRule<TState>? Upgrade { get; init; }
 
     public static ApplicationVersion<TState> Of<TStore>(
         Invariant<TState>? invariant = null,
-        Func<Random, TState, int, object?>? actions = null,
+        Func<Choices, SteppedReplica<TState>, int, object?>? actions = null,
         UpgradeRule<TState>? upgrade = null,
         Invariant<(TState, TState)>? transition = null)
         where TStore : Store<TState>, ITableSource<TState> =>

@@ -13,6 +13,7 @@ internal sealed class Choices : Random
     // A function may draw until it gets another number. So only this many zeros follow a recording.
     private const int MaxZeros = 100;
 
+    private readonly int _seed;
     private readonly Random _random;
     private readonly Random _bytes;
     private readonly IReadOnlyList<ulong>? _replayed;
@@ -21,10 +22,13 @@ internal sealed class Choices : Random
     /// <param name="seed">Determines the numbers that are not replayed.</param>
     /// <param name="replayed">Recorded numbers, which zeros follow; <see langword="null"/> to draw new ones.</param>
     public Choices(int seed, IReadOnlyList<ulong>? replayed) =>
-        (_random, _bytes, _replayed) = (new Random(seed), new Random(~seed), replayed);
+        (_seed, _random, _bytes, _replayed) = (seed, new Random(seed), new Random(~seed), replayed);
 
     /// <summary>The numbers that were drawn until now.</summary>
     public IReadOnlyList<ulong> Drawn => _drawn;
+
+    /// <summary>Choices that give the same numbers and bytes again, from the first.</summary>
+    public Choices Repeat() => new(_seed, _drawn);
 
     public override int Next() => (int)Draw(int.MaxValue);
 

@@ -19,7 +19,7 @@ internal abstract class PeerProcess
     public abstract object State { get; }
 
     /// <summary>Makes a random action from the present state; <see langword="null"/> if there is nothing to do.</summary>
-    public abstract object? DrawAction(Random random, int peer);
+    public abstract object? DrawAction(Choices random, int peer);
 
     /// <inheritdoc cref="SteppedReplica{TState}.TryResume"/>
     public abstract bool TryResume();
@@ -84,10 +84,10 @@ internal sealed class PeerProcess<TState>(ApplicationVersion<TState> version, St
 
     public override long UpdateCount => replica.History.Count + replica.UpdatesCut;
 
-    public override object? DrawAction(Random random, int peer)
+    public override object? DrawAction(Choices random, int peer)
     {
         // A lazy sequence would draw other actions each time it is read.
-        var action = version.Actions?.Invoke(random, replica.State, peer);
+        var action = version.Actions?.Invoke(random, replica, peer);
         if (action is IEnumerable<IGossipAction> several) action = several.ToArray();
         return action is null || version.Knows(action)
             ? action

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Scuttlegen.Runtime;
 
 namespace Scuttlegen.Testing;
 
@@ -6,11 +7,12 @@ namespace Scuttlegen.Testing;
 internal static class RandomActions<TState>
 {
     /// <exception cref="ArgumentException">An action has a member that cannot be made up.</exception>
-    public static Func<Random, TState, object?> Of<TStore>()
+    public static Func<Choices, SteppedReplica<TState>, int, object?> Of<TStore>()
     {
         var makers = ActionsOf(typeof(TStore)).Select(static action => RandomValues.MakerOf(action, Text.NameOf(action))).ToList();
-        if (makers.Count == 0) return static (_, _) => null;
-        return (random, state) => makers[random.Next(makers.Count)](random, new StateValues(state));
+        if (makers.Count == 0) return static (_, _, _) => null;
+        return (choices, replica, _) =>
+            new ActionPreparer<TState>(replica, choices, (random, known) => makers[random.Next(makers.Count)](random, known)).Prepare();
     }
 
     /// <summary>

@@ -47,9 +47,18 @@ internal static class RandomValues
         if (type.IsPrimitive || type == typeof(decimal)) return OrKnown(type, mostlyKnown: false, (random, _) => NewNumber(random, type));
         if (TableValues.IsTable(type) || TableValues.IsPatch(type))
             return TableValues.MakerOf(type, FindMaker(type.GenericTypeArguments[^1], path, around));
+        if (PreparedMember.IsNeededFor(type)) return Prepared(type, path, around);
         return typeof(IEnumerable).IsAssignableFrom(type) && !DataMembers.IsOfLibrary(type)
             ? CollectionOf(type, path, around)
             : ObjectOf(type, path, around);
+    }
+
+    private static Maker? Prepared(Type type, string path, ImmutableList<Type> around)
+    {
+        var makeItem = type.IsGenericType ? FindMaker(type.GenericTypeArguments[0], $"{path}[]", around) : static (_, _) => null;
+        return makeItem is null
+            ? null
+            : (random, known) => known.Prepare(new(type, random.Next(1 << 16), [makeItem(random, known)!, makeItem(random, known)!]));
     }
 
     private static Maker OrNull(Maker? make) =>

@@ -113,7 +113,9 @@ public static class Simulate
     {
         ArgumentNullException.ThrowIfNull(actions);
         var version = ApplicationVersion<TState>.Of<TStore>(
-            Invariant<TState>.From(invariant, invariantCode), actions, transition: Invariant<TState>.From(transition, transitionCode));
+            Invariant<TState>.From(invariant, invariantCode),
+            (random, replica, peer) => actions(random, replica.State, peer),
+            transition: Invariant<TState>.From(transition, transitionCode));
         return new Simulation(version, null, options ?? new SimulationOptions()).Run(seeds);
     }
 
@@ -131,8 +133,14 @@ public static class Simulate
         SimulationOptions? options = null,
         [CallerArgumentExpression(nameof(invariant))] string invariantCode = "",
         [CallerArgumentExpression(nameof(transition))] string transitionCode = "")
-        where TStore : Store<TState>, ITableSource<TState> =>
-        Store<TStore, TState>(ForAllPeers<TStore, TState>(null), invariant, transition, seeds, options, invariantCode, transitionCode);
+        where TStore : Store<TState>, ITableSource<TState>
+    {
+        var version = ApplicationVersion<TState>.Of<TStore>(
+            Invariant<TState>.From(invariant, invariantCode),
+            RandomActions<TState>.Of<TStore>(),
+            transition: Invariant<TState>.From(transition, transitionCode));
+        return new Simulation(version, old: null, options ?? new SimulationOptions()).Run(seeds);
+    }
 
 #pragma warning restore RS0026, RS0027
 
@@ -189,12 +197,9 @@ public static class Simulate
         return new Simulation(newest, old, options ?? new SimulationOptions()).Run(seeds).WithNotCompared(skipped.Keys);
     }
 
-    private static Func<Random, TState, int, object?> ForAllPeers<TStore, TState>(Func<Random, TState, object?>? actions)
-        where TStore : Store<TState>, ITableSource<TState>
-    {
-        actions ??= RandomActions<TState>.Of<TStore>();
-        return (random, state, _) => actions(random, state);
-    }
+    private static Func<Choices, SteppedReplica<TState>, int, object?> ForAllPeers<TStore, TState>(Func<Random, TState, object?>? actions)
+        where TStore : Store<TState>, ITableSource<TState> =>
+        actions is null ? RandomActions<TState>.Of<TStore>() : (random, replica, _) => actions(random, replica.State);
 
     private static SimulationResult StoreOf<TStore, TState>(int seeds, Func<Random, object?>? actions, SimulationOptions? options)
         where TStore : Store<TState>, ITableSource<TState> =>

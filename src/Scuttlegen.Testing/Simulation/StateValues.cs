@@ -12,6 +12,9 @@ internal sealed class StateValues(object? state)
     private int _visits;
     private bool _isRead;
 
+    /// <summary>Gives the value for a member that is prepared from a CRDT.</summary>
+    public Func<PreparedMember, object> Prepare { get; set; } = static member => member.Neutral();
+
     public IReadOnlyList<object> Of(Type type)
     {
         if (!_isRead) Read(state);

@@ -128,8 +128,8 @@ public sealed class RandomActionTests
     [Fact]
     public void An_action_that_only_the_application_can_make_must_be_given()
     {
-        var thrown = Assert.Throws<ArgumentException>(() => Simulate.Store<PlacesStore, Places>());
-        Assert.Contains("a value for Placed.Place of type ReplicatedList<Int32>.Edit.", thrown.Message, StringComparison.Ordinal);
+        var thrown = Assert.Throws<ArgumentException>(() => RandomValues.MakerOf(typeof(ORSet<int>.Delta), "Merged.Delta"));
+        Assert.Contains("a value for Merged.Delta of type ORSet<Int32>.Delta.", thrown.Message, StringComparison.Ordinal);
     }
 
     [Fact]
