@@ -26,6 +26,7 @@ public sealed partial class ExampleTests
         """;
 
     [Theory]
+    [InlineData("crdts.md", "Counters, registers, sets and maps")]
     [InlineData("reference/options.md")]
     [InlineData("reference/events.md")]
     [InlineData("how-to/make-things-final.md")]
