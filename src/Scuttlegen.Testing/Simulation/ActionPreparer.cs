@@ -52,18 +52,15 @@ internal sealed class ActionPreparer<TState>(SteppedReplica<TState> replica, Cho
         var edited = isMarks || member.Type == typeof(SequenceAnchor) ? _edited : null;
         foreach (var (path, crdt) in edited ?? _parts)
         {
-            foreach (var (value, view) in member.Propose(crdt, named))
+            foreach (var value in member.Propose(crdt, named))
             {
                 if (edited is not null || value is SequenceAnchor) return value;
                 if (Show(Preview([.. _neutral[..index], value, .. _neutral[(index + 1)..]])).SequenceEqual(Show(baseline))) continue;
                 if (crdt is ReplicatedText) _edited = [(path, crdt)];
                 return value;
 
-                IEnumerable<object?> Show(Parts parts) => parts
-                    .Where(part => isMarks
-                        ? part.Value is TextMarks && part.Path.Owner == path.Owner
-                        : part.Value.GetType() == crdt.GetType() && part.Path == path)
-                    .Select(part => view?.Invoke(part.Value) ?? part.Value);
+                Parts Show(Parts parts) =>
+                    parts.FindAll(part => isMarks ? part.Value is TextMarks && part.Path.Owner == path.Owner : part.Path == path);
             }
         }
 

@@ -4,11 +4,6 @@ using Scuttlegen.Crdt;
 
 namespace Scuttlegen.Testing;
 
-/// <summary>A value for a member of an action.</summary>
-/// <param name="Value">The observation or edit.</param>
-/// <param name="View">Reads from the CRDT what the value should change; <see langword="null"/> for the whole CRDT.</param>
-internal sealed record Proposal(object Value, Func<object, object?>? View = null);
-
 /// <summary>A member of a random action whose value comes from a CRDT: an observation, an edit, an anchor or a node.</summary>
 /// <param name="Type">The member's type.</param>
 /// <param name="Seed">Determines the positions, and the kind of edit.</param>
@@ -30,16 +25,16 @@ internal sealed record PreparedMember(Type Type, int Seed, object[] Items)
         is "Edit" or "ShortEdit" or "Removal" or "Observation" or nameof(ObservedDots) or nameof(SequenceAnchor) or nameof(TreeNodeId);
 
     /// <summary>A value that changes as little as its type allows.</summary>
-    public object Neutral() => Type == typeof(TreeNodeId) ? TreeNodeId.Root : Propose(Empty, Items, isNeutral: true).First().Value;
+    public object Neutral() => Type == typeof(TreeNodeId) ? TreeNodeId.Root : Propose(Empty, Items, isNeutral: true).First();
 
     /// <summary>A value that is valid for every CRDT, also for one that the action creates.</summary>
-    public object FromEmpty() => Propose(Empty, Items).First().Value;
+    public object FromEmpty() => Propose(Empty, Items).First();
 
     /// <summary>The values that an object of the state offers for this member, if any.</summary>
     /// <param name="crdt">The object.</param>
     /// <param name="named">The action's other values. They are tried first as elements and keys.</param>
     /// <param name="isNeutral">Whether edits are empty.</param>
-    public IEnumerable<Proposal> Propose(object crdt, object[] named, bool isNeutral = false)
+    public IEnumerable<object> Propose(object crdt, object[] named, bool isNeutral = false)
     {
         if (crdt.GetType().Assembly != Type.Assembly) return [];
         var random = new Random(Seed);
@@ -47,7 +42,7 @@ internal sealed record PreparedMember(Type Type, int Seed, object[] Items)
             : !StateParts.Is(crdt, typeof(ReplicatedList<>)) ? null
             : typeof(PreparedMember).GetMethod(nameof(EditList))!.MakeGenericMethod(crdt.GetType().GenericTypeArguments)
                 .Invoke(this, [crdt, random, isNeutral]);
-        if (edit is not null) return [new(edit)];
+        if (edit is not null) return [edit];
         var methods = crdt.GetType().GetMethods().Where(method => method.Name == "Observe" && method.ReturnType == Type);
         return methods.OrderBy(static method => method.GetParameters().Length).ToArray() is [_, ..] overloads
             ? Observe(crdt, overloads[random.Next(overloads.Length)], named, random)
@@ -95,7 +90,7 @@ internal sealed record PreparedMember(Type Type, int Seed, object[] Items)
         return Type == typeof(ReplicatedText.Edit) ? edit : edit.ShortFor(Author);
     }
 
-    private static IEnumerable<Proposal> Observe(object crdt, MethodInfo observe, object[] named, Random random)
+    private static IEnumerable<object> Observe(object crdt, MethodInfo observe, object[] named, Random random)
     {
         var entries = Shuffle(crdt, random);
         IEnumerable<object?[]> calls = observe.GetParameters() switch
@@ -104,11 +99,7 @@ internal sealed record PreparedMember(Type Type, int Seed, object[] Items)
             [var key] => named.Where(key.ParameterType.IsInstanceOfType).Concat(entries.Take(1).Select(KeyOf)).Select(key => new[] { key }),
             _ => entries.Take(1).Select(pair => new[] { KeyOf(pair), Shuffle(StateParts.Read(pair, "Value")!, random)[0] }),
         };
-
-        // The values of a map share a causal context, so all of them differ after any change. Compare only what they show.
-        return calls.Select(arguments => new Proposal(
-            observe.Invoke(crdt, arguments)!,
-            other => (observe.Invoke(other, arguments), StateParts.Read(other, "Count"), (other as ResettableCounter)?.Value)));
+        return calls.Select(arguments => observe.Invoke(crdt, arguments)!);
 
         static object KeyOf(object entry) => StateParts.IsPair(entry) ? StateParts.Read(entry, "Key")! : entry;
     }
