@@ -17,7 +17,8 @@ namespace Scuttlegen.Crdt;
 /// contexts still stay compact.
 /// </para>
 /// <para>
-/// In a reducer, use <c>Dot.From(context)</c>. If one action changes one CRDT several times, pass <c>n</c> = 0, 1, 2, … Outside a store,
+/// In a reducer, use <c>Dot.From(context)</c>. If one action changes a set, map or tree several times, pass <c>n</c> = 0, 1, 2, …
+/// An edit of a text or list uses one number for each character or item, so give each action one edit. Outside a store,
 /// keep a counter for each replica and use it as the sequence.
 /// </para>
 /// <para>

@@ -36,9 +36,9 @@ namespace Scuttlegen.Crdt;
 /// replica, and in a reducer that passes <see cref="ReplayContext.Source"/>. Any source may reset the counter.
 /// </para>
 /// <para>
-/// <b>Complexity,</b> for s sources: increment and decrement take O(log s), reading the value O(1), and observing O(s). Resetting the
-/// counts of m sources takes O(m log s). A merge takes O(m log(s/m + 1)), where the smaller side has m sources. The counter keeps each
-/// source's counts and reset counts forever: about 100 bytes per source.
+/// <b>Complexity,</b> for s sources: increment and decrement take O(log s), reading the value O(1), and observing O(s log s).
+/// Resetting the counts of m sources takes O(m log s). A merge takes O(m log(s/m + 1)), where the smaller side has m sources. The counter
+/// keeps each source's counts and reset counts forever: about 100 bytes per source.
 /// </para>
 /// <para>
 /// C. Baquero, P. S. Almeida, C. Lerche, "The Problem with Embedded CRDT Counters and a Solution", PaPoC 2016, describes the anomalies of

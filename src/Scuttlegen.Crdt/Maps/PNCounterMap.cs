@@ -25,7 +25,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for n keys and s sources: a lookup takes O(log n), an increment or decrement O(log n + log s), and a removal
-/// O(log n + s). A merge takes O(m log(n/m + 1)) merges of counters, where the smaller side has m keys. The first read of
+/// O(log n + s log s). A merge takes O(m log(n/m + 1)) merges of counters, where the smaller side has m keys. The first read of
 /// <see cref="Count"/> takes O(n).
 /// </para>
 /// <para>

@@ -6,8 +6,8 @@ namespace Scuttlegen.Sync;
 /// The stored sync status of one log. It is stored under the log's source, because the tabs of a browser share the side store.
 /// </summary>
 /// <remarks>
-/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync, unsent after]</c>. Releases up to 0.5.0
-/// leave out the last two fields, which may be null. Later versions may append fields.
+/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync, unsent after]</c>. Releases up to
+/// 0.5.0 leave out the last two fields, which may be null. Later versions may append fields.
 /// </remarks>
 /// <param name="HasSynced">Whether the store was up to date once.</param>
 /// <param name="LastContact">When the other side last answered.</param>

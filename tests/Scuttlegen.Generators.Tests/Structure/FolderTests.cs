@@ -73,6 +73,7 @@ public sealed class FolderTests
             "Actions", "Authority", "Compaction", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Options", "Output",
             "Ports", "Replica", "Telemetry", "Wire", "Writing",
         ],
+        ["Bridging"] = ["Actions"],
         ["Archives"] =
         [
             "Cuts", "Driver", "Events", "Feeds", "Gossip", "Ids", "Jobs", "Modules", "Options", "Ports", "Replica", "SnapshotTransfer",
