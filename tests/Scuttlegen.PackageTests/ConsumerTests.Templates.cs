@@ -14,7 +14,8 @@ public sealed partial class ConsumerTests
         Assert.True(consumers.IsBuilt(tests), consumers.Output);
         var run = await consumers.RunAsync(tests);
         Assert.True(run.ExitCode == 0, run.Output);
-        Assert.Contains($"Total: {(kind is "offline" or "worker" ? 5 : 3)}, Errors: 0, Failed: 0", run.Output, StringComparison.Ordinal);
+        var total = kind switch { "worker" => 6, "offline" => 5, _ => 3 };
+        Assert.Contains($"Total: {total}, Errors: 0, Failed: 0", run.Output, StringComparison.Ordinal);
     }
 
     /// <summary>Without its script, the page is shown, but its buttons do nothing.</summary>

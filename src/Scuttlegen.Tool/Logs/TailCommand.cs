@@ -19,7 +19,9 @@ internal sealed class TailCommand : ToolCommand<TailCommand.Settings>
         using (var log = await OpenedLog.OpenAsync(terminal, settings, keys, cancellationToken).ConfigureAwait(false))
         {
             var ordered = new OrderedLog(log.Reader, keys);
-            foreach (var update in ordered.ReadLast(settings.Lines, settings.Selects)) Print(update);
+            var last = ordered.ReadLast(settings.Lines, settings.Selects).ToList();
+            last.ForEach(Print);
+            if (last.Count < settings.Lines) LogNotes.OnSnapshot(terminal, ordered);
             LogNotes.OnKeys(terminal, ordered, keys);
             terminal.Flush();
             if (!settings.Follow) return ExitCode.Success;

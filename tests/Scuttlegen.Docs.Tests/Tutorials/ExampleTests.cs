@@ -70,11 +70,12 @@ public sealed partial class ExampleTests
             ["List.cs"] = Regex.Replace(
                 template, @"public sealed record ShoppingList.*?\n}", page[0], RegexOptions.Singleline, Timeout.InfiniteTimeSpan),
             ["Program.cs"] = $$"""
-                using Scuttlegen; using Scuttlegen.Nats.Bridge; using Shopping;
-                var (site, id) = (args[0], args[1]);
-                await using var store = await ShoppingStore.OpenAsync(o => ({{page[1]}}){{page[3]}});
-                await using var office = await ShoppingStore.OpenAsync(o => {{page[5]}});
-                {{page[2]}}{{page[4]}}
+                using Microsoft.AspNetCore.Builder; using Scuttlegen; using Scuttlegen.Nats.Bridge; using Shopping;
+                var (site, app) = (args[0], WebApplication.Create());
+                await using var store = await ShoppingStore.OpenAsync(o => o{{page[2]}});
+                await using var office = await ShoppingStore.OpenAsync(o => {{page[4]}});
+                {{page[1]}}{{page[3]}}
+                async Task WriteAsync(IGossipAction action) => await store.DispatchAsync([action]);
                 static class ApiJson { public static System.Text.Json.Serialization.JsonSerializerContext Default => null!; }
                 """,
         };

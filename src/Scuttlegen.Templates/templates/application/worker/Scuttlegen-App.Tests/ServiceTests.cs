@@ -3,6 +3,8 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.Logging;
+using Scuttlegen;
+using Scuttlegen.Ed25519;
 
 namespace Shopping.Tests;
 
@@ -14,7 +16,15 @@ public sealed class ServiceTests : IDisposable
     // Holds a port without listening on it, so that the tests never reach a real server.
     private readonly Socket _nats = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
 
-    public ServiceTests() => _nats.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+    // Makes the service the owner, so that it may write even if the state has AccessControl.
+    private readonly Genesis _genesis;
+
+    public ServiceTests()
+    {
+        _nats.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        using var key = new FileKeyStore(Path.Combine(_data.FullName, "site.key")).LoadOrCreate();
+        _genesis = Genesis.Create(key.Peer, "test");
+    }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -32,6 +42,14 @@ public sealed class ServiceTests : IDisposable
 
         await using var restarted = new Service(this);
         Assert.Equal("""["milk"]""", await restarted.CreateClient().GetStringAsync("/items", Cancel));
+    }
+
+    [Fact]
+    public async Task An_item_that_the_guard_refuses_is_an_error()
+    {
+        await using var service = new Service(this);
+        var reply = await service.CreateClient().PutAsync($"/items/{new string('x', 101)}", null, Cancel);
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, reply.StatusCode);
     }
 
     [Fact(Timeout = 60_000)]
@@ -52,6 +70,7 @@ public sealed class ServiceTests : IDisposable
         protected override void ConfigureWebHost(IWebHostBuilder builder) => builder
             .UseSetting("ConnectionStrings:nats", $"nats://{test._nats.LocalEndPoint}")
             .UseSetting("Data", test._data.FullName)
+            .UseSetting("Genesis", test._genesis.ToString())
             .UseSetting("SyncTimeoutSeconds", "0.1")
             .ConfigureLogging(logging => logging.ClearProviders());
     }

@@ -7,11 +7,14 @@ using Shopping;
 var builder = WebApplication.CreateSlimBuilder(args);
 var site = builder.Configuration["Site"] ?? Environment.MachineName;
 var data = builder.Configuration["Data"] ?? "data";
+var genesis = builder.Configuration["Genesis"] is { Length: > 0 } text ? Genesis.Parse(text) : null;
+var build = new ApplicationBuild("shopping", typeof(Program).Assembly.GetName().Version?.ToString(3));
 var syncTimeout = TimeSpan.FromSeconds(builder.Configuration.GetValue("SyncTimeoutSeconds", 120.0));
 Directory.CreateDirectory($"{data}/log");
 
 // An update is pending until the archive has it, even if a peer nearby has it.
-builder.Services.AddShoppingStore((_, o) => (o with { PeerName = site, SyncRequiresArchive = true })
+builder.Services.AddShoppingStore((_, o) =>
+    (o with { PeerName = site, Genesis = genesis, Build = build, SyncRequiresArchive = true })
     .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
     .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
     .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json
@@ -31,13 +34,20 @@ app.MapHealthChecks("/health");
 app.MapHealthChecks("/alive", new() { Predicate = check => check.Name == "alive" });
 
 // Add authorization before you open these to others.
-// Declare each return type: the generator of endpoints cannot see the generated members of the store.
+// Declare return types: the generator of endpoints cannot see the generated members of the store.
 app.MapGet("/items", string[] (ShoppingStore store) => [.. store.State.Items]);
-app.MapPut("/items/{name}", async Task (string name, ShoppingStore store) =>
-    await store.DispatchAsync(new ItemAdded(name)));
-app.MapDelete("/items/{name}", async Task (string name, ShoppingStore store) =>
-    await store.DispatchAsync(new ItemBought(name)));
+app.MapPut("/items/{name}", Task<IResult> (string name) => WriteAsync(new ItemAdded(name)));
+app.MapDelete("/items/{name}", Task<IResult> (string name) => WriteAsync(new ItemBought(name)));
 app.Run();
+
+// Answers 422 if a guard refuses the action, for example because this instance has no role.
+async Task<IResult> WriteAsync(IGossipAction action)
+{
+    var store = app.Services.GetRequiredService<ShoppingStore>();
+    if (!store.CanDispatch([action], out var cause)) return Results.Text(cause.Message, statusCode: 422);
+    await store.DispatchAsync([action]);
+    return Results.Ok();
+}
 
 // Native AOT needs to know each type that an endpoint reads or returns.
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
