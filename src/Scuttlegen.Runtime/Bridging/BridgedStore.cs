@@ -90,21 +90,28 @@ public sealed class BridgedStore<TState>
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         while (_driver.Use(_ => _running.TryAdd(receipt.Id, ended.Task) ? null : _running[receipt.Id]) is { } earlier)
             await earlier.ConfigureAwait(false);
+        UnappliedCause? refusal = null;
         try
         {
             if (_driver.Use(_ => FindContent(receipt.Id)) is { } content) return (true, content != receipt.Content, null);
-            var command = new ActionGroup(_kinds.Join([prepare(State)]).Parts) { Accepted = () => _module.Receipts.Add(receipt) };
+            var command = new ActionGroup(_kinds.Join([prepare(State)]).Parts) { Judged = Note };
             await _driver.DispatchJoinedAsync(command, CancellationToken.None).ConfigureAwait(false);
             return default;
         }
         catch (ActionRefusedException refused)
         {
-            return (false, false, refused.Cause ?? new UnappliedCause(UnappliedReason.NotLogged, refused.Kind, Detail: refused.Message));
+            return (false, false, refusal ?? new UnappliedCause(UnappliedReason.NotLogged, refused.Kind, Detail: refused.Message));
         }
         finally
         {
             _driver.Use(_ => _running.Remove(receipt.Id));
             ended.SetResult();
+        }
+
+        void Note(UnappliedCause? cause)
+        {
+            if (cause is null) _module.Receipts.Add(receipt);
+            refusal = cause;
         }
     }
 

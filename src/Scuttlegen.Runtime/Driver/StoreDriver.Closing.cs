@@ -17,7 +17,7 @@ internal sealed partial class StoreDriver<TState>
         {
             _isClosing = true;
             if (_fault is null) _turns.BeginFarewell();
-            var hasNews = _replica.WrittenCount > 0 || _replica.HasUnsent;
+            var hasNews = _replica.WrittenCount > 0 || _turns.HasUnsent;
             connecting = _fault is null && hasNews && _connection.Link is { IsConnecting: true } first ? first : null;
             _isLeaving = connecting is null && _turns.FarewellProgress is null;
         }

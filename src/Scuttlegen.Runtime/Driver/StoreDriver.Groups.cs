@@ -46,6 +46,6 @@ internal sealed partial class StoreDriver<TState>
             parts[i] = parts[i] with { Action = (IGossipAction)signed };
         }
 
-        return new ActionGroup(parts.MoveToImmutable()) { Tag = group.Tag, Accepted = group.Accepted };
+        return new ActionGroup(parts.MoveToImmutable()) { Tag = group.Tag, Judged = group.Judged };
     }
 }

@@ -96,7 +96,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         _sender = new Sender(MaxUnsentBytes, logger);
         _signings = new SigningQueue(options.MaxPendingSignings);
         _published = replica.State;
-        (_flushedCount, _hasUnsent) = (replica.DurableCount, replica.HasUnsent);
+        (_flushedCount, _hasUnsent) = (replica.DurableCount, _turns.HasUnsent);
         _notifier = new Notifier<TState>(() => _published, logger);
         _timer = _time.CreateTimer(static wakeup => ((Wakeup)wakeup!).Set(), _wakeup, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         _closing = new Lazy<Task>(CloseAsync);

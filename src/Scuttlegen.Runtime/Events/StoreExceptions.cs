@@ -15,9 +15,6 @@ public sealed class ActionRefusedException : ArgumentException
     /// <summary>The action's kind.</summary>
     public string Kind { get; }
 
-    /// <summary>Why the action would have had no effect, if it was refused for that reason.</summary>
-    internal UnappliedCause? Cause { get; init; }
-
     /// <summary>Creates the exception for a method of the application that threw.</summary>
     /// <param name="kind">The action's kind.</param>
     /// <param name="method">What the method is: <c>signer</c>, <c>verifier</c> or <c>reducer</c>.</param>

@@ -34,8 +34,11 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
     /// <summary>The extensions for the batch of this update, while it is being dispatched.</summary>
     internal BatchTag Tag { get; init; }
 
-    /// <summary>If set, the update is logged only if it takes effect now. This is then called under the store's lock.</summary>
-    internal Action? Accepted { get; init; }
+    /// <summary>
+    /// If set, the update is logged only if it takes effect now. This is called under the store's lock: with the cause of a refusal, or
+    /// with <see langword="null"/> once the update is logged.
+    /// </summary>
+    internal Action<UnappliedCause?>? Judged { get; init; }
 
     /// <summary>The action with this index, in the order in which they were given to <c>Dispatch</c>.</summary>
     /// <exception cref="IndexOutOfRangeException">There is no such action.</exception>

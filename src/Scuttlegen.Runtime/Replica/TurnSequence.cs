@@ -18,6 +18,9 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
     /// <summary>Whether <see cref="End"/> has returned an output that is not stored yet.</summary>
     public bool IsStoring => _storing is not null;
 
+    /// <inheritdoc cref="Replica{TState}.HasUnsent"/>
+    public bool HasUnsent => replica.HasUnsent;
+
     /// <summary>When the next turn has to begin at the latest, if nothing arrives and no job ends before.</summary>
     public TimeSpan NextDeadline => replica.NextDeadline;
 

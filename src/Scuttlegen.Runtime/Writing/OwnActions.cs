@@ -27,9 +27,13 @@ internal sealed class OwnActions<TState>(
     public Stamp Dispatch(int kind, object action, long wallClock)
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
-        var (tag, accepted) = action is ActionGroup group ? (group.Tag, group.Accepted) : default;
-        if (accepted is not null && FindObstacle(kind, action, wallClock, states: null) is { } cause)
-            throw new ActionRefusedException(cause.Kind ?? ActionGroup.Kind, cause.Message) { Cause = cause };
+        var (tag, judged) = action is ActionGroup group ? (group.Tag, group.Judged) : default;
+        if (judged is not null && FindObstacle(kind, action, wallClock, states: null) is { } cause)
+        {
+            judged(cause);
+            throw new ActionRefusedException(cause.Kind ?? ActionGroup.Kind, cause.Message);
+        }
+
         Unwrap(ref kind, ref action);
         _encoder.IsTrial = false;
         var entry = ToEntry(kind, action, wallClock, out var payload);
@@ -63,7 +67,7 @@ internal sealed class OwnActions<TState>(
             if (timeline.Decoder.HasFeedReadingVerifiers) timeline.Decoder.NoteOwn(in entry, own.Source);
         }
 
-        accepted?.Invoke();
+        judged?.Invoke(null);
         _losses.ReportFound();
         return new Stamp(time, own.Source);
     }

@@ -73,7 +73,10 @@ public sealed class FolderTests
             "Actions", "Authority", "Compaction", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Options", "Output",
             "Ports", "Replica", "Telemetry", "Wire", "Writing",
         ],
-        ["Bridging"] = ["Actions"],
+        ["Bridging"] =
+        [
+            "Actions", "Driver", "Events", "Feeds", "History", "Ids", "Modules", "Options", "Output", "Ports", "Replica", "Wire", "Writing",
+        ],
         ["Archives"] =
         [
             "Cuts", "Driver", "Events", "Feeds", "Gossip", "Ids", "Jobs", "Modules", "Options", "Ports", "Replica", "SnapshotTransfer",
@@ -103,9 +106,9 @@ public sealed class FolderTests
         ],
         ["Store"] =
         [
-            "Actions", "Archives", "Attachments", "Authority", "Binding", "Cuts", "Driver", "Events", "Generated", "History", "Hosting",
-            "HotReload", "Ids", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Tables", "Telemetry",
-            "Wire", "Writing",
+            "Actions", "Archives", "Attachments", "Authority", "Binding", "Bridging", "Cuts", "Driver", "Events", "Generated", "History",
+            "Hosting", "HotReload", "Ids", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Tables",
+            "Telemetry", "Wire", "Writing",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire", "Writing"],
     };

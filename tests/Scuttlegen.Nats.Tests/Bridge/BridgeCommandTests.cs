@@ -79,6 +79,7 @@ public sealed class BridgeCommandTests : BridgeTest
         Assert.Equal("TooLarge", await SendAsync("id", body: Five.PadRight(70_000)));
         Assert.Equal("Refused", await SendAsync("id", "fail", "{}"));
         Assert.Equal("Refused", await SendAsync("id", body: """{"amount":13}"""));
+        Assert.True((await AskAsync("do.add", """{"amount":13}""", "id")).TryGetProperty("decidedBy", out _));
         Assert.Equal("Failed", await SendAsync("id", "divide", """{"amount":0}"""));
 
         Assert.Empty(store.History);
