@@ -109,8 +109,8 @@ public sealed partial class UndoStack<TState>
             }
             finally
             {
-                // This also drops an update whose inverse throws. It would otherwise block all older steps.
-                if (inversion is not { Actions.Count: > 0 }) Shorten(step, 0);
+                // This also drops an update whose inverse throws or would lose work. It would otherwise block all older steps.
+                if (inversion is not { Actions.Count: > 0, Refusal: null }) Shorten(step, 0);
             }
 
             if (inversion is not { Actions.Count: > 0 }) continue;

@@ -50,17 +50,20 @@ public sealed class TreeUndoTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task The_check_level_refuses_the_undo_while_others_have_children_there(bool isRedone)
+    public async Task The_check_level_refuses_that_undo_and_goes_on_with_older_steps(bool isRedone)
     {
         await using var store = await DriveStore.OpenCheckedAsync(Cancel);
         var (ann, bob) = (StackOf(store), StackOf(store));
         ann.Dispatch(new FolderCreated(TreeNodeId.Root));
+        var older = store.State.Tree.Single().Id;
+        ann.Dispatch(new FolderCreated(TreeNodeId.Root));
         if (isRedone) Assert.Null(ann.Undo() ?? ann.Redo());
-        bob.Dispatch(new FolderCreated(store.State.Tree.Single().Id));
+        bob.Dispatch(new FolderCreated(store.State.Tree.Single(node => node.Id != older).Id));
         Assert.Contains("others have put below", ann.Undo()?.Message, StringComparison.Ordinal);
-        Assert.Equal(2, store.State.Tree.Count);
-        Assert.Null(bob.Undo() ?? ann.Undo());
-        Assert.Empty(store.State.Tree);
+        Assert.Equal(3, store.State.Tree.Count);
+
+        Assert.Null(ann.Undo());
+        Assert.Equal((2, false), (store.State.Tree.Count, store.State.Tree.Contains(older)));
     }
 
     [Fact]
