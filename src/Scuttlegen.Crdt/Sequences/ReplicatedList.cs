@@ -163,9 +163,8 @@ public sealed partial class ReplicatedList<T> : IDeltaCrdt<ReplicatedList<T>, Re
     /// <summary>Enumerates the items in the order of the list.</summary>
     public IEnumerator<T> GetEnumerator()
     {
-        foreach (var part in _sequence.Parts())
+        foreach (var part in _sequence.VisibleParts())
         {
-            if (part.Width == 0) continue;
             if (part.Content.Move is { } move) yield return ItemOf(move.Item);
             else foreach (var item in part.Content.Items!) yield return item;
         }

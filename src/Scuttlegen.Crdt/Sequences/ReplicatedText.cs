@@ -84,7 +84,7 @@ public sealed partial class ReplicatedText : IDeltaCrdt<ReplicatedText, Replicat
     public override string ToString()
     {
         var text = new StringBuilder(Length);
-        foreach (var part in _sequence.Parts()) text.Append(part.Content.Text);
+        foreach (var part in _sequence.VisibleParts()) text.Append(part.Content.Text);
         return text.ToString();
     }
 

@@ -20,6 +20,18 @@ internal partial struct Sequence<TSlice>
         while (TryNextPiece(ref place));
     }
 
+    /// <summary>The <see cref="Parts"/> that have a width. Long stretches of tombstones are skipped.</summary>
+    public readonly IEnumerable<Piece<TSlice>> VisibleParts()
+    {
+        if (Width == 0) yield break;
+        FindWidth(0, out var place);
+        for (var left = Width; ; MoveToNextVisible(ref place))
+        {
+            yield return place.Piece;
+            if ((left -= place.Piece.Width) == 0) yield break;
+        }
+    }
+
     /// <summary>The pieces in the order of the document, as long as can be: the same wherever the same elements are.</summary>
     public readonly IEnumerable<Piece<TSlice>> Runs()
     {

@@ -59,12 +59,12 @@ internal static class Workloads
                 $"list with churn at the {place}",
                 ReplicatedList<int>.Empty,
                 (v, s) => v.Count < 9 ? v.Insert(of(v.Count), s.Key, s.Dot) : v.Remove(3, 2),
-                static v => v[^1]);
+                static v => v.Sum());
             AddSequence(
                 $"list with moves to the {place}",
                 ReplicatedList<int>.Empty,
                 (v, s) => v.Count < 9 ? v.Insert(0, s.Key, s.Dot) : v.Move(s.Number % 7, of(8), s.Dot, s.Stamp),
-                static v => v[^1]);
+                static v => v.Sum());
             AddSequence(
                 $"text at the {place}",
                 ReplicatedText.Empty,
@@ -74,7 +74,7 @@ internal static class Workloads
                 $"text with churn at the {place}",
                 ReplicatedText.Empty,
                 (v, s) => v.Length < 9 ? v.Insert(0, "abc", s.Dot) : v.Replace(of(v.Length - 2), 2, "ab", s.Dot),
-                static v => (v.Substring(0, v.Length), v.PrepareDelete(0, v.Length)));
+                static v => (v.ToString(), v.Substring(0, v.Length), v.PrepareDelete(0, v.Length)));
             All[$"marks at the {place}"] = () => Format(of);
         }
     }
