@@ -17,6 +17,7 @@ internal sealed partial class PathRun(ReducerRule.Reading reading, Dictionary<Bo
 
     private readonly Dictionary<object, bool> _conditions = [];
     private readonly HashSet<object> _matched = [];
+    private readonly Dictionary<object, long> _lowerBounds = [];
     private int _stepsLeft = 2000;
     private int _chosen;
     private int _depth;
@@ -96,11 +97,21 @@ internal sealed partial class PathRun(ReducerRule.Reading reading, Dictionary<Bo
     private bool IsLess(object left, object right) => (left, right) switch
     {
         (long x, long y) => x < y,
-
-        // The bound of a loop is tested again with each index.
-        (long and > 0, _) when _conditions.TryGetValue(((object)0L, '<', right), out var began) && began => Holds((left, '<', right)),
+        (long bound, _) => Exceeds(right, bound),
         _ => Holds((left, '<', right), left, right),
     };
+
+    // Lower bounds do not exclude each other. A loop tests its count again with each index, often after a guard has tested it.
+    private bool Exceeds(object value, long bound)
+    {
+        var isBounded = _lowerBounds.TryGetValue(value, out var known);
+        if (isBounded && bound <= known)
+            return true;
+        if (!Holds((bound, '<', value), isBounded ? [] : [value]))
+            return false;
+        _lowerBounds[value] = bound;
+        return true;
+    }
 
     private bool Matches(Term value, IPatternOperation pattern, Scope scope)
     {

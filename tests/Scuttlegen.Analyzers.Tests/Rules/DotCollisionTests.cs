@@ -13,6 +13,7 @@ public sealed class DotCollisionTests
         t = t.Apply(a.E, Dot.From(c, 1)); t = t.Apply(dot: d, edit: a.F);
         t = t.Insert(0, "<b>", d); t = t.Insert(0, "x", Dot.From(c, 2));
         foreach (var e in a.Edits) t = t.Apply(e, d);
+        if (a.Words.Count > 1) for (var i = 0; i < a.Words.Count; i++) o = o.Add(a.Words[i], d);
         foreach (var e in a.Edits) t = t.Apply(e, Dot.From(c, n++));
         foreach (var e in a.Edits) { t = t.Apply(e, Dot.From(c, n)); n = unchecked(n + (a.Flag ? (uint)e.Text.Length : 1)); }
         foreach (var e in a.Edits) { if (e.IsEmpty) continue; t = t.Apply(e, Dot.From(c, n)); n += 1; }
