@@ -141,7 +141,7 @@ public sealed class PlacesTests
         _rejections.Add(other, MemoStore.PlacesOf(new MemoEdited(Behind(Rejected))));
         var text = Apply(Text, Behind(Rejected));
         Assert.Equal(("ab", true), (text.ToString(), text.IsWaiting));
-        Assert.Same(text, Apply(text, Behind(Rejected)));
+        SharedAssert.Same(text, Apply(text, Behind(Rejected)));
         CodecLaws.CheckValue(text);
     }
 

@@ -113,7 +113,7 @@ public sealed class EraseHiddenTests
         var created = Tree.Empty.Create(TreeNodeId.Root, Secret, node.Dot, Peers.Stamp(1, 0));
         var removed = created.Value.Remove(node, Peers.Stamp(2, 0));
         var erased = AssertStaysErased(removed.Value.EraseHidden(""), removed, new(removed, created.Delta));
-        Assert.Same(erased, erased.EraseHidden("").Value);
+        SharedAssert.Same(erased, erased.EraseHidden("").Value);
         var restored = erased.Move(node, TreeNodeId.Root, Peers.Stamp(3, 1)).Value;
         Assert.Equal("", Assert.Single(restored).Value);
 

@@ -220,7 +220,7 @@ public sealed class TextMarksTests
         var erased = writer.Marks.EraseHidden(writer.Text).Value;
         Assert.Equal("[b|link=kept]c[d|link=kept]", Writer.Show(erased, writer.Text));
         Assert.Equal(erased, stale.Merge(writer.Marks).Merge(erased));
-        Assert.Same(erased, erased.EraseHidden(writer.Text).Value);
+        SharedAssert.Same(erased, erased.EraseHidden(writer.Text).Value);
         Assert.Matches("closed.*deleted.*replaced", Encoding.ASCII.GetString(CodecLaws.Encode(writer.Marks)));
         Assert.DoesNotMatch("closed|deleted|replaced", Encoding.ASCII.GetString(CodecLaws.Encode(erased)));
     }

@@ -44,7 +44,7 @@ public sealed class RejectedEditTests
     {
         var text = ReplicatedText.Empty.Insert(0, "milk", Peers.Dot(0, 1)).Value;
         Assert.Equal("milk", text.Reject(text.PrepareReplace(0, 4, "tea"), Peers.Dot(1, 1)).ToString());
-        Assert.Same(text, text.Reject(text.PrepareDelete(0, 4), Peers.Dot(1, 1)));
+        SharedAssert.Same(text, text.Reject(text.PrepareDelete(0, 4), Peers.Dot(1, 1)));
     }
 
     [Fact]
