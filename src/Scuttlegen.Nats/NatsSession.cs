@@ -43,7 +43,7 @@ internal sealed class NatsSession : IAsyncDisposable
     private Task _connecting = Task.CompletedTask;
     private volatile string? _serverError;
 
-    // What the server did not allow this peer, with the last ErrorCount at which it said so.
+    // The server's permission errors, each with the ErrorCount of its last occurrence.
     private readonly ConcurrentDictionary<string, long> _refusals = [];
     private volatile bool _disposing;
 

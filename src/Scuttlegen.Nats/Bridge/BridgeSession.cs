@@ -3,7 +3,7 @@ using System.Threading.Channels;
 
 namespace Scuttlegen.Nats.Bridge;
 
-/// <summary>Keeps a bridge subscribed on one connection, and publishes its changed values. It retries what the server refuses.</summary>
+/// <summary>Keeps a bridge subscribed on one connection, and publishes its changed values. It retries refused subjects.</summary>
 /// <param name="session">The connection.</param>
 /// <param name="inbox">Gets the requests.</param>
 /// <param name="subscriptions">The subjects of requests.</param>
