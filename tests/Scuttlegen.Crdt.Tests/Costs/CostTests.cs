@@ -14,8 +14,8 @@ public sealed class CostTests(CountedLibrary library) : IClassFixture<CountedLib
     public void An_operation_costs_at_most_twice_as_much_at_ten_times_the_size(string workload)
     {
         // The first run initializes the types.
-        library.Measure(workload, 50);
-        var (small, large) = (library.Measure(workload, 500), library.Measure(workload, 5000));
+        library.Measure(workload, Workloads.Small);
+        var (small, large) = (library.Measure(workload, Workloads.Small), library.Measure(workload, Workloads.Large));
         Assert.InRange(large.Steps, 1, 2 * small.Steps);
         Assert.InRange(large.Bytes, 0, 2 * small.Bytes);
     }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections;
 
 namespace Scuttlegen.Crdt.Tests.Costs;
 
@@ -21,10 +22,13 @@ internal readonly record struct Step(int Number, int Author, int Key)
 
 /// <summary>
 /// Each type under the patterns that applications have. An operation changes a value as a reducer does, reads it, and merges the delta
-/// into another replica. All of that is stated to take logarithmic time at most.
+/// into another replica. All of that is stated to take logarithmic time at most. At the end, whole values are merged, enumerated and
+/// erased, which is stated to take that much for each operation.
 /// </summary>
 internal static class Workloads
 {
+    public const int Small = 500, Large = 10 * Small;
+
     private static readonly Dictionary<string, Func<Action<int>>> All = [];
 
     private static readonly (string Name, Func<int, Step> At)[] Patterns =
@@ -186,7 +190,16 @@ internal static class Workloads
                 (values[number % branches], var delta) = change(values[number % branches], at(number));
                 read(all = all.MergeDelta(delta));
             }
+
+            if (number + 1 is Small or Large) UseWhole(values.Aggregate(static (one, other) => one.Merge(other)).Merge(all));
         };
+    }
+
+    private static void UseWhole(object value)
+    {
+        _ = (value as IEnumerable)?.Cast<object>().Count();
+        value.GetType().GetProperty("Count")?.GetValue(value);
+        if (value.GetType().GetMethod("EraseHidden") is { } erase) erase.Invoke(value, new object?[erase.GetParameters().Length]);
     }
 
     private static Action<int> Format(Func<int, int> place)
@@ -197,6 +210,7 @@ internal static class Workloads
             var (step, index) = (new Step(number, number, 0), place(text.Length));
             foreach (var edit in marks.PrepareEdits(text, [new(index, 0, "ab")], [new(index, 1, "link", $"{number}")]))
                 (text, marks) = (text.Apply(edit.Edit, step.Dot), marks.Apply(edit.Marks, step.Dot, step.Stamp));
+            if (number + 1 is Small or Large) marks.Merge(marks.EraseHidden(text)).ToHtml(text);
         };
     }
 }

@@ -56,6 +56,7 @@ internal sealed record Line(BlockKind Kind, int Level, List<Inline> Inlines)
     public static List<Line> Of(IReadOnlyList<FormattedSpan> spans)
     {
         var (lines, inlines, indents) = (new List<Line>(), new List<Inline>(), new Stack<int>());
+        var (pending, pendingLook) = (new System.Text.StringBuilder(), default(Inline));
         foreach (var (_, text, formats) in spans)
         {
             var emphasis = Emphases.Sum(known => formats.GetValueOrDefault(known.Key) == known.Value ? (int)known.Emphasis : 0);
@@ -64,18 +65,26 @@ internal sealed record Line(BlockKind Kind, int Level, List<Inline> Inlines)
             {
                 if (index > 0) EndLine(formats.GetValueOrDefault(FormatKeys.Block));
                 if (part.Length == 0) continue;
-                if (inlines is [.., var last] && last with { Text = "" } == look) inlines[^1] = look with { Text = last.Text + part };
-                else inlines.Add(look with { Text = part });
+                if (look != pendingLook) EndInline();
+                pendingLook = look;
+                pending.Append(part);
             }
 
             if (text.Length == 0) EndLine(formats[FormatKeys.Block]);
         }
 
-        if (inlines.Count > 0) EndLine(null);
+        if (pending.Length > 0) EndLine(null);
         return lines;
+
+        void EndInline()
+        {
+            if (pending.Length > 0) inlines.Add(pendingLook with { Text = pending.ToString() });
+            pending.Clear();
+        }
 
         void EndLine(string? block)
         {
+            EndInline();
             var (kind, level) = Parse(block);
             var line = new Line(kind, level, inlines);
 
