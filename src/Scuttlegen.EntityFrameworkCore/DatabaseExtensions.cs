@@ -142,16 +142,20 @@ public static class DatabaseExtensions
         var source = new MirrorSource(notes, typeof(TContext), typeof(TRow), (db, room) => query((TContext)db, room));
         notes.Sources.Add(source);
         Find<ChangeInterceptor>(rooms.Services).Single().Sources.Add(source);
+        var key = OwnEdits<TState, TKey, TRow>.KeyName;
         duties.Mirrors.Add(new Mirror<TState, TKey, TRow>(table, (room, services, cancellationToken) =>
-            source.ReadAsync<TRow>(services.GetRequiredService<TContext>(), room, cancellationToken))
+            source.ReadAsync<TRow>(services.GetRequiredService<TContext>(), room, static all => all, cancellationToken))
         {
             Database = new ContextSnapshots(typeof(TContext)),
+            Check = new EditCheck<TState, TKey, TRow>(table, () => source.Moves.Count, ReadSomeAsync),
         });
-        var key = OwnEdits<TState, TKey, TRow>.KeyName;
         duties.OwnEdits.Add((room, log) => new OwnEdits<TState, TKey, TRow>(
             log, table, new EditedRows<TContext, TKey, TRow>(db => query(db, room), key, log.Logger).ReadAsync));
         duties.AddToBuild(typeof(TRow).Name, query);
         return rooms;
+
+        Task<TRow[]> ReadSomeAsync(TKey[] keys, string room, IServiceProvider services, CancellationToken token) => source.ReadAsync<TRow>(
+            services.GetRequiredService<TContext>(), room, all => EditedRows<TContext, TKey, TRow>.Narrow(all, key, keys), token);
     }
 
     private static IEnumerable<T> Find<T>(IServiceCollection services) =>

@@ -24,7 +24,7 @@ internal sealed class EditedRows<TContext, TKey, TRow>(Func<TContext, IQueryable
         await transaction.CreateSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
         try
         {
-            return await Narrow(query(db), keys).AsNoTracking().ToArrayAsync(cancellationToken).ConfigureAwait(false);
+            return await Narrow(query(db), keyName, keys).AsNoTracking().ToArrayAsync(cancellationToken).ConfigureAwait(false);
         }
         catch (Exception failure) when (
             !cancellationToken.IsCancellationRequested && DatabaseErrors.Classify(failure) is not DatabaseError.Conflict)
@@ -36,7 +36,8 @@ internal sealed class EditedRows<TContext, TKey, TRow>(Func<TContext, IQueryable
         }
     }
 
-    private IQueryable<TRow> Narrow(IQueryable<TRow> rows, TKey[] keys)
+    /// <summary>Filters a query by keys. With composite keys, further rows may match.</summary>
+    public static IQueryable<TRow> Narrow(IQueryable<TRow> rows, string keyName, TKey[] keys)
     {
         var binder = new MemberBinder();
         rows = rows.Provider.CreateQuery<TRow>(binder.Visit(rows.Expression));

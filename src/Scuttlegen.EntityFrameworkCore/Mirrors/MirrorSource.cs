@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace Scuttlegen.Rooms;
@@ -12,6 +13,7 @@ namespace Scuttlegen.Rooms;
 internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Func<DbContext, string, IQueryable<object>> query)
 {
     private static readonly AsyncLocal<MirrorSource?> Current = new();
+    private static readonly AsyncLocal<bool> IsBuilding = new();
 
     private ImmutableHashSet<string> _tables = ImmutableHashSet.Create<string>(StringComparer.OrdinalIgnoreCase);
     private volatile TableGraph? _graph;
@@ -28,14 +30,17 @@ internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Fu
 
     public Type Row => row;
 
+    public RowMoves Moves { get; } = new();
+
     /// <summary>The application's functions that return the room of an entity.</summary>
     public List<Locator> Locators { get; } = [];
 
     /// <summary>Whether a query was built. Until then, any table may matter.</summary>
     public bool IsKnown => _graph is not null;
 
-    public Task<TRow[]> ReadAsync<TRow>(DbContext db, string room, CancellationToken cancellationToken)
-        where TRow : class => RunAsync(db, room, rows => ((IQueryable<TRow>)rows).AsNoTracking().ToArrayAsync(cancellationToken));
+    public Task<TRow[]> ReadAsync<TRow>(
+        DbContext db, string room, Func<IQueryable<TRow>, IQueryable<TRow>> narrow, CancellationToken cancellationToken)
+        where TRow : class => RunAsync(db, room, rows => narrow((IQueryable<TRow>)rows).AsNoTracking().ToArrayAsync(cancellationToken));
 
     /// <summary>Builds the query of a room, only to learn from it.</summary>
     public Task<bool> LearnAsync(DbContext db, string room) => RunAsync(db, room, static _ => Task.FromResult(true));
@@ -44,8 +49,16 @@ internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Fu
     {
         var (graph, names) = (TableGraph.Of(db.Model), SqlText.FindNames(sql));
         if (names.Exists(each => each.IsSource ? !graph.HasTable(each.Name) : graph.HasFunction(each.Name))) _readsAnything = true;
-        ImmutableInterlocked.Update(ref _tables, known => known.Union(names.Select(static each => each.Name).Where(graph.HasTable)));
+        var tables = names.Select(static each => each.Name).Where(graph.HasTable).Distinct().ToList();
+        Moves.Learn(sql, tables.SelectMany(graph.ColumnsOf), isInput: IsBuilding.Value);
+        ImmutableInterlocked.Update(ref _tables, known => known.Union(tables));
     }
+
+    /// <summary>Whether a save may add a row to the query of some room, or take one out of it.</summary>
+    public bool MayMoveRows(List<EntityEntry> changed) => changed.GroupBy(static entry => (Type: entry.Metadata, entry.State))
+        .Where(group => SavedRooms.Concerns(this, group.Key.Type, group.Key.State))
+        .Any(group => _readsAnything || _graph != TableGraph.Of(group.Key.Type.Model)
+            || TableGraph.TablesOf(group.Key.Type).Any(_graph.HasTriggers) || group.Any(Moves.MayFollowFrom));
 
     public bool Reads(IEntityType entity) => ReadsAny(TableGraph.TablesOf(entity));
 
@@ -65,8 +78,9 @@ internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Fu
 
     private async Task<T> RunAsync<T>(DbContext db, string room, Func<IQueryable<object>, Task<T>> run)
     {
-        Current.Value = this;
+        (Current.Value, IsBuilding.Value) = (this, true);
         var rows = query(db, room);
+        IsBuilding.Value = false;
         if (db.Database.IsRelational())
         {
             // A split query shows only its first command, and runs the others only if there are rows.

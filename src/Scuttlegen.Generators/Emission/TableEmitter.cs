@@ -65,6 +65,7 @@ internal static class TableEmitter
         StateEmitter.EmitTableMembers(writer, binding);
         AuthorityEmitter.EmitTableMembers(writer, binding);
         EmitEditedTables(writer, store);
+        MirrorEmitter.Emit(writer, binding);
         if (binding.Store.Access is { } access)
         {
             writer.Line()

@@ -73,7 +73,10 @@ internal sealed record TableModel(
     string Rules,
     string PatchType,
     EquatableArray<string> LockedByGuard,
-    string ListedRules);
+    string ListedRules)
+{
+    public bool IsMirrored { get; init; }
+}
 
 /// <summary>Who may dispatch an action.</summary>
 /// <param name="Name">The name of its guard.</param>

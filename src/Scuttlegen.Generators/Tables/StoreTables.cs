@@ -8,6 +8,9 @@ namespace Scuttlegen.Generators.Tables;
 /// <summary>Gives a store the reducers and guards of its tables. From there on they are bound like those that a library brings.</summary>
 internal static class StoreTables
 {
+    /// <summary>The reducer of all generated edits.</summary>
+    public const string Reducer = TableTypes.Code + "Apply";
+
     private const string EditedBy = "EditedBy", Mirrored = "Mirrored", AllowsMissingRows = "AllowsMissingRows";
     private const int RowEdits = 3;
 
@@ -50,7 +53,10 @@ internal static class StoreTables
                 : "";
             var table = new TableModel(
                 slice.Name, edits, right, rules.ResultGuards(slice, store.AllRulesSince).ToEquatableArray(), Join(texts) + later,
-                $"{TableTypes.Namespace}.Patch<{TypeNames.InText(row)}>", locked, Join(listed) + later);
+                $"{TableTypes.Namespace}.Patch<{TypeNames.InText(row)}>", locked, Join(listed) + later)
+            {
+                IsMirrored = Find(property, Mirrored) is not null,
+            };
             store = store with { Tables = store.Tables.Append(table).ToEquatableArray() };
 
             void Add(ActionFacts[] actions, RightModel right, string verb, IEnumerable<GuardModel> checks)
@@ -114,7 +120,7 @@ internal static class StoreTables
         StoreModel store, SliceModel slice, ActionFacts[] edits, RightModel right, IEnumerable<GuardModel> checks)
     {
         var reducers = edits.Select(edit => new ReducerModel(
-            "Scuttlegen.Tables.TableCode.Apply", TableTypes.Code + "Apply", right.Name, slice.Type, AcceptsNullState: false,
+            "Scuttlegen.Tables.TableCode.Apply", Reducer, right.Name, slice.Type, AcceptsNullState: false,
             ReturnsNull: false, edit.Type, IsWide: false, edit, slice.Name, TakesContext: false, KeptDraws: default, Commutes: false,
             VersionRange.All, ReadsVersion: false, Use: null, CodeHash: "", slice.Type));
         var rights = edits.Select(edit => Rights.GuardOf(right, edit, store)).OfType<GuardModel>();

@@ -161,6 +161,11 @@ internal sealed class Decider<TState> : IRoomWork
             _failures.Forget(key);
             return null;
         }
+        catch (StaleMirrorsException)
+        {
+            // The update stays pending, and the refresh is next.
+            return null;
+        }
         catch (Exception failure)
         {
             // Handlers and database providers may throw anything, also when they are cancelled.
@@ -171,6 +176,7 @@ internal sealed class Decider<TState> : IRoomWork
         }
         finally
         {
+            if (update is not null) _lender.Early.EndAttempt(update);
             _isBusy = false;
         }
     }
@@ -180,8 +186,9 @@ internal sealed class Decider<TState> : IRoomWork
     {
         update = null;
         if ((_lender.IsInDoubt || _mustReconcile) && IsDue(Reconciling)) return true;
-        if (!_lender.MayDecide) return false;
-        update = _failures.IsEmpty ? _lender.FindDecidable().FirstOrDefault() : ChooseNext();
+        update = !_lender.MayDecide ? _lender.Early.FindAllowed()
+            : _failures.IsEmpty ? _lender.FindDecidable().FirstOrDefault()
+            : ChooseNext();
         return update is not null;
     }
 
@@ -226,6 +233,7 @@ internal sealed class Decider<TState> : IRoomWork
         if (entry is not null) update = update.WithKey(ScheduledKey.Of(entry.Value.Key, update));
         var attempt = new DecisionAttempt<TState>(_room, _log, lent, update)
         {
+            Early = _lender.Early,
             Stamp = guarded.Stamp,
             Proposed = guarded.State,
             EarlierKey = earlier,

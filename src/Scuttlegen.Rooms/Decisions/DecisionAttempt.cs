@@ -24,6 +24,8 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
     private bool _isWritingOwnRows;
     private HostUpdate? _refused;
 
+    public required EarlyDecisions<TState> Early { get; init; }
+
     public required string? EarlierKey { get; init; }
 
     public required Stamp Stamp { get; init; }
@@ -70,8 +72,19 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         return decided;
     }
 
-    public Task CheckSavedAsync(Func<Task<bool>> isIgnored, CancellationToken cancellationToken) =>
-        log.CheckSaved?.Invoke(lent.State, Trial!.State, isIgnored, cancellationToken) ?? Task.CompletedTask;
+    public Task CheckSavedAsync(Func<Task<bool>> isIgnored, CancellationToken cancellationToken)
+    {
+        return log.CheckSaved?.Invoke(lent.State, Trial!.State, IsIgnoredAsync, cancellationToken) ?? Task.CompletedTask;
+
+        async Task<bool> IsIgnoredAsync()
+        {
+            if (!await isIgnored().ConfigureAwait(false)) return false;
+
+            // The loss shows only if the replaced rows are those of the database.
+            Early.Exclude(update);
+            return true;
+        }
+    }
 
     public void BeginCommit()
     {
@@ -110,7 +123,12 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
                 shown = await table.ForHandlerAsync(shown, Author, services, cancellationToken).ConfigureAwait(false);
             _asked = part;
             var call = new DecisionCall<TState>(shown, lent.State, UserId, lent.ServerTime, services, cancellationToken);
-            var outcome = await handle(room.Name, call).ConfigureAwait(false);
+            var handling = handle(room.Name, call);
+            await ((Task)handling).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (call.IsStateRead) Early.Exclude(update);
+            var outcome = await handling.ConfigureAwait(false);
+            if (outcome.Answers.Any(answer => Early.MayUseMirrors(answer) || EffectRoute.IsRowEdit(answer.GetType())))
+                Early.Exclude(update);
             if (!outcome.IsAccepted) return (update.Rejected(Cause(Refused) with { Kind = part.Kind }, outcome.Reason), null);
             answers.AddRange(outcome.Answers);
             await save().ConfigureAwait(false);

@@ -36,7 +36,19 @@ internal sealed class HostDecisions<TState>
 
 /// <summary>One call of a decision's handler. The update is one action, after its upcasts; the state is that before its group.</summary>
 internal sealed record DecisionCall<TState>(
-    Update Update, TState State, string? UserId, DateTimeOffset ServerTime, IServiceProvider Services, CancellationToken CancellationToken);
+    Update Update, TState State, string? UserId, DateTimeOffset ServerTime, IServiceProvider Services, CancellationToken CancellationToken)
+{
+    public bool IsStateRead { get; private set; }
+
+    public TState State
+    {
+        get
+        {
+            IsStateRead = true;
+            return field;
+        }
+    } = State;
+}
 
 /// <summary>A handler's verdict, with its answers or its reason.</summary>
 internal sealed record Outcome(bool IsAccepted, IGossipAction[] Answers, IReason? Reason);

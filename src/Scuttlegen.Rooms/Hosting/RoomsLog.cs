@@ -18,6 +18,10 @@ internal static partial class RoomsLog
         + "Its decision may have normalized the change, saved it outside of the mirror's query, or not saved it.")]
     public static partial void EditUndone(this ILogger logger, string room, string row, object key);
 
+    [LoggerMessage(4231, LogLevel.Information, "A mirror's query has failed for single keys in the room '{Room}'. "
+        + "While it does, edits of its rows wait for a full refresh.")]
+    public static partial void RefreshNotShared(this ILogger logger, Exception exception, string room);
+
     [LoggerMessage(4103, LogLevel.Error, "A projection of the room '{Room}' has failed. It is tried again.")]
     public static partial void ProjectionFailed(this ILogger logger, Exception exception, string room);
 

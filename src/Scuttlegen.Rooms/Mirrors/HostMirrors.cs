@@ -8,7 +8,7 @@ internal sealed class HostMirrors<TState>
 #pragma warning restore CA1001
 {
     // A room's decisions wait while one of its mirrors reads.
-    private static readonly TimeSpan LongestQuery = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan LongestQuery = TimeSpan.FromMinutes(2), LongestQuestion = TimeSpan.FromSeconds(10);
 
     // How long a room may keep a slot while it waits for one of its decisions.
     private static readonly TimeSpan LongestUnusedSlot = TimeSpan.FromSeconds(1);
@@ -45,29 +45,51 @@ internal sealed class HostMirrors<TState>
     }
 
     /// <summary>Reads the rows of an open room, and uses them. Its decisions wait from the beginning of the queries until then.</summary>
+    /// <param name="room">The room.</param>
+    /// <param name="lender">Its rounds.</param>
+    /// <param name="held">Holds its decisions back already, if set. This call disposes it.</param>
+    /// <param name="use">Gets the rows.</param>
+    /// <param name="stop">Ends the work.</param>
     public async Task<MirrorReading<TState>> ReadAsync(
-        string room, RoundLender<TState> lender, Func<MirrorReading<TState>, Task> use, CancellationToken stop)
+        string room, RoundLender<TState> lender, IDisposable? held, Func<MirrorReading<TState>, Task> use, CancellationToken stop)
     {
-        using var holding = await TakeSlotAndBeginAsync(lender, stop).ConfigureAwait(false);
+        using var holding = await TakeSlotAndBeginAsync(lender, held, stop).ConfigureAwait(false);
         var reading = await QueryInSlotAsync(room, stop).ConfigureAwait(false);
         await use(reading).ConfigureAwait(false);
         return reading;
     }
 
+    /// <summary>Asks about a few rows of a room. Its decisions wait meanwhile, so the answer is no if no slot is free.</summary>
+    public async Task<bool> AskAsync(string room, RowQuestion question, CancellationToken stop)
+    {
+        using var timeout = new CancellationTokenSource(LongestQuestion, _time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
+        var token = either.Token;
+        if (!await _slots.WaitAsync(0, token).ConfigureAwait(false)) return false;
+        try
+        {
+            return await _scopes.RunAsync(room, userId: null, scope => question(room, scope, token)).WaitAsync(token).ConfigureAwait(false);
+        }
+        finally
+        {
+            _slots.Release();
+        }
+    }
+
     /// <summary>Holds no decision back while it waits for a slot, and keeps no slot for long while it waits for a decision.</summary>
-    private async Task<IDisposable> TakeSlotAndBeginAsync(RoundLender<TState> lender, CancellationToken stop)
+    private async Task<IDisposable> TakeSlotAndBeginAsync(RoundLender<TState> lender, IDisposable? held, CancellationToken stop)
     {
         while (true)
         {
+            if (held is not null && await _slots.WaitAsync(0, CancellationToken.None).ConfigureAwait(false)) return held;
+            held?.Dispose();
             await _slots.WaitAsync(stop).ConfigureAwait(false);
             var beginning = lender.BeginMirrorReadAsync(stop);
             await ((Task)beginning.WaitAsync(LongestUnusedSlot, _time, CancellationToken.None))
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (beginning.IsCompletedSuccessfully) return await beginning.ConfigureAwait(false);
             _slots.Release();
-            var reading = await beginning.ConfigureAwait(false);
-            if (await _slots.WaitAsync(0, CancellationToken.None).ConfigureAwait(false)) return reading;
-            reading.Dispose();
+            held = await beginning.ConfigureAwait(false);
         }
     }
 

@@ -14,6 +14,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private readonly Task _firstAttempt;
     private readonly Lock _gate = new();
     private readonly MirrorGuard<TState> _guard;
+    private readonly EditBacklog<TState> _backlog;
     private readonly Dictionary<Mirror<TState>, UndoneEdits> _undone;
 
     // The mirrors that this opening has not refreshed yet, and whose tables may be empty.
@@ -25,11 +26,13 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private Refresh? _unfinished;
 
     /// <summary>Call this before the store's first turn.</summary>
-    public MirrorConsumer(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room, List<Backlog> earlier)
+    public MirrorConsumer(
+        RoundLender<TState> lender, HostMirrors<TState> mirrors, Decider<TState>? decider, string room, List<Backlog> earlier)
     {
         _lender = lender;
         _mirrors = mirrors;
         _room = room;
+        _backlog = new EditBacklog<TState>(lender, mirrors, room, () => decider?.IsFailing == true);
         _unfilled = [.. mirrors.All];
         _undone = mirrors.All.ToDictionary(
             static mirror => mirror,
@@ -108,13 +111,14 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private void NoteEdit(TState before, TState after)
     {
         foreach (var (mirror, undone) in _undone) undone.Note(mirror.HashReplaced(before, after));
-        Ask();
+        Ask(isUrgent: false);
     }
 
     private async Task CheckSavedAsync(TState before, TState after, Func<Task<bool>> isIgnored, CancellationToken cancellationToken)
     {
         if (_undone.Keys.All(each => each.TableIn(before).Equals(each.TableIn(after))) || !await isIgnored().ConfigureAwait(false)) return;
         foreach (var (mirror, undone) in _undone) undone.NoteUnsaved(mirror.HashReplaced(before, after));
+        _ = Ask();
         await StoreEditsAsync(cancellationToken).ConfigureAwait(false);
     }
 
@@ -123,18 +127,26 @@ internal sealed class MirrorConsumer<TState> : Consumer
         foreach (var undone in _undone.Values) await undone.StoreAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    private Task<Exception?> Ask()
+    private Task<Exception?> Ask(bool isUrgent = true)
     {
         lock (_gate)
         {
             _next.Since ??= _lender.Log.Time.GetUtcNow();
+            _next.IsUrgent |= isUrgent;
             _next.Asked.TrySetResult();
             return _next.Ended.Task;
         }
     }
 
+    private bool IsUrgent()
+    {
+        lock (_gate) return _next.IsUrgent || _unfinished is not null;
+    }
+
     private async Task RunAsync(CancellationToken stop)
     {
+        var held = await _backlog.ShareAsync(IsUrgent, stop).ConfigureAwait(false);
+        _backlog.NoteReading();
         var refresh = _next;
         lock (_gate)
         {
@@ -147,7 +159,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
         var hasNews = false;
         try
         {
-            var reading = await _mirrors.ReadAsync(_room, _lender, read => WriteAsync(read, stop), stop).ConfigureAwait(false);
+            var reading = await _mirrors.ReadAsync(_room, _lender, held, read => WriteAsync(read, stop), stop).ConfigureAwait(false);
             await _lender.Log.PeekStateAsync(known: -1, stop).ConfigureAwait(false);
             hasNews = ImmutableInterlocked.Update(ref _unfilled, all => all.Except(reading.Results.Keys));
             first = reading.Failure;
@@ -174,11 +186,15 @@ internal sealed class MirrorConsumer<TState> : Consumer
         foreach (var (mirror, (wanted, _, _)) in tables)
             await _undone[mirror].CheckAsync(replaced => mirror.FindUndone(replaced, lent.State, wanted), stop).ConfigureAwait(false);
         if (trial is not null) await lent.WriteAsync(trial, stop).ConfigureAwait(false);
+        if (reading.Failure is null) _backlog.NoteRefreshed(trial is null ? lent.State : trial.State);
     }
 
     private sealed class Refresh
     {
         public DateTimeOffset? Since { get; set; }
+
+        /// <summary>Whether anything but the room's own edits has asked for it.</summary>
+        public bool IsUrgent { get; set; }
 
         public TaskCompletionSource Asked { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

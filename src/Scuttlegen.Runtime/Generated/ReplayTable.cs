@@ -321,6 +321,9 @@ public abstract class ReplayTable<TState>
     /// <summary>The table of a state that a generated edit changes; <see langword="null"/> for other actions.</summary>
     public virtual object? EditedTableIn(TState state, object action) => null;
 
+    /// <summary>Whether the application's own guards or reducers of an action may read or change a mirrored table.</summary>
+    public virtual bool MayUseMirrors(Type action) => true;
+
     /// <summary>The role of a peer in a state; that of a writer if the state has no <see cref="AccessControl"/>.</summary>
     public virtual AccessRole RoleIn(TState state, PeerId peer) => AccessRole.Writer;
 

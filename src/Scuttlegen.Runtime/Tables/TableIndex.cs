@@ -21,6 +21,9 @@ internal abstract class TableIndex<TKey, TRow>
     /// <summary>Whether a change, which this index contains, has given a row the unique values of another one.</summary>
     public abstract bool Clashes(TRow? before, TRow after);
 
+    /// <summary>Whether <see cref="Clashes"/> depends on the other rows.</summary>
+    public abstract bool MayClash(TRow? before, TRow after);
+
     public abstract TableIndex<TKey, TRow> With(TRow? before, TRow? after);
 
     public abstract TableIndex<TKey, TRow> Build(IEnumerable<TRow> rows);
@@ -63,9 +66,11 @@ internal sealed class TableIndex<TKey, TRow, TEntry>(IndexSchema<TKey, TRow, TEn
 
     public override int Compare(TRow one, TRow other) => schema.Format.Compare(schema.EntryOf(one), schema.EntryOf(other));
 
+    public override bool MayClash(TRow? before, TRow after) => schema.Clash is not null && (before is null || Compare(before, after) != 0);
+
     public override bool Clashes(TRow? before, TRow after)
     {
-        if (schema.Clash is not { } clash || (before is not null && Compare(before, after) == 0)) return false;
+        if (schema.Clash is not { } clash || !MayClash(before, after)) return false;
         var entry = schema.EntryOf(after);
         var position = entries.CountBelow(entry);
         return (position > 0 && clash(entry, entries[position - 1])) || (position + 1 < Count && clash(entry, entries[position + 1]));

@@ -33,7 +33,7 @@ public sealed class HostSimulationTests
             "a crash", "a frozen host", "a commit without an answer", "a stale claim", "an unlogged decision", "a reason",
             "an order beside a broken one", "a skipped fee", "a restore beside the database", "a missed decision", "an accepted undo",
             "a first sync", "a half-read order", "an undo on an older device", "a horizon",
-            "a normalized edit", "a row outside of the query", "an unsaved edit", "a returned cut",
+            "a normalized edit", "a row outside of the query", "an unsaved edit", "a returned cut", "a shared refresh",
         ];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }

@@ -21,6 +21,8 @@ internal sealed class HostUpdate(PendingUpdate pending)
 
     public string? Kind => pending.Kind;
 
+    public IReadOnlyList<object?> Actions => pending.Entry.Action is ActionGroup group ? group : [pending.Entry.Action];
+
     public Update ToUpdate(Stamp stamp) =>
         new(stamp, pending.Entry.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(pending.Entry.WallClock), Kind, pending.Entry.Action);
 

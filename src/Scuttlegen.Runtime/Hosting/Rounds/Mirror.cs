@@ -34,6 +34,9 @@ internal abstract class Mirror<TState>
 
     public MirrorDatabase? Database { get; init; }
 
+    /// <summary>Without it, a refresh follows each edit.</summary>
+    public IEditCheck<TState>? Check { get; init; }
+
     public abstract object TableIn(TState state);
 
     public abstract bool IsEmptyIn(TState state);

@@ -32,7 +32,7 @@ internal sealed class MirrorGuard<TState>
 
     private string? Refuse(PendingUpdate update, List<TState> states)
     {
-        IReadOnlyList<object?> actions = update.Entry.Action is ActionGroup group ? group : [update.Entry.Action];
+        var actions = new HostUpdate(update).Actions;
         if (FindChanged(actions, states, wanted: static _ => true) is null) return null;
         if (!update.IsAnswer && FindChanged(actions, states, NeedsNoDecision) is { } changed)
             return $"it changes mirrored rows of '{changed.Row.Name}', and the host has no decision for it.";

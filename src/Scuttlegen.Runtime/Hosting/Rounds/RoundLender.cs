@@ -23,6 +23,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     {
         _log = log;
         _decided = decided;
+        Early = new EarlyDecisions<TState>(this);
         _authority = log.Authority;
         _order = new DecisionOrder<TState>(_authority, NeedsDecision);
         _isInDoubt = wasInterrupted && decided.Count > 0;
@@ -31,6 +32,8 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     }
 
     public FinalLog<TState> Log => _log;
+
+    public EarlyDecisions<TState> Early { get; }
 
     /// <summary>The actions that need a decision too, but have no handler in this build.</summary>
     public required IReadOnlySet<Type> Lacking { get; init; }
@@ -72,12 +75,17 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     }
 
     /// <summary>The updates whose decisions can begin. Call it only in the condition of <see cref="BorrowAsync"/>.</summary>
-    public IEnumerable<HostUpdate> FindDecidable() => _authority.Order.Pending.Ready.Count == 0
-        ? []
-        : _order.Classify(PendingOrder.Arrange(_authority.Order.Pending, _authority.Parts.Feeds, _authority.Order.Decided))
-            .TakeWhile(static item => item.Turn != Turn.Ordinary)
-            .Where(static item => item.Turn == Turn.Decision)
-            .Select(static item => new HostUpdate(item.Update));
+    public IEnumerable<HostUpdate> FindDecidable() => Classify()
+        .TakeWhile(static item => item.Turn != Turn.Ordinary)
+        .Where(static item => item.Turn == Turn.Decision)
+        .Select(static item => new HostUpdate(item.Update));
+
+    /// <summary>The first update if it needs a decision, and the following ones that need none. Needs the lock and a lent round.</summary>
+    public List<HostUpdate> FindNextWithFollowers() =>
+    [
+        .. Classify().TakeWhile((item, index) => NeedsDecision(item.Update) == (index == 0))
+            .Select(static item => new HostUpdate(item.Update)),
+    ];
 
     /// <inheritdoc cref="DecisionOrder{TState}.SetAside"/>
     public void SetAside(HostUpdate update, IReadOnlySet<PeerId> user)
@@ -193,6 +201,10 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         // A restored storage has a new source.
         if (_authority.Order.Chain.End is var end && end.Writer != _authority.Self) RestoredEnd = (long)end.Position;
     }
+
+    private IEnumerable<(PendingUpdate Update, Turn Turn)> Classify() => _authority.Order.Pending.Ready.Count == 0
+        ? []
+        : _order.Classify(PendingOrder.Arrange(_authority.Order.Pending, _authority.Parts.Feeds, _authority.Order.Decided));
 
     private bool Add(Request request)
     {

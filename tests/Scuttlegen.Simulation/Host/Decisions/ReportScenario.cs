@@ -13,7 +13,7 @@ public sealed partial record Label(int Id, string Text, bool IsElsewhere);
 [GossipAction]
 public sealed partial record Labelled(Label Label, bool IsSaved);
 
-public sealed record Shelf(AccessControl Access, [Mirrored] Table<int, Label> Labels)
+public sealed record Shelf(AccessControl Access, [Mirrored, EditedBy(AccessRole.Writer)] Table<int, Label> Labels)
 {
     public static Shelf Initial { get; } = new(AccessControl.Initial, []);
 }
@@ -27,7 +27,8 @@ public sealed partial class ShelfStore
 
 /// <summary>
 /// A handler trims texts and saves rows that the mirror leaves out, while the host crashes, cuts its log, and is restored as the guide
-/// says. Nothing is lost, so nothing may be reported. An edit that the handler ignores must be reported.
+/// says. Nothing is lost, so nothing may be reported. An edit that the handler ignores must be reported. No patch of a backlog may
+/// reach its handler after an earlier one has moved its row.
 /// </summary>
 internal sealed class ReportScenario(World world, SimulatedProcess clock, HostDisk disk)
 {
@@ -40,7 +41,8 @@ internal sealed class ReportScenario(World world, SimulatedProcess clock, HostDi
     private SimulatedHost? _host;
     private RoomHost<Shelf> _rooms = null!;
     private HostDisk _disk = disk;
-    private bool _hasCut;
+    private bool _hasCut, _hasPatchedMovedRow;
+    private long _moves;
 
     public static async Task RunAsync(World world)
     {
@@ -57,7 +59,7 @@ internal sealed class ReportScenario(World world, SimulatedProcess clock, HostDi
         await EditAsync();
         await SettleAsync();
         using var backup = await _disk.BackUpAsync();
-        Func<Task>[] steps = [EditAsync, EditAsync, EditAsync, EditAsync, MoveAsync, RestartAsync, CutAsync];
+        Func<Task>[] steps = [EditAsync, EditAsync, EditAsync, EditAsync, SendBacklogAsync, MoveAsync, RestartAsync, CutAsync];
         foreach (var step in world.Random.GetItems(steps, Steps))
         {
             await step();
@@ -92,6 +94,34 @@ internal sealed class ReportScenario(World world, SimulatedProcess clock, HostDi
         if (shown is null && label.IsElsewhere) world.See("a row outside of the query");
         store.Dispatch(new Labelled(label, IsSaved: true));
     }
+
+    private async Task SendBacklogAsync()
+    {
+        var labels = Enumerable.Range(10, 6).Select(static id => new Label(id, "new", IsElsewhere: false)).ToArray();
+        await SettleAsync();
+        foreach (var label in labels) _ledger.Content = _ledger.Content with { Labels = _ledger.Content.Labels.Set(label) };
+        await _rooms.RefreshAsync();
+        await SettleAsync();
+        var store = await _device.OpenAsync(Room);
+        foreach (var label in world.Random.GetItems(labels, 12))
+            store.Dispatch(label.PreparePatch(label with { Text = world.Any(["tea ", "rum", "gin", "move"]) }));
+        await SettleAsync();
+        Assert.False(_hasPatchedMovedRow);
+        Assert.Equal(ReadLabels(), store.State.Labels.ToArray());
+    }
+
+    /// <summary>One text also moves the next row out of the query.</summary>
+    private Task<Outcome> PatchAsync(string room, DecisionCall<Shelf> call) => Ledger.ChangeLabelsAsync(call, labels =>
+    {
+        var (key, patch) = (RowPatched<int, Label>)call.Update.Action!;
+        var label = Normalize(patch.ApplyTo(labels[key]));
+        _hasPatchedMovedRow |= label.IsElsewhere;
+        if (label.Text != "move") return labels.Set(label);
+        _moves++;
+        return labels.Set(label).Set(new Label(key + 1, "moved", IsElsewhere: true));
+    });
+
+    private Label[] ReadLabels() => [.. _ledger.Content.Labels.Where(static label => !label.IsElsewhere)];
 
     /// <summary>The office moves a row into the query or out of it.</summary>
     private Task MoveAsync()
@@ -133,11 +163,17 @@ internal sealed class ReportScenario(World world, SimulatedProcess clock, HostDi
             .Settings;
         var database = _disk.OpenIn(process);
         settings.OpenDatabase = _ => Task.FromResult(database);
-        settings.Duties.Mirrors.Add(new Mirror<Shelf, int, Label>(
-            static shelf => shelf.Labels,
-            (_, _, _) => Task.FromResult(_ledger.Content.Labels.Where(static label => !label.IsElsewhere).ToArray())));
+        settings.Duties.Mirrors.Add(new Mirror<Shelf, int, Label>(static shelf => shelf.Labels, (_, _, _) => Task.FromResult(ReadLabels()))
+        {
+            Check = new EditCheck<Shelf, int, Label>(static shelf => shelf.Labels, () => _moves, (_, _, _, _) =>
+            {
+                world.See("a shared refresh");
+                return Task.FromResult(ReadLabels());
+            }),
+        });
         settings.Duties.DecisionDatabase = _ledger;
         settings.Duties.Decisions.Add((typeof(Labelled), SaveAsync));
+        settings.Duties.Decisions.Add((typeof(RowPatched<int, Label>), PatchAsync));
         var provider = services.BuildServiceProvider();
         _host = await SimulatedHost.StartAsync<Shelf>(process, provider);
         _rooms = provider.GetRequiredService<RoomHost<Shelf>>();

@@ -1,0 +1,74 @@
+using Scuttlegen.Hosting;
+
+namespace Scuttlegen.Rooms;
+
+/// <summary>Lets a backlog of edits share one refresh. An update is decided before it only if its verdict does not depend on it.</summary>
+internal sealed class EditBacklog<TState>(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room, Func<bool> isFailing)
+{
+    // Sharing ends this long after the last refresh, plus the time that the refresh has taken.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+
+    private readonly TimeProvider _time = lender.Log.Time;
+    private List<long> _moves = [];
+    private List<object>? _tables;
+    private long _readAt;
+    private TimeSpan _endsAfter;
+    private bool _hasLogged;
+
+    // A failed update has its own pauses, and may need the new rows.
+    private bool MayShare => _tables is not null && _time.GetElapsedTime(_readAt) < _endsAfter && !isFailing();
+
+    /// <summary>Call this before the queries of a refresh.</summary>
+    public void NoteReading() =>
+        (_tables, _moves, _readAt) = (null, [.. mirrors.All.Select(static mirror => mirror.Check?.Moves ?? 0)], _time.GetTimestamp());
+
+    /// <summary>Call this if all mirrors are refreshed.</summary>
+    public void NoteRefreshed(TState state) =>
+        (_tables, _endsAfter) = ([.. mirrors.All.Select(mirror => mirror.TableIn(state))], (2 * _time.GetElapsedTime(_readAt)) + Patience);
+
+    /// <summary>Lets updates be decided until the refresh is needed.</summary>
+    /// <returns>Holds further decisions back until it is disposed; <see langword="null"/> if the refresh was needed at once.</returns>
+    public async Task<IDisposable?> ShareAsync(Func<bool> isUrgent, CancellationToken stop)
+    {
+        if (isUrgent() || !MayShare) return null;
+        var holding = await lender.BeginMirrorReadAsync(stop).ConfigureAwait(false);
+        try
+        {
+            while (await lender.Early.FindNextAsync(stop).ConfigureAwait(false) is var (update, state) && !isUrgent() && MayShare
+                && await IsCurrentAsync(update, state, stop).ConfigureAwait(false))
+            {
+                lender.Early.Allow(update);
+            }
+
+            return holding;
+        }
+        catch
+        {
+            holding.Dispose();
+            throw;
+        }
+    }
+
+    private async Task<bool> IsCurrentAsync(HostUpdate update, TState state, CancellationToken stop)
+    {
+        try
+        {
+            foreach (var (mirror, refreshed) in mirrors.All.Zip(_tables!.Zip(_moves)))
+            {
+                if (mirror.Check is not { } check) return false;
+                if (!await check.IsCurrentAsync(update.Actions, state, refreshed, AskAsync).ConfigureAwait(false)) return false;
+            }
+
+            return true;
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            // A query may throw anything. The refresh does not need this one.
+            if (!_hasLogged) lender.Log.Logger.RefreshNotShared(failure, room);
+            _hasLogged = true;
+            return false;
+        }
+
+        Task<bool> AskAsync(RowQuestion question) => mirrors.AskAsync(room, question, stop);
+    }
+}
