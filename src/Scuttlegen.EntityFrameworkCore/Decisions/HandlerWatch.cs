@@ -10,6 +10,8 @@ internal sealed class HandlerWatch : IDbCommandInterceptor
 {
     // The transaction has one id. The savepoint gets a second one with its first write.
     private const string CountIds = "SELECT count(*) FROM pg_locks WHERE pid = pg_backend_pid() AND locktype = 'transactionid'";
+    private const string MayCount = "SELECT has_table_privilege(to_regclass('pg_locks'), 'SELECT') "
+        + "AND has_function_privilege(to_regproc('pg_lock_status'), 'EXECUTE')";
 
     private readonly ConditionalWeakTable<DbContext, HandlerWatch> _unused = [];
     private readonly AsyncLocal<bool> _isInHandler = new();
@@ -26,7 +28,12 @@ internal sealed class HandlerWatch : IDbCommandInterceptor
 
         // Interceptors do not see the commands of ADO.NET.
         return async () => before is not null && _unused.Remove(db) && before.Equals(
-            await (isPostgres ? caller.ReadScalarAsync(CountIds) : dialect.ReadWriteMarkAsync(caller)).ConfigureAwait(false));
+            await (isPostgres ? CountIdsAsync() : dialect.ReadWriteMarkAsync(caller)).ConfigureAwait(false));
+
+        // A forbidden query would abort the decision.
+        async Task<object?> CountIdsAsync() => await caller.ReadScalarAsync(MayCount).ConfigureAwait(false) is true
+            ? await caller.ReadScalarAsync(CountIds).ConfigureAwait(false)
+            : null;
     }
 
     /// <summary>The host's own queries do not count. This holds until the calling asynchronous method ends.</summary>

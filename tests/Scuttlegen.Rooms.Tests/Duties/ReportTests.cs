@@ -81,6 +81,24 @@ public sealed class ReportTests(PostgreSqlServer server) : AccountRig
     }
 
     [Fact]
+    public async Task A_database_that_hides_its_locks_still_decides()
+    {
+        Postgres = await server.CreateDatabaseAsync();
+        await DeployAsync(rooms => Mirror(rooms).Decide(async (Proposal<RowPatched<int, Article>, Account> edit, Warehouse db) =>
+        {
+            await using var command = db.Database.GetDbConnection().CreateCommand();
+            command.CommandText = "SET LOCAL ROLE pg_signal_backend";
+            await command.ExecuteNonQueryAsync(Soon);
+            return edit.Accept();
+        }));
+        await RunSqlAsync("REVOKE SELECT ON pg_locks FROM PUBLIC; GRANT ALL ON ALL TABLES IN SCHEMA public TO PUBLIC");
+        var ann = await OpenAsync("ann");
+        var saw = ann.State.Articles[1];
+
+        Assert.Null(await DecideAsync(ann, saw.PreparePatch(saw with { Stock = 1 })));
+    }
+
+    [Fact]
     public async Task Only_the_lost_order_is_reported_beside_a_returned_cut()
     {
         await WorkAfterBackupAsync();
