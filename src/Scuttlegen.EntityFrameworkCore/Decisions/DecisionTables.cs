@@ -95,6 +95,7 @@ internal sealed class DecisionTables : IDecisionTables
             isRepeated = true;
             await transaction.CreateSavepointAsync(Savepoint, cancellationToken).ConfigureAwait(false);
             var isIgnored = await HandlerWatch.Instance.BeginAsync(db, cancellationToken).ConfigureAwait(false);
+            if (attempt.EditsMirrors) NoteIds.MarkAsEdit(transaction, _database.State, DutyList.NameIn(room));
             sent = new SentValues();
             var decided = await TransactionGuard.Instance
                 .RunAsync(db, sent, () => attempt.RunAsync(earlier, services, () => SaveAsync(db, cancellationToken), cancellationToken))

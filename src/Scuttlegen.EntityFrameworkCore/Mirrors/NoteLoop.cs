@@ -80,7 +80,8 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
         }
 
         var others = notes.FindAll(static note => note.Room is not null);
-        await _host.Mirrors!.NoteChangedAsync(others.Select(static note => note.Room!).Distinct(), stop).ConfigureAwait(false);
+        var changed = others.Where(static note => NoteIds.IsNewsFor(note, note.Room!)).Select(static note => note.Room!);
+        await _host.Mirrors!.NoteChangedAsync(changed.Distinct(), stop).ConfigureAwait(false);
         await DeleteAsync(others, stop).ConfigureAwait(false);
         if (notes.Count == NotesPerQuery) Wake(lacksNote: false, stop);
         if (!_hasLearned) await LearnAsync(stop).ConfigureAwait(false);
@@ -100,9 +101,11 @@ internal sealed class NoteLoop<TState>(NoteReader<TState> reader, DatabaseId dat
     private async Task PassOnToAllAsync(List<MirrorNote> notes, long unnoted, CancellationToken stop)
     {
         var isConcerned = await reader.FindRoomsOfAsync(database, stop).ConfigureAwait(false);
-        await _host.Mirrors!.NoteChangedAsync(isConcerned, stop).ConfigureAwait(false);
+        await _host.Mirrors!.NoteChangedAsync(room => isConcerned(room) && HasNews(room), stop).ConfigureAwait(false);
         Volatile.Write(ref _passedUnnoted, unnoted);
         await DeleteAsync(notes, stop).ConfigureAwait(false);
+
+        bool HasNews(string room) => unnoted > Volatile.Read(ref _passedUnnoted) || notes.Exists(note => NoteIds.IsNewsFor(note, room));
     }
 
     private Task DeleteAsync(List<MirrorNote> notes, CancellationToken stop) => notes.ConvertAll(static note => note.Id) is [_, ..] ids

@@ -177,8 +177,8 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
 
     private async Task WriteAsync(Caller caller, MirrorNotes host, HashSet<string?> rooms)
     {
-        await NoteDialect.Of(caller.Db).InsertAsync(caller, [.. rooms.Select(room => new MirrorNote(Guid.NewGuid(), host.Host, room))])
-            .ConfigureAwait(false);
+        var notes = rooms.Select(room => new MirrorNote(NoteIds.Create(caller.Db, host.State), host.Host, room));
+        await NoteDialect.Of(caller.Db).InsertAsync(caller, [.. notes]).ConfigureAwait(false);
         Signal(caller.Db, host, lacksNote: false);
     }
 

@@ -42,6 +42,8 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
 
     public long End => lent.Position + 1;
 
+    public bool EditsMirrors => room.Mirrors?.AreChanged(lent.State, Proposed) == true;
+
     public StoredDecision? Report { get; private set; }
 
     /// <summary>The verdicts of the last run.</summary>

@@ -75,6 +75,9 @@ internal interface IDecisionAttempt
     /// <summary>The key of an earlier row to look for and replace, if any. If another row has the new key, the insert fails.</summary>
     string? EarlierKey { get; }
 
+    /// <summary>Whether the update changes mirrored rows. Its room then refreshes without being told, also after a crash.</summary>
+    bool EditsMirrors { get; }
+
     /// <summary>A further row to write after the last run, if that has something to report.</summary>
     StoredDecision? Report { get; }
 

@@ -18,6 +18,8 @@ internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom r
     /// <summary>Needs <see cref="HasDatabase"/>.</summary>
     public HostDecisions<TState> Shared => host.Decisions!;
 
+    public HostMirrors<TState>? Mirrors => host.Mirrors;
+
     public string Name => room.Name;
 
     /// <summary>The room's id in the application's database. A new room with the name of a deleted one has another.</summary>

@@ -31,6 +31,8 @@ internal sealed class HostMirrors<TState>
 
     public IReadOnlyList<Mirror<TState>> All { get; }
 
+    public bool AreChanged(TState before, TState after) => All.Any(mirror => !mirror.TableIn(before).Equals(mirror.TableIn(after)));
+
     public long ChecksumOf(TState state) => All.Aggregate(0L, (sum, mirror) => sum ^ mirror.ChecksumOf(mirror.TableIn(state)));
 
     /// <summary>The checksum that a room would have after a refresh; <see langword="null"/> if a row would be set aside.</summary>

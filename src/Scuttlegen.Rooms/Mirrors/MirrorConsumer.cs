@@ -116,7 +116,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
 
     private async Task CheckSavedAsync(TState before, TState after, Func<Task<bool>> isIgnored, CancellationToken cancellationToken)
     {
-        if (_undone.Keys.All(each => each.TableIn(before).Equals(each.TableIn(after))) || !await isIgnored().ConfigureAwait(false)) return;
+        if (!_mirrors.AreChanged(before, after) || !await isIgnored().ConfigureAwait(false)) return;
         foreach (var (mirror, undone) in _undone) undone.NoteUnsaved(mirror.HashReplaced(before, after));
         _ = Ask();
         await StoreEditsAsync(cancellationToken).ConfigureAwait(false);

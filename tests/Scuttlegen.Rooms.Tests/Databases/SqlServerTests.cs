@@ -101,6 +101,8 @@ public sealed class SqlServerTests(PostgreSqlServer postgres, MariaDbServer mari
 
     private sealed class Attempt(bool fails) : IDecisionAttempt
     {
+        public bool EditsMirrors => false;
+
         public const string Id = "mill/0000000000000000";
 
         public long End => 1;

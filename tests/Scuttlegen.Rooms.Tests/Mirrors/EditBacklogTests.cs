@@ -22,14 +22,29 @@ public sealed class EditBacklogTests : AccountRig
     private int Refreshes => _commands.Count(static text => text.Contains("-- invoices", StringComparison.Ordinal));
 
     [Fact]
-    public async Task Edits_of_many_rows_run_the_query_once()
+    public async Task Edits_of_many_rows_run_the_query_once_and_reach_other_rooms()
     {
         await StartAsync();
 
         await AcceptAsync(Enumerable.Range(1, Rows).Select(static id => Rename(id, " new ")));
 
         await WhenNamedAsync(Rows, "new");
+        await WhenNotesAreReadAsync();
         Assert.Equal(1, Queries);
+        Assert.Equal("new", (await Host.ReadAsync(Other, Soon)).Articles[Rows].Name);
+    }
+
+    [Fact]
+    public async Task A_room_that_closes_before_the_refresh_of_its_edit_stays_due()
+    {
+        await StartAsync((_, _) => Accidents.FailingQuery = "-- articles");
+        await AcceptAsync([Rename(1, " a ")]);
+        await WhenNotesAreReadAsync();
+        await CloseDevicesAsync();
+
+        await Host.Rooms.CloseAsync(Room);
+
+        Assert.Contains(await Host.Parts.Rooms.FindDueAsync("", count: 2), static room => room.Name == Room);
     }
 
     [Fact]
@@ -119,7 +134,7 @@ public sealed class EditBacklogTests : AccountRig
     {
         await StartAsync(static (edit, db) =>
         {
-            if (edit.Action.Key > 1) db.Add(new Sale { Room = Other, Order = edit.State.Articles[edit.Action.Key - 1].Name });
+            if (edit.Action.Key > 1) db.Add(new Sale { Room = Room, Order = edit.State.Articles[edit.Action.Key - 1].Name });
         });
 
         await AcceptAsync([Rename(1, " a "), Rename(2, " b "), Rename(3, "c")]);
@@ -203,6 +218,9 @@ public sealed class EditBacklogTests : AccountRig
         command.ExecuteNonQuery();
     }
 
+    private Task WhenNotesAreReadAsync() =>
+        Waiting.UntilAsync(async () => await QueryAsync<int>("SELECT count(*) FROM MirrorNote") is [0]);
+
     private Task WhenNamedAsync(int id, string name) => Waiting.UntilAsync(() => HostStore.ConfirmedState.Articles[id].Name == name);
 
     private async Task AcceptAsync(IEnumerable<IGossipAction> edits) => Assert.All(await Task.WhenAll(await SendAsync(edits)), Assert.Null);
@@ -222,11 +240,11 @@ public sealed class EditBacklogTests : AccountRig
 
     private async Task StartAsync(Action<Proposal<RowPatched<int, Article>, Account>, Warehouse>? renaming = null)
     {
-        // The clock stands still and no entity has a room, so neither timers nor notes cause a refresh.
+        // The clock stands still, so no timer causes a refresh.
         Time = _clock;
         await DeployAsync(rooms => rooms
-            .Mirror(static account => account.Articles, (Warehouse db, string room) => Articles(db, room), static (StockItem _) => null)
-            .Mirror(static account => account.Invoices, (Warehouse db, string room) => Invoices(db, room), static (Sale _) => null)
+            .Mirror(static account => account.Articles, (Warehouse db, string room) => Articles(db, room))
+            .Mirror(static account => account.Invoices, (Warehouse db, string room) => Invoices(db, room), static (Sale sale) => sale.Room)
             .Decide(static (Proposal<RowAdded<Article>, Account> edit, Warehouse db) =>
             {
                 db.Add(new StockItem());
