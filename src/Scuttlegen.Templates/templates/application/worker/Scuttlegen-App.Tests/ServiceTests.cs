@@ -62,6 +62,7 @@ public sealed class ServiceTests : IDisposable
             await poll.WaitForNextTickAsync(Cancel);
 
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/alive", Cancel)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/ready", Cancel)).StatusCode);
         Assert.Contains("scuttlegen_peer_count", await client.GetStringAsync("/metrics", Cancel));
     }
 

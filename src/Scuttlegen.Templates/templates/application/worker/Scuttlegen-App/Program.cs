@@ -19,7 +19,7 @@ builder.Services.AddShoppingStore((_, o) =>
     .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
     .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json
 builder.Services.AddHealthChecks()
-    .AddStoreCheck<ShoppingStore>("alive")
+    .AddStoreCheck<ShoppingStore>("ready")
     .AddStoreCheck<ShoppingStore>("synced", options: new() { SyncTimeout = syncTimeout });
 builder.Services.AddScuttlegenInstrumentation();
 builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddPrometheusExporter());
@@ -29,9 +29,11 @@ var app = builder.Build();
 app.MapPrometheusScrapingEndpoint();
 
 // Use /health for alarms only: an offline site still works, and a restart does not bring its uplink back.
-// Use /alive for liveness and readiness probes.
+// Use /ready for readiness probes, and /alive for liveness probes: it fails only if a restart can help.
 app.MapHealthChecks("/health");
-app.MapHealthChecks("/alive", new() { Predicate = check => check.Name == "alive" });
+app.MapHealthChecks("/ready", new() { Predicate = check => check.Name == "ready" });
+app.MapGet("/alive", IResult (ShoppingStore store) =>
+    store.Health is { Fault: null, Halt: null } ? Results.Text("Healthy") : Results.Text("Unhealthy", statusCode: 503));
 
 // Add authorization before you open these to others.
 // Declare return types: the generator of endpoints cannot see the generated members of the store.
