@@ -58,7 +58,14 @@ public sealed partial class StreamConnection
     private async Task ReadAsync(Stream stream)
     {
         var reader = new PacketReader(stream, Packet.MaxHeadBytes + _options.MaxFrameBytes, OnBytes);
-        Begin(await reader.ReadGreetingAsync(_stop.Token).ConfigureAwait(false));
+        var greeting = await reader.ReadGreetingAsync(_stop.Token).ConfigureAwait(false);
+        if (Interlocked.Exchange(ref _hasHandshakeEnded, true))
+        {
+            AbortUngreeted();
+            return;
+        }
+
+        Begin(greeting);
         while (await reader.ReadAsync(_stop.Token).ConfigureAwait(false) is { IsEmpty: false } packet)
         {
             if (!Take(packet.Span)) return;

@@ -28,6 +28,9 @@ public sealed partial class StreamConnection : IAsyncDisposable
     private StreamEnd? _end;
     private volatile Greeting? _greeting;
 
+    // Set by the greeting or by its timeout, whichever comes first.
+    private bool _hasHandshakeEnded;
+
     /// <summary>Which transport the other end is; empty before it has greeted.</summary>
     internal Guid RemoteTransport => _greeting?.Transport ?? Guid.Empty;
     private long _lastRead;
@@ -192,7 +195,8 @@ public sealed partial class StreamConnection : IAsyncDisposable
     {
         if (_greeting is null)
         {
-            AbortSilent($"did not say who it is within {InSeconds(_options.HandshakeTimeout)}");
+            if (!Interlocked.Exchange(ref _hasHandshakeEnded, true)) AbortUngreeted();
+            else if (IsRefused) Refuse();
         }
         else if (IsRefused)
         {
@@ -209,6 +213,8 @@ public sealed partial class StreamConnection : IAsyncDisposable
             if (_queue.Queued == 0) _queue.TryAdd(Packet.Short(Packet.Ping));
         }
     }
+
+    private void AbortUngreeted() => AbortSilent($"did not say who it is within {InSeconds(_options.HandshakeTimeout)}");
 
     private void AbortSilent(string what) => Abort(new StreamEnd(StreamEndReason.Silent, $"{Remote} {what}."));
 

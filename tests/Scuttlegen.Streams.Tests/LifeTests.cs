@@ -19,6 +19,21 @@ public class LifeTests
     }
 
     [Fact]
+    public async Task A_greeting_that_is_read_after_the_timeout_connects_nobody()
+    {
+        Action? onRead = null;
+        var time = new Scuttlegen.Tests.RunningClock { OnRead = () => Interlocked.Exchange(ref onRead, null)?.Invoke() };
+        await using var peer = await Peer.CreateAsync(new StreamTransportOptions { TimeProvider = time });
+        var (raw, connection) = RawPeer.Attach(peer.Transport);
+
+        // The connection reads the clock when bytes have arrived, before it looks at them.
+        onRead = () => time.FireTimers(Timeout.InfiniteTimeSpan);
+        await raw.WriteAsync([.. RawPeer.Greeting.ToBytes(), .. Packet.About(Packet.Join, Peer.Store, Peer.NewSource())]);
+
+        Assert.Equal((StreamEndReason.Silent, 0), ((await connection.Closed).Reason, peer.Probe.Connections));
+    }
+
+    [Fact]
     public async Task A_half_open_connection_is_noticed()
     {
         var time = new FakeTimeProvider();
