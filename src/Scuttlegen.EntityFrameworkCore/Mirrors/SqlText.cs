@@ -50,7 +50,7 @@ internal static partial class SqlText
         + @"| \b(FOR(\s+NO\s+KEY)?|DUPLICATE\s+KEY|DO|THEN|SHARE|AFTER|BEFORE)\s+(UPDATE|INSERT|DELETE)\b"
         + @"| \bON\s+(UPDATE|DELETE)\s+(CASCADE|RESTRICT|NO\s+ACTION|SET|CURRENT_TIMESTAMP|NOW|LOCALTIME\w*)\b"
         + @"| \bON\s+COMMIT\s+DELETE\s+ROWS\b | \bMERGE\s+RANGE\b | \b(PUBLICATION|EXTENSION)\s+\S+\s+DROP\b"
-        + @"| (\(|\b(AS|UNION|ALL|EXCEPT|INTERSECT))\s*SELECT\b | (?<=\ACREATE\b[\s\S]*)\bSELECT\b(?![\s\S]*\bINTO\b)"
+        + @"| (\(|\b(AS|UNION|ALL|EXCEPT|INTERSECT))\s*SELECT\b | \bSELECT\b(?<=\ACREATE\b[\s\S]*)(?![\s\S]*\bINTO\b)"
         + @"| \b(?<start>(INSERT|UPDATE|DELETE|MERGE|SELECT|WRITETEXT|UPDATETEXT|DBCC)\b(?!\s*([(),=]|\z)) | EXEC(UTE)?\b"
         + @"| (TRUNCATE|DROP|RESTORE)\s+(TABLE|VIEW|DATABASE)\b)",
         Options | RegexOptions.IgnorePatternWhitespace)]

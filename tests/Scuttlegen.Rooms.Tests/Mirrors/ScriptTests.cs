@@ -41,4 +41,11 @@ public sealed class ScriptTests
     [InlineData("INSERT INTO a VALUES (1) ON DUPLICATE KEY UPDATE n = 1")]
     [InlineData("MERGE a USING b ON 1 = 1 WHEN MATCHED THEN UPDATE SET n = 1 WHEN NOT MATCHED THEN INSERT VALUES (1);")]
     public void An_upsert_is_one_write(string sql) => Assert.True(SqlText.IsOneWrite(sql));
+
+    [Fact]
+    public async Task A_long_insertion_is_read_in_linear_time()
+    {
+        var sql = "INSERT INTO a VALUES " + string.Join(", ", Enumerable.Repeat("(1, DEFAULT, 'saw')", 100_000));
+        Assert.True(await Task.Run(() => SqlText.IsOneWrite(sql)).WaitAsync(TimeSpan.FromSeconds(30), Company.Soon));
+    }
 }
