@@ -15,6 +15,9 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
     // A hook that hangs for one tenant must not keep the others from being checked.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5), NextRoomAfter = TimeSpan.FromSeconds(1);
 
+    // The waits for slow hooks overlap, but not all rooms ask at once.
+    private static readonly TimeSpan NextLookupAfter = TimeSpan.FromMilliseconds(20);
+
     private readonly TimeProvider _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
     private readonly ILogger _logger = services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms");
     private readonly ConcurrentDictionary<string, Lookup> _lookups = [];
@@ -92,10 +95,11 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
             _forgottenAt = _time.GetTimestamp();
         }
 
+        var lookups = new List<(string Room, Lookup Lookup)>();
+        foreach (var room in rooms) lookups.Add((room, await BeginLookupAsync(room, stop).ConfigureAwait(false)));
         var found = new List<(DatabaseId Database, string Room)>();
-        foreach (var room in rooms)
+        foreach (var (room, lookup) in lookups)
         {
-            var lookup = _lookups.GetOrAdd(room, BeginLookup);
             try
             {
                 var database = lookup.Result.IsCompleted ? lookup.Result : lookup.InTime;
@@ -104,7 +108,6 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
             catch (Exception failure) when (!stop.IsCancellationRequested)
             {
                 // The hook is the application's code, and may throw anything. The room's own work reports that too.
-                if (lookup.Result.IsCompleted) _lookups.TryRemove(room, out _);
                 _logger.DatabaseNotChecked(failure, context.Name, room);
             }
         }
@@ -112,10 +115,16 @@ internal sealed class RoomContexts(Type context, RoomScopes scopes, IServiceProv
         return found.ToLookup(static each => each.Database, static each => each.Room);
     }
 
-    private Lookup BeginLookup(string room)
+    /// <summary>Keeps a lookup that runs or has succeeded. One that has failed begins again, with less patience.</summary>
+    private async ValueTask<Lookup> BeginLookupAsync(string room, CancellationToken stop)
     {
+        if (_lookups.TryGetValue(room, out var last) && last.Result is { IsFaulted: false, IsCanceled: false }) return last;
+        stop.ThrowIfCancellationRequested();
         var result = UseAsync(room, static (db, _) => Task.FromResult(DatabaseId.Of(db)));
-        return new Lookup(result, result.WaitAsync(Patience, _time));
+        var lookup = new Lookup(result, result.WaitAsync(last is null ? Patience : NextRoomAfter, _time, CancellationToken.None));
+        _lookups[room] = lookup;
+        await ((Task)result).WaitAsync(NextLookupAfter, TimeProvider.System, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return lookup;
     }
 
     private DbContext Resolve(IServiceProvider scope) => (DbContext)scope.GetRequiredService(context);

@@ -16,9 +16,15 @@ internal sealed class UnknownDatabase<TState>(
 
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromSeconds(5);
 
+    // Another host of the same store may have this tenant's rooms. It looks for notes every 10 seconds.
+    private static readonly TimeSpan TimeForOthers = TimeSpan.FromSeconds(12);
+
     private readonly ConcurrentDictionary<NoteLoop<TState>, bool> _isReadBy = [];
     private readonly Channel<bool> _woken = Channel.CreateBounded<bool>(1);
     private bool _lacksNote, _isFailing;
+
+    // The notes that no room of this host needs any more, and since when.
+    private Dictionary<Guid, long> _unneeded = [];
 
     /// <summary>Completes after the stop. It never fails.</summary>
     public Task Running { get; private set; } = Task.CompletedTask;
@@ -62,22 +68,40 @@ internal sealed class UnknownDatabase<TState>(
         var options = new DbContextOptionsBuilder().UseModel(database.Model!).Options;
         using var db = new DbContext(options.WithExtension(provider.Connection is null ? provider : provider.WithConnection(null)));
         if (db.Database.GetConnectionString() != database.ConnectionString) db.Database.SetConnectionString(database.ConnectionString);
-        var (notes, host) = (RoomTables.Query<MirrorNote>(db), reader.Host);
+        var (notes, time) = (RoomTables.Query<MirrorNote>(db), reader.Host.Parts.Time);
+
+        // A query would create the file of a deleted tenant again.
+        var isFile = db.Database.ProviderName == "Microsoft.EntityFrameworkCore.Sqlite";
+        if (isFile && !await db.Database.CanConnectAsync(stop).ConfigureAwait(false)) return;
 
         // The notes are read before the rooms are listed, so a room that is not listed has seen their changes.
         var ids = await notes.Where(note => note.Host == reader.Notes.Host).Select(static note => note.Id).Order().Take(NotesPerQuery)
             .ToListAsync(stop).ConfigureAwait(false);
+        var hasNew = !ids.TrueForAll(_unneeded.ContainsKey);
+        if ((hasNew || ids is []) && !await TryPassOnAsync(db, hasNew, stop).ConfigureAwait(false)) return;
+        _unneeded = ids.ToDictionary(static id => id, id => _unneeded.GetValueOrDefault(id, time.GetTimestamp()));
+
+        // A pile of notes must shrink faster than it grows.
+        var isPile = ids.Count == NotesPerQuery;
+        var old = ids.FindAll(id => isPile || time.GetElapsedTime(_unneeded[id]) >= TimeForOthers);
+        if (old is not []) await notes.Where(note => old.Contains(note.Id)).ExecuteDeleteAsync(stop).ConfigureAwait(false);
+        if (isPile || old.Count < ids.Count) _woken.Writer.TryWrite(true);
+    }
+
+    /// <summary>Finds out whether a loop reads this database. If none does, passes the notes on to the rooms that may need them.</summary>
+    private async Task<bool> TryPassOnAsync(DbContext db, bool hasNotes, CancellationToken stop)
+    {
+        var host = reader.Host;
         var rooms = await host.Parts.Rooms.FindNamesAsync("", int.MaxValue).ConfigureAwait(false);
         foreach (var each in readers) await each.FindDatabasesAsync(stop).ConfigureAwait(false);
         if (PossibleLoops.Any()) await ProbeAsync(db, stop).ConfigureAwait(false);
-        if (ids is [] || PossibleLoops.Any(_isReadBy.ContainsKey)) return;
+        if (!hasNotes || PossibleLoops.Any(_isReadBy.ContainsKey)) return false;
 
         // A room whose scope or database fails may belong here. It keeps trying by itself.
         var doubtful = readers.Where(static each => each.Sources is not [])
             .SelectMany(each => rooms.Except(each.Loops.Where(_isReadBy.ContainsKey).SelectMany(static loop => loop.Rooms)));
         await host.Mirrors!.NoteChangedAsync(doubtful.Distinct(), stop).ConfigureAwait(false);
-        await notes.Where(note => ids.Contains(note.Id)).ExecuteDeleteAsync(stop).ConfigureAwait(false);
-        if (ids.Count == NotesPerQuery) _woken.Writer.TryWrite(true);
+        return true;
     }
 
     /// <summary>Stores a note for no host, and looks for it in the rooms' databases.</summary>

@@ -1,7 +1,9 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 using Scuttlegen.Rooms.Tests.Duties;
 using Scuttlegen.Rooms.Tests.Postgres;
+using Scuttlegen.Tests;
 using ServerPeer.Tests;
 
 namespace Scuttlegen.Rooms.Tests.Mirrors;
@@ -10,6 +12,7 @@ public sealed class TenantNoteTests(PostgreSqlServer server) : AccountRig
 {
     private const string Restock = """UPDATE "Items" SET "Stock" = 3""";
 
+    private readonly RunningClock _clock = new();
     private Func<string, Task> _prepare = static _ => Task.CompletedTask;
     private int _queries;
 
@@ -24,11 +27,17 @@ public sealed class TenantNoteTests(PostgreSqlServer server) : AccountRig
         await db.Database.EnsureCreatedAsync(Soon);
         var before = _queries;
 
-        for (var round = 0; round < 3; round++)
+        for (var round = 0; round < 2; round++)
         {
+            var began = _clock.GetTimestamp();
             await db.Add(new StockItem()).Context.SaveChangesAsync(Soon);
             await db.Database.ExecuteSqlRawAsync(Restock, Soon);
-            await Waiting.UntilAsync(async () => !await db.Set<MirrorNote>().AnyAsync(Soon));
+            await Waiting.UntilAsync(async () =>
+            {
+                _clock.Jump(TimeSpan.FromMilliseconds(100));
+                return !await db.Set<MirrorNote>().AnyAsync(Soon);
+            });
+            Assert.True(_clock.GetElapsedTime(began) > TimeSpan.FromSeconds(10), "Another host has had no time to read the notes.");
         }
 
         Assert.Equal(before, _queries);
@@ -61,6 +70,41 @@ public sealed class TenantNoteTests(PostgreSqlServer server) : AccountRig
         resumed.SetResult();
     }
 
+    [Fact]
+    public async Task Slow_scopes_are_prepared_together_and_one_that_has_failed_is_not_awaited_for_long()
+    {
+        await StartAsync();
+        var (time, entered) = (new FakeTimeProvider(), 0);
+        var lookup = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var services = new ServiceCollection().AddLogging().AddSingleton<TimeProvider>(time).BuildServiceProvider();
+        var contexts = new RoomContexts(typeof(Warehouse), new RoomScopes(Company.Services, PrepareAsync), services);
+        await contexts.GroupAsync([Room], Soon);
+
+        var first = contexts.GroupAsync(["a", "b", Room], Soon);
+        await Waiting.UntilAsync(() => entered == 2);
+        lookup.SetException(new TimeoutException());
+        Assert.Equal([Room], Assert.Single(await first));
+
+        lookup = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        var second = contexts.GroupAsync(["a", Room], Soon);
+        time.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal([Room], Assert.Single(await second));
+
+        lookup.SetResult();
+        await Waiting.UntilAsync(async () => Assert.Single(await contexts.GroupAsync(["a", "b", Room], Soon)).Count() == 3);
+
+        async Task PrepareAsync(RoomScope scope, Func<Task> next)
+        {
+            if (scope.Room != Room)
+            {
+                Interlocked.Increment(ref entered);
+                await lookup.Task;
+            }
+
+            await next();
+        }
+    }
+
     private Warehouse Connect(string address)
     {
         var options = new DbContextOptionsBuilder<Warehouse>().AddInterceptors(Company.Services.GetRequiredService<ChangeInterceptor>());
@@ -69,6 +113,7 @@ public sealed class TenantNoteTests(PostgreSqlServer server) : AccountRig
 
     private async Task StartAsync()
     {
+        Time = _clock;
         await DeployAsync(rooms => rooms
             .PrepareScope(async (scope, next) =>
             {
