@@ -61,7 +61,7 @@ internal sealed class SentValues
     private static bool IsFromIndex(Exception failure) => failure.GetType().GetProperty("Routine")?.GetValue(failure)
         is "_bt_check_third_page" or "index_form_tuple" or "index_form_tuple_context" or "GinFormTuple";
 
-    /// <summary>A handler may trim or cut a text, change its case, or add a little to it.</summary>
+    /// <summary>A handler may trim or cut a text, change its case, spaces or punctuation, or add a little to it.</summary>
     private static bool AreLongByAction(IEnumerable<object> sent, List<string> given)
     {
         var sizes = sent.OfType<string>().Distinct().Select(text => (All: Encoding.UTF8.GetByteCount(text), Given: Shared(text))).ToList();
@@ -71,7 +71,10 @@ internal sealed class SentValues
         int Shared(string text) => given.Select(static part => part.Trim()).Distinct().Sum(part => Encoding.UTF8.GetByteCount(
             text.Contains(part, StringComparison.OrdinalIgnoreCase) ? part
             : part.Contains(text, StringComparison.OrdinalIgnoreCase) ? text
+            : LettersOf(part).Any() && LettersOf(part).SequenceEqual(LettersOf(text)) ? text
             : ""));
+
+        static IEnumerable<char> LettersOf(string text) => text.Where(char.IsLetterOrDigit).Select(char.ToUpperInvariant);
     }
 
     /// <summary>Finds the numbers, times and texts within objects. It reads fields, so it runs no code of the application.</summary>

@@ -36,6 +36,7 @@ public sealed class UnstorableValueTests(PostgreSqlServer postgres, MariaDbServe
         Assert.False(await IsRefusedAsync(Noon.UtcDateTime, Run($"SELECT {Noon.DateTime}")));
         Assert.True(await IsRefusedAsync(Patch<Article>.Empty.With("Name", own), Run($"INSERT INTO memo VALUES ({own})")));
         Assert.True(await IsRefusedAsync($" {text} ", Run($"INSERT INTO memo VALUES ({"Re: " + text.ToUpperInvariant()})")));
+        Assert.True(await IsRefusedAsync($"A {text}\r\nb", Run($"INSERT INTO memo VALUES ({$"a-{text}-b"})")));
         Assert.False(await IsRefusedAsync("a", Run($"INSERT INTO memo VALUES ({own})")));
         Assert.False(await IsRefusedAsync(text, Run($"INSERT INTO memo VALUES ({own}, {text})")));
         Assert.False(await IsRefusedAsync(text, Run($"SELECT repeat({text}, 1000000)")));
