@@ -33,7 +33,8 @@ public sealed partial class RoomHost<TState>
 
     /// <summary>
     /// Copies an attachment to another room, where the same reference then works. The copy counts towards the limit of that room, and is
-    /// kept, deleted and erased by itself. Call this again after a failure: it copies only the missing pieces.
+    /// kept, deleted and erased by itself. Call this again after a failure: it copies only the missing pieces. If none is missing,
+    /// the source is not read, so an effect can repeat the call after the source's file or room was deleted.
     /// </summary>
     /// <param name="fromRoom">The room that has the file. No rights are checked, so never take this name from a device.</param>
     /// <param name="toRoom">The room whose users may then read the file.</param>

@@ -25,6 +25,8 @@ public sealed class FileCopyTests : FileHostRig
         Assert.Equal([null, null], await Task.WhenAll(TryCopyAsync(file), TryCopyAsync(file)));
         await Waiting.UntilAsync(() => Company.Host.EraseAsync(Room, file, Soon));
         Assert.Null(await TryCopyAsync(file));
+        await Company.Host.DeleteAsync(Room, Soon);
+        Assert.Null(await TryCopyAsync(file));
         Assert.StartsWith("OK", await AskTargetAsync(file), StringComparison.Ordinal);
         Assert.Equal(Draw(length), await store.ReadAsync(file));
     }
