@@ -5,6 +5,33 @@ namespace Scuttlegen.Rooms.Tests;
 public sealed class SlowRoomTests : HostWithClock
 {
     [Fact]
+    public async Task A_caller_that_blocks_after_it_has_opened_a_room_keeps_nobody_out()
+    {
+        await DeployAsync();
+        await Host.Rooms.CloseAsync(Room);
+        var mayOpen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var hasEntered = new ManualResetEventSlim();
+
+        // A console program has no synchronization context.
+        await Task.Run(
+            async () =>
+            {
+                var first = OpenAndBlockAsync();
+                var second = Host.Rooms.UseAsync(Room, isVisit: true, Soon);
+                mayOpen.SetResult();
+                using (await second) hasEntered.Set();
+                await first;
+            },
+            Soon);
+
+        async Task OpenAndBlockAsync()
+        {
+            using var use = await Host.Rooms.UseAsync(Room, isVisit: true, _ => mayOpen.Task, CancellationToken.None);
+            Assert.True(hasEntered.Wait(TimeSpan.FromSeconds(30), Soon));
+        }
+    }
+
+    [Fact]
     public async Task A_room_whose_code_does_not_return_holds_up_no_other_and_is_named()
     {
         await DeployAsync();

@@ -6,16 +6,24 @@ namespace Scuttlegen;
 /// </summary>
 internal static class CleanContext
 {
-    /// <summary>Runs work on the thread pool.</summary>
+    private const TaskContinuationOptions AtOnce = TaskContinuationOptions.ExecuteSynchronously;
+
+    /// <summary>
+    /// Runs work on the thread pool. Those who wait for it continue independently: the first may be application code that blocks.
+    /// </summary>
     public static Task RunAsync(Func<Task> work)
     {
-        using (ForNewWork()) return Task.Run(work);
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using (ForNewWork()) _ = Task.Run(work).ContinueWith(ended.SetFromTask, CancellationToken.None, AtOnce, TaskScheduler.Default);
+        return ended.Task;
     }
 
     /// <inheritdoc cref="RunAsync(Func{Task})"/>
     public static Task<T> RunAsync<T>(Func<Task<T>> work)
     {
-        using (ForNewWork()) return Task.Run(work);
+        var ended = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        using (ForNewWork()) _ = Task.Run(work).ContinueWith(ended.SetFromTask, CancellationToken.None, AtOnce, TaskScheduler.Default);
+        return ended.Task;
     }
 
     /// <summary>
