@@ -82,12 +82,16 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
         var (db, sql) = (caller.Db, command.CommandText);
         var isPlain = isGenerated || SqlText.IsOneWrite(sql);
         if (!isPlain && SqlText.ChangesNoRows(sql)) return;
-        var (graph, names) = (TableGraph.Of(db.Model), isPlain ? SqlText.FindNames(sql) : []);
+        var beginsWithWrite = isPlain || SqlText.BeginsWithWrite(sql);
+        var (graph, names) = (TableGraph.Of(db.Model), beginsWithWrite ? SqlText.FindNames(sql) : []);
         var tables = names.Select(static each => each.Name).Where(graph.HasTable).ToList();
         var target = isGenerated ? tables.FirstOrDefault() : names.Find(static each => each.IsSource).Name;
         if (target is null || !graph.HasTable(target)) (target, tables) = ("SQL", []);
-        else if (graph.IsOwn(target)) return;
-        var concerned = sources.FindAll(source => source.DependsOn(graph, tables, mayDelete: true));
+        var concerned = tables is not [] && graph.IsOwn(target) ? [] : FindConcerned(tables);
+
+        // A procedure or another script may have to run outside of a transaction.
+        mayBegin &= beginsWithWrite && concerned is not [];
+        if (!isPlain) (target, concerned) = ("SQL", FindConcerned([]));
         if (concerned is []) return;
         concerned.ForEach(NoteMove);
         var statement = _statement = new Statement(command, concerned, target, isPlain)
@@ -100,8 +104,7 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
                 : null,
         };
 
-        // A procedure or a script may have to run outside of a transaction.
-        if (!mayBegin || !isPlain || !statement.HasTable || IsInTransaction(db)) return;
+        if (!mayBegin || !statement.HasTable || IsInTransaction(db)) return;
         if (db.Database.AutoTransactionBehavior == AutoTransactionBehavior.Never) return;
         try
         {
@@ -114,6 +117,9 @@ internal sealed class NoteWriter(List<MirrorSource> sources)
         {
             // The connection has a transaction that EF Core does not know. After any other failure, the command fails too.
         }
+
+        List<MirrorSource> FindConcerned(List<string> written) =>
+            sources.FindAll(source => source.DependsOn(graph, written, mayDelete: true));
     }
 
     /// <summary>Call this after a command has succeeded.</summary>

@@ -159,6 +159,18 @@ public sealed class ConnectionTests(PostgreSqlServer postgres, MariaDbServer mar
         Assert.Equal("1", Ask("SELECT count(*) FROM jars"));
     }
 
+    // Only SQL Server takes two statements without a semicolon. Here a name looks like the second one.
+    [Fact]
+    public async Task A_script_that_begins_with_a_write_shares_a_transaction_with_its_note()
+    {
+        await OpenAsync(Engine.Sqlite);
+        Ask("DROP TABLE MirrorNote");
+
+        Assert.Throws<SqliteException>(() => Run("INSERT INTO jars (grams) SELECT 1 AS exec"));
+
+        Assert.Equal("0", Ask("SELECT count(*) FROM jars"));
+    }
+
     /// <summary>Whether the readers were told of a change that has no note, since the last call.</summary>
     private bool TakeUnnoted() => _services!.GetRequiredService<MirrorNotes>().SignalsOf(Db).Take().Values.Contains(true);
 
