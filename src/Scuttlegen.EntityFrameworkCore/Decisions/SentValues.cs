@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Reflection;
 using System.Text;
+using System.Text.Json;
 
 namespace Scuttlegen.Rooms;
 
@@ -17,12 +18,17 @@ internal sealed class SentValues
     private static readonly AsyncLocal<SentValues?> Running = new();
 
     private readonly ConcurrentQueue<object?> _actions = [], _parameters = [];
+    private readonly ConcurrentQueue<DbParameter> _texts = [];
 
     public static void NoteAction(object? action) => Running.Value?._actions.Enqueue(action);
 
     public void NoteCommand(DbCommand command)
     {
-        foreach (DbParameter parameter in command.Parameters) _parameters.Enqueue(parameter.Value);
+        foreach (DbParameter parameter in command.Parameters)
+        {
+            _parameters.Enqueue(parameter.Value);
+            if (parameter.Value is string) _texts.Enqueue(parameter);
+        }
     }
 
     public async Task<T> RecordAsync<T>(Func<Task<T>> handlers)
@@ -51,10 +57,28 @@ internal sealed class SentValues
                 sent.OfType<DateTime>().Where(time => Says($"DateTime with Kind={time.Kind}")).ToList() is [_, ..] times
                 && times.TrueForAll(time => given.OfType<DateTime>().Any(other => other == time && other.Kind == time.Kind)),
             (_, DbException { SqlState: "54000" }) => IsFromIndex(failure) && AreLongByAction(sent, [.. given.OfType<string>()]),
+            (_, DbException { SqlState: "22P02" }) => _texts.Where(IsForJson).Select(static each => each.Value).OfType<string>()
+                .Any(text => !IsJson(text) && given.OfType<string>().Any(other => other.Trim() == text.Trim())),
             _ => false,
         };
 
         bool Says(string text) => failure.Message.Contains(text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static bool IsForJson(DbParameter parameter) =>
+        parameter.GetType().GetProperty("DataTypeName")?.GetValue(parameter) is "json" or "jsonb";
+
+    private static bool IsJson(string text)
+    {
+        try
+        {
+            var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(text), new JsonReaderOptions { MaxDepth = int.MaxValue });
+            return reader.Read() && reader.TrySkip() && !reader.Read();
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
     }
 
     /// <summary>PostgreSQL has one code for many limits, and translates its messages. The name of its function tells them apart.</summary>

@@ -1,4 +1,6 @@
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Storage;
 using Scuttlegen.Rooms.Tests.Duties;
 using Scuttlegen.Tables;
 using ServerPeer.Tests;
@@ -42,6 +44,23 @@ public sealed class UnstorableValueTests(PostgreSqlServer postgres, MariaDbServe
         Assert.False(await IsRefusedAsync(text, Run($"SELECT repeat({text}, 1000000)")));
 
         static Func<Archive, Task<int>> Run(FormattableString sql) => db => db.Database.ExecuteSqlAsync(sql);
+    }
+
+    [Fact]
+    public async Task Invalid_JSON_is_refused_only_if_the_action_has_it()
+    {
+        await CreateAsync(Engine.Postgres, static options => options.AddInterceptors(TransactionGuard.Instance));
+
+        Assert.True(await IsRefusedAsync("{ oops", Send("SELECT {0}", "{ oops")));
+        Assert.False(await IsRefusedAsync("oops", Send("SELECT {0}", "{ oops")));
+        Assert.False(await IsRefusedAsync("{}", Send("SELECT {0}, 'oops'::jsonb", "{}")));
+
+        static Func<Archive, Task<int>> Send(string sql, string json) => db =>
+        {
+            using var command = db.Database.GetDbConnection().CreateCommand();
+            var column = db.GetService<IRelationalTypeMappingSource>().FindMapping(typeof(string), "jsonb")!;
+            return db.Database.ExecuteSqlRawAsync(sql, column.CreateParameter(command, "json", json));
+        };
     }
 
     [Fact]
