@@ -144,7 +144,7 @@ public static class DatabaseExtensions
         Find<ChangeInterceptor>(rooms.Services).Single().Sources.Add(source);
         var key = OwnEdits<TState, TKey, TRow>.KeyName;
         duties.Mirrors.Add(new Mirror<TState, TKey, TRow>(table, (room, services, cancellationToken) =>
-            source.ReadAsync<TRow>(services.GetRequiredService<TContext>(), room, static all => all, cancellationToken))
+            source.ReadAsync<TRow>(services.GetRequiredService<TContext>(), room, ByKeyOf, cancellationToken))
         {
             Database = new ContextSnapshots(typeof(TContext)),
             Check = new EditCheck<TState, TKey, TRow>(table, () => source.Moves.Count, ReadSomeAsync),
@@ -154,8 +154,12 @@ public static class DatabaseExtensions
         duties.AddToBuild(typeof(TRow).Name, query);
         return rooms;
 
-        Task<TRow[]> ReadSomeAsync(TKey[] keys, string room, IServiceProvider services, CancellationToken token) => source.ReadAsync<TRow>(
-            services.GetRequiredService<TContext>(), room, all => EditedRows<TContext, TKey, TRow>.Narrow(all, key, keys), token);
+        Task<TRow[]> ReadSomeAsync(TKey[] keys, string room, IServiceProvider services, CancellationToken token) =>
+            source.ReadSomeAsync<TRow>(services.GetRequiredService<TContext>(), room, all => ByKeys(all, keys), token);
+
+        IQueryable<TRow> ByKeyOf(IQueryable<TRow> all, TRow row) => ByKeys(all, [(TKey)TableCode.KeyOf(row)]);
+
+        IQueryable<TRow> ByKeys(IQueryable<TRow> all, TKey[] keys) => EditedRows<TContext, TKey, TRow>.Narrow(all, key, keys);
     }
 
     private static IEnumerable<T> Find<T>(IServiceCollection services) =>

@@ -37,7 +37,8 @@ public sealed class MirrorUseTests
         Assert.False(await IsCurrentAsync(horse.PreparePatch(horse with { Chip = "b" })));
         Assert.False(await IsCurrentAsync(new Horse(2, "b", 500).PrepareAdd()));
 
-        Task<bool> IsCurrentAsync(object edit) => check.IsCurrentAsync([edit], horses, (horses, 0), static _ => Task.FromResult(true));
+        Task<bool> IsCurrentAsync(object edit) =>
+            check.IsCurrentAsync([edit], horses, (horses, 0), static (_, _) => false, static _ => Task.FromResult(true));
     }
 }
 

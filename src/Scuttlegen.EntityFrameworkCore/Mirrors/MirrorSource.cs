@@ -21,6 +21,9 @@ internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Fu
     // A view, a function or a table outside of the model may depend on any table.
     private volatile bool _readsAnything;
 
+    // Then any column may be part of a row's key.
+    private volatile bool _hasUnknownKey;
+
     /// <summary>The mirror whose query the caller is building or running.</summary>
     public static MirrorSource? Running => Current.Value;
 
@@ -38,7 +41,26 @@ internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Fu
     /// <summary>Whether a query was built. Until then, any table may matter.</summary>
     public bool IsKnown => _graph is not null;
 
+    /// <summary>Reads all rows of a room. The function filters the query by the key of a row, which shows the columns of keys.</summary>
     public Task<TRow[]> ReadAsync<TRow>(
+        DbContext db, string room, Func<IQueryable<TRow>, TRow, IQueryable<TRow>> byKeyOf, CancellationToken cancellationToken)
+        where TRow : class => RunAsync(db, room, async all =>
+    {
+        var rows = await ((IQueryable<TRow>)all).AsNoTracking().ToArrayAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            if (rows is [var any, ..] && !_hasUnknownKey) Learn(db, byKeyOf((IQueryable<TRow>)all, any).AsSingleQuery().ToQueryString());
+        }
+        catch (Exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            // A provider may throw anything for a filter that it cannot translate. A backlog logs that when it needs the filter.
+            _hasUnknownKey = true;
+        }
+
+        return rows;
+    });
+
+    public Task<TRow[]> ReadSomeAsync<TRow>(
         DbContext db, string room, Func<IQueryable<TRow>, IQueryable<TRow>> narrow, CancellationToken cancellationToken)
         where TRow : class => RunAsync(db, room, rows => narrow((IQueryable<TRow>)rows).AsNoTracking().ToArrayAsync(cancellationToken));
 
@@ -57,7 +79,7 @@ internal sealed class MirrorSource(MirrorNotes notes, Type context, Type row, Fu
     /// <summary>Whether a save may add a row to the query of some room, or take one out of it.</summary>
     public bool MayMoveRows(List<EntityEntry> changed) => changed.GroupBy(static entry => (Type: entry.Metadata, entry.State))
         .Where(group => SavedRooms.Concerns(this, group.Key.Type, group.Key.State))
-        .Any(group => _readsAnything || _graph != TableGraph.Of(group.Key.Type.Model)
+        .Any(group => _readsAnything || _hasUnknownKey || _graph != TableGraph.Of(group.Key.Type.Model)
             || TableGraph.TablesOf(group.Key.Type).Any(_graph.HasTriggers) || group.Any(Moves.MayFollowFrom));
 
     public bool Reads(IEntityType entity) => ReadsAny(TableGraph.TablesOf(entity));

@@ -8,7 +8,7 @@ namespace Scuttlegen.Rooms;
 /// <summary>Counts the writes that may change which rows a mirror has, and not only their values. In doubt, a write counts.</summary>
 internal sealed class RowMoves
 {
-    // The columns by which the query may filter, join, group or sort.
+    // The columns by which the query may filter, join, group or sort, and those of its key.
     private ImmutableHashSet<string> _choosing = ImmutableHashSet.Create<string>(StringComparer.OrdinalIgnoreCase);
     private long _count;
 

@@ -3,7 +3,8 @@ using Scuttlegen.Hosting;
 namespace Scuttlegen.Rooms;
 
 /// <summary>Lets a backlog of edits share one refresh. An update is decided before it only if its verdict does not depend on it.</summary>
-internal sealed class EditBacklog<TState>(RoundLender<TState> lender, HostMirrors<TState> mirrors, string room, Func<bool> isFailing)
+internal sealed class EditBacklog<TState>(
+    RoundLender<TState> lender, HostMirrors<TState> mirrors, RoomDecisions<TState> room, Decider<TState>? decider)
 {
     // Sharing ends this long after the last refresh, plus the time that the refresh has taken.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
@@ -16,7 +17,7 @@ internal sealed class EditBacklog<TState>(RoundLender<TState> lender, HostMirror
     private bool _hasLogged;
 
     // A failed update has its own pauses, and may need the new rows.
-    private bool MayShare => _tables is not null && _time.GetElapsedTime(_readAt) < _endsAfter && !isFailing();
+    private bool MayShare => _tables is not null && _time.GetElapsedTime(_readAt) < _endsAfter && decider?.IsFailing == false;
 
     /// <summary>Call this before the queries of a refresh.</summary>
     public void NoteReading() =>
@@ -51,12 +52,13 @@ internal sealed class EditBacklog<TState>(RoundLender<TState> lender, HostMirror
 
     private async Task<bool> IsCurrentAsync(HostUpdate update, TState state, CancellationToken stop)
     {
+        var author = await lender.FindAuthorAsync(update, stop).ConfigureAwait(false);
         try
         {
             foreach (var (mirror, refreshed) in mirrors.All.Zip(_tables!.Zip(_moves)))
             {
                 if (mirror.Check is not { } check) return false;
-                if (!await check.IsCurrentAsync(update.Actions, state, refreshed, AskAsync).ConfigureAwait(false)) return false;
+                if (!await check.IsCurrentAsync(update.Actions, state, refreshed, Fits, AskAsync).ConfigureAwait(false)) return false;
             }
 
             return true;
@@ -64,11 +66,13 @@ internal sealed class EditBacklog<TState>(RoundLender<TState> lender, HostMirror
         catch (Exception failure) when (!stop.IsCancellationRequested)
         {
             // A query may throw anything. The refresh does not need this one.
-            if (!_hasLogged) lender.Log.Logger.RefreshNotShared(failure, room);
+            if (!_hasLogged) lender.Log.Logger.RefreshNotShared(failure, room.Name);
             _hasLogged = true;
             return false;
         }
 
-        Task<bool> AskAsync(RowQuestion question) => mirrors.AskAsync(room, question, stop);
+        bool Fits(object patch, object row) => room.OwnEdits.Exists(table => table.Fits(patch, author, row));
+
+        Task<bool> AskAsync(RowQuestion question) => mirrors.AskAsync(room.Name, question, stop);
     }
 }

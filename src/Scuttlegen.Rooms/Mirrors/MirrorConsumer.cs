@@ -27,12 +27,12 @@ internal sealed class MirrorConsumer<TState> : Consumer
 
     /// <summary>Call this before the store's first turn.</summary>
     public MirrorConsumer(
-        RoundLender<TState> lender, HostMirrors<TState> mirrors, Decider<TState>? decider, string room, List<Backlog> earlier)
+        RoundLender<TState> lender, HostMirrors<TState> mirrors, EditBacklog<TState> backlog, string room, List<Backlog> earlier)
     {
         _lender = lender;
         _mirrors = mirrors;
         _room = room;
-        _backlog = new EditBacklog<TState>(lender, mirrors, room, () => decider?.IsFailing == true);
+        _backlog = backlog;
         _unfilled = [.. mirrors.All];
         _undone = mirrors.All.ToDictionary(
             static mirror => mirror,

@@ -26,7 +26,8 @@ internal sealed class RoomWork<TState>
             _lender = new RoundLender<TState>(log, host.Decisions?.Routes ?? [], room.WasInterrupted) { Lacking = known.Lacking };
             if (decisions.HasDatabase) Missed = new MissedDecisions<TState>(_lender, decisions, known, host.Supervisor, earlier);
             if (decisions.HasDatabase || !known.Lacking.IsEmpty) _decider = new Decider<TState>(_lender, decisions, Missed, earlier);
-            Mirrors = host.Mirrors is { } mirrors ? new MirrorConsumer<TState>(_lender, mirrors, _decider, room.Name, earlier) : null;
+            if (host.Mirrors is { } mirrors)
+                Mirrors = new(_lender, mirrors, new EditBacklog<TState>(_lender, mirrors, decisions, _decider), room.Name, earlier);
             _schedules = [.. host.Settings.Duties.Schedules.Select(each =>
                 new ScheduleRunner<TState>(_lender, _decider, each.Key, each.Value(), host.Options.StuckAfter, earlier))];
         }

@@ -54,8 +54,9 @@ public sealed class EditBacklogTests : AccountRig
 
         await AcceptAsync(
         [
-            Rename(1, " a "), Rename(1, " b "), RenameIfSaw(2, "c"), new RowAdded<Article>(new(77, "draft", 0, 0)),
-            new RowRemoved<int, Article>(3), new Quoted("needs no decision", default), Rename(4, " last "),
+            Rename(1, " a "), Rename(1, " b "), RenameIfUnchanged(2, " c "), RenameIfUnchanged(2, " d ", seen: " c "),
+            new RowAdded<Article>(new(77, "draft", 0, 0)), new RowRemoved<int, Article>(3), new Quoted("needs no decision", default),
+            Rename(4, " last "),
         ]);
 
         await WhenNamedAsync(4, "last");
@@ -91,6 +92,7 @@ public sealed class EditBacklogTests : AccountRig
     [Theory]
     [InlineData("deleted", 2)]
     [InlineData("moved", 2)]
+    [InlineData("renumbered", 2)]
     [InlineData("moved by a statement", 2)]
     [InlineData("moved past the context", 1)]
     public async Task An_edit_of_a_row_that_an_earlier_handler_has_taken_away_does_not_reach_its_handler(string how, int id)
@@ -99,6 +101,7 @@ public sealed class EditBacklogTests : AccountRig
         {
             if (how == "deleted") db.Remove(db.Items.Find(id)!);
             else if (how == "moved") db.Items.Find(id)!.Stock = -1;
+            else if (how == "renumbered") db.Items.Find(id)!.Price = 100;
             else if (how == "moved by a statement") db.Items.ExecuteUpdate(static set => set.SetProperty(item => item.Stock, -1));
             else MoveAllUnseen(db);
         });
@@ -124,7 +127,7 @@ public sealed class EditBacklogTests : AccountRig
     {
         await StartAsync(static (_, db) => db.Items.Find(2)!.Name = "of the office");
 
-        var verdicts = await SendAsync([Rename(1, "first"), RenameIfSaw(2, "second")]);
+        var verdicts = await SendAsync([Rename(1, "first"), RenameIfUnchanged(2, "second")]);
 
         Assert.Equal("Article.Name.IsUnchanged", (await verdicts[1])?.DecidedBy);
     }
@@ -204,9 +207,9 @@ public sealed class EditBacklogTests : AccountRig
 
     private static RowPatched<int, Article> Rename(int id, string name) => new(id, Patch<Article>.Empty.With(nameof(Article.Name), name));
 
-    private static RowPatched<int, Article> RenameIfSaw(int id, string name)
+    private static RowPatched<int, Article> RenameIfUnchanged(int id, string name, string seen = "Saw")
     {
-        var form = new Article(id, "Saw", 0, 0).Edit();
+        var form = new Article(id, seen, 0, 0).Edit();
         form.Name = name;
         return form.PreparePatchIfUnchanged();
     }
@@ -275,7 +278,7 @@ public sealed class EditBacklogTests : AccountRig
         await Host.RefreshAsync(cancellationToken: Soon);
 
         static IQueryable<Article> Articles(Warehouse db, string room) => db.Items.TagWith(room == Room ? "articles" : room)
-            .Where(static item => item.Stock >= 0).Select(static item => new Article(item.Id, item.Name, item.Price, item.Stock));
+            .Where(static item => item.Stock >= 0).Select(static item => new Article(item.Id + (int)item.Price, item.Name, 0, item.Stock));
 
         static IQueryable<Invoice> Invoices(Warehouse db, string room) =>
             Warehouse.Invoices(db, room).TagWith(room == Room ? "invoices" : room);

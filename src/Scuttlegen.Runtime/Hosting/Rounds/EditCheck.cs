@@ -11,9 +11,14 @@ internal interface IEditCheck<in TState>
     /// <param name="actions">The actions of one update.</param>
     /// <param name="state">The state before them.</param>
     /// <param name="refreshed">The table after the last refresh, with <see cref="Moves"/> before its query.</param>
+    /// <param name="fits">Says whether a conditional patch would not conflict with a row.</param>
     /// <param name="ask">Runs a question to the database.</param>
     Task<bool> IsCurrentAsync(
-        IEnumerable<object?> actions, TState state, (object Table, long Moves) refreshed, Func<RowQuestion, Task<bool>> ask);
+        IReadOnlyList<object?> actions,
+        TState state,
+        (object Table, long Moves) refreshed,
+        Func<object, object, bool> fits,
+        Func<RowQuestion, Task<bool>> ask);
 }
 
 /// <summary>Says whether some rows of a room agree with the database.</summary>
@@ -32,28 +37,32 @@ internal sealed class EditCheck<TState, TKey, TRow>(
     public long Moves => moves();
 
     public async Task<bool> IsCurrentAsync(
-        IEnumerable<object?> actions, TState state, (object Table, long Moves) refreshed, Func<RowQuestion, Task<bool>> ask)
+        IReadOnlyList<object?> actions,
+        TState state,
+        (object Table, long Moves) refreshed,
+        Func<object, object, bool> fits,
+        Func<RowQuestion, Task<bool>> ask)
     {
         var table = tableIn(state);
-        List<(TKey Key, bool NeedsValues)> wanted = [];
+        List<(TKey Key, RowPatched<TKey, TRow>? Patch)> wanted = [];
         foreach (var action in actions)
         {
             switch (action)
             {
                 case RowAdded<TRow> added:
                     if (MayClash(before: null, added.Row)) return false;
-                    wanted.Add((Table<TKey, TRow>.KeyOf(added.Row), false));
+                    wanted.Add((Table<TKey, TRow>.KeyOf(added.Row), null));
                     break;
                 case RowRemoved<TKey, TRow> removed:
-                    wanted.Add((removed.Key, false));
+                    wanted.Add((removed.Key, null));
                     break;
                 case RowPatched<TKey, TRow> patch:
                     var row = table.Find(patch.Key);
                     if (row is not null && MayClash(row, patch.Patch.ApplyTo(row))) return false;
 
                     // An invalid value passes if the row has it already.
-                    var needsValues = patch.Expected is not null || patch.Patch.FindBrokenRule() is not null;
-                    if (needsValues || !IsKnownToExist(patch.Key)) wanted.Add((patch.Key, needsValues));
+                    if (patch.Patch.FindBrokenRule() is not null) return false;
+                    if (patch.Expected is not null || !IsKnownToExist(patch.Key)) wanted.Add((patch.Key, patch));
                     break;
             }
         }
@@ -66,12 +75,15 @@ internal sealed class EditCheck<TState, TKey, TRow>(
         bool IsKnownToExist(TKey key) => Moves == refreshed.Moves
             && (table.Find(key), ((Table<TKey, TRow>)refreshed.Table).Find(key)) is ({ } now, { } then) && TRow.Schema.AreSame(now, then);
 
+        bool IsJudgedAlike(RowPatched<TKey, TRow>? patch, TRow shown, TRow stored) =>
+            patch?.Expected is null || TRow.Schema.AreSame(shown, stored) || (fits(patch, shown) && fits(patch, stored));
+
         async Task<bool> AgreeAsync(string room, IServiceProvider services, CancellationToken cancellationToken)
         {
             var rows = await query([.. wanted.Select(static each => each.Key)], room, services, cancellationToken).ConfigureAwait(false);
             var stored = rows.ToLookup(Table<TKey, TRow>.KeyOf);
             return wanted.TrueForAll(each => table.Find(each.Key) is { } shown
-                ? stored.Contains(each.Key) && (!each.NeedsValues || stored[each.Key].All(row => TRow.Schema.AreSame(row, shown)))
+                ? stored.Contains(each.Key) && stored[each.Key].All(row => IsJudgedAlike(each.Patch, shown, row))
                 : !stored.Contains(each.Key));
         }
     }

@@ -17,6 +17,9 @@ internal interface IOwnEdits<in TState>
     /// <summary>Lets the guard of a patch accept the author's stored values too. The log gets the update as it was written.</summary>
     HostUpdate ForGuards(HostUpdate update, PeerId author, TState state);
 
+    /// <summary>Whether an action is a conditional patch of this table, and would not conflict with a row.</summary>
+    bool Fits(object action, PeerId author, object row);
+
     /// <summary>Replaces the expected values of a patch by their stored forms, so that a handler can compare them with an entity.</summary>
     Task<Update> ForHandlerAsync(Update part, PeerId author, IServiceProvider services, CancellationToken cancellationToken);
 
@@ -51,6 +54,9 @@ internal sealed class OwnEdits<TState, TKey, TRow>(
         action is RowPatched<TKey, TRow> { Expected: { } expected } patch && tableIn(state).Find(patch.Key) is { } row
             ? patch with { Condition = expected.Or(AsStored(expected, author, row)) }
             : action);
+
+    public bool Fits(object action, PeerId author, object row) => action is RowPatched<TKey, TRow> { Expected: { } expected } patch
+        && patch.Patch.FindConflict(expected.Or(AsStored(expected, author, (TRow)row)), (TRow)row) is null;
 
     public async Task<Update> ForHandlerAsync(Update part, PeerId author, IServiceProvider services, CancellationToken cancellationToken) =>
         part.Action is RowPatched<TKey, TRow> { Expected: { } expected } patch
