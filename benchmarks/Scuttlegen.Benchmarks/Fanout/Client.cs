@@ -1,14 +1,11 @@
 using System.Diagnostics;
 using System.Net.WebSockets;
-using Scuttlegen.Crdt;
-using Scuttlegen.Ed25519;
-using Scuttlegen.Rooms;
 
 namespace Scuttlegen.Benchmarks.Fanout;
 
 /// <summary>A peer in a room, with a connection of its own.</summary>
 /// <param name="Type">Types a key at a share of the text's length.</param>
-/// <param name="CountKeys">Returns how many keys this peer has, including its own.</param>
+/// <param name="CountKeys">Returns how many keys this peer has, including its own. With a host, only confirmed ones count.</param>
 /// <param name="Watch">Adds an observer, which gets the time at which the newest key was typed.</param>
 /// <param name="Leave">Closes the connection.</param>
 internal sealed record Client(Action<double> Type, Func<int> CountKeys, Action<Action<long>> Watch, Func<ValueTask> Leave)
@@ -19,33 +16,21 @@ internal sealed record Client(Action<double> Type, Func<int> CountKeys, Action<A
     public static Task<Client> ConnectAsync(string kind, string server, string room) => kind switch
     {
         "relay" or "floor" => ConnectToRelayAsync($"{server}/{room}"),
-        "host" or "checkpoints" => ConnectToHostAsync($"{server}/rooms", room),
+        "host" or "checkpoints" => LightDevice.ConnectAsync($"{server}/rooms", room),
         _ => ConnectToPeerAsync($"{server}/{room}"),
     };
 
     private static async Task<Client> ConnectToPeerAsync(string address)
     {
-        var store = await TypedNoteStore.OpenAsync(o => TrustingSigner.Use(o.UseEd25519()).UseWebSocket(address));
+        var store = await TypedNoteStore.OpenAsync(o => o.UseEd25519().UseWebSocket(address));
         while (store.Peers.IsEmpty) await Task.Delay(10);
-        return Of(store, static note => note.Text, static note => note.At, store.DisposeAsync);
-    }
-
-    private static async Task<Client> ConnectToHostAsync(string address, string room)
-    {
-        var (key, user) = (Ed25519Key.Create(), Guid.NewGuid().ToString());
-        var rooms = new RoomSet<HostedNoteStore>(
-            HostedNoteStore.OpenAsync, address, (_, o) => TrustingSigner.Use(o.UseEd25519(key)), _ => Task.FromResult<string?>(user));
-        return Of((await rooms.OpenAsync(room)).Store, static note => note.Text, static note => note.At, rooms.DisposeAsync);
-    }
-
-    private static Client Of<TState>(
-        Store<TState> store, Func<TState, ReplicatedText> text, Func<TState, long> at, Func<ValueTask> leave) =>
-        new(
+        return new(
             share => store.Dispatch(
-                note => [new KeyTyped(text(note).PrepareInsert((int)(text(note).Length * share), "x"), Stopwatch.GetTimestamp())]),
-            () => text(store.State).Length,
-            observer => store.Subscribe(at, observer, EqualityComparer<long>.Default, Delivery.Immediate),
-            leave);
+                note => [new KeyTyped(note.Text.PrepareInsert((int)(note.Text.Length * share), "x"), Stopwatch.GetTimestamp())]),
+            () => store.State.Text.Length,
+            observer => store.Subscribe(static note => note.At, observer, EqualityComparer<long>.Default, Delivery.Immediate),
+            store.DisposeAsync);
+    }
 
     private static async Task<Client> ConnectToRelayAsync(string address)
     {

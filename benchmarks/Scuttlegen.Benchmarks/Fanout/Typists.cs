@@ -10,6 +10,8 @@ namespace Scuttlegen.Benchmarks.Fanout;
 /// </summary>
 internal sealed class Typists(string kind)
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
     private readonly List<double> _delays = [];
     private Client[][] _rooms = [];
     private int _typed;
@@ -59,7 +61,11 @@ internal sealed class Typists(string kind)
         }
 
         _typed += keys * typists;
-        while (_rooms.Any(room => room.Any(client => client.CountKeys() < _typed))) Thread.Sleep(10);
+        for (clock.Restart(); _rooms.Any(room => room.Any(client => client.CountKeys() < _typed)); Thread.Sleep(10))
+        {
+            if (clock.Elapsed > Patience) throw new TimeoutException("Some keys have not reached all peers, or were not confirmed.");
+        }
+
         lock (_delays)
         {
             _delays.Sort();
