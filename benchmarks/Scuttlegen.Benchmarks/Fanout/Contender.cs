@@ -33,6 +33,7 @@ internal sealed class Contender : IDisposable
                 : new ProcessStartInfo("dotnet", [typeof(Contender).Assembly.Location, "fanout", role, kind, _folder.FullName]);
             start.RedirectStandardInput = start.RedirectStandardOutput = true;
             if (role == "type" || name == kind) start.Environment["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0";
+            if (role == "type") start.Environment["DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS"] = "1";
             return Process.Start(start)!;
         }
     }

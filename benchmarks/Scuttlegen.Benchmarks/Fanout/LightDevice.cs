@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Scuttlegen.Crdt;
+using Scuttlegen.Ed25519;
 using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 using Scuttlegen.Wire;
@@ -34,7 +35,7 @@ internal sealed class LightDevice(StoreId store, ISigner signer) : ITransportRec
 
     public static async Task<Client> ConnectAsync(string address, string room)
     {
-        var signer = new StoreOptions().UseEd25519().SignerFactory!(new StoreOptions());
+        var signer = new StoreOptions().UseEd25519(Ed25519Key.Create()).SignerFactory!(new StoreOptions());
         var (transport, genesis) = await RoomEntry.EnterAsync(new Uri(address), room, signer);
         var store = StoreId.Create(nameof(HostedNoteStore), room, genesis);
         var device = new LightDevice(store, signer);
@@ -46,7 +47,27 @@ internal sealed class LightDevice(StoreId store, ISigner signer) : ITransportRec
 
     public void OnFrame(ReadOnlySpan<byte> frame)
     {
-        if (_link is null) return;
+        try
+        {
+            if (_link is not null) Read(frame);
+        }
+        catch (Exception failure)
+        {
+            // The transport would only log it.
+            _failure = failure.ToString();
+        }
+    }
+
+    public void OnConnected()
+    {
+    }
+
+    public void OnDisconnected(string reason) => _failure ??= _heard.Task.IsCompleted ? reason : null;
+
+    public void OnFramesLost(string reason) => _failure = reason;
+
+    private void Read(ReadOnlySpan<byte> frame)
+    {
         var reader = new CborReader(frame);
         reader.ReadArrayHeader();
         reader.SkipValues(2);
@@ -70,14 +91,6 @@ internal sealed class LightDevice(StoreId store, ISigner signer) : ITransportRec
                 break;
         }
     }
-
-    public void OnConnected()
-    {
-    }
-
-    public void OnDisconnected(string reason) => _failure ??= _heard.Task.IsCompleted ? reason : null;
-
-    public void OnFramesLost(string reason) => _failure = reason;
 
     private int CountKeys() => _failure is { } failure ? throw new IOException(failure) : _confirmed;
 

@@ -8,11 +8,11 @@ namespace Scuttlegen.Benchmarks.Fanout;
 internal sealed class RoomEntry : ITransportReceiver
 {
     private readonly Channel<RoomMessage> _messages = Channel.CreateUnbounded<RoomMessage>();
-    private volatile bool _wasConnected;
 
     public static async Task<(StreamTransport Transport, Genesis Genesis)> EnterAsync(Uri host, string room, ISigner signer)
     {
-        var address = new WebSocketEndPoint(host) { AccessTokenProvider = _ => Task.FromResult<string?>($"{signer.Peer}") };
+        var user = Guid.NewGuid().ToString();
+        var address = new WebSocketEndPoint(host) { AccessTokenProvider = _ => Task.FromResult<string?>(user) };
         var transport = new StreamTransport(new StreamTransportOptions { Dial = [address], Referrals = false });
         var entry = new RoomEntry();
         var link = await transport.JoinAsync(RoomMessage.Store, Source.NewIncarnation(signer.Peer), entry);
@@ -26,13 +26,11 @@ internal sealed class RoomEntry : ITransportReceiver
 
     public void OnFrame(ReadOnlySpan<byte> frame) => _messages.Writer.TryWrite(RoomMessage.TryRead(frame).GetValueOrDefault());
 
-    public void OnConnected() => _wasConnected = true;
-
-    public void OnDisconnected(string reason)
+    public void OnConnected()
     {
-        // A host admits only so many new connections at a time. The transport tries again.
-        if (_wasConnected) _messages.Writer.TryComplete(new IOException(reason));
     }
+
+    public void OnDisconnected(string reason) => _messages.Writer.TryComplete(new IOException(reason));
 
     public void OnFramesLost(string reason) => OnDisconnected(reason);
 

@@ -22,6 +22,9 @@ internal sealed class Typists(string kind)
         {
             if (words[0] == "join") await JoinAsync($"ws://127.0.0.1:{words[1]}", words[2], Number(3), Number(4));
             if (words[0] == "leave") await Task.WhenAll(_rooms.SelectMany(room => room).Select(client => client.Leave().AsTask()));
+
+            // The clients read on the thread that polls the sockets, which this loop must not block.
+            await Task.Yield();
             Console.WriteLine(words[0] == "type" ? Type(Number(1), Number(2), Number(3)) : "done");
 
             int Number(int index) => int.Parse(words[index], CultureInfo.InvariantCulture);
