@@ -12,7 +12,7 @@ namespace Scuttlegen;
 /// A kind "has thrown" if one of its reducers or guards has ever thrown. All slices that such a kind writes count as depending on each
 /// other. The reason: a change of one slice may decide whether a reducer throws, and then the whole update changes no slice.
 /// </remarks>
-internal sealed class Dependencies(ImmutableArray<KindFacts> kinds)
+internal sealed class Dependencies(ImmutableArray<KindFacts> kinds, Dependencies? original = null)
 {
     private const int MaxGroups = 64;
 
@@ -24,14 +24,13 @@ internal sealed class Dependencies(ImmutableArray<KindFacts> kinds)
     private List<KindFacts> _groups = [];
 
     // For each kind: whether the application's developer promises that its updates commute, and no check has refuted this promise.
-    private bool[] _promises = [.. kinds.Select(static kind => kind.Commutes)];
+    private readonly bool[] _promises = [.. original?._promises ?? PromisesOf(kinds)];
 
     // For each kind: whether its updates commute with those of all other kinds.
-    private bool[] _commutes = FindCommuting(kinds, [.. kinds.Select(static kind => kind.Commutes)]);
+    private bool[] _commutes = original?._commutes ?? FindCommuting(kinds, PromisesOf(kinds));
 
     /// <summary>A copy that can be changed independently.</summary>
-    public Dependencies Copy() =>
-        new(kinds) { _hasThrown = [.. _hasThrown], _promises = [.. _promises], _commutes = _commutes, _groups = [.. _groups] };
+    public Dependencies Copy() => new(kinds, this) { _hasThrown = [.. _hasThrown], _groups = [.. _groups] };
 
     /// <summary>
     /// The slices that an update of the log writes. If the update holds several actions, this method also remembers which slices they read
@@ -133,6 +132,8 @@ internal sealed class Dependencies(ImmutableArray<KindFacts> kinds)
 
         return needed;
     }
+
+    private static bool[] PromisesOf(ImmutableArray<KindFacts> kinds) => [.. kinds.Select(static kind => kind.Commutes)];
 
     private void NoteGroup(KindFacts facts)
     {
