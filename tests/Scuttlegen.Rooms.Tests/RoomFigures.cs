@@ -10,17 +10,10 @@ public sealed class RoomFigures(ITestOutputHelper output)
     private const int Stored = 100_000, Open = 2000, Updates = 1000;
 
     [Fact]
-    public async Task Many_rooms()
-    {
-        await using var company = new Company { Configure = static (rooms, _) => rooms.Limit(Open, TimeSpan.FromHours(1)) };
-        await company.StartAsync([.. Enumerable.Range(0, Stored).Select(static number => $"site-{number}")]);
-        await company.StopAsync();
-        await company.StartAsync();
-        await PrintAsync($"{Stored} closed rooms");
-        for (var number = 0; number < Open; number++) await company.Host.DispatchAsync($"site-{number}", new Found("rust"), Soon);
-        Assert.Equal(Open, company.Host.Rooms.Count);
-        await PrintAsync($"{Open} of them open");
-    }
+    public Task Many_rooms() => PrintIdleAsync(Stored);
+
+    [Fact]
+    public Task Idle_rooms() => PrintIdleAsync(Open);
 
     [Fact]
     public async Task Opening()
@@ -58,13 +51,28 @@ public sealed class RoomFigures(ITestOutputHelper output)
         output.WriteLine($"dispatched, confirmed and handled: {Count / watch.Elapsed.TotalSeconds:N0} a second");
     }
 
+    private async Task PrintIdleAsync(int stored)
+    {
+        await using var company = new Company { Configure = static (rooms, _) => rooms.Limit(Open, TimeSpan.FromHours(1)) };
+        await company.StartAsync([.. Enumerable.Range(0, stored).Select(static number => $"site-{number}")]);
+        await company.StopAsync();
+        await company.StartAsync();
+        await PrintAsync($"{stored} closed rooms");
+        for (var number = 0; number < Open; number++) await company.Host.DispatchAsync($"site-{number}", new Found("rust"), Soon);
+        Assert.Equal(Open, company.Host.Rooms.Count);
+        await PrintAsync($"{Open} of them open");
+    }
+
     private async Task PrintAsync(string what)
     {
         // The work that follows an opening, and the compiling of its code, are not part of the figure.
         await Task.Delay(TimeSpan.FromSeconds(30), Soon);
         var before = Environment.CpuUsage.TotalTime;
-        await Task.Delay(TimeSpan.FromSeconds(10), Soon);
-        var load = (Environment.CpuUsage.TotalTime - before) / TimeSpan.FromSeconds(10);
+
+        // A resting room takes one turn in this time.
+        var period = TimeSpan.FromSeconds(16);
+        await Task.Delay(period, Soon);
+        var load = (Environment.CpuUsage.TotalTime - before) / period;
         var files = Directory.GetFileSystemEntries("/proc/self/fd").Length;
         output.WriteLine($"{what}: {Environment.WorkingSet >> 20} MiB, {files} handles, {load:P1} of a core while idle");
     }

@@ -24,6 +24,9 @@ internal sealed class AgreedLog<TState>(RoundLender<TState> lender, RoomDecision
             ? Math.Min(end, lender.FindEndOfTerm(BinaryPrimitives.ReadUInt64BigEndian(term.ToByteArray())))
             : 0;
 
+    /// <summary>Whether <see cref="RecordAsync"/> has nothing left to record.</summary>
+    public bool IsRecorded(bool hasReports) => lender.Extent.Cut is var cut && (cut == 0 || (hasReports ? -cut : cut) == _recorded);
+
     /// <summary>Call this only after the room has compared its log. A failure is logged, and the next call tries again.</summary>
     /// <param name="hasReports">Whether the room has open reports, which a restore would lose. Then nothing counts as agreed.</param>
     /// <param name="decidedEnd">A database with a lower <see cref="RoomClaim.End"/> was restored, and gets no record.</param>

@@ -74,12 +74,16 @@ internal sealed class MissedDecisions<TState>(
         var job = new PeriodicJob("Looking for missed decisions", HostProgress<TState>.Interval, CheckAsync, room.LogNotChecked)
         {
             StartsAtOnce = true,
+            HasWork = () => !_log.IsFreeAnd(IsAllStored),
         };
         var running = supervisor.RunAsync([job], stop);
         await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (HasCompared) await CheckAsync(CancellationToken.None).ConfigureAwait(false);
         await running.ConfigureAwait(false);
     }
+
+    private bool IsAllStored() => HasCompared && _checked?.Position == _log.End.Updates && Volatile.Read(ref _newDoubts) == 0
+        && Agreed.IsRecorded(hasReports: FindBacklogs().Any());
 
     private async Task CheckAsync(CancellationToken cancellationToken)
     {

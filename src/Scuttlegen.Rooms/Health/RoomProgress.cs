@@ -29,7 +29,7 @@ internal sealed class RoomProgress<TState>(
     private static readonly TimeSpan FirstWait = TimeSpan.FromSeconds(2), LaterWait = TimeSpan.FromMilliseconds(50);
 
     private readonly SemaphoreSlim _turn = new(1);
-    private List<Backlog> _stored = stored;
+    private volatile List<Backlog> _stored = stored;
     private volatile List<Backlog> _found = stored;
 
     // The causes that were known at an erasure. They may quote what it has erased.
@@ -53,8 +53,14 @@ internal sealed class RoomProgress<TState>(
     }
 
     /// <summary>Stores the stuck work every few seconds, for other instances and for the time after a crash.</summary>
-    public Task RunAsync(CancellationToken stop) =>
-        host.Supervisor.RunAsync([new("Storing the stuck work", HostProgress<TState>.Interval, StoreStuckAsync, LogFailure)], stop);
+    public Task RunAsync(CancellationToken stop)
+    {
+        var job = new PeriodicJob("Storing the stuck work", HostProgress<TState>.Interval, StoreStuckAsync, LogFailure)
+        {
+            HasWork = () => !log.IsFreeAnd(() => _stored is [] && !Find().Exists(host.IsStuck)),
+        };
+        return host.Supervisor.RunAsync([job], stop);
+    }
 
     /// <summary>Stores some of the unfinished work, if that has changed.</summary>
     public async Task StoreAsync(Predicate<Backlog> counts)

@@ -199,7 +199,7 @@ internal sealed class OpenRooms<TState>(HostParts<TState> host, Sessions<TState>
 
     /// <summary>Needs the lock. Whether a room has been idle for some time beyond its timeout.</summary>
     private bool HasIdledFor(Slot slot, TimeSpan more) =>
-        slot.IsIdle && host.Time.GetElapsedTime(slot.UsedAt) - (slot.WasVisited ? host.Options.IdleTimeout : TimeSpan.Zero) >= more;
+        host.Time.GetElapsedTime(slot.UsedAt) - (slot.WasVisited ? host.Options.IdleTimeout : TimeSpan.Zero) >= more && slot.IsIdle;
 
     /// <summary>Asking a room takes the lock of its store, which a slow reducer may hold. No other room must wait for that.</summary>
     private void CloseIfDone(Slot slot)

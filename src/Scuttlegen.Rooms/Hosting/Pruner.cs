@@ -33,10 +33,16 @@ internal sealed class Pruner<TState>(
 
     public Task<bool> SkipAsync(string key, CancellationToken cancellationToken) => Task.FromResult(false);
 
-    public Task RunAsync(CancellationToken stop) => !room.HasDatabase
-        ? new TaskCompletionSource().Task.WaitAsync(stop)
-        : host.Supervisor.RunAsync(
-            [new("Pruning decisions", HostProgress<TState>.Interval, FollowAsync, room.LogNotChecked) { StartsAtOnce = true }], stop);
+    public Task RunAsync(CancellationToken stop)
+    {
+        if (!room.HasDatabase) return new TaskCompletionSource().Task.WaitAsync(stop);
+        var job = new PeriodicJob("Pruning decisions", HostProgress<TState>.Interval, FollowAsync, room.LogNotChecked)
+        {
+            StartsAtOnce = true,
+            HasWork = () => !log.IsFreeAnd(() => IsFollowed),
+        };
+        return host.Supervisor.RunAsync([job], stop);
+    }
 
     public async Task FollowAsync(CancellationToken cancellationToken)
     {

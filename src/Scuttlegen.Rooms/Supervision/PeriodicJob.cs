@@ -18,6 +18,11 @@ internal sealed record PeriodicJob(string Title, TimeSpan Interval, Func<Cancell
     /// <summary>Whether the first run begins without an interval before it.</summary>
     public bool StartsAtOnce { get; init; }
 
+    /// <summary>
+    /// Says whether a run may do anything. A job of each open room needs it. One thread asks all such jobs, so it must never wait.
+    /// </summary>
+    public Func<bool>? HasWork { get; init; }
+
     /// <summary>Gets the duration of a run, and returns the least time until the next one.</summary>
     public Func<TimeSpan, TimeSpan>? RestAfter { get; init; }
 }

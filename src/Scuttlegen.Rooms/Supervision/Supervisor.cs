@@ -11,6 +11,7 @@ internal sealed class Supervisor(TimeProvider time, TimeProvider watchdog, int r
 {
     // A job runs again after its interval, so it needs no pause.
     private readonly Failures<PeriodicJob, Exception> _failures = new(time);
+    private readonly ConcurrentDictionary<TimeSpan, SharedTimer> _timers = [];
 
     /// <summary>Describes the jobs that have not succeeded for some time.</summary>
     public IEnumerable<string> FindFailing(TimeSpan duration) =>
@@ -54,10 +55,11 @@ internal sealed class Supervisor(TimeProvider time, TimeProvider watchdog, int r
 
     private async Task RepeatAsync(PeriodicJob job, Func<bool>? isLeader, CancellationToken stop)
     {
-        using var timer = new PeriodicTimer(job.Interval, time);
+        using var shared = job.HasWork is null ? null : _timers.GetOrAdd(job.Interval, interval => new(interval, time)).Add(HasWork);
+        using var timer = shared is null ? new PeriodicTimer(job.Interval, time) : null;
         try
         {
-            for (var isDue = job.StartsAtOnce; isDue || await timer.WaitForNextTickAsync(stop).ConfigureAwait(false); isDue = false)
+            for (var isDue = job.StartsAtOnce; isDue || await WaitAsync().ConfigureAwait(false); isDue = false)
             {
                 var began = time.GetTimestamp();
                 if (await TryAsync(RunIfInChargeAsync, job.Limit, NoteFailure, stop).ConfigureAwait(false)) _failures.Forget(job);
@@ -68,6 +70,22 @@ internal sealed class Supervisor(TimeProvider time, TimeProvider watchdog, int r
         finally
         {
             _failures.Forget(job);
+        }
+
+        ValueTask<bool> WaitAsync() => shared is null ? timer!.WaitForNextTickAsync(stop) : shared.WaitAsync(stop);
+
+        bool HasWork()
+        {
+            try
+            {
+                // Only a run ends the report of a failure.
+                return _failures.Find(job) is not null || job.HasWork!();
+            }
+            catch (Exception)
+            {
+                // The run reads the same data, and reports the failure.
+                return true;
+            }
         }
 
         Task RunIfInChargeAsync(CancellationToken token) =>

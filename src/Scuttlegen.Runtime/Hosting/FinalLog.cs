@@ -104,6 +104,9 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     public T? TryAsk<T>(TimeSpan timeout, Func<T> ask)
         where T : class => driver.TryUse(timeout, ask);
 
+    /// <summary>Whether the store's lock is free now, and a condition holds under it. Never waits.</summary>
+    public bool IsFreeAnd(Func<bool> condition) => TryAsk(TimeSpan.Zero, () => condition() ? this : null) is not null;
+
     /// <summary>Waits for a complete state at a wanted position. The condition is called under the store's lock.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
     public Task<FinalState<TState>> ReadStateAsync(Func<FinalPosition, bool> isWanted, CancellationToken cancellationToken) =>

@@ -34,6 +34,53 @@ public sealed class SupervisorTests : IDisposable
     }
 
     [Fact]
+    public async Task A_job_is_asked_in_each_interval_and_runs_only_if_it_has_work()
+    {
+        var (asked, idleRuns, busyRuns) = (0, 0, 0);
+        var idle = Job("Idle", _ => Task.FromResult(++idleRuns)) with { HasWork = () => ++asked < 0 };
+        var busy = Job("Busy", _ => Task.FromResult(++busyRuns)) with { HasWork = static () => true };
+        var running = _supervisor.RunAsync([idle, busy], _stop.Token);
+        _time.Advance(Second);
+        Assert.Equal(1, asked);
+        await AdvanceUntilAsync(_time, () => busyRuns >= 3);
+
+        await _stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        asked = 0;
+        _time.Advance(Second);
+        Assert.Equal((0, 0), (asked, idleRuns));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Jobs_are_asked_after_another_one_has_ended(bool overlaps)
+    {
+        var asked = 0;
+        var job = Job("Idle", static _ => Task.CompletedTask) with { HasWork = () => ++asked < 0 };
+        if (overlaps) _ = _supervisor.RunAsync([job], _stop.Token);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _supervisor.RunAsync([job], new CancellationToken(canceled: true)));
+        if (!overlaps) _ = _supervisor.RunAsync([job], _stop.Token);
+
+        _time.Advance(Second);
+        Assert.Equal(1, asked);
+    }
+
+    [Fact]
+    public async Task A_job_that_cannot_say_whether_it_has_work_runs_until_it_succeeds()
+    {
+        var isBroken = true;
+        _ = _supervisor.RunAsync([Job("Counting", _ => Task.FromResult(Read())) with { HasWork = Read }], _stop.Token);
+        _time.Advance(Second);
+        await AdvanceUntilAsync(_time, () => _supervisor.FindFailing(TimeSpan.Zero).Any(), step: TimeSpan.Zero);
+
+        isBroken = false;
+        await AdvanceUntilAsync(_time, () => !_supervisor.FindFailing(TimeSpan.Zero).Any());
+
+        bool Read() => isBroken ? throw new FormatException() : false;
+    }
+
+    [Fact]
     public Task A_job_that_learns_of_the_end_before_the_supervisor_has_not_failed() => Task.Run(async () =>
     {
         var work = new TaskCompletionSource();
