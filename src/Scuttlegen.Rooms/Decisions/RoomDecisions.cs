@@ -61,13 +61,17 @@ internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom r
     public Task KeepNotingAsync(Func<long> findEnd, CancellationToken stop)
     {
         var noted = knownEnd;
-        return host.Supervisor.RunAsync([new("Noting decisions", HostProgress<TState>.Interval, NoteAsync, LogFailure)], stop);
+        var job = new PeriodicJob("Noting decisions", HostProgress<TState>.Interval, NoteAsync, LogFailure)
+        {
+            HasWork = () => findEnd() != Volatile.Read(ref noted),
+        };
+        return host.Supervisor.RunAsync([job], stop);
 
         async Task NoteAsync(CancellationToken _)
         {
             var end = findEnd();
             if (end != noted) await host.DutyList.NoteDecidedAsync(room, end).ConfigureAwait(false);
-            noted = end;
+            Volatile.Write(ref noted, end);
         }
 
         void LogFailure(Exception failure) => host.Logger.BacklogNotStored(failure, Name);
