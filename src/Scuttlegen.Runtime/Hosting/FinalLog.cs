@@ -105,7 +105,7 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         where T : class => driver.TryUse(timeout, ask);
 
     /// <summary>Whether the store's lock is free now, and a condition holds under it. Never waits.</summary>
-    public bool IsFreeAnd(Func<bool> condition) => TryAsk(TimeSpan.Zero, () => condition() ? this : null) is not null;
+    public bool IsFreeAnd(Func<bool> condition) => TryAsk<object>(TimeSpan.Zero, () => condition()) is true;
 
     /// <summary>Waits for a complete state at a wanted position. The condition is called under the store's lock.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>

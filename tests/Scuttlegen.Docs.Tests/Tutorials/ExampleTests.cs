@@ -113,10 +113,10 @@ public sealed partial class ExampleTests
         var examples = Example().Matches(pages).Select(static example => example.Groups[1].Value).ToList();
         var deleting = Example().Matches(Repository.Read("docs/how-to/delete-data.md")).Select(static example => example.Groups[1].Value);
         examples.Add($"RoomHost<Site> host = null!; RoomSet<SiteStore> sites = null!;\n{string.Concat(deleting)}");
-        const string Given = "RoomHost<Site> host = null!; PeerId phoneKey = default; "
+        const string Given = "RoomHost<Site> host = null!; PeerId phoneKey = default; GC.KeepAlive((host, phoneKey)); "
             + "var builder = WebApplication.CreateBuilder(); var app = builder.Build();\n";
         foreach (var guide in (string[])["users", "deploy-a-server"])
-            examples.Add(Prepend(Given, CodeOf(Example().Match(Repository.Read($"docs/how-to/{guide}.md")))));
+            examples.Add(Prepend(Given, Example().Match(Repository.Read($"docs/how-to/{guide}.md")).Groups[1].Value));
         foreach (var program in examples.Skip(2).Select(static example => Prepend(Opening, example)).Append(examples[1]))
         {
             var files = new Dictionary<string, string> { ["Globals.cs"] = Globals, ["Site.cs"] = examples[0], ["Program.cs"] = program };
