@@ -94,7 +94,13 @@ internal sealed class WebKit : IAsyncDisposable
         var port = Ports.Reserve();
         var driver = Start(new("WebKitWebDriver", ["--host=127.0.0.1", $"--port={port}"])
         {
-            Environment = { ["DISPLAY"] = $":{display}", ["GDK_BACKEND"] = "x11", ["HOME"] = _home.FullName, ["TMPDIR"] = _home.FullName },
+            Environment =
+            {
+                ["DISPLAY"] = $":{display}", ["GDK_BACKEND"] = "x11", ["HOME"] = _home.FullName, ["TMPDIR"] = _home.FullName,
+
+                // The optimizing compiler for WebAssembly takes most of a page's start, which lasts minutes on a busy machine.
+                ["JSC_useOMGJIT"] = "0",
+            },
         });
         driver.BeginOutputReadLine();
         _driver.BaseAddress = new Uri($"http://127.0.0.1:{port}");
