@@ -27,7 +27,7 @@ public sealed class HostSimulationTests
     [Fact, Slow]
     public async Task Each_accepted_order_is_booked_once_under_random_faults()
     {
-        var report = await RunAsync("--decisions", "--seeds", "10");
+        var report = await RunAsync("--decisions", "--first", "11", "--seeds", "10");
         string[] faults =
         [
             "a crash", "a frozen host", "a commit without an answer", "a stale claim", "an unlogged decision", "a reason",
