@@ -7,12 +7,13 @@ using Scuttlegen.Generators.Emission;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Reach;
 using Scuttlegen.Generators.Tables;
+using Scuttlegen.Generators.Values;
 
 namespace Scuttlegen.Generators;
 
 /// <summary>
-/// Generates the codec of each <c>[GossipAction]</c> type, the members of each <c>[GossipStore]</c> class, and the operations of each <c>[CrdtState]</c> record. Reports nothing:
-/// that is <see cref="GossipAnalyzer"/>'s, which runs the same extraction with locations.
+/// Generates the codec of each <c>[GossipAction]</c> type, the members of each <c>[GossipStore]</c> class, and the operations of each <c>[CrdtState]</c> record. Findings
+/// come from <see cref="GossipAnalyzer"/>, which runs the same extraction with locations.
 /// </summary>
 [Generator(LanguageNames.CSharp)]
 public sealed class GossipGenerator : IIncrementalGenerator
@@ -93,8 +94,11 @@ public sealed class GossipGenerator : IIncrementalGenerator
             if (seen.Declarations.Count > 0) Add(output, SeenEmitter.FileName, SeenEmitter.Emit(seen.Declarations));
         });
 
-        // 8. Hashes of the code that stores run, by which peers know whether they run the same rules.
-        RulesOutputs.Register(context, declared, stores);
+        // 8. The codecs of the elements, keys and values of CRDTs.
+        var values = ValueOutputs.Register(context);
+
+        // 9. Hashes of the code that stores run, by which peers know whether they run the same rules.
+        RulesOutputs.Register(context, declared, stores, values);
     }
 
     /// <summary>Whether a file is one that this generator writes.</summary>
@@ -104,6 +108,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
         || tree.FilePath.EndsWith(CrdtStateSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(RightSuffix, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(RowSuffix, StringComparison.Ordinal)
+        || tree.FilePath.EndsWith(ValueEmitter.FileName, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(SharedCodecs.FileName, StringComparison.Ordinal);
 
     private static BoundStores Bind(Declarations declared)
@@ -129,4 +134,5 @@ internal static class TrackingNames
     public const string CrdtStates = "Scuttlegen.CrdtStates";
     public const string Rows = "Scuttlegen.Rows";
     public const string Seen = "Scuttlegen.Seen";
+    public const string Values = "Scuttlegen.Values";
 }

@@ -102,16 +102,15 @@ public sealed class ValueCodecTests
     [Fact]
     public void An_unsupported_type_is_named_with_the_way_out()
     {
-        var refused = Assert.Throws<UnsupportedValueTypeException>(() => ORSet<Version>.Empty.Add(new Version(1, 0), Peers.Dot(0, 1)));
-        Assert.Equal(typeof(Version), refused.ValueType);
+        var refused = Assert.Throws<UnsupportedValueTypeException>(() => ORSet<object>.Empty.Add(new object(), Peers.Dot(0, 1)));
+        Assert.Equal(typeof(object), refused.ValueType);
         Assert.Contains("System.Version", refused.Message, StringComparison.Ordinal);
-        Assert.Contains("ValueCodec.Provide<Version>()", refused.Message, StringComparison.Ordinal);
-        Assert.Throws<UnsupportedValueTypeException>(() => ORSet<Version>.Delta.OfAdd(new Version(1, 0), Peers.Dot(0, 1)));
-        Assert.Throws<UnsupportedValueTypeException>(() => LWWRegister<Version>.Empty.Set(new Version(1, 0), Peers.Stamp(1, 0)));
-        Assert.Throws<UnsupportedValueTypeException>(() => ValueCodec<DateTime>.Default);
-        Assert.Throws<UnsupportedValueTypeException>(() => ValueCodec<Uri>.Default);
-        ValueCodec.Provide(new OtherVersionCodec<Uri>());
-        Assert.IsType<OtherVersionCodec<Uri>>(ValueCodec<Uri>.Default);
+        Assert.Contains("SCUT3031", refused.Message, StringComparison.Ordinal);
+        Assert.Throws<UnsupportedValueTypeException>(() => ORSet<object>.Delta.OfAdd(new object(), Peers.Dot(0, 1)));
+        Assert.Throws<UnsupportedValueTypeException>(() => LWWRegister<object>.Empty.Set(new object(), Peers.Stamp(1, 0)));
+        Assert.Throws<UnsupportedValueTypeException>(() => ValueCodec<Type>.Default);
+        ValueCodec.Provide(new OtherVersionCodec<Type>());
+        Assert.IsType<OtherVersionCodec<Type>>(ValueCodec<Type>.Default);
     }
 
     /// <summary>The order is total, and zero exactly where the bytes are equal; every value comes back.</summary>

@@ -22,6 +22,7 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
         where TChange : struct, IChange<TValue>
     {
         var keys = TKeys.Current;
+        if (_root is null) TKeys.CheckFirst(key);
         return new(Change(_root, key, HashFor(key, keys), depth: 0, keys, ref change));
     }
 

@@ -8,4 +8,9 @@ internal interface IKeyHash<TKey, TSelf> : IKeyOrder<TKey, TSelf>
 
     /// <summary>Whether the order finds them equal.</summary>
     bool AreEqual(TKey x, TKey y);
+
+    /// <summary>Throws if the key cannot be compared. A first key meets no other, and would else make each later change fail.</summary>
+    static virtual void CheckFirst(TKey key)
+    {
+    }
 }

@@ -57,7 +57,7 @@ public sealed partial class MaxRegister<T> : IDeltaCrdt<MaxRegister<T>, MaxRegis
     {
         ArgumentNullException.ThrowIfNull(value);
         // Here and not where values are first compared, or bytes first asked for.
-        _ = ValueCodec<T>.Default;
+        _ = ValueCodec<T>.Ordered;
         var write = new MaxRegister<T>(value, false);
         return Compare(this, write) < 0 ? new(write, write) : new(this, Empty);
     }
@@ -116,7 +116,7 @@ public sealed partial class MaxRegister<T> : IDeltaCrdt<MaxRegister<T>, MaxRegis
         if (count == 0) return Empty;
         if (count != 1) Refuse.OutOfRange(start, $"A register has one item or none, not {count}");
         reader.Enter();
-        var value = ValueCodec<T>.Default.Read(ref reader);
+        var value = ValueCodec<T>.Ordered.Read(ref reader);
         reader.Leave();
         return new MaxRegister<T>(value, false);
     }

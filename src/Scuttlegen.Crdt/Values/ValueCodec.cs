@@ -2,10 +2,10 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Crdt;
 
-/// <summary>Registers codecs, so that CRDTs can hold values of your own types.</summary>
+/// <summary>Registers hand-written codecs for the values of CRDTs. Most types need none, because the build generates one.</summary>
 /// <remarks>
-/// Finding the codec of a type parameter would need reflection, which trimming and ahead-of-time compilation break. So register each type
-/// once, at startup. The best place is a method beside the type, marked with
+/// A provided codec takes the place of the generated one, and has other bytes. Provide it on every peer, before the first use of the
+/// type in a CRDT. The best place is a method beside the type, marked with
 /// <see cref="System.Runtime.CompilerServices.ModuleInitializerAttribute"/>.
 /// </remarks>
 public static class ValueCodec
@@ -16,7 +16,7 @@ public static class ValueCodec
     /// </summary>
     /// <exception cref="InvalidOperationException">Values of this type have another codec already.</exception>
     public static void Provide<T>()
-        where T : ICborCodec<T> => ValueCodec<T>.Provide(new CborValueCodec<T>());
+        where T : ICborCodec<T> => ValueCodec<T>.Provide(new CborValueCodec<T>(), isOfTypeItself: true);
 
     /// <summary>
     /// Registers <paramref name="codec"/>, so that CRDTs can hold values of type <typeparamref name="T"/>. A second call with a codec of

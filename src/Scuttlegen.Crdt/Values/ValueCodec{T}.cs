@@ -15,7 +15,7 @@ namespace Scuttlegen.Crdt;
 /// Built in: <see cref="string"/> (ordinal order), <see cref="bool"/>, <see cref="char"/>, the integers up to 64 bits, <see cref="Half"/>, <see cref="float"/>, <see cref="double"/>,
 /// <see cref="decimal"/>, enums, <see cref="Guid"/> (the order of its text), <see cref="DateTimeOffset"/> (by instant, then offset), <see cref="DateOnly"/>, <see cref="TimeOnly"/>, <see cref="TimeSpan"/>,
 /// <see cref="byte"/> arrays (never change one that a CRDT holds), immutable arrays of <see cref="byte"/>, <see cref="PeerId"/>, <see cref="Source"/>, <see cref="Dot"/> and <see cref="TreeNodeId"/>.
-/// Not <see cref="DateTime"/>, whose meaning depends on the time zone it is read in.
+/// For other types, the build generates a codec, which orders values by their bytes.
 /// </para>
 /// </remarks>
 /// <typeparam name="T">The type of the values.</typeparam>
@@ -25,12 +25,16 @@ public abstract class ValueCodec<T> : IComparer<T>
 
     private static readonly ValueCodec<T>? BuiltIn = BuiltInCodecs.TryCreate<T>();
 
-    // Set once, then the same for as long as the process lives: whoever finds it not set yet goes no further.
-    private static ValueCodec<T>? _provided;
+    /// <summary>The one codec of <typeparamref name="T"/> in this process: the built-in, the provided or the generated one.</summary>
+    /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>
+    public static ValueCodec<T> Default => BuiltIn ?? CodecChoice<T>.Use();
 
-    /// <summary>The one codec of <typeparamref name="T"/> in this process.</summary>
-    /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> is not built in, and none was provided (<see cref="ValueCodec.Provide{T}()"/>).</exception>
-    public static ValueCodec<T> Default => BuiltIn ?? _provided ?? throw new UnsupportedValueTypeException(typeof(T));
+    /// <summary>The codec for CRDTs that keep the greatest or the least value.</summary>
+    internal static ValueCodec<T> Ordered => Default is { SortsByValue: true } codec
+        ? codec
+        : throw new UnsupportedValueTypeException(typeof(T), "its bytes do not sort as its values do, which this register needs");
+
+    internal virtual bool SortsByValue => true;
 
     /// <summary>An upper bound, in bytes, of what <see cref="Write"/> writes for <paramref name="value"/>.</summary>
     public abstract int GetMaxSize(T value);
@@ -58,10 +62,12 @@ public abstract class ValueCodec<T> : IComparer<T>
         return XxHash3.HashToUInt64(writer.Written);
     }
 
-    internal static void Provide(ValueCodec<T> codec)
+    internal static void Provide(ValueCodec<T> codec, bool isOfTypeItself = false)
     {
-        var current = BuiltIn ?? Interlocked.CompareExchange(ref _provided, codec, null);
-        if (current is not null && current.GetType() != codec.GetType())
-            throw new InvalidOperationException($"Values of type {typeof(T)} have the codec {current.GetType()} already: all peers, and all parts of one process, must agree on it.");
+        var current = BuiltIn ?? CodecChoice<T>.Provide(codec, isOfTypeItself);
+        if (current.GetType() == codec.GetType()) return;
+        throw new InvalidOperationException(current is CompilerServices.GeneratedValueCodec<T>
+            ? $"A CRDT has used the generated codec of {typeof(T)} already. Call ValueCodec.Provide earlier, best in a [ModuleInitializer]."
+            : $"Values of type {typeof(T)} have the codec {current.GetType()} already: all peers, and all parts of one process, must agree on it.");
     }
 }

@@ -16,7 +16,7 @@ internal sealed class CodecParts(GroupNode codec)
 
     /// <summary>The type arguments of two versions by position, and the enums that both hold by name.</summary>
     public IEnumerable<(LayoutNode Before, LayoutNode Now)> PairWith(CodecParts other) =>
-        Arguments.Zip(other.Arguments, static (before, now) => (before.Type, now.Type)).Concat(
+        Enumerable.Range(0, Arguments.Count).Select(index => PairArgument(other, index)).Concat(
             from before in Enums
             join now in other.Enums on before.Type equals now.Type
             select ((LayoutNode)before, (LayoutNode)now));
@@ -25,6 +25,18 @@ internal sealed class CodecParts(GroupNode codec)
     {
         Items = [.. other.Type, .. Arguments, .. Labelled(LayoutDetails.Holds), .. other.Labelled(LayoutDetails.DeclaredBy)],
     };
+
+    /// <summary>A generated layout says all about its type argument, so the type may get another name.</summary>
+    private (LayoutNode Before, LayoutNode Now) PairArgument(CodecParts other, int index)
+    {
+        var before = ValueAt(index);
+        var now = other.ValueAt(index);
+        if (before is null || now is null || (before, now) is (AtomNode, AtomNode))
+            return (Arguments[index].Type, other.Arguments[index].Type);
+        return (before, now);
+    }
+
+    private LayoutNode? ValueAt(int index) => Labelled(RecordedValues.LabelOf(index)).FirstOrDefault()?.Type;
 
     private IEnumerable<LayoutMember> Labelled(string? label) => codec.Items.Where(item => item.Name == label);
 }

@@ -10,20 +10,28 @@ internal sealed class DeclaredDetails
     private const int MaxDepth = 16;
 
     private readonly Compilation _compilation;
+    private readonly DeclaredActions _actions;
+    private readonly IReadOnlyList<ITypeSymbol> _openValues;
     private readonly List<ITypeSymbol> _open = [];
 
     // Types of Scuttlegen keep their bytes, and their names say all.
     private bool _dependsOnApplication;
 
-    private DeclaredDetails(Compilation compilation) => _compilation = compilation;
+    private DeclaredDetails(DeclaredActions actions, IReadOnlyList<ITypeSymbol> openValues)
+    {
+        _compilation = actions.Compilation;
+        _actions = actions;
+        _openValues = openValues;
+    }
 
     /// <summary>The detail; <see langword="null"/> if the layout says all.</summary>
     /// <param name="type">An enum, or a type with a codec.</param>
-    /// <param name="compilation">The compilation.</param>
-    public static LayoutNode? Of(INamedTypeSymbol type, Compilation compilation)
+    /// <param name="actions">The actions of the compilation.</param>
+    /// <param name="openValues">The values of CRDTs that contain the type.</param>
+    public static LayoutNode? Of(INamedTypeSymbol type, DeclaredActions actions, IReadOnlyList<ITypeSymbol> openValues)
     {
-        var details = new DeclaredDetails(compilation);
-        if (type.TypeKind != TypeKind.Enum && DeclaredCodecs.In(compilation).Find(type, out _) is { } codec)
+        var details = new DeclaredDetails(actions, openValues);
+        if (type.TypeKind != TypeKind.Enum && DeclaredCodecs.In(actions.Compilation).Find(type, out _) is { } codec)
         {
             var named = details.Codec(type);
             return named with { Items = [.. named.Items, new(LayoutDetails.DeclaredBy, new AtomNode(TypeNames.Metadata(codec)))] };
@@ -73,6 +81,12 @@ internal sealed class DeclaredDetails
         var arguments = ArgumentsOf(type).ToList();
         List<LayoutMember> items = [new(null, new AtomNode(TypeNames.Metadata(type)))];
         items.AddRange(arguments.Select(argument => new LayoutMember(null, Describe(argument))));
+        foreach (var value in RecordedValues.Of(type, _actions, _openValues))
+        {
+            _dependsOnApplication = true;
+            items.Add(value);
+        }
+
         if (IsOfApplication(type))
         {
             // The build cannot see what the codec writes. But most codecs write an enum as its number.

@@ -24,6 +24,9 @@ internal sealed class DeclaredLayout
         _forOldFormat = forOldFormat;
     }
 
+    /// <summary>The values of CRDTs whose layouts contain this one.</summary>
+    private IReadOnlyList<ITypeSymbol> OpenValues { get; init; } = [];
+
     private Compilation Compilation => _actions.Compilation;
 
     /// <param name="action">The action.</param>
@@ -40,6 +43,14 @@ internal sealed class DeclaredLayout
     public static LayoutNode Of(
         StateCodecModel codec, ITypeSymbol state, INamedTypeSymbol store, DeclaredActions actions, bool forOldFormat) =>
         new DeclaredLayout(state, codec.Objects, actions, forOldFormat).Annotate(Parse(codec.Layout), state, store);
+
+    /// <summary>The layout of a value of a CRDT. It is part of a detail, so its own details stand in it.</summary>
+    public static LayoutNode OfValue(StateCodecModel codec, ITypeSymbol type, DeclaredActions actions, IReadOnlyList<ITypeSymbol> open)
+    {
+        var layout = new DeclaredLayout(type, codec.Objects, actions, forOldFormat: false) { OpenValues = [.. open, type] }
+            .Annotate(Parse(codec.Layout), type, Values.ValueExtractor.Insider(actions.Compilation));
+        return LayoutDetails.Rewrite(layout, static node => (node as DetailedNode)?.Detail ?? node);
+    }
 
     private static LayoutNode Parse(string text) => LayoutParser.Parse(text, 0, out var error)
         ?? throw new InvalidOperationException($"The layout '{text}' is not one: {error.Message}.");
@@ -69,7 +80,9 @@ internal sealed class DeclaredLayout
             case (NullableNode nullable, _):
                 return new NullableNode(Annotate(nullable.Inner, type, within));
             case (AtomNode, INamedTypeSymbol { TypeKind: TypeKind.Enum }) or (GroupNode { Word: LayoutDetails.Codec }, INamedTypeSymbol):
-                return DeclaredDetails.Of((INamedTypeSymbol)type, Compilation) is { } detail ? new DetailedNode(node, detail) : node;
+                return DeclaredDetails.Of((INamedTypeSymbol)type, _actions, OpenValues) is { } detail
+                    ? new DetailedNode(node, detail)
+                    : node;
             case (GroupNode group, IArrayTypeSymbol array):
                 return group with { Items = Annotate(group.Items, [array.ElementType], within) };
             case (GroupNode table, _) when TableTypes.RowOf(type) is { } row:

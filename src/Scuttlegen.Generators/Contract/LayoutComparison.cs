@@ -100,6 +100,9 @@ internal sealed class LayoutComparison
             case (GroupNode { Word: LayoutDetails.Codec } a, GroupNode { Word: LayoutDetails.Codec } b):
                 CompareCodecs(new CodecParts(a), new CodecParts(b), path);
                 break;
+            case var _ when RecordedValues.FindSwitch(shipped, declared, path) is { } switched:
+                _changes.Add(switched);
+                break;
             case (RecordNode a, RecordNode b) when a.IsUnion == b.IsUnion:
                 CompareRecords(a, b, path);
                 break;

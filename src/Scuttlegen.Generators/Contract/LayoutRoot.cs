@@ -83,10 +83,20 @@ internal sealed record LayoutRoot(string Type, RecordNode Layout)
             return (shipped, declared) switch
             {
                 (NullableNode a, NullableNode b) => new NullableNode(Of(a.Inner, b.Inner)),
-                (GroupNode a, GroupNode b) => b with { Items = [.. b.Items.Select((item, i) => item with { Type = Of(a.Items[i].Type, item.Type) })] },
+                (DetailedNode a, DetailedNode b) => b with { Detail = Of(a.Detail, b.Detail) },
+                (GroupNode a, GroupNode b) => b with { Items = [.. b.Items.Select((item, i) => item with { Type = Of(a, item, i) })] },
                 (RecordNode a, RecordNode b) => Of(b.Correct(a), b),
                 _ => WithoutDefaults(declared),
             };
+        }
+
+        // The labelled parts of a codec come and go.
+        private LayoutNode Of(GroupNode shipped, LayoutMember item, int index)
+        {
+            var before = item.Name is null
+                ? shipped.Items.ElementAtOrDefault(index)
+                : shipped.Items.FirstOrDefault(other => other.Name == item.Name);
+            return before is null ? WithoutDefaults(item.Type) : Of(before.Type, item.Type);
         }
     }
 }

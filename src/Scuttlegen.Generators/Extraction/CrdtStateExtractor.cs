@@ -98,6 +98,7 @@ internal static class CrdtStateExtractor
             else if (member.Symbol.Name.Length == 0 || member.Type.TypeKind == TypeKind.Error) isComplete = false;
             else if (FaultOf(member, state) is { } fault) Fail(member.Symbol, fault);
             else if (!CrdtInterfaces.Merges(member.Type)) refused ??= member.Symbol.Name; // SCUT4005 says so.
+            else if (Values.MapValues.IsInvalid(member.Type)) refused ??= member.Symbol.Name; // SCUT4021 says so.
             else members.Add(Model(member, parameters, locals));
         }
 

@@ -44,6 +44,7 @@ internal sealed partial class LayoutExtractor
             case TypeKind.Error when CrdtInterfaces.IsDelta(type):
                 return ClassifyCodec((INamedTypeSymbol)type, out _);
             case TypeKind.Error:
+            case TypeKind.Class when Values.MapValues.IsInvalid(type):
                 _failed = true; // the compiler has said why
                 return null;
             case TypeKind.Enum:
@@ -213,7 +214,7 @@ internal sealed partial class LayoutExtractor
     {
         hasCodec = true;
         var name = TypeNames.InCode(type);
-        if (Attributes.FindKind(type) is not null)
+        if (!LaysOutActions && Attributes.FindKind(type) is not null)
         {
             if (NoteRecursion(name)) return new CodecType(name, "^" + TypeNames.InText(type), "ActionCodec");
             if (LayOutNestedAction(type) is { } layout) return new CodecType(name, layout, "ActionCodec");

@@ -36,6 +36,12 @@ internal sealed partial class LayoutExtractor(
     public DiagnosticDescriptor MemberRule { get; init; } =
         store is null ? Descriptors.UnsupportedMember : Descriptors.StateWithoutCanonicalForm;
 
+    /// <summary>Whether an action among the parts is laid out as any record is, so that its own codec is not used.</summary>
+    public bool LaysOutActions { get; init; }
+
+    /// <summary>The types that are laid out member by member, with their shapes.</summary>
+    public List<(INamedTypeSymbol Type, ObjectShape Shape)> Shapes { get; } = [];
+
     /// <summary>Helpers other than objects, in the order of first use.</summary>
     public List<HelperType> Helpers { get; } = [];
 
@@ -92,6 +98,7 @@ internal sealed partial class LayoutExtractor(
         if (mayBeDerived) RoundTripsExactly = false;
 
         var shape = ObjectShape.Of(type, _within, compilation, _allMembers);
+        Shapes.Add((type, shape));
         IsExtended |= shape.Rules == MemberRules.Extended;
 
         // An action of another assembly may have members with private setters, which this build does not see.

@@ -86,7 +86,7 @@ internal sealed class ObjectShape
     /// <summary>The constructor, if generated code has to call it without an object initializer.</summary>
     public IMethodSymbol? CreatedBy { get; }
 
-    private bool IsRefused =>
+    public bool IsRefused =>
         Fault is not null || Members.Any(static member => member.Fault is not null) || Unsent.Any(static data => !data.IsMadeAgain);
 
     /// <summary>The shape that a codec has. Unless all members are asked for, a type keeps the layout that released peers know.</summary>

@@ -104,7 +104,7 @@ internal sealed class UnionShape
         if (type.IsAbstract) return Of(type, "is abstract", "name the types that derive from it instead");
         if (!type.IsSealed) return Of(type, "is not sealed, so a value may be more than it", $"declare '{type.Name}' sealed");
         if (type.IsFileLocal || !_compilation.IsSymbolAccessibleWithin(type, _within))
-            return Of(type, $"cannot be reached by the codec of '{_within.Name}'", $"make '{type.Name}' internal or public");
+            return Of(type, "cannot be reached by generated code", $"make '{type.Name}' internal or public");
         return null;
     }
 

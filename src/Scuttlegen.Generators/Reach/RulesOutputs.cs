@@ -18,12 +18,15 @@ internal static class RulesOutputs
     public static void Register(
         IncrementalGeneratorInitializationContext context,
         IncrementalValueProvider<Declarations> declared,
-        IncrementalValueProvider<BoundStores> stores)
+        IncrementalValueProvider<BoundStores> stores,
+        IncrementalValueProvider<Values.ProjectValues> values)
     {
         // An instance for each driver, not for each generator: an editor has one generator for many projects.
         var hashes = new RulesHashes();
         var rules = stores.Combine(context.CompilationProvider)
-            .SelectMany((pair, cancellationToken) => hashes.Of(pair.Left, pair.Right, cancellationToken));
+            .SelectMany((pair, cancellationToken) => hashes.Of(pair.Left, pair.Right, cancellationToken))
+            .Combine(values)
+            .Select(static (pair, _) => pair.Left with { Hash = pair.Right.AddLayoutsTo(pair.Left.Hash, pair.Left.Store) });
         context.RegisterImplementationSourceOutput(rules, static (output, rules) =>
             output.AddSource(rules.Declaration.HintName + RulesSuffix, SourceText.From(Emit(rules), Encoding.UTF8)));
 

@@ -39,6 +39,10 @@ public ref partial struct CborWriter
         _position = 0;
     }
 
+    /// <summary>Creates a writer that first fills the <see cref="GrowingBuffer.Pooled"/> array, which an earlier writer has left.</summary>
+    internal CborWriter(GrowingBuffer growing, Span<byte> pooled)
+        : this(growing) => _buffer = pooled;
+
     /// <summary>
     /// Whether codecs may write a value in a compact form, if its type has one (<c>ReplicatedText</c>). Only a reader with
     /// <see cref="CborReader.IsCompact"/> can read this form. Stores use it for snapshots and saved states. They do not use it for actions,

@@ -15,7 +15,10 @@ internal sealed unsafe class GrowingBuffer : IDisposable
     /// <summary>The size of the largest buffer that is rented from the pool, in bytes.</summary>
     public const int MaxPooledBytes = 4 * 1024 * 1024;
 
-    private const int FirstBytes = 1024, FewestDrainedBytes = 32 * 1024;
+    /// <summary>The size of the smallest buffer, in bytes.</summary>
+    public const int FirstBytes = 1024;
+
+    private const int FewestDrainedBytes = 32 * 1024;
 
     // At most one of the two is in use.
     private byte[] _pooled = [];
@@ -35,6 +38,9 @@ internal sealed unsafe class GrowingBuffer : IDisposable
     /// If set, the writer gives its bytes to this hash from time to time, and begins again at position 0. The caller adds the rest.
     /// </summary>
     public IncrementalHash? Drain { get; init; }
+
+    /// <summary>The rented array; empty if there is none.</summary>
+    public Span<byte> Pooled => _pooled;
 
     /// <summary>Whether there is a <see cref="Drain"/>, and no codec needs the bytes that were written so far.</summary>
     public bool MayDrain => Drain is not null && _heldPosition is null;

@@ -82,7 +82,7 @@ public sealed class ORMapOfSetsTests : HistoryTests<Map, Map.Delta, Tagged>
         Assert.Throws<ArgumentNullException>("key", () => Map.Empty.Update(null!, static set => set.Add("x", Peers.Dot(0, 1))));
         Assert.Throws<ArgumentNullException>("key", () => Map.Empty.Observe(null!));
         Assert.Throws<ArgumentNullException>("removal", () => Map.Empty.Remove((Map.Removal)null!));
-        Assert.Throws<UnsupportedValueTypeException>(() => ORMap<Version, EWFlag>.Empty.Update(new Version(1, 0), static flag => flag.Enable(Peers.Dot(0, 1))));
+        Assert.Throws<UnsupportedValueTypeException>(() => ORMap<object, EWFlag>.Empty.Update(new object(), static flag => flag.Enable(Peers.Dot(0, 1))));
     }
 
     [Fact]

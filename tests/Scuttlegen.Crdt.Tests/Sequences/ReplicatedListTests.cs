@@ -106,7 +106,7 @@ public sealed class ReplicatedListTests
         Assert.Throws<ArgumentOutOfRangeException>(() => list[2]);
         Assert.Throws<ArgumentOutOfRangeException>(() => list.Move(0, 1, Next(0), default));
         Assert.Throws<ArgumentNullException>(() => list.PrepareInsert(0, (string)null!));
-        Assert.Throws<UnsupportedValueTypeException>(() => ReplicatedList<DateTime>.Empty.PrepareInsert(0, default(DateTime)));
+        Assert.Throws<UnsupportedValueTypeException>(() => ReplicatedList<object>.Empty.PrepareInsert(0, new object()));
     }
 
     [Fact]

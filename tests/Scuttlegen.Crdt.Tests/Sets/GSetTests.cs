@@ -28,6 +28,6 @@ public sealed class GSetTests : HistoryTests<GSet<int>, GSet<int>, Tagged>
         Assert.Equal([0x82, 1, 2], bytes);
         Assert.Equal(WireFormatError.NotAllowed, Assert.Throws<WireFormatException>(() => CodecLaws.Decode<GSet<int>>([0x82, 2, 1])).Error);
         Assert.Equal(WireFormatError.NotAllowed, Assert.Throws<WireFormatException>(() => CodecLaws.Decode<GSet<int>>([0x82, 1, 1])).Error);
-        Assert.Throws<UnsupportedValueTypeException>(() => GSet<Version>.Empty.Add(new Version(1, 0)));
+        Assert.Throws<UnsupportedValueTypeException>(() => GSet<object>.Empty.Add(new object()));
     }
 }

@@ -268,7 +268,7 @@ public sealed class ReplicatedTreeTests : HistoryTests<Tree, Tree, TreeEvent>
         Assert.Throws<ArgumentOutOfRangeException>("dot", () => Tree.Empty.Create(TreeNodeId.Root, "x", default, stamp));
         Assert.Throws<ArgumentOutOfRangeException>("stamp", () => Tree.Empty.Move(node, TreeNodeId.Root, Peers.Stamp(0, 0)));
         Assert.Throws<ArgumentOutOfRangeException>("stamp", () => Tree.Empty.SetValue(node, "x", default));
-        Assert.Throws<UnsupportedValueTypeException>(() => ReplicatedTree<Version>.Empty.Create(TreeNodeId.Root, new Version(1, 0), Peers.Dot(0, 1), stamp));
+        Assert.Throws<UnsupportedValueTypeException>(() => ReplicatedTree<object>.Empty.Create(TreeNodeId.Root, new object(), Peers.Dot(0, 1), stamp));
         Assert.Throws<KeyNotFoundException>(() => Tree.Empty[node]);
         Assert.Throws<InvalidOperationException>(() => TreeNodeId.Root.Dot);
     }

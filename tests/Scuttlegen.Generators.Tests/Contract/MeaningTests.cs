@@ -20,6 +20,12 @@ public sealed class MeaningTests
 
     private const string Doc = "[CrdtState] public sealed partial record Doc(GCounter Up, GCounter Down, LWWRegister<Severity> Worst);\n";
     private const string Holder = "public sealed record S(Doc Doc) { public static S Initial => null!; }\n";
+    private const string Provide = "static class P { static void M(ValueCodec<Card> codec) => ValueCodec.Provide(codec); }";
+
+    private const string Cards = Severity + Holder + Store + """
+        public sealed record Card(GSet<Card>? Below, Severity Level, int Rank); /**/
+        [CrdtState] public sealed partial record Doc(LWWMap<(int X, int Y), Card> Places);
+        """;
 
     [Fact]
     public void A_release_lists_enums_and_the_parts_of_types_with_codecs() => Assert.Equal(
@@ -252,6 +258,48 @@ public sealed class MeaningTests
     [InlineData("[LocalSlice] int A", "int A", "'A' of \"TheStore\" is inserted before 'B'")]
     public Task A_store_keeps_its_name_and_its_gossiped_slices(string old, string edited, string? message) =>
         Check(Store + "public sealed record S([LocalSlice] int A, int B) { public static S Initial => new(0, 0); }", old, edited, message);
+
+    [Theory]
+    [InlineData("Card", "Tile", null)]
+    [InlineData("int Rank)", "int Rank, int Deck = 1)", null)]
+    [InlineData("int Rank)", "int Rank, string Name)", "is appended to what was shipped and has no default")]
+    [InlineData("Severity Level, int Rank", "int Rank, Severity Level", "stands where 'Level' was shipped")]
+    [InlineData("int Rank", "long Rank", "was shipped as int32 and is int64 now")]
+    [InlineData(", int Rank", "", "was shipped and is gone")]
+    [InlineData("{ Minor", "{ Remark, Minor", "reads a stored 'Minor' as 'Remark'")]
+    [InlineData("int X, int Y", "int Y, int X", "stands where 'X' was shipped")]
+    [InlineData("/**/", Provide, "was shipped with a generated codec for its values and does not use it now")]
+    public Task Values_of_CRDTs_keep_their_generated_layouts(string old, string edited, string? message) =>
+        Check(Cards, old, edited, message);
+
+    [Theory]
+    [InlineData(Provide, "", "was shipped with a provided codec for its values and has a generated one now")]
+    [InlineData("int Rank", "long Rank", null)]
+    public Task A_provided_codec_stays_provided(string old, string edited, string? message) =>
+        Check(Replace(Cards, "/**/", Provide), old, edited, message);
+
+    [Fact]
+    public async Task An_appended_member_of_a_value_keeps_its_default()
+    {
+        var appended = Replace(Cards, "int Rank)", "int Rank, int Deck = 1)");
+        var shipped = Release(appended, Release(Cards));
+        Assert.Empty(await Find(appended, shipped));
+        Expect("was shipped with the default 1 and has the default 2 now", await Find(Replace(appended, "Deck = 1", "Deck = 2"), shipped));
+    }
+
+    [Fact]
+    public async Task A_file_without_the_layouts_of_values_gives_no_finding_and_gets_them()
+    {
+        const string Source = "public sealed record Card(int Rank); [GossipAction] public sealed partial record A(GSet<Card> Cards);";
+        const string Older = """
+            # wire contract 3
+            "A" Shop.A [Cards:codec(Scuttlegen.Crdt.GSet<Shop.Card>)]
+            *TYPE*"A" @0 codec(Scuttlegen.Crdt.GSet`1, codec(Shop.Card))
+            """;
+        Assert.Empty(await Find(Source, Older));
+        Assert.Empty(await Find(Source + Provide, Older));
+        Assert.Contains("codec(Shop.Card), Value0:generated(Shop.Card[Rank:int32]))", Release(Source, Older), StringComparison.Ordinal);
+    }
 
     private static async Task Check(string source, string old, string edited, string? message) =>
         Expect(message, await Find(Replace(source, old, edited), Release(source)));

@@ -48,7 +48,7 @@ internal static partial class Tracking
         return [.. found.OrderBy(d => d.Location.IsInSource ? 0 : 1).ThenBy(d => d.Location.GetLineSpan().Path, StringComparer.Ordinal).ThenBy(d => d.Location.SourceSpan.Start)];
     }
 
-    private sealed class File(string path, string text) : AdditionalText
+    public sealed class File(string path, string text) : AdditionalText
     {
         public override string Path => path;
 

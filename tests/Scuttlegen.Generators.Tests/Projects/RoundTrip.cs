@@ -45,7 +45,7 @@ internal sealed record RoundTrip(string Written, string Read, string Bytes, stri
         return new(written, read, Convert.ToHexString(payload), losses.SingleOrDefault()?.Reason);
     }
 
-    private static string Show(object? value) => value switch
+    public static string Show(object? value) => value switch
     {
         null or string or IFormattable => $"{value}",
         IEnumerable items => $"[{string.Join(", ", items.Cast<object?>().Select(Show))}]",

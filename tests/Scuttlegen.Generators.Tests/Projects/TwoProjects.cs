@@ -37,10 +37,11 @@ internal sealed record TwoProjects(ImmutableArray<Diagnostic> Findings, Assembly
     {
         var context = new AssemblyLoadContext(name: null);
         var compilation = Compile(view == DomainView.SameProject ? application.Concat(domain) : application);
+        byte[] built = [];
         if (view != DomainView.SameProject)
         {
             var library = GeneratorRun.Run(Compile(domain).WithAssemblyName("Domain")).Output;
-            var image = Emit(library);
+            var image = built = Emit(library);
             context.LoadFromStream(new MemoryStream(image));
             if (view == DomainView.ReferenceAssembly) image = Emit(library, new(metadataOnly: true, includePrivateMembers: false));
             compilation = compilation.AddReferences(
@@ -51,13 +52,29 @@ internal sealed record TwoProjects(ImmutableArray<Diagnostic> Findings, Assembly
         CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], [], GeneratorRun.ParseOptions, new Options(level))
             .RunGeneratorsAndUpdateCompilation(compilation, out var output, out var crashes, cancellation);
         GeneratorRun.AssertNoCrash(crashes);
-        return new(await GeneratorRun.Analyze(output), context.LoadFromStream(new MemoryStream(Emit(output))));
+        return new(await Analyze(output, built), context.LoadFromStream(new MemoryStream(Emit(output))));
     }
 
     /// <summary>Calls a static method of a class of the application.</summary>
     public T Call<T>(string method, string type = "Program", params object[] arguments) =>
         (T)Application.GetType(type, throwOnError: true)!.GetMethod(method)!
             .Invoke(null, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null)!;
+
+    /// <summary>A build tells the analyzers where the whole assembly of another project is.</summary>
+    private static async Task<ImmutableArray<Diagnostic>> Analyze(Compilation application, byte[] domain)
+    {
+        var folder = Directory.CreateTempSubdirectory();
+        try
+        {
+            var path = Path.Combine(folder.FullName, "Domain.dll");
+            await File.WriteAllBytesAsync(path, domain, TestContext.Current.CancellationToken);
+            return await GeneratorRun.Analyze(application, new([new Contract.Tracking.File("ScuttlegenLibraries.txt", path)]));
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
 
     private static CSharpCompilation Compile(IEnumerable<(string, string)> files)
     {

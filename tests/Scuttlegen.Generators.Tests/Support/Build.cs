@@ -49,7 +49,7 @@ internal sealed class Build
             .WithSpecificDiagnosticOptions(early.Options.SpecificDiagnosticOptions.Add("CS1591", ReportDiagnostic.Suppress)));
         var whole = GeneratorRun.Run(library is null ? early : early.AddReferences(library.Reference)).Output
             .AddSyntaxTrees(CSharpSyntaxTree.ParseText(late, GeneratorRun.ParseOptions, "Late.cs", Encoding.UTF8));
-        var found = await whole.WithAnalyzers([new GossipAnalyzer(), new LateDeclarationAnalyzer()])
+        var found = await whole.WithAnalyzers([new GossipAnalyzer(), new LateDeclarationAnalyzer(), new CrdtValueAnalyzer()])
             .GetAllDiagnosticsAsync(TestContext.Current.CancellationToken);
         return new(whole, [.. found.Where(static finding => finding.Severity != DiagnosticSeverity.Hidden)], library);
     }

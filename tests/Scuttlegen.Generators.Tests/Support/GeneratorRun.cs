@@ -99,9 +99,9 @@ internal static class GeneratorRun
     }
 
     /// <summary>What the analyzer reports, after the user's suppressions, in the order of the source.</summary>
-    public static async Task<ImmutableArray<Diagnostic>> Analyze(Compilation compilation)
+    public static async Task<ImmutableArray<Diagnostic>> Analyze(Compilation compilation, AnalyzerOptions? options = null)
     {
-        var analysis = compilation.WithAnalyzers([new GossipAnalyzer()]);
+        var analysis = compilation.WithAnalyzers([new GossipAnalyzer(), new CrdtValueAnalyzer()], options);
         var diagnostics = await analysis.GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.DoesNotContain(diagnostics, d => d.Id == "AD0001");
         return [.. diagnostics.OrderBy(d => d.Location.GetLineSpan().Path, StringComparer.Ordinal).ThenBy(d => d.Location.SourceSpan.Start)];

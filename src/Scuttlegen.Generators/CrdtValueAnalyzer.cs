@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+using Scuttlegen.Generators.Extraction;
+using Scuttlegen.Generators.Rules;
+using Scuttlegen.Generators.Values;
+
+namespace Scuttlegen.Generators;
+
+/// <summary>Reports the elements, keys and values of CRDTs that get no codec: the rule SCUT3031.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class CrdtValueAnalyzer : DiagnosticAnalyzer
+{
+    /// <inheritdoc/>
+    /// <remarks>The generator itself reports the rule on maps. It is here for the tools that list rules.</remarks>
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+        [Descriptors.UnsupportedValue, Descriptors.InvalidMapValue];
+
+    /// <inheritdoc/>
+    public override void Initialize(AnalysisContext context)
+    {
+        // The code of a Razor component is generated too.
+        context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.Analyze | GeneratedCodeAnalysisFlags.ReportDiagnostics);
+        context.EnableConcurrentExecution();
+        context.RegisterCompilationStartAction(static start =>
+        {
+            if (LibraryCrdts.FindCodecBase(start.Compilation) is null) return;
+            var findings = new ValueFindings(start.Compilation, start.Options);
+            start.RegisterSemanticModelAction(file => AnalyzeFile(file, findings));
+            start.RegisterSymbolAction(type => AnalyzeStore(type, findings), SymbolKind.NamedType);
+            start.RegisterCompilationEndAction(end =>
+            {
+                foreach (var found in findings.AtEnd()) end.ReportDiagnostic(found);
+            });
+        });
+    }
+
+    private static void AnalyzeFile(SemanticModelAnalysisContext context, ValueFindings findings)
+    {
+        var file = context.SemanticModel.SyntaxTree;
+        if (GossipGenerator.IsGenerated(file)) return;
+        foreach (var found in findings.In(file)) context.ReportDiagnostic(found);
+    }
+
+    private static void AnalyzeStore(SymbolAnalysisContext context, ValueFindings findings)
+    {
+        if (Attributes.Find(context.Symbol, Attributes.Store) is null) return;
+        foreach (var found in findings.OfStore((INamedTypeSymbol)context.Symbol)) context.ReportDiagnostic(found);
+    }
+}

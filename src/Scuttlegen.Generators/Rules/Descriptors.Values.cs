@@ -1,0 +1,23 @@
+using Microsoft.CodeAnalysis;
+
+namespace Scuttlegen.Generators.Rules;
+
+/// <summary>Rules on the elements, keys and values of CRDTs.</summary>
+internal static partial class Descriptors
+{
+    public static readonly DiagnosticDescriptor UnsupportedValue = Warning(
+        RuleIds.UnsupportedValue, Wire,
+        "CRDT cannot hold values of this type",
+        "Updates that put '{0}' into this CRDT will fail: {1}",
+        "CRDTs compare and store values by their bytes. The build generates no codec that would lose data, or differ between projects.");
+
+    /// <summary>The reason of <see cref="UnsupportedValue"/>, if a part of the type has no layout.</summary>
+    public static readonly DiagnosticDescriptor UnsupportedValuePart = Warning(
+        RuleIds.UnsupportedValue, Wire, "CRDT cannot hold values of this type", "'{0}' ({1}) cannot be serialized, because {2}; {3}", "");
+
+    public static readonly DiagnosticDescriptor InvalidMapValue = Error(
+        RuleIds.InvalidMapValue, State,
+        "Type cannot be a value of an ORMap",
+        "'{0}' cannot be a value of an ORMap, which holds only ORSet, MVRegister, EWFlag, ResettableCounter and ORMap; use {1}",
+        "Removing a key of an ORMap resets its value. Only some CRDTs can be reset.");
+}

@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using Microsoft.CodeAnalysis;
+using Scuttlegen.Generators.Extraction;
+using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Rules;
+
+namespace Scuttlegen.Generators.Values;
+
+/// <summary>Lays out a value of a CRDT as a state with <c>AllMembers</c>, whose rules are equal for source and metadata.</summary>
+internal sealed class ValueExtractor
+{
+    private static readonly ConditionalWeakTable<Compilation, ConcurrentDictionary<ITypeSymbol, ValueModel>> Known = new();
+
+    private readonly Compilation _compilation;
+    private readonly LayoutExtractor _layout;
+    private string? _problem;
+
+    private ValueExtractor(ITypeSymbol type, Compilation compilation)
+    {
+        _compilation = compilation;
+        _layout = new LayoutExtractor(NotNull(type), compilation, new Problems(Note), Insider(compilation), allMembers: true)
+        {
+            MemberRule = Descriptors.UnsupportedValuePart,
+            LaysOutActions = true,
+        };
+    }
+
+    /// <param name="type">A result of <see cref="RuntimeTypes"/>.</param>
+    /// <param name="compilation">The compilation.</param>
+    public static ValueModel Of(ITypeSymbol type, Compilation compilation) => Known
+        .GetValue(compilation, static _ => new(SymbolEqualityComparer.Default))
+        .GetOrAdd(type, key => new ValueExtractor(key, compilation).Extract(key));
+
+    public static StateCodecModel? LayOut(ITypeSymbol type, Compilation compilation) => new ValueExtractor(type, compilation).LayOut();
+
+    /// <summary>Stands for the generated class: a type of the project that has access to nothing private.</summary>
+    public static INamedTypeSymbol Insider(Compilation compilation) => compilation.CreateAnonymousTypeSymbol([], []);
+
+    /// <summary>CRDTs that allow null write it themselves.</summary>
+    private static ITypeSymbol NotNull(ITypeSymbol type) =>
+        type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable
+            ? nullable.TypeArguments[0]
+            : type.WithNullableAnnotation(NullableAnnotation.NotAnnotated);
+
+    private ValueModel Extract(ITypeSymbol type)
+    {
+        var earlier = ValueManifest.Of(type, _compilation).Where(static entry => entry.IsGenerated).Select(static entry => entry.AnyType);
+        var model = new ValueModel(RuntimeTypes.KeyOf(type), TypeNames.InCode(type), earlier.ToEquatableArray());
+        var limits = new ValueLimits(_compilation);
+        if (limits.FindUnnamed([type]) is { } unnamed) return model with { Refusal = unnamed };
+
+        var codec = LayOut();
+        var refusal = _problem ?? limits.FindUnnamed(_layout.Types) ?? limits.FindLoss(_layout.Shapes);
+        if (codec is null || refusal is not null) return model with { Refusal = refusal };
+        return model with
+        {
+            Codec = codec,
+            Signature = string.Join(ValueModel.DeclaredBy, DeclaredCodecNames().Prepend(codec.Layout)),
+            SortsByValue = ByteOrder.FollowsValues(codec, _layout.Shapes.Select(static laidOut => laidOut.Type)),
+            ForeignClasses = ForeignClasses().ToEquatableArray(),
+        };
+    }
+
+    private StateCodecModel? LayOut() => _layout.ExtractState() is not { } root ? null : new StateCodecModel(
+        "Parts", root, root.Layout, _layout.IsRecursive, CanBeSaved: true,
+        _layout.Helpers.ToEquatableArray(), _layout.Objects.ToEquatableArray());
+
+    private IEnumerable<string> DeclaredCodecNames() => _layout.Types
+        .Select(type => DeclaredCodecs.In(_compilation).Find(type, out _)).OfType<INamedTypeSymbol>()
+        .Select(RuntimeTypes.KeyOf).OrderBy(static name => name, StringComparer.Ordinal);
+
+    private IEnumerable<ForeignClass> ForeignClasses() =>
+        from laidOut in _layout.Shapes
+        let type = laidOut.Type
+        where type.IsReferenceType && !SourceView.HierarchyOf(type).TrueForAll(new SourceView(_compilation.Assembly).IsOwn)
+        select new ForeignClass(
+            TypeNames.InSignature(type), type.ContainingAssembly.Name, TypeNames.Metadata(type), laidOut.Shape.Members.Count);
+
+    private void Note(Diagnostic problem)
+    {
+        if (problem.Severity >= DiagnosticSeverity.Warning) _problem ??= problem.GetMessage(CultureInfo.InvariantCulture);
+    }
+}
