@@ -7,5 +7,5 @@ namespace Scuttlegen.Crdt;
 internal static class GroupWrites
 {
     /// <summary>Whether a new write comes from a later action of the update that made the held one.</summary>
-    public static bool Replaces(Stamp written, Stamp held) => written == held && written.Part > 0;
+    public static bool Replaces(Stamp written, Stamp held, bool winsTie) => written == held && (winsTie || written.Part > 0);
 }

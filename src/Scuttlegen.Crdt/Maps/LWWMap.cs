@@ -114,8 +114,8 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// <param name="key">The key.</param>
     /// <param name="value">The value.</param>
     /// <param name="stamp">
-    /// The stamp that orders the write. In a reducer, pass <see cref="ReplayContext.Stamp"/>. Outside a store, pass the writer's own source
-    /// and a logical time greater than that of every write seen so far.
+    /// The stamp that orders the write. Outside a store, pass the writer's own source and a logical time greater than that of every write
+    /// seen so far. In a reducer, pass the context itself (<see cref="ContextWriteExtensions"/>), so that a second write is not lost.
     /// </param>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> or <paramref name="value"/> is <see langword="null"/>.</exception>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
@@ -124,7 +124,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(value);
-        return Put(key, stamp, isRemoval: false, value);
+        return Put(key, stamp, isRemoval: false, value, winsTie: false);
     }
 
     /// <summary>
@@ -139,7 +139,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     public Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> Remove(TKey key, Stamp stamp)
     {
         ArgumentNullException.ThrowIfNull(key);
-        return Put(key, stamp, isRemoval: true, default!);
+        return Put(key, stamp, isRemoval: true, default!, winsTie: false);
     }
 
     /// <summary>Erases the removed keys, which the map otherwise keeps. Nothing visible changes. O(n log n).</summary>
@@ -225,12 +225,12 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// <summary>Whether they differ in a write.</summary>
     public static bool operator !=(LWWMap<TKey, TValue>? left, LWWMap<TKey, TValue>? right) => !(left == right);
 
-    private Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> Put(TKey key, Stamp stamp, bool isRemoval, TValue value)
+    internal Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> Put(TKey key, Stamp stamp, bool isRemoval, TValue value, bool winsTie)
     {
         if (stamp.Time == 0) throw new ArgumentOutOfRangeException(nameof(stamp), "A stamp's logical time begins at 1.");
         // Here and not where keys are first compared, or bytes first asked for.
         _ = (ValueCodec<TKey>.Default, ValueCodec<TValue>.Default);
-        var writing = new Writing(stamp, isRemoval, value, _erased);
+        var writing = new Writing(stamp, isRemoval, value, _erased, winsTie);
         var with = With(_entries.Change(key, ref writing), _erased);
         return new(with, ReferenceEquals(with, this) ? Empty : Empty.With(Empty._entries.Set(key, writing.Offered!), default));
     }
@@ -278,7 +278,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         public Stamp Original { get; } = original;
     }
 
-    private struct Writing(Stamp stamp, bool isRemoval, TValue given, Stamp erased) : IChange<Written>
+    private struct Writing(Stamp stamp, bool isRemoval, TValue given, Stamp erased, bool winsTie) : IChange<Written>
     {
         /// <summary>The write that was offered to the map.</summary>
         public Written? Offered { get; private set; }
@@ -287,7 +287,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         {
             var floor = old is null ? erased : old is LateWritten ? old.Stamp : default;
             Offered = stamp < floor ? new LateWritten(floor, stamp, isRemoval, given) : new Written(stamp, isRemoval, given);
-            value = old is not null && old.CompareTo(Offered) >= 0 && !GroupWrites.Replaces(stamp, old.OwnStamp) ? old : Offered;
+            value = old is not null && old.CompareTo(Offered) >= 0 && !GroupWrites.Replaces(stamp, old.OwnStamp, winsTie) ? old : Offered;
             return !value.IsRemovalAt(erased);
         }
     }

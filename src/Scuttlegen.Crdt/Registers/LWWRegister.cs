@@ -69,18 +69,20 @@ public sealed partial class LWWRegister<T> : IDeltaCrdt<LWWRegister<T>, LWWRegis
     /// <summary>Writes a value. If the register already holds a greater write, nothing changes.</summary>
     /// <param name="value">The value.</param>
     /// <param name="stamp">
-    /// The stamp that orders the write. In a reducer, pass <see cref="ReplayContext.Stamp"/>. Outside a store, pass the writer's own source
-    /// and a logical time greater than that of every write seen so far.
+    /// The stamp that orders the write. Outside a store, pass the writer's own source and a logical time greater than that of every write
+    /// seen so far. In a reducer, pass the context itself (<see cref="ContextWriteExtensions"/>), so that a second write is not lost.
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
     /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>
-    public Mutation<LWWRegister<T>, LWWRegister<T>> Set(T value, Stamp stamp)
+    public Mutation<LWWRegister<T>, LWWRegister<T>> Set(T value, Stamp stamp) => Put(value, stamp, winsTie: false);
+
+    internal Mutation<LWWRegister<T>, LWWRegister<T>> Put(T value, Stamp stamp, bool winsTie)
     {
         if (stamp.Time == 0) throw new ArgumentOutOfRangeException(nameof(stamp), "A stamp's logical time begins at 1.");
         // Here and not where bytes are first asked for, which may be on another machine.
         _ = ValueCodec<T>.Default;
         var write = new LWWRegister<T>(value, stamp);
-        return Compare(this, write) < 0 || GroupWrites.Replaces(stamp, Stamp) ? new(write, write) : new(this, Empty);
+        return Compare(this, write) < 0 || GroupWrites.Replaces(stamp, Stamp, winsTie) ? new(write, write) : new(this, Empty);
     }
 
     /// <inheritdoc/>

@@ -136,15 +136,18 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     /// <summary>Writes a node's value. If the tree already holds a greater write for that node, nothing changes.</summary>
     /// <param name="node">The node. It may be removed, and its creation need not have arrived yet.</param>
     /// <param name="value">The value.</param>
-    /// <param name="stamp">The stamp that orders the write, as for <see cref="Create"/>.</param>
+    /// <param name="stamp">The stamp that orders the write. In a reducer, pass the context itself instead.</param>
     /// <exception cref="ArgumentException"><paramref name="node"/> is <see cref="TreeNodeId.Root"/> or <see cref="TreeNodeId.Trash"/>.</exception>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
     /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>
-    public Mutation<ReplicatedTree<T>, ReplicatedTree<T>> SetValue(TreeNodeId node, T value, Stamp stamp)
+    public Mutation<ReplicatedTree<T>, ReplicatedTree<T>> SetValue(TreeNodeId node, T value, Stamp stamp) =>
+        PutValue(node, value, stamp, winsTie: false);
+
+    internal Mutation<ReplicatedTree<T>, ReplicatedTree<T>> PutValue(TreeNodeId node, T value, Stamp stamp, bool winsTie)
     {
         EnsureCreated(node);
         var held = _values.TryGetValue(node, out var found) ? found : LWWRegister<T>.Empty;
-        var written = held.Set(value, stamp).Value;
+        var written = held.Put(value, stamp, winsTie).Value;
         if (ReferenceEquals(written, held)) return new(this, Empty);
 
         // Not a merge, which would not let a later action of one update replace an earlier one.
