@@ -2,8 +2,8 @@ namespace Scuttlegen.Crdt;
 
 /// <summary>Writes to last-writer-wins types in a reducer. If one update writes a value several times, its last write wins.</summary>
 /// <remarks>
-/// All writes of an update have its stamp, and each replaces the previous one. Merges cannot see that order. So if you pass deltas on by
-/// hand, pass only the delta of the update's last write to each register, key or node.
+/// All writes of an update have its stamp, and each replaces the previous one, also through <c>With</c> and <c>MergeDelta</c>. Bytes and
+/// <c>Merge</c> do not keep that order. So if you send or keep deltas, take only that of the last write to each register, key or node.
 /// </remarks>
 public static class ContextWriteExtensions
 {
@@ -19,7 +19,7 @@ public static class ContextWriteExtensions
     {
         ArgumentNullException.ThrowIfNull(register);
         ArgumentNullException.ThrowIfNull(context);
-        return ((LWWRegister<T>)register).Put(value, context.Stamp, winsTie: true);
+        return ((LWWRegister<T>)register).Put(value, context.Stamp, TieRule.Later);
     }
 
     /// <summary>Writes the value of a key. If a later update has already written or removed the key, nothing changes.</summary>
@@ -38,7 +38,7 @@ public static class ContextWriteExtensions
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(value);
         ArgumentNullException.ThrowIfNull(context);
-        return ((LWWMap<TKey, TValue>)map).Put(key, context.Stamp, isRemoval: false, value, winsTie: true);
+        return ((LWWMap<TKey, TValue>)map).Put(key, context.Stamp, isRemoval: false, value, TieRule.Later);
     }
 
     /// <summary>Removes a key, even if it is not in the map. If a later update has already written the key, nothing changes.</summary>
@@ -55,7 +55,7 @@ public static class ContextWriteExtensions
         ArgumentNullException.ThrowIfNull(map);
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(context);
-        return ((LWWMap<TKey, TValue>)map).Put(key, context.Stamp, isRemoval: true, default!, winsTie: true);
+        return ((LWWMap<TKey, TValue>)map).Put(key, context.Stamp, isRemoval: true, default!, TieRule.Later);
     }
 
     /// <summary>Writes a node's value. If a later update has already written it, nothing changes.</summary>
@@ -71,6 +71,6 @@ public static class ContextWriteExtensions
     {
         ArgumentNullException.ThrowIfNull(tree);
         ArgumentNullException.ThrowIfNull(context);
-        return ((ReplicatedTree<T>)tree).PutValue(node, value, context.Stamp, winsTie: true);
+        return ((ReplicatedTree<T>)tree).PutValue(node, value, context.Stamp, TieRule.Later);
     }
 }

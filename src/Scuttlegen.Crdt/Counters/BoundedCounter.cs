@@ -41,7 +41,7 @@ namespace Scuttlegen.Crdt;
 /// P. O'Neil, "The Escrow Transactional Method", ACM TODS 11(4), 1986.
 /// </para>
 /// </remarks>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedCounter>, ICborCodec<BoundedCounter>
 {
     private readonly PNCounter _counted;
@@ -61,7 +61,10 @@ public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedC
     /// </summary>
     public UInt128 Value => _counted.Value is var value && value > 0 ? (UInt128)value : 0;
 
-    private string DebuggerDisplay => $"{Value} ≥ 0";
+    private string Printed => Printer.Value(Value);
+
+    /// <summary>The count, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>
     /// The amount that <paramref name="source"/> may decrement or transfer: its increments and received rights, minus its decrements and

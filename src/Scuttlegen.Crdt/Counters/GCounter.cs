@@ -23,7 +23,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>Shapiro et al. 2011 (G-Counter); the deltas are those of Almeida, Shoker and Baquero 2018.</para>
 /// </remarks>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class GCounter : IDeltaCrdt<GCounter, GCounter>, ICborCodec<GCounter>
 {
     private readonly Counts _counts;
@@ -41,7 +41,10 @@ public sealed partial class GCounter : IDeltaCrdt<GCounter, GCounter>, ICborCode
 
     internal SortedMap<Source, ulong, NaturalOrder<Source>> BySource => _counts;
 
-    private string DebuggerDisplay => $"{Value} by {SourceCount} sources";
+    private string Printed => Printer.Value(Value);
+
+    /// <summary>The count, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>The count of <paramref name="source"/>; zero if it has none.</summary>
     public ulong CountOf(Source source) => _counts.TryGetValue(source, out var count) ? count : 0;

@@ -24,7 +24,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>Shapiro et al. 2011 (PN-Counter); the deltas are those of Almeida, Shoker and Baquero 2018.</para>
 /// </remarks>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class PNCounter : IDeltaCrdt<PNCounter, PNCounter>, ICborCodec<PNCounter>
 {
     private const int ItemsPerSource = 3;
@@ -46,7 +46,10 @@ public sealed partial class PNCounter : IDeltaCrdt<PNCounter, PNCounter>, ICborC
     /// </summary>
     public Int128 Value => (Int128)Increments.Value - (Int128)Decrements.Value;
 
-    private string DebuggerDisplay => $"{Value} = {Increments.Value} − {Decrements.Value}";
+    private string Printed => Printer.Value(Value);
+
+    /// <summary>The count, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Increments the counter.</summary>
     /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>

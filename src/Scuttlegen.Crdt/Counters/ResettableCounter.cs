@@ -45,7 +45,7 @@ namespace Scuttlegen.Crdt;
 /// counters built on dots. This type uses two PN-Counters of Shapiro et al. 2011.
 /// </para>
 /// </remarks>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class ResettableCounter : IDeltaCrdt<ResettableCounter, ResettableCounter>, ICborCodec<ResettableCounter>
 {
     private const int ItemCount = 2;
@@ -61,7 +61,10 @@ public sealed partial class ResettableCounter : IDeltaCrdt<ResettableCounter, Re
     /// <summary>The sum of all increments minus the sum of all decrements, without those that were reset.</summary>
     public Int128 Value => _counted.Value - _reset.Value;
 
-    private string DebuggerDisplay => $"{Value}, {_reset.Value} were reset";
+    private string Printed => Printer.Value(Value);
+
+    /// <summary>The count, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Increments the counter.</summary>
     /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>

@@ -34,7 +34,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>Almeida, Shoker and Baquero 2018 (disable-wins flag). In the paper, the flag starts enabled.</para>
 /// </remarks>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class DWFlag : IDeltaCrdt<DWFlag, DWFlag>, ICborCodec<DWFlag>
 {
     private const int ItemCount = 2;
@@ -50,7 +50,10 @@ public sealed partial class DWFlag : IDeltaCrdt<DWFlag, DWFlag>, ICborCodec<DWFl
     /// <summary>Whether the flag is enabled.</summary>
     public bool IsEnabled => _enabled.IsEnabled && !_disabled.IsEnabled;
 
-    private string DebuggerDisplay => IsEnabled ? "enabled" : "disabled";
+    private string Printed => Printer.Value(IsEnabled);
+
+    /// <summary><c>True</c> or <c>False</c>, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Prepares an enable: collects the dots of the disables that this flag holds now. Put the result into the action.</summary>
     public ObservedDots Observe() => _disabled.Observe();

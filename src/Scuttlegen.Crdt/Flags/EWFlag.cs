@@ -34,7 +34,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>Almeida, Shoker and Baquero 2018 (enable-wins flag).</para>
 /// </remarks>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFlag>
 {
     private const int ItemCount = 2;
@@ -52,7 +52,10 @@ public sealed partial class EWFlag : IDeltaCrdt<EWFlag, EWFlag>, ICborCodec<EWFl
 
     internal DotContext Context => _context;
 
-    private string DebuggerDisplay => IsEnabled ? $"enabled by {_dots.Count}" : "disabled";
+    private string Printed => Printer.Value(IsEnabled);
+
+    /// <summary><c>True</c> or <c>False</c>, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>
     /// Enables the flag, even if it is already enabled. The new enable survives disables that observed only the older enables.

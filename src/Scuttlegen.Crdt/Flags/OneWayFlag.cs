@@ -11,7 +11,7 @@ namespace Scuttlegen.Crdt;
 /// <para><b>Complexity:</b> everything O(1), one byte.</para>
 /// <para>Shapiro et al. 2011, the lattice of two elements.</para>
 /// </remarks>
-[DebuggerDisplay("{IsEnabled}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class OneWayFlag : IDeltaCrdt<OneWayFlag, OneWayFlag>, ICborCodec<OneWayFlag>
 {
     private static readonly OneWayFlag Enabled = new(true);
@@ -23,6 +23,11 @@ public sealed partial class OneWayFlag : IDeltaCrdt<OneWayFlag, OneWayFlag>, ICb
 
     /// <summary>Whether anyone enabled the flag.</summary>
     public bool IsEnabled { get; }
+
+    private string Printed => Printer.Value(IsEnabled);
+
+    /// <summary><c>True</c> or <c>False</c>, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Enables the flag permanently.</summary>
     public Mutation<OneWayFlag, OneWayFlag> Enable() => new(Enabled, IsEnabled ? Empty : Enabled);

@@ -38,6 +38,9 @@ public interface INestedCrdt<TSelf> : ICrdt<TSelf>
 
     internal bool HasSameStore(TSelf other);
 
+    /// <summary>A part of the store that has at least all content which an earlier version lacks. It has no context.</summary>
+    internal TSelf ChangedSince(TSelf earlier) => Within(default);
+
     /// <summary>What takes back all that is there, with the context of just that.</summary>
     internal INestedDelta<TSelf> Reset();
 

@@ -40,7 +40,7 @@ namespace Scuttlegen.Crdt;
 /// The type of the keys: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
 /// <typeparam name="TValue">The type of the values: one that <see cref="ValueCodec{T}"/> supports.</typeparam>
-[DebuggerDisplay("Count = {Count}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>>, ICborCodec<LWWMap<TKey, TValue>>, IReadOnlyCollection<KeyValuePair<TKey, TValue>>
     where TKey : notnull
     where TValue : notnull
@@ -95,6 +95,14 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// <exception cref="KeyNotFoundException">The key was never set, or removed since.</exception>
     public TValue this[TKey key] => TryGetValue(key, out var value) ? value : throw new KeyNotFoundException($"The key {key} is not in the map.");
 
+    /// <summary>The rule with which <see cref="MergeDelta"/> applies this as a delta. It is not encoded.</summary>
+    private TieRule Ties { get; init; }
+
+    private string Printed => Printer.Map(this);
+
+    /// <summary>The first entries, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
+
     /// <summary>Whether <paramref name="key"/> has a value.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     public bool ContainsKey(TKey key) => TryGetValue(key, out _);
@@ -124,7 +132,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(value);
-        return Put(key, stamp, isRemoval: false, value, winsTie: false);
+        return Put(key, stamp, isRemoval: false, value, TieRule.GreaterOrReport);
     }
 
     /// <summary>
@@ -139,7 +147,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     public Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> Remove(TKey key, Stamp stamp)
     {
         ArgumentNullException.ThrowIfNull(key);
-        return Put(key, stamp, isRemoval: true, default!, winsTie: false);
+        return Put(key, stamp, isRemoval: true, default!, TieRule.GreaterOrReport);
     }
 
     /// <summary>Erases the removed keys, which the map otherwise keeps. Nothing visible changes. O(n log n).</summary>
@@ -177,14 +185,14 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     public LWWMap<TKey, TValue> Merge(LWWMap<TKey, TValue> other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        return With(_entries.Merge(other._entries, new LaterRule(_erased, other._erased)), Max(_erased, other._erased));
+        return Join(other, TieRule.Greater);
     }
 
     /// <inheritdoc/>
     public LWWMap<TKey, TValue> MergeDelta(LWWMap<TKey, TValue> delta)
     {
         ArgumentNullException.ThrowIfNull(delta);
-        return Merge(delta);
+        return Join(delta, delta.Ties);
     }
 
     /// <inheritdoc/>
@@ -225,15 +233,19 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// <summary>Whether they differ in a write.</summary>
     public static bool operator !=(LWWMap<TKey, TValue>? left, LWWMap<TKey, TValue>? right) => !(left == right);
 
-    internal Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> Put(TKey key, Stamp stamp, bool isRemoval, TValue value, bool winsTie)
+    internal Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> Put(TKey key, Stamp stamp, bool isRemoval, TValue value, TieRule ties)
     {
         if (stamp.Time == 0) throw new ArgumentOutOfRangeException(nameof(stamp), "A stamp's logical time begins at 1.");
         // Here and not where keys are first compared, or bytes first asked for.
         _ = (ValueCodec<TKey>.Default, ValueCodec<TValue>.Default);
-        var writing = new Writing(stamp, isRemoval, value, _erased, winsTie);
+        var writing = new Writing(stamp, isRemoval, value, _erased, GroupWrites.RuleFor(stamp, ties));
         var with = With(_entries.Change(key, ref writing), _erased);
-        return new(with, ReferenceEquals(with, this) ? Empty : Empty.With(Empty._entries.Set(key, writing.Offered!), default));
+        if (ReferenceEquals(with, this)) return new(this, Empty);
+        return new(with, new LWWMap<TKey, TValue>(Empty._entries.Set(key, writing.Offered!), default) { Ties = ties });
     }
+
+    private LWWMap<TKey, TValue> Join(LWWMap<TKey, TValue> other, TieRule ties) =>
+        With(_entries.Merge(other._entries, new LaterRule(_erased, other._erased, ties)), Max(_erased, other._erased));
 
     private LWWMap<TKey, TValue> With(HashTrie<TKey, Written, ElementOrder<TKey>> entries, Stamp erased) =>
         erased == _erased && HashTrie<TKey, Written, ElementOrder<TKey>>.AreSame(entries, _entries) ? this : new(entries, erased);
@@ -278,7 +290,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         public Stamp Original { get; } = original;
     }
 
-    private struct Writing(Stamp stamp, bool isRemoval, TValue given, Stamp erased, bool winsTie) : IChange<Written>
+    private struct Writing(Stamp stamp, bool isRemoval, TValue given, Stamp erased, TieRule ties) : IChange<Written>
     {
         /// <summary>The write that was offered to the map.</summary>
         public Written? Offered { get; private set; }
@@ -287,13 +299,13 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         {
             var floor = old is null ? erased : old is LateWritten ? old.Stamp : default;
             Offered = stamp < floor ? new LateWritten(floor, stamp, isRemoval, given) : new Written(stamp, isRemoval, given);
-            value = old is not null && old.CompareTo(Offered) >= 0 && !GroupWrites.Replaces(stamp, old.OwnStamp, winsTie) ? old : Offered;
+            value = old is null || GroupWrites.Replaces(Offered.CompareTo(old), stamp, old.OwnStamp, ties) ? Offered : old;
             return !value.IsRemovalAt(erased);
         }
     }
 
     /// <summary>Keeps the greater write of each key. A map without an entry for the key has removed it at its stamp of erasure.</summary>
-    private readonly struct LaterRule(Stamp leftErased, Stamp rightErased) : IMergeRule<TKey, Written>
+    private readonly struct LaterRule(Stamp leftErased, Stamp rightErased, TieRule ties) : IMergeRule<TKey, Written>
     {
         public bool KeepsLeft => rightErased.Time == 0;
 
@@ -305,7 +317,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
 
         public bool TryBoth(TKey key, Written left, Written right, out Written merged)
         {
-            merged = left.CompareTo(right) >= 0 ? left : right;
+            merged = GroupWrites.Replaces(right.CompareTo(left), right.OwnStamp, left.OwnStamp, ties) ? right : left;
             return !merged.IsRemovalAt(Max(leftErased, rightErased));
         }
 

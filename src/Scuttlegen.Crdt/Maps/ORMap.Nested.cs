@@ -31,6 +31,18 @@ public sealed partial class ORMap<TKey, TValue> : INestedCrdt<ORMap<TKey, TValue
 
     bool INestedCrdt<ORMap<TKey, TValue>>.HasSameStore(ORMap<TKey, TValue> other) => HasSameStore(other);
 
+    ORMap<TKey, TValue> INestedCrdt<ORMap<TKey, TValue>>.ChangedSince(ORMap<TKey, TValue> earlier)
+    {
+        var changed = Empty._entries;
+        _entries.Merge(earlier._entries, new ChangedPairs<TKey, TValue>(Keep, TValue.Empty));
+        return new ORMap<TKey, TValue>(changed, _generations, default);
+
+        void Keep(TKey key, TValue value, TValue former)
+        {
+            if (value.ChangedSince(former) is { IsBottom: false } part) changed = changed.Set(key, part);
+        }
+    }
+
     INestedDelta<ORMap<TKey, TValue>> INestedCrdt<ORMap<TKey, TValue>>.Reset()
     {
         var delta = Delta.Empty;

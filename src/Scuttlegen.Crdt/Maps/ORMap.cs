@@ -52,7 +52,7 @@ namespace Scuttlegen.Crdt;
 /// The type of the keys: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
 /// <typeparam name="TValue">The type of the values.</typeparam>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>, ORMap<TKey, TValue>.Delta>, ICborCodec<ORMap<TKey, TValue>>, IReadOnlyCollection<KeyValuePair<TKey, TValue>>
     where TKey : notnull
     where TValue : INestedCrdt<TValue>
@@ -86,7 +86,10 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
 
     internal DotContext Context => _context;
 
-    private string DebuggerDisplay => $"Count = {Count}, seen {_context.SourceCount} sources";
+    private string Printed => Printer.Map(this);
+
+    /// <summary>The first entries, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Whether <paramref name="key"/> is in the map.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
@@ -121,6 +124,7 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
 
     /// <summary>
     /// Changes the value of one key with one of the value's mutators: <c>map.Update("tags", tags => tags.Add("new", dot))</c>.
+    /// The key vanishes when its value becomes empty, such as a set without elements or a disabled flag.
     /// </summary>
     /// <param name="key">The key. If it is not in the map, its value starts without content.</param>
     /// <param name="change">

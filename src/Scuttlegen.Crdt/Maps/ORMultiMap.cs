@@ -35,7 +35,7 @@ namespace Scuttlegen.Crdt;
 /// <typeparam name="TValue">
 /// The type of the values: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
-[DebuggerDisplay("Count = {Count}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class ORMultiMap<TKey, TValue> : IDeltaCrdt<ORMultiMap<TKey, TValue>, ORMap<TKey, ORSet<TValue>>.Delta>, ICborCodec<ORMultiMap<TKey, TValue>>, IReadOnlyCollection<KeyValuePair<TKey, ORSet<TValue>>>
     where TKey : notnull
     where TValue : notnull
@@ -53,6 +53,11 @@ public sealed partial class ORMultiMap<TKey, TValue> : IDeltaCrdt<ORMultiMap<TKe
     /// <summary>The values of <paramref name="key"/>; none if the key is not in the map.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     public ORSet<TValue> this[TKey key] => _sets[key];
+
+    private string Printed => Printer.Map(this);
+
+    /// <summary>The first entries, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Whether <paramref name="key"/> has any value.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>

@@ -40,7 +40,7 @@ namespace Scuttlegen.Crdt;
 /// <typeparam name="TKey">
 /// The type of the keys: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
-[DebuggerDisplay("Count = {Count}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class PNCounterMap<TKey> : IDeltaCrdt<PNCounterMap<TKey>, ORMap<TKey, ResettableCounter>.Delta>, ICborCodec<PNCounterMap<TKey>>, IReadOnlyCollection<KeyValuePair<TKey, Int128>>
     where TKey : notnull
 {
@@ -57,6 +57,11 @@ public sealed partial class PNCounterMap<TKey> : IDeltaCrdt<PNCounterMap<TKey>, 
     /// <summary>The value of the counter under <paramref name="key"/>; zero if the key is not in the map.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     public Int128 this[TKey key] => _counters[key].Value;
+
+    private string Printed => Printer.Map(this);
+
+    /// <summary>The first entries, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Whether <paramref name="key"/> has counts that were not removed.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>

@@ -27,6 +27,14 @@ internal sealed class MarkedText
         return new MarkedText(marks, Layout.Of(text, placed), placed.FindAll(static mark => !mark.IsSettled));
     }
 
+    /// <summary>The marks of each slot in which two versions differ.</summary>
+    public static List<(Mark? Old, Mark? New)> ChangesBetween(MarkMap old, MarkMap marks)
+    {
+        var changes = new List<(Mark? Old, Mark? New)>();
+        old.Merge(marks, new Differences(changes));
+        return changes;
+    }
+
     public bool Is(MarkMap marks, ReplicatedText text) => ReferenceEquals(text, Layout.Text) && MarkMap.AreSame(marks, _marks);
 
     /// <summary>
@@ -35,10 +43,8 @@ internal sealed class MarkedText
     public List<PlacedMark>? AddedIn(MarkMap marks, ReplicatedText text)
     {
         if (!text.Extends(Layout.Text)) return null;
-        var changes = new List<(Mark? Old, Mark? New)>();
-        _marks.Merge(marks, new Differences(changes));
         var added = new List<PlacedMark>();
-        foreach (var (old, mark) in changes)
+        foreach (var (old, mark) in ChangesBetween(_marks, marks))
         {
             if (mark?.Style is null || (old is not null && !Hides(mark, old))) return null;
             added.Add(PlacedMark.In(text, mark));

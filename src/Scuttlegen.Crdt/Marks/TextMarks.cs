@@ -42,7 +42,7 @@ namespace Scuttlegen.Crdt;
 /// G. Litt, S. Lim, M. Kleppmann, P. van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", CSCW 2022.
 /// </para>
 /// </remarks>
-[DebuggerDisplay("{_marks.Count} marks")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class TextMarks : IDeltaCrdt<TextMarks, TextMarks>
 {
     private readonly MarkMap _marks;
@@ -54,6 +54,16 @@ public sealed partial class TextMarks : IDeltaCrdt<TextMarks, TextMarks>
 
     /// <summary>No marks.</summary>
     public static TextMarks Empty { get; } = new(default, null);
+
+    internal MarkMap All => _marks;
+
+    /// <summary>An object that all versions of these marks share.</summary>
+    internal object Lineage => (object?)_layouts ?? this;
+
+    private string Printed => Printer.Pairs(Styles());
+
+    /// <summary>The first keys and values, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Applies a prepared edit. Its later marks win over its earlier ones. O(log m) for each of its marks.</summary>
     /// <param name="edit">The edit; <see langword="null"/> changes nothing.</param>
@@ -158,6 +168,14 @@ public sealed partial class TextMarks : IDeltaCrdt<TextMarks, TextMarks>
     internal bool Holds(Mark mark) => _marks.TryGetValue(mark.Slot, out var held) && held == mark;
 
     internal Layout LayoutOn(ReplicatedText text) => On(text).Layout;
+
+    private IEnumerable<KeyValuePair<string, string?>> Styles()
+    {
+        foreach (var (_, mark) in _marks)
+        {
+            if (mark.Style is { } style) yield return new(style.Key, style.Value);
+        }
+    }
 
     private MarkedText On(ReplicatedText text) => _layouts?.Get(_marks, text) ?? MarkedText.Of(_marks, text);
 

@@ -31,7 +31,7 @@ namespace Scuttlegen.Crdt;
 /// <para>Shapiro et al. 2011 (LWW-Register); P. Johnson, R. Thomas, "The Maintenance of Duplicate Databases", RFC 677, 1975.</para>
 /// </remarks>
 /// <typeparam name="T">The type of the value: one that <see cref="ValueCodec{T}"/> supports.</typeparam>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class LWWRegister<T> : IDeltaCrdt<LWWRegister<T>, LWWRegister<T>>, ICborCodec<LWWRegister<T>>
 {
     private const int ItemCount = 3;
@@ -53,7 +53,13 @@ public sealed partial class LWWRegister<T> : IDeltaCrdt<LWWRegister<T>, LWWRegis
     /// <exception cref="InvalidOperationException">The register was never written (<see cref="IsEmpty"/>).</exception>
     public T Value => IsEmpty ? throw new InvalidOperationException("The register was never written: it has no value.") : _value;
 
-    private string DebuggerDisplay => IsEmpty ? "never written" : $"{_value} at {Stamp:S}";
+    /// <summary>The rule with which <see cref="MergeDelta"/> applies this as a delta. It is not encoded.</summary>
+    private TieRule Ties { get; init; }
+
+    private string Printed => IsEmpty ? Printer.NeverWritten : Printer.Value(_value);
+
+    /// <summary>The value, shortened if long, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>The value written last, or <paramref name="fallback"/> if there is none.</summary>
     public T GetValueOrDefault(T fallback) => IsEmpty ? fallback : _value;
@@ -74,26 +80,31 @@ public sealed partial class LWWRegister<T> : IDeltaCrdt<LWWRegister<T>, LWWRegis
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
     /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>
-    public Mutation<LWWRegister<T>, LWWRegister<T>> Set(T value, Stamp stamp) => Put(value, stamp, winsTie: false);
+    public Mutation<LWWRegister<T>, LWWRegister<T>> Set(T value, Stamp stamp) => Put(value, stamp, TieRule.GreaterOrReport);
 
-    internal Mutation<LWWRegister<T>, LWWRegister<T>> Put(T value, Stamp stamp, bool winsTie)
+    internal Mutation<LWWRegister<T>, LWWRegister<T>> Put(T value, Stamp stamp, TieRule ties)
     {
         if (stamp.Time == 0) throw new ArgumentOutOfRangeException(nameof(stamp), "A stamp's logical time begins at 1.");
         // Here and not where bytes are first asked for, which may be on another machine.
         _ = ValueCodec<T>.Default;
         var write = new LWWRegister<T>(value, stamp);
-        return Compare(this, write) < 0 || GroupWrites.Replaces(stamp, Stamp, winsTie) ? new(write, write) : new(this, Empty);
+        if (!GroupWrites.Replaces(Compare(write, this), stamp, Stamp, GroupWrites.RuleFor(stamp, ties))) return new(this, Empty);
+        return new(write, ties == TieRule.Later ? new LWWRegister<T>(value, stamp) { Ties = ties } : write);
     }
 
     /// <inheritdoc/>
     public LWWRegister<T> Merge(LWWRegister<T> other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        return Compare(this, other) >= 0 ? this : other;
+        return Join(other, TieRule.Greater);
     }
 
     /// <inheritdoc/>
-    public LWWRegister<T> MergeDelta(LWWRegister<T> delta) => Merge(delta);
+    public LWWRegister<T> MergeDelta(LWWRegister<T> delta)
+    {
+        ArgumentNullException.ThrowIfNull(delta);
+        return Join(delta, delta.Ties);
+    }
 
     /// <inheritdoc/>
     public bool IsSubsumedBy(LWWRegister<T> other)
@@ -159,6 +170,14 @@ public sealed partial class LWWRegister<T> : IDeltaCrdt<LWWRegister<T>, LWWRegis
 
     /// <summary>Whether they hold different writes.</summary>
     public static bool operator !=(LWWRegister<T>? left, LWWRegister<T>? right) => !(left == right);
+
+    internal LWWRegister<T> Join(LWWRegister<T> other, TieRule ties)
+    {
+        if (!GroupWrites.Replaces(Compare(other, this), other.Stamp, Stamp, ties)) return this;
+
+        // A state must not keep what its bytes lack.
+        return other.Ties == TieRule.Later ? new LWWRegister<T>(other._value, other.Stamp) : other;
+    }
 
     private static int Compare(LWWRegister<T> left, LWWRegister<T> right)
     {

@@ -46,7 +46,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// </remarks>
 /// <typeparam name="T">The type of the values: one that <see cref="ValueCodec{T}"/> supports.</typeparam>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class MVRegister<T> : IDeltaCrdt<MVRegister<T>, MVRegister<T>>, ICborCodec<MVRegister<T>>, IReadOnlyList<T>
 {
     private readonly Dot[] _dots;
@@ -73,7 +73,10 @@ public sealed partial class MVRegister<T> : IDeltaCrdt<MVRegister<T>, MVRegister
 
     internal DotContext Context => _context;
 
-    private string DebuggerDisplay => Count == 1 ? $"{_values[0]}" : $"{Count} values";
+    private string Printed => Printer.List(this);
+
+    /// <summary>The first values, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Prepares a write: collects the dots of the writes that this register holds now. Put the result into the action.</summary>
     public ObservedDots Observe() => new(_dots);

@@ -19,7 +19,7 @@ namespace Scuttlegen.Crdt;
 /// <para>Shapiro et al. 2011. This is the semilattice of <see cref="MaxRegister{T}"/> with the order reversed.</para>
 /// </remarks>
 /// <typeparam name="T">The type of the value: one that <see cref="ValueCodec{T}"/> supports.</typeparam>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class MinRegister<T> : IDeltaCrdt<MinRegister<T>, MinRegister<T>>, ICborCodec<MinRegister<T>>
     where T : notnull
 {
@@ -37,7 +37,10 @@ public sealed partial class MinRegister<T> : IDeltaCrdt<MinRegister<T>, MinRegis
     /// <exception cref="InvalidOperationException">The register was never written (<see cref="IsEmpty"/>).</exception>
     public T Value => IsEmpty ? throw new InvalidOperationException("The register was never written: it has no value.") : _value;
 
-    private string DebuggerDisplay => IsEmpty ? "never written" : $"{_value}";
+    private string Printed => IsEmpty ? Printer.NeverWritten : Printer.Value(_value);
+
+    /// <summary>The value, shortened if long, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>The least value written, or <paramref name="fallback"/> if there is none.</summary>
     public T GetValueOrDefault(T fallback) => IsEmpty ? fallback : _value;

@@ -57,7 +57,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// </remarks>
 /// <typeparam name="T">The type of the items: one that <see cref="ValueCodec{T}"/> supports.</typeparam>
-[DebuggerDisplay("Count = {Count}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class ReplicatedList<T> : IDeltaCrdt<ReplicatedList<T>, ReplicatedList<T>.Delta>, IReadOnlyList<T>
     where T : notnull
 {
@@ -87,6 +87,11 @@ public sealed partial class ReplicatedList<T> : IDeltaCrdt<ReplicatedList<T>, Re
             return ItemAt(PlaceOf(index));
         }
     }
+
+    private string Printed => Printer.List(this);
+
+    /// <summary>The first values, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>
     /// Creates an anchor directly before the item at <paramref name="index"/>, or at the end. The anchor follows the item when it is moved.

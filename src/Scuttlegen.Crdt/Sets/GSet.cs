@@ -22,7 +22,7 @@ namespace Scuttlegen.Crdt;
 /// <typeparam name="T">
 /// The type of the elements: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
-[DebuggerDisplay("Count = {Count}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class GSet<T> : IDeltaCrdt<GSet<T>, GSet<T>>, ICborCodec<GSet<T>>, IReadOnlyCollection<T>
     where T : notnull
 {
@@ -35,6 +35,11 @@ public sealed partial class GSet<T> : IDeltaCrdt<GSet<T>, GSet<T>>, ICborCodec<G
 
     /// <summary>How many elements are in the set.</summary>
     public int Count => _elements.Count;
+
+    private string Printed => Printer.Set(this);
+
+    /// <summary>The first elements, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Whether <paramref name="element"/> is in the set.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="element"/> is <see langword="null"/>.</exception>

@@ -20,6 +20,18 @@ public sealed partial class ORSet<T> : INestedCrdt<ORSet<T>>
     bool INestedCrdt<ORSet<T>>.HasSameStore(ORSet<T> other) =>
         HashTrie<T, DotSet, ElementOrder<T>>.AreEqual(_elements, other._elements, default(OwnEquality<DotSet>));
 
+    ORSet<T> INestedCrdt<ORSet<T>>.ChangedSince(ORSet<T> earlier)
+    {
+        var changed = Empty._elements;
+        _elements.Merge(earlier._elements, new ChangedPairs<T, DotSet>(Keep, default));
+        return new ORSet<T>(changed, default);
+
+        void Keep(T element, DotSet dots, DotSet former)
+        {
+            if (!dots.Equals(former)) changed = changed.Set(element, dots);
+        }
+    }
+
     INestedDelta<ORSet<T>> INestedCrdt<ORSet<T>>.Reset()
     {
         var entries = new List<(T Key, Delta.Change Value)>(Count);

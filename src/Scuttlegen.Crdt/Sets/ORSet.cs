@@ -51,7 +51,7 @@ namespace Scuttlegen.Crdt;
 /// <typeparam name="T">
 /// The type of the elements: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 [DebuggerTypeProxy(typeof(ORSetDebugView<>))]
 public sealed partial class ORSet<T> : IDeltaCrdt<ORSet<T>, ORSet<T>.Delta>, ICborCodec<ORSet<T>>, IReadOnlyCollection<T>
     where T : notnull
@@ -69,7 +69,10 @@ public sealed partial class ORSet<T> : IDeltaCrdt<ORSet<T>, ORSet<T>.Delta>, ICb
 
     internal DotContext Context => _context;
 
-    private string DebuggerDisplay => $"Count = {Count}, seen {_context.SourceCount} sources";
+    private string Printed => Printer.Set(this);
+
+    /// <summary>The first elements, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Whether <paramref name="element"/> is in the set.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="element"/> is <see langword="null"/>.</exception>

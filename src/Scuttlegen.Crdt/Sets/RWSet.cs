@@ -46,7 +46,7 @@ namespace Scuttlegen.Crdt;
 /// <typeparam name="T">
 /// The type of the elements: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
-[DebuggerDisplay("Count = {Count}, {_removals.Count} removed")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class RWSet<T> : IDeltaCrdt<RWSet<T>, RWSet<T>.Delta>, ICborCodec<RWSet<T>>, IReadOnlyCollection<T>
     where T : notnull
 {
@@ -76,6 +76,11 @@ public sealed partial class RWSet<T> : IDeltaCrdt<RWSet<T>, RWSet<T>.Delta>, ICb
             return _count = count;
         }
     }
+
+    private string Printed => Printer.Set(this);
+
+    /// <summary>The first elements, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Whether <paramref name="element"/> is in the set.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="element"/> is <see langword="null"/>.</exception>

@@ -28,7 +28,7 @@ namespace Scuttlegen.Crdt;
 /// <typeparam name="T">
 /// The type of the elements: one that <see cref="ValueCodec{T}"/> supports. The codec defines their equality and order.
 /// </typeparam>
-[DebuggerDisplay("Count = {Count}, {_removed.Count} removed")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class TwoPhaseSet<T> : IDeltaCrdt<TwoPhaseSet<T>, TwoPhaseSet<T>>, ICborCodec<TwoPhaseSet<T>>, IReadOnlyCollection<T>
     where T : notnull
 {
@@ -44,6 +44,11 @@ public sealed partial class TwoPhaseSet<T> : IDeltaCrdt<TwoPhaseSet<T>, TwoPhase
 
     /// <summary>How many elements are in the set.</summary>
     public int Count => _elements.Count;
+
+    private string Printed => Printer.Set(this);
+
+    /// <summary>The first elements, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Whether <paramref name="element"/> is in the set.</summary>
     /// <exception cref="ArgumentNullException"><paramref name="element"/> is <see langword="null"/>.</exception>

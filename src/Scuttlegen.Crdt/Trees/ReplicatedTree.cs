@@ -65,7 +65,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// </remarks>
 /// <typeparam name="T">The type of the nodes' values: one that <see cref="ValueCodec{T}"/> supports.</typeparam>
-[DebuggerDisplay("{DebuggerDisplay,nq}")]
+[DebuggerDisplay("{Printed,nq}")]
 public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, ReplicatedTree<T>>, ICborCodec<ReplicatedTree<T>>, IReadOnlyCollection<TreeNode<T>>
 {
     private readonly Moves _moves;
@@ -83,7 +83,13 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     /// <summary>How many moves the tree stores, including creations and removals. No move is ever dropped.</summary>
     public int MoveCount => _moves.Count;
 
-    private string DebuggerDisplay => $"Count = {Count}, {MoveCount} moves";
+    /// <summary>The rule with which <see cref="MergeDelta"/> applies this as a delta. It is not encoded.</summary>
+    private TieRule Ties { get; init; }
+
+    private string Printed => Printer.Tree(this, TreeNodeId.Root);
+
+    /// <summary>The first nodes, the same in every culture. In a reducer or guard, it is the type's name.</summary>
+    public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Creates a node as the last child of its parent.</summary>
     /// <param name="parent">The parent. A node that is created below the trash counts as removed.</param>
@@ -141,19 +147,19 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
     /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>
     public Mutation<ReplicatedTree<T>, ReplicatedTree<T>> SetValue(TreeNodeId node, T value, Stamp stamp) =>
-        PutValue(node, value, stamp, winsTie: false);
+        PutValue(node, value, stamp, TieRule.GreaterOrReport);
 
-    internal Mutation<ReplicatedTree<T>, ReplicatedTree<T>> PutValue(TreeNodeId node, T value, Stamp stamp, bool winsTie)
+    internal Mutation<ReplicatedTree<T>, ReplicatedTree<T>> PutValue(TreeNodeId node, T value, Stamp stamp, TieRule ties)
     {
         EnsureCreated(node);
         var held = _values.TryGetValue(node, out var found) ? found : LWWRegister<T>.Empty;
-        var written = held.Put(value, stamp, winsTie).Value;
+        var written = held.Put(value, stamp, ties).Value;
         if (ReferenceEquals(written, held)) return new(this, Empty);
 
         // Not a merge, which would not let a later action of one update replace an earlier one.
         return new(
             new ReplicatedTree<T>(_moves, _values.Set(node, written), _timeline),
-            new ReplicatedTree<T>(default, Empty._values.Set(node, written), Timeline.Start));
+            new ReplicatedTree<T>(default, Empty._values.Set(node, written), Timeline.Start) { Ties = ties });
     }
 
     /// <summary>
@@ -189,22 +195,28 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     public ReplicatedTree<T> Merge(ReplicatedTree<T> other)
     {
         ArgumentNullException.ThrowIfNull(other);
+        return Join(other, TieRule.Greater);
+    }
+
+    private ReplicatedTree<T> Join(ReplicatedTree<T> other, TieRule ties)
+    {
         if (ReferenceEquals(this, other)) return this;
 
         // The side with more moves goes on from what is worked out there, up to the first move that is new to it.
         var (larger, smaller) = MoveCount >= other.MoveCount ? (this, other) : (other, this);
         var added = new MoveUnion.Added();
         var moves = larger._moves.Merge(smaller._moves, new MoveUnion(added));
-        var values = _values.Merge(other._values, default(UnionRule<TreeNodeId, LWWRegister<T>, Later>));
+        var values = _values.Merge(other._values, new LaterRule(ties));
         if (Holds(moves, values)) return this;
-        return other.Holds(moves, values) ? other : new ReplicatedTree<T>(moves, values, added.First is { } first ? larger._timeline.Before(first) : larger._timeline);
+        if (other.Ties != TieRule.Later && other.Holds(moves, values)) return other;
+        return new ReplicatedTree<T>(moves, values, added.First is { } first ? larger._timeline.Before(first) : larger._timeline);
     }
 
     /// <inheritdoc/>
     public ReplicatedTree<T> MergeDelta(ReplicatedTree<T> delta)
     {
         ArgumentNullException.ThrowIfNull(delta);
-        return Merge(delta);
+        return Join(delta, delta.Ties);
     }
 
     /// <inheritdoc/>
@@ -249,7 +261,8 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     private Mutation<ReplicatedTree<T>, ReplicatedTree<T>> Put(TreeMove move, SortedMap<TreeNodeId, LWWRegister<T>, NaturalOrder<TreeNodeId>> values)
     {
         // What comes last goes on from here: worked out now, it is for every value that is made from this one.
-        if (!_moves.TryCeiling(move, out _, out _)) _ = Forest;
+        if (!_moves.TryCeiling(move, out var next, out _)) _ = Forest;
+        else if (next.Contradicts(move)) GroupWrites.ReportLostMove(move.Stamp);
         var delta = new ReplicatedTree<T>(Empty._moves.Set(move, default), values, Timeline.Start);
         var value = Merge(delta);
         return new(value, ReferenceEquals(value, this) ? Empty : delta);
@@ -271,8 +284,24 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
         if (!node.IsCreated) throw new ArgumentException($"Nobody created the {node}: it cannot be moved, and has no value.", nameof(node));
     }
 
-    private readonly struct Later : IJoin<LWWRegister<T>>
+    private readonly struct LaterRule(TieRule ties) : IMergeRule<TreeNodeId, LWWRegister<T>>
     {
-        public LWWRegister<T> Join(LWWRegister<T> left, LWWRegister<T> right) => left.Merge(right);
+        public bool KeepsLeft => true;
+
+        public bool KeepsRight => true;
+
+        public bool TryLeft(TreeNodeId key, LWWRegister<T> value, out LWWRegister<T> kept)
+        {
+            kept = value;
+            return true;
+        }
+
+        public bool TryRight(TreeNodeId key, LWWRegister<T> value, out LWWRegister<T> kept) => TryLeft(key, value, out kept);
+
+        public bool TryBoth(TreeNodeId key, LWWRegister<T> left, LWWRegister<T> right, out LWWRegister<T> merged)
+        {
+            merged = left.Join(right, ties);
+            return true;
+        }
     }
 }

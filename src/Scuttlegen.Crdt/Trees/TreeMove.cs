@@ -19,6 +19,9 @@ internal sealed class TreeMove(Stamp stamp, uint n, TreeNodeId node, TreeNodeId 
 
     public bool IsCreation { get; } = isCreation;
 
+    /// <summary>Whether another move with the same stamp and number gives the node another parent.</summary>
+    public bool Contradicts(TreeMove other) => Stamp == other.Stamp && N == other.N && Node == other.Node && Parent != other.Parent;
+
     public int CompareTo(TreeMove? other)
     {
         if (ReferenceEquals(this, other)) return 0;

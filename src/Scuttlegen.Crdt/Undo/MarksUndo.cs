@@ -12,8 +12,9 @@ internal readonly record struct RichText(ReplicatedText Text, TextMarks Marks)
 /// <summary>Inverts an action that has a text edit and marks: first the formats of the characters that it kept, then the text.</summary>
 /// <param name="before">The text before the action.</param>
 /// <param name="now">The text to which the inverse will be applied.</param>
+/// <param name="layouts">Lays out the former marks.</param>
 /// <param name="begin">Begins an attempt at an inverse.</param>
-internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo> begin)
+internal sealed class MarksUndo(RichText before, RichText now, FormerLayouts layouts, Func<SequenceUndo> begin)
 {
     /// <summary>Prepares the next part of the inverse.</summary>
     public (Pair? Inverse, SequenceUndo Undo) Invert(ReplicatedText.Edit edit, TextMarks.Edit? marks, ReplicatedText after)
@@ -43,16 +44,15 @@ internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo
 
     private Pair? InvertFormats(TextMarks.Edit marks, SequenceUndo undo)
     {
-        var (formats, copies) = (new Painting(), new Painting());
-        foreach (var (start, end) in now.Text.RangesOf(undo.Copies)) copies.Paint(start, end, "", null);
+        var formats = new Painting();
 
         // Marks that begin at the action's own characters go away with those.
         foreach (var (extent, style) in marks.Marks.Where(mark => !mark.Extent.Start.IsNew && !mark.Extent.End.IsNew))
-            Revert(extent, style, undo, copies, formats);
+            Revert(extent, style, undo, formats);
 
         // If the reducer has ignored the previous part, repeating it would never end.
         var left = formats.All.Sum(static format => (long)format.Length);
-        if (undo.Notes.OfType<FormatsLeft>().Any(note => note.Dot == undo.Dot && note.Length <= left)) return null;
+        if (undo.Progress.OfType<FormatsLeft>().Any(note => note.Length <= left)) return null;
         var packer = new FormatPacker(now.Text, now.GetLayout);
         foreach (var (index, length, key, value) in formats.All.Where(MarkBatch.Fits)) packer.Format(index, index + length, key, value);
         if (packer.Finish() is not [var first, .. var rest]) return null;
@@ -62,7 +62,7 @@ internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo
     }
 
     /// <summary>Paints the former values where a mark, or a later one of the same author with the same value, still wins.</summary>
-    private void Revert(Extent extent, Style style, SequenceUndo undo, Painting copies, Painting formats)
+    private void Revert(Extent extent, Style style, SequenceUndo undo, Painting formats)
     {
         var (key, former) = (style.Key, new Painting());
 
@@ -70,11 +70,12 @@ internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo
         foreach (var (start, end, winners) in SegmentsOf(now with { Marks = before.Marks }, extent))
         {
             former.Paint(start, end, key, winners.ValueOf(key));
-            foreach (var copy in copies.In("", start, end)) former.Paint(copy.Start, copy.End, key, style.Value);
+            foreach (var copy in now.Text.CopiesNear(start, end, undo))
+                former.Paint(Math.Max(start, copy.Start), Math.Min(end, copy.End), key, style.Value);
         }
 
         // But the copy of a deleted character may lie on the other side of an anchor. So copies follow their originals.
-        foreach (var (start, end, winners) in copies.IsEmpty ? [] : SegmentsOf(before, extent))
+        foreach (var (start, end, winners) in undo.HasCopies ? SegmentsOf(before, extent) : [])
         {
             foreach (var copy in now.Text.Follow(before.Text, start, Math.Min(end, before.Text.Length), undo))
                 former.Paint(copy.Start, copy.End, key, winners.ValueOf(key));
@@ -95,7 +96,7 @@ internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo
     {
         var formats = new Painting();
         foreach (var (key, _) in given) formats.Paint(start, end, key, null);
-        foreach (var segment in before.GetLayout().SegmentsIn(start, end))
+        foreach (var segment in layouts.SegmentsIn(before, start, end, now.Text))
         {
             foreach (var (key, mark) in segment.Winners) formats.Paint(segment.Start, segment.End, key, mark.Style!.Value);
         }
@@ -108,10 +109,10 @@ internal sealed class MarksUndo(RichText before, RichText now, Func<SequenceUndo
         return formats;
     }
 
-    private static IEnumerable<Segment> SegmentsOf(RichText rich, Extent extent) => rich.Text.Has(extent.Start) && rich.Text.Has(extent.End)
-        ? rich.GetLayout().SegmentsIn(rich.Text.IndexOf(extent.Start), rich.Text.IndexOf(extent.End))
+    private IEnumerable<Segment> SegmentsOf(RichText rich, Extent extent) => rich.Text.Has(extent.Start) && rich.Text.Has(extent.End)
+        ? layouts.SegmentsIn(rich, rich.Text.IndexOf(extent.Start), rich.Text.IndexOf(extent.End), now.Text)
         : [];
 
     /// <summary>How many code units of formats were left to undo when a part of the inverse began; 0 once all are undone.</summary>
-    private sealed record FormatsLeft(Dot Dot, long Length);
+    private sealed record FormatsLeft(Dot Dot, long Length) : Progress(Dot);
 }

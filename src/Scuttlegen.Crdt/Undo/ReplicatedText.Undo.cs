@@ -67,8 +67,12 @@ public sealed partial class ReplicatedText
     internal IEnumerable<(int Start, int End)> Follow(ReplicatedText earlier, int start, int end, SequenceUndo undo) =>
         RangesOf(undo.WithCopies(earlier.PrepareDeletion(start, end - start), Replaces.Item));
 
+    /// <summary>Finds characters that inverses have inserted since an edit: all that are in a range, and maybe others.</summary>
+    internal IEnumerable<(int Start, int End)> CopiesNear(int start, int end, SequenceUndo undo) =>
+        undo.HasCopies ? RangesOf(undo.CopiesNear(PrepareDeletion(start, Math.Min(end, Length) - start))) : [];
+
     /// <summary>Where the characters of runs are. The ranges of deleted ones are empty.</summary>
-    internal IEnumerable<(int Start, int End)> RangesOf(IEnumerable<IdRun> runs) =>
+    private IEnumerable<(int Start, int End)> RangesOf(IEnumerable<IdRun> runs) =>
         runs.SelectMany(PartsOf).Select(static part => (part.Index, part.Index + part.Width));
 
     /// <summary>Finds the characters of a run. Leaves out those that this text does not have.</summary>

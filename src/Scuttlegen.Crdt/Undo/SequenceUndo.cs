@@ -6,17 +6,17 @@ namespace Scuttlegen.Crdt.Undo;
 /// <param name="edit">The edit to invert.</param>
 /// <param name="dot">The dot with which the edit was applied.</param>
 /// <param name="inverseDot">The dot that the inverse will get.</param>
-/// <param name="notes">The notes of the inverses since the edit, the oldest first.</param>
-internal sealed class SequenceUndo(object edit, Dot dot, Dot inverseDot, IEnumerable<object> notes)
+/// <param name="notes">The notes of the inverses, the oldest first.</param>
+/// <param name="firstNote">The number of the first note since the edit.</param>
+internal sealed class SequenceUndo(object edit, Dot dot, Dot inverseDot, UndoIndex notes, int firstNote)
 {
-    private readonly Copy[] _copies = [.. notes.OfType<Copy>()];
-
     public Dot Dot => dot;
 
-    public IEnumerable<object> Notes => notes;
+    /// <summary>The notes of the earlier parts of this inverse.</summary>
+    public IEnumerable<Progress> Progress => notes.ProgressOf(dot);
 
-    /// <summary>All elements that inverses have inserted since the edit.</summary>
-    public IEnumerable<IdRun> Copies => _copies.SelectMany(static copy => copy.Of(copy.Original));
+    /// <summary>Whether inverses have inserted elements since the edit.</summary>
+    public bool HasCopies => notes.LastCopy >= firstNote;
 
     public List<object> NewNotes { get; } = [];
 
@@ -26,20 +26,36 @@ internal sealed class SequenceUndo(object edit, Dot dot, Dot inverseDot, IEnumer
     /// <summary>The given elements, and after them their copies, and the copies of those.</summary>
     public List<IdRun> WithCopies(IEnumerable<IdRun> runs, Replaces replaces)
     {
-        var all = runs.ToList();
-        foreach (var copy in _copies)
-        {
-            for (var index = copy.Replaces.HasFlag(replaces) ? all.Count - 1 : -1; index >= 0; index--) all.AddRange(copy.Of(all[index]));
-        }
+        var all = new List<IdRun>();
 
+        // In the order of the notes, so that the newest copy comes last.
+        var waiting = new PriorityQueue<IdRun[], (int Note, int Rank)>();
+        Add(runs, firstNote);
+        while (waiting.TryDequeue(out var copies, out var place)) Add(copies, place.Note + 1);
         return all;
+
+        void Add(IEnumerable<IdRun> added, int first)
+        {
+            foreach (var run in added)
+            {
+                all.Add(run);
+                foreach (var (copy, number) in notes.CopiesOf(run, first))
+                {
+                    if (copy.Replaces.HasFlag(replaces)) waiting.Enqueue(copy.Of(run), (number, -all.Count));
+                }
+            }
+        }
     }
+
+    /// <summary>Elements that inverses have inserted since the edit: all that are in the given runs, and maybe others.</summary>
+    public IEnumerable<IdRun> CopiesNear(IEnumerable<IdRun> runs) =>
+        runs.SelectMany(run => notes.CopiesNear(run, firstNote)).Distinct().SelectMany(static copy => copy.Of(copy.Original));
 
     /// <summary>The deleted elements that no earlier part of the inverse has restored.</summary>
     public IEnumerable<IdRun> NotRestored(IdRun deleted)
     {
         var (next, restored) = (0, new List<(int Start, int End)>());
-        foreach (var copy in _copies)
+        foreach (var (copy, _) in notes.CopiesOf(deleted, firstNote))
         {
             if (copy.Replaces.HasFlag(Replaces.Item) && copy.Overlaps(deleted, out var start, out var end)) restored.Add((start, end));
         }
@@ -64,7 +80,7 @@ internal sealed class SequenceUndo(object edit, Dot dot, Dot inverseDot, IEnumer
     }
 
     /// <summary>Whether the reducer has ignored the deletions of the inverse's previous part. Repeating them would never end.</summary>
-    public bool WasIgnored(long left) => notes.OfType<Left>().Any(note => note.Dot == dot && note.Count < left && note.Edit.Equals(edit));
+    public bool WasIgnored(long left) => Progress.OfType<Left>().Any(note => note.Count < left && note.Edit.Equals(edit));
 
     /// <summary>Chooses the place for elements that return.</summary>
     /// <remarks>
@@ -96,5 +112,5 @@ internal sealed class SequenceUndo(object edit, Dot dot, Dot inverseDot, IEnumer
         return place.Piece.First.Plus(Sequence<TSlice>.OffsetOfWidth(place.Piece, width));
     }
 
-    private sealed record Left(object Edit, Dot Dot, long Count);
+    private sealed record Left(object Edit, Dot Dot, long Count) : Progress(Dot);
 }

@@ -67,7 +67,8 @@ public static class UndoStepExtensions
             step,
             state => new RichText(selectText(state), selectMarks(state) ?? TextMarks.Empty),
             new RichText(ReplicatedText.Empty, TextMarks.Empty));
-        var (inverse, undo) = new MarksUndo(before, now, () => UndoOf(step, edit)).Invert(edit, marks, after.Text);
+        var layouts = UndoIndex.Of(step.NoteLog.All).LayoutsOf(before.Marks);
+        var (inverse, undo) = new MarksUndo(before, now, layouts, () => UndoOf(step, edit)).Invert(edit, marks, after.Text);
         Report(step, undo);
         return inverse;
     }
@@ -174,7 +175,8 @@ public static class UndoStepExtensions
             : (now, DotContext.FromDistinct([.. now.Context.ToSortedArray().Where(seen => seen.Key != step.Stamp.Source)]));
 
         // A merge with an empty value drops the dots that this value has seen.
-        var removal = new ORMap<TKey, TValue>.Removal(key, holder[key].Within(default).Join(holder.Context, TValue.Empty, kept).Reset());
+        var added = holder[key].ChangedSince(before[key]).Join(holder.Context, TValue.Empty, kept);
+        var removal = new ORMap<TKey, TValue>.Removal(key, added.Reset());
         return now.Remove(removal).Value[key].HasSameStore(now[key]) ? null : removal;
     }
 
@@ -211,8 +213,11 @@ public static class UndoStepExtensions
         return inverse;
     }
 
-    private static SequenceUndo UndoOf<TState>(UndoStep<TState> step, object edit) =>
-        new(edit, step.Dot, new Dot(step.Stamp.Source, step.Inverse.Sequence, Dot.NumberWithin(step.Inverse.Part, 0)), step.Notes);
+    private static SequenceUndo UndoOf<TState>(UndoStep<TState> step, object edit)
+    {
+        var inverseDot = new Dot(step.Stamp.Source, step.Inverse.Sequence, Dot.NumberWithin(step.Inverse.Part, 0));
+        return new SequenceUndo(edit, step.Dot, inverseDot, UndoIndex.Of(step.NoteLog.All), step.NoteLog.First);
+    }
 
     private static void Report<TState>(UndoStep<TState> step, SequenceUndo undo)
     {

@@ -23,6 +23,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     private readonly ISigner? _signer;
     private readonly IRoomCipher? _cipher;
     private readonly ILogger _logger;
+    private bool _hasLoggedLostWrite;
     private readonly TimeProvider _time;
     private readonly long _startedAt;
     private readonly Inbox _inbox;
@@ -408,6 +409,9 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         }
 
         events.Clear();
+        if (_hasLoggedLostWrite || _replica.Parts.Timeline.LostWrite is not { } lost) return;
+        _hasLoggedLostWrite = true;
+        _logger.WriteLost(lost);
     }
 
     /// <summary>Stops the store for good because of an exception, and tells all callers that wait. Needs the lock.</summary>

@@ -56,6 +56,10 @@ internal static partial class StoreLog
         1114, LogLevel.Error, "A listener of metrics or traces threw. Later exceptions of this store's listeners are not logged.")]
     public static partial void ListenerThrew(this ILogger logger, Exception exception);
 
+    /// <summary>A reducer has written a value twice with one stamp, and its second write was lost. A store logs this once.</summary>
+    [LoggerMessage(1115, LogLevel.Warning, "{Reason}")]
+    public static partial void WriteLost(this ILogger logger, string reason);
+
     [LoggerMessage(
         1120,
         LogLevel.Warning,

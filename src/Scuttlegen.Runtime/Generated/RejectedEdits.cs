@@ -18,10 +18,13 @@ public static class RejectedEdits
     private static List<byte[]>? _collected;
 
     [ThreadStatic]
-    private static int _folds;
+    private static ReplayContext? _folding;
 
     /// <summary>Whether a store runs a guard or a reducer on this thread, with or without an authority.</summary>
-    public static bool IsReducing => _folds > 0;
+    public static bool IsReducing => _folding is not null;
+
+    /// <summary>The context of the guard or reducer that a store runs on this thread.</summary>
+    internal static ReplayContext? Folding => _folding;
 
     /// <summary>Whether <see cref="GetPlaces"/> is writing an action on this thread. Edits then call <see cref="Collect"/>.</summary>
     public static bool IsCollecting => _collected is not null;
@@ -85,18 +88,19 @@ public static class RejectedEdits
     /// <summary>Offers the places of a context on this thread, until the result is disposed.</summary>
     internal static Offered Offer(ReplayContext context)
     {
-        _folds++;
-        if (context.Places is not { IsEmpty: false } || _running == context) return default;
+        var outer = _folding;
+        _folding = context;
+        if (context.Places is not { IsEmpty: false } || _running == context) return new Offered(outer, isOn: false);
         _running = context;
-        return new Offered(isOn: true);
+        return new Offered(outer, isOn: true);
     }
 
     /// <summary>Ends an offer.</summary>
-    internal readonly struct Offered(bool isOn) : IDisposable
+    internal readonly struct Offered(ReplayContext? outer, bool isOn) : IDisposable
     {
         public void Dispose()
         {
-            _folds--;
+            _folding = outer;
             if (isOn) _running = null;
         }
     }

@@ -51,4 +51,12 @@ public static class ReplayContexts
             version);
         return context;
     }
+
+    /// <summary>
+    /// For CRDTs. Reports that a write has lost against an earlier one with the same stamp. Does nothing unless a store is reducing the
+    /// update with that stamp on this thread.
+    /// </summary>
+    /// <param name="stamp">The stamp of both writes.</param>
+    /// <param name="advice">What to change in the reducer.</param>
+    public static void ReportLostWrite(Stamp stamp, string advice) => RejectedEdits.Folding?.ReportLostWrite(stamp, advice);
 }

@@ -41,6 +41,7 @@ public sealed partial class History<TState>
         var states = Enumerable.Repeat(before, ((ActionGroup)entry.Action!).Count).ToArray();
         var context = NewContext();
         context.Position = position;
+        using var offered = RejectedEdits.Offer(context);
         var isApplied = GroupReplay.Fold(_table, in entry, ref before, context, static (in _, _) => false, ulong.MaxValue, states);
         if (!isApplied) Array.Fill(states, before);
         return states;

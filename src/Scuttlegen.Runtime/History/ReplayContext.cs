@@ -127,6 +127,15 @@ public sealed class ReplayContext
     /// <summary>The last update that ran out of memory or stack, and could not be skipped.</summary>
     internal LogEntry? Exhausted { get; set; }
 
+    /// <summary>Gets a message if a reducer loses a write. Trials and queries of the history have no such callback.</summary>
+    internal Action<string>? WriteLost { get; init; }
+
+    /// <inheritdoc cref="ReplayContexts.ReportLostWrite"/>
+    internal void ReportLostWrite(Stamp stamp, string advice)
+    {
+        if (stamp == Stamp) WriteLost?.Invoke($"The reducer '{_reducer}' has lost a write. {advice}");
+    }
+
     /// <summary>Whether a replay may skip an update that has thrown. If not, it becomes <see cref="Exhausted"/>.</summary>
     internal bool MaySkip(in LogEntry entry, Exception thrown)
     {

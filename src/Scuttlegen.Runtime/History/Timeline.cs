@@ -55,7 +55,7 @@ internal sealed partial class Timeline<TState>
         _log = new ReplayLog<TState>(
             Watched(_refusals),
             new StampOrder(sources),
-            new ReplayContext(store, sources),
+            NewReportingContext(),
             ReportThrown,
             commutationBroken: checksCommuting ? ReportCommutationBroken : null,
             genesis: genesis);
@@ -63,6 +63,9 @@ internal sealed partial class Timeline<TState>
 
     /// <summary>Decodes updates.</summary>
     public UpdateDecoder<TState> Decoder => _decoder;
+
+    /// <summary>Describes the first write that a reducer has lost; <see langword="null"/> if none has.</summary>
+    public string? LostWrite { get; private set; }
 
     public TState State => _log.State;
 
@@ -212,7 +215,7 @@ internal sealed partial class Timeline<TState>
             throw new InvalidOperationException("Another change of the history is not finished. Finish it before this one begins.");
 
         var (refusals, reports) = (_refusals.Copy(), new HeldReports(ReportThrown, ReportCommutationBroken));
-        var log = _log.Copy(Watched(refusals), new ReplayContext(_store, _sources), reports.ReducerThrew, reports.CommutationBroken);
+        var log = _log.Copy(Watched(refusals), NewReportingContext(), reports.ReducerThrew, reports.CommutationBroken);
         Rewriting = new Rewrite<TState>(change, log, refusals, reports, _log.LaterCount);
     }
 
@@ -288,6 +291,8 @@ internal sealed partial class Timeline<TState>
             .ToImmutableArray();
         if (stamps.Length > 0) _output.Raise(new UpdatesFollowCut(cut.Number, stamps));
     }
+
+    private ReplayContext NewReportingContext() => new(_store, _sources) { WriteLost = message => LostWrite ??= message };
 
     private void ReportThrown(LogEntry entry, Exception exception)
     {

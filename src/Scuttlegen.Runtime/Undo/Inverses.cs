@@ -31,13 +31,13 @@ internal sealed class Inverses<TState>(ReplayTable<TState> table)
     /// Inverts the actions of an update from the last to the first, each against the state that the one before leaves. Stops where a single
     /// action needs a second update, or a group would become too large.
     /// </summary>
-    public Inversion Invert(RecordedUpdate<TState> update, Replica<TState> replica, long wallClock)
+    public Inversion Invert(RecordedUpdate<TState> update, StepNotes earlier, Replica<TState> replica, long wallClock)
     {
         var (own, now, left, bytes) = (replica.Parts.Own, replica.State, update.Actions.Count, 0);
         var (actions, notes) = (new List<IGossipAction>(), new List<object>());
         while (left > 0 && (update.IsGroup || actions.Count == 0))
         {
-            var step = new UndoStep<TState>(update, left - 1, now, update.Notes.Later().Concat(notes))
+            var step = new UndoStep<TState>(update, left - 1, now, earlier)
             {
                 Inverse = (own.Outbox.NextSequence, actions.Count),
             };
@@ -55,6 +55,7 @@ internal sealed class Inverses<TState>(ReplayTable<TState> table)
             if (step.Loss is { } loss && table.RefusesLosses)
                 return new Inversion(actions, notes, left, new UnappliedCause(UnappliedReason.NotLogged, part.KindName, Detail: loss));
             notes.AddRange(step.NewNotes);
+            earlier.All.AddRange(step.NewNotes);
             if (!step.IsUnfinished) left--;
             if (left == 0 || !update.IsGroup) break;
 

@@ -11,9 +11,6 @@ internal sealed class NoteChain
     /// <summary>Whether the note before this link belongs to an inverse that was rejected.</summary>
     public bool IsVoid { get; set; }
 
-    /// <summary>The notes that were appended after this link.</summary>
-    public IEnumerable<object> Later() => Following().Where(static next => !next.Link.IsVoid).Select(static next => next.Note);
-
     /// <summary>The later links, each with the note before it.</summary>
     public IEnumerable<(object Note, NoteChain Link)> Following()
     {

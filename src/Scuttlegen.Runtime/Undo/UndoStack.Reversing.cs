@@ -35,6 +35,7 @@ public sealed partial class UndoStack<TState>
         });
         if (FindStepThatCounts(from) is not { } step) return null;
         var (inverses, isReversible) = (new Step(), true);
+        var earlier = new StepNotes(step[0].Notes);
         try
         {
             while (step.Count > 0)
@@ -42,7 +43,7 @@ public sealed partial class UndoStack<TState>
                 // An inverse is encoded for a trial before it is dispatched.
                 using var sequences = Wire.LazySequences.Keep();
                 var (notes, left, lastLink) = (new List<object>(), 0, _notes);
-                DispatchAndRecord(_ => PrepareInverse(step, notes, out left), notes, inverse =>
+                DispatchAndRecord(_ => PrepareInverse(step, earlier, notes, out left), notes, inverse =>
                 {
                     var removal = new Removal(from, step, step[^1], left, step[^1].Actions[left..]);
                     Shorten(step, left);
@@ -96,7 +97,7 @@ public sealed partial class UndoStack<TState>
 
     /// <summary>Returns the actions of the next update that reverses a part of a step. Needs the store's lock.</summary>
     /// <exception cref="NothingToDispatchException">Nothing is left to reverse, or the actions would have no effect.</exception>
-    private ActionGroup PrepareInverse(Step step, List<object> notes, out int left)
+    private ActionGroup PrepareInverse(Step step, StepNotes earlier, List<object> notes, out int left)
     {
         while (step is [.., var update])
         {
@@ -105,7 +106,7 @@ public sealed partial class UndoStack<TState>
             {
                 // The source may have changed since the step was judged.
                 if (update.Stamp.Source == _replica.Self && !update.LacksStates)
-                    inversion = _inverses.Invert(update, _replica, _driver.WallClock);
+                    inversion = _inverses.Invert(update, earlier, _replica, _driver.WallClock);
             }
             finally
             {

@@ -12,11 +12,11 @@ namespace Scuttlegen.Undo;
 public sealed class UndoStep<TState>
 {
     private readonly RecordedAction<TState> _action;
-    private readonly IEnumerable<object> _notes;
 
-    internal UndoStep(RecordedUpdate<TState> update, int part, TState now, IEnumerable<object> notes)
+    internal UndoStep(RecordedUpdate<TState> update, int part, TState now, StepNotes notes)
     {
-        (_action, _notes) = (update.Actions[part], notes);
+        _action = update.Actions[part];
+        NoteLog = (notes.All, notes.IndexAfter(update.Notes));
         (Stamp, Sequence, Part, Now) = (update.Stamp, update.Sequence, part, now);
     }
 
@@ -44,7 +44,14 @@ public sealed class UndoStep<TState>
 
     /// <summary>For the inverses of CRDTs. The notes of the inverses that were dispatched since the action, the oldest first.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public IEnumerable<object> Notes => _notes;
+    public IEnumerable<object> Notes => NoteLog.All.Skip(NoteLog.First);
+
+    /// <summary>
+    /// For the inverses of CRDTs. A list that holds the <see cref="Notes"/> from an index on. All inverses of one undo get the same list,
+    /// which only grows.
+    /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public (IReadOnlyList<object> All, int First) NoteLog { get; }
 
     internal List<object> NewNotes { get; } = [];
 
