@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Language;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Commutation;
 
@@ -66,6 +67,8 @@ internal sealed partial class BodyReader
         if (subject is not null and not Value.Independent)
         {
             if (Crdts.Is(method.ContainingType) && instance is not null)
+                return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
+            if (CrdtTypes.IsContextWrite(method))
                 return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
             if (Dictionaries.Is(holder?.Type) && CallOnDictionary(call, method, subject, rest, scope) is { } entry)
                 return entry;
@@ -262,7 +265,8 @@ internal sealed partial class BodyReader
         }
 
         Join? nested = null;
-        for (var i = 0; i < arguments.Count; i++)
+        var firstAfterReceiver = method.IsExtensionMethod ? 1 : 0;
+        for (var i = firstAfterReceiver; i < arguments.Count; i++)
         {
             var parameter = method.Parameters[i];
             if (arguments[i] is Value.Function change)
@@ -280,6 +284,8 @@ internal sealed partial class BodyReader
                 return Depend(value, call.Syntax, "counts for a source that may not be the update's own");
             if (parameter is { Name: "stamp", Type.Name: "Stamp" } && key != "context.Stamp")
                 MayThrow(call.Syntax, "only 'context.Stamp' is known to be a stamp of an update");
+            if (IsContext(parameter.Type) && key != "context")
+                return Depend(value, call.Syntax, "is written with a context that may not be the update's own");
         }
 
         var keys = arguments.OfType<Value.Independent>().Select(argument => argument.Key);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Commutation;
 
@@ -41,6 +42,9 @@ internal static class Crdts
     /// <param name="nested">The join that the function in its arguments makes, if it takes one.</param>
     public static Join? JoinOf(IMethodSymbol method, Join? nested = null)
     {
+        // These differ from the writes with a stamp only within one update, whose own order never changes.
+        if (CrdtTypes.IsContextWrite(method) && method.ReturnType is INamedTypeSymbol { TypeArguments: [var written, _] })
+            return OperationsOf(written);
         var type = method.ContainingType;
         var name = $"{type.Name}.{method.Name}/{method.Parameters.Length}";
         if (Counts.Contains(name) || nested == Join.Counting)
@@ -48,8 +52,10 @@ internal static class Crdts
         if (IsMerge(method) && ErasesUnseenWrites(type))
             return Join.Merging;
         var isRemoval = method is { Name: "Remove", Parameters: [{ Type.Name: "Removal" }] } && Is(type);
-        return IsMerge(method) || Operations.Contains(name) || isRemoval ? new Join($"operations of {type.Name}") : null;
+        return IsMerge(method) || Operations.Contains(name) || isRemoval ? OperationsOf(type) : null;
     }
+
+    private static Join OperationsOf(ITypeSymbol type) => new($"operations of {type.Name}");
 
     /// <summary>Whether a merged value may bring an erasure that drops earlier writes, and lets later ones stand.</summary>
     private static bool ErasesUnseenWrites(INamedTypeSymbol type) => Is(type) && type switch

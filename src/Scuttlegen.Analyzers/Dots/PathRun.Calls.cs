@@ -41,6 +41,8 @@ internal sealed partial class PathRun
         var method = call.TargetMethod;
         if (method.Name == "From" && arguments is [_, var number])
             return AsDot(number);
+        if (CrdtTypes.IsContextWrite(method) && arguments is [var receiver, ..])
+            return receiver with { Id = new() };
 
         // The values of an ORMap share its causal context.
         if (method.Name == "Update" && arguments is [var key, { Call: { } change }])

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Entries;
+using Scuttlegen.Analyzers.State;
 using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Rules;
@@ -124,7 +125,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
     }
 
     private static bool IsStep(IOperation source, IOperation value) =>
-        value is ILocalReferenceOperation local && source is IInvocationOperation { Instance: { } receiver }
+        value is ILocalReferenceOperation local && source is IInvocationOperation call && CrdtTypes.ReceiverOf(call) is { } receiver
         && receiver.DescendantsAndSelf().Any(each => each is ILocalReferenceOperation other && SymbolEqualityComparer.Default.Equals(other.Local, local.Local));
 
     private static Origin OriginOfSource(IOperation source, Frame frame, ISymbol? member, Reading reading, int depth)
@@ -147,7 +148,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
                 if (SymbolEqualityComparer.Default.Equals(reference.Member.OriginalDefinition, member.OriginalDefinition))
                     return Origin.Own;
                 return roots == Roots.State && reading.Crdts!.IsCrdt(reference.Type) ? Origin.Foreign : Origin.Unknown;
-            case IInvocationOperation { Instance: { } receiver } call when reading.Crdts!.IsCrdt(call.TargetMethod.ContainingType):
+            case IInvocationOperation call when reading.Crdts!.IsOperation(call.TargetMethod) && CrdtTypes.ReceiverOf(call) is { } receiver:
                 var origin = OriginOf(receiver, frame, member, reading, depth);
                 var merges = call.TargetMethod.Name.StartsWith("Merge", StringComparison.Ordinal);
                 return origin == Origin.Foreign && merges && call.Arguments.Any(argument => OriginOf(argument.Value, frame, member, reading, depth) != Origin.Foreign)

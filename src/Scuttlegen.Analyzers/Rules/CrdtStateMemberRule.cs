@@ -14,7 +14,7 @@ public sealed class CrdtStateMemberRule : DiagnosticAnalyzer
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.CrdtStateMember,
         "[CrdtState] holds a member that is not a CRDT",
-        "'{0}' is part of a [CrdtState], but its type '{1}' does not merge; use a CRDT, such as LWWRegister<{1}>, or mark the type with [CrdtState]",
+        "'{0}' is part of a [CrdtState], but its type '{1}' does not merge; {2}",
         RuleDescriptor.State,
         DiagnosticSeverity.Error,
         isEnabledByDefault: true,
@@ -44,7 +44,8 @@ public sealed class CrdtStateMemberRule : DiagnosticAnalyzer
         if (!crdts.IsCrdt(type) && !IsCrdtState(type))
         {
             context.ReportDiagnostic(Diagnostic.Create(
-                Descriptor, member.Locations[0], $"{member.ContainingType.Name}.{member.Name}", type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)));
+                Descriptor, member.Locations[0], $"{member.ContainingType.Name}.{member.Name}",
+                type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat), CrdtChoice.AdviceFor(type)));
         }
     }
 

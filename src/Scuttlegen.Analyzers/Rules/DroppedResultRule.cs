@@ -31,6 +31,8 @@ internal sealed class DroppedResultRule() : ReducerRule(Descriptor, needsCrdts: 
         var result = method.ReturnType;
         if (method.ReturnsVoid || type is null || method.Parameters.Any(parameter => parameter.RefKind is RefKind.Ref or RefKind.Out))
             return false;
+        if (CrdtTypes.IsContextWrite(method))
+            return true;
         if (reading.Crdts is { } crdts && call.Instance is not null && crdts.IsCrdt(type) && (CrdtTypes.IsMutation(result) || crdts.IsCrdt(result)))
             return true;
         if (type.SpecialType is SpecialType.System_String or SpecialType.System_DateTime

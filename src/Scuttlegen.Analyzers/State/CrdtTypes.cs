@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace Scuttlegen.Analyzers.State;
 
@@ -39,6 +40,22 @@ internal sealed class CrdtTypes
 
     /// <summary>What an operation is told that its author had seen.</summary>
     public static bool IsObservation(ITypeSymbol? type) => type is { Name: "ObservedDots" or "Removal" or "Observation" or "Edit" } && IsInLibrary(type);
+
+    /// <summary>Whether a method is one of the library's extension methods, such as <c>Set(value, context)</c>.</summary>
+    public static bool IsContextWrite(IMethodSymbol method) =>
+        method.ContainingType is { Name: "ContextWriteExtensions" } type && IsInLibrary(type);
+
+    /// <summary>The instance of a call. For the library's extension methods, that is the CRDT in the first argument.</summary>
+    public static IOperation? ReceiverOf(IInvocationOperation call)
+    {
+        if (!IsContextWrite(call.TargetMethod))
+            return call.Instance;
+        var first = call.Arguments.FirstOrDefault(static argument => argument.Parameter?.Ordinal == 0)?.Value;
+        return first is IConversionOperation { IsImplicit: true } conversion ? conversion.Operand : first;
+    }
+
+    /// <summary>Whether a method belongs to a CRDT, as a member or as one of the library's extension methods.</summary>
+    public bool IsOperation(IMethodSymbol method) => IsCrdt(method.ContainingType) || IsContextWrite(method);
 
     private bool IsInterface(ITypeSymbol type)
     {

@@ -163,7 +163,7 @@ internal sealed class ValueReader
                 return Of(instance);
             case IMemberReferenceOperation:
                 return Roots.Static;
-            case IInvocationOperation { Instance: { } instance }:
+            case IInvocationOperation call when CrdtTypes.ReceiverOf(call) is { } instance:
                 return Of(instance);
             case IInvocationOperation call:
                 return call.Arguments.Aggregate(Roots.None, (all, argument) => all | Of(argument.Value)) is var given and not Roots.None ? given : Roots.Static;

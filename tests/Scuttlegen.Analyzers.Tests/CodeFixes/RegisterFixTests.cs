@@ -33,7 +33,7 @@ public sealed class RegisterFixTests
             public static class R
             {
                 [Reducer] public static Note Rename(Note s, Bumped a, ReplayContext context) =>
-                    s with { Title = s.Title.Set(s.Title.GetValueOrDefault("none") + a.Text, context.Stamp) };
+                    s with { Title = s.Title.Set(s.Title.GetValueOrDefault("none") + a.Text, context) };
                 [Reducer] public static Note Tag(Note s, string a) => new(s.Tags.Add(a), s.Title);
             }
             """);
@@ -47,10 +47,9 @@ public sealed class RegisterFixTests
         + "public int Twice => 2 * Size.GetValueOrDefault(3); }");
 
     [Theory]
-    [InlineData("System.DateTime", "=> s;")]
+    [InlineData("object", "=> s;")]
     [InlineData("string", "=> new(a.Text);")]
     [InlineData("string", "=> s is { Value: null } ? s : s with { Value = a.Text };")]
-    [InlineData("string", "{ s = s with { Value = \"z\" }; return s with { Value = a.Text }; }")]
     public Task Nothing_where_a_register_would_behave_differently(string type, string body) => Fixing.IsNotOfferedAsync(
         new RegisterFix(),
         Usings + $"[CrdtState] public sealed partial record Note({type} {{|SCUT4005:Value|}});\n"

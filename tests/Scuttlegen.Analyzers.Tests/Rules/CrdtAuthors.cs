@@ -51,7 +51,7 @@ internal sealed class CrdtAuthors(Random random)
     private Func<object, object> Bind(CrdtOperation operation, Stamp stamp, object seen)
     {
         var arguments = new List<object>();
-        foreach (var parameter in operation.Method.GetParameters())
+        foreach (var parameter in operation.Method.GetParameters().Skip(operation.Method.IsStatic ? 1 : 0))
         {
             if (operation.Nested is { } nested && arguments is [string key])
             {
@@ -66,6 +66,8 @@ internal sealed class CrdtAuthors(Random random)
             }
         }
 
+        if (operation.Method.IsStatic)
+            return value => operation.Method.Invoke(null, Unwrapped, null, [value, .. arguments], null)!;
         return value => operation.Method.Invoke(value, Unwrapped, null, [.. arguments], null)!;
     }
 
@@ -79,6 +81,7 @@ internal sealed class CrdtAuthors(Random random)
             nameof(UInt64) => (ulong)random.Next(1, 3),
             nameof(Source) => parameter.Name == "to" ? SourceOf(random.Next(3)) : stamp.Source,
             nameof(Stamp) => stamp,
+            nameof(ReplayContext) => Runtime.ReplayContexts.Create(default, stamp, stamp.Time, DateTimeOffset.UnixEpoch, ""),
             nameof(Dot) => NewDot(stamp),
             nameof(TreeNodeId) =>
                 OneOf([.. (parameter.Name == "parent" ? [TreeNodeId.Root, .. _nodes] : _nodes).Where(node => !earlier.Contains(node))]),

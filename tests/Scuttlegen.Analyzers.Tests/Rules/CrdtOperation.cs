@@ -18,10 +18,16 @@ internal sealed record CrdtOperation(MethodInfo Method, CrdtOperation? Nested = 
         .. type.GetMethods(BindingFlags.Public | BindingFlags.Instance).OrderBy(method => method.MetadataToken)
             .Where(method => method.ReturnType == type || method.ReturnType.Name == typeof(Mutation<,>).Name)
             .SelectMany(method => method.IsGenericMethod ? WithEachNested(method) : [new CrdtOperation(method)]),
+        .. ExtensionsOf(type),
     ]);
 
     public override string ToString() =>
         $"{Method.Name}({string.Join(", ", Method.GetParameters().Select(parameter => parameter.Name))}) {Nested}".TrimEnd();
+
+    private static IEnumerable<CrdtOperation> ExtensionsOf(Type type) =>
+        typeof(ContextWriteExtensions).GetMethods(BindingFlags.Public | BindingFlags.Static).OrderBy(method => method.MetadataToken)
+            .Where(method => method.ReturnType.GenericTypeArguments[0].Name == type.Name)
+            .Select(method => new CrdtOperation(method.MakeGenericMethod(type.GenericTypeArguments)));
 
     private static IEnumerable<CrdtOperation> WithEachNested(MethodInfo update) =>
         Of(update.DeclaringType!.GenericTypeArguments[1]).Where(nested => nested.IsMutator)

@@ -1,0 +1,156 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.State;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>Gives a member the type of a CRDT, and rewrites its reads and writes.</summary>
+internal sealed class CrdtMemberChange(
+    CrdtChoice choice, IPropertySymbol property, SyntaxNode declaration, SemanticModel declared, CancellationToken cancellation)
+{
+    private readonly ContextRoute _route = new(declared.Compilation, cancellation);
+    private readonly List<NodeEdit> _edits = [];
+    private readonly HashSet<SyntaxNode> _writers = [];
+    private readonly HashSet<string> _initialValues = [];
+
+    /// <summary>The change; <see langword="null"/> if the CRDT cannot do all that the code does with the member.</summary>
+    public Offer? Offer()
+    {
+        var values = new List<(ExpressionSyntax Value, SemanticModel Model)>(Arguments());
+        var reads = new List<ExpressionSyntax>();
+        foreach (var (use, model) in References.To(property, declared.Compilation, cancellation))
+        {
+            if (use.Parent is AssignmentExpressionSyntax assignment && assignment.Left == use)
+                values.Add((assignment.Right, model));
+            else if (use.FirstAncestorOrSelf<BaseExpressionColonSyntax>() is null)
+                reads.Add(use);
+            else
+                return null; // A pattern cannot call a method.
+        }
+
+        if (!ChangeDeclaration() || !values.TrueForAll(given => ChangeValue(given.Value, given.Model, reads))
+            || _initialValues.Count > 1)
+            return null;
+        if (!reads.TrueForAll(ChangeRead))
+            return null;
+        var key = choice.Name == CrdtChoice.Register ? "Scuttlegen.MakeRegister" : "Scuttlegen.Make" + choice.Name;
+        return _route.OfferOf($"Use {choice.Name} for '{property.Name}'", key, _edits, property.Name, property.ContainingType.Name);
+    }
+
+    private bool ChangeRead(ExpressionSyntax read)
+    {
+        switch (choice.Name)
+        {
+            case CrdtChoice.Register:
+                var initial = _initialValues.FirstOrDefault() ?? CrdtInitials.DefaultOf(property.Type);
+                Rewrite(read, held => $"{held}.GetValueOrDefault({initial})");
+                return initial is not null;
+            case CrdtChoice.Counter:
+                Rewrite(read, held => $"{property.Type}.CreateSaturating({held}.Value)");
+                return true;
+            case CrdtChoice.Flag:
+                Rewrite(read, held => $"{held}.IsEnabled");
+                return true;
+            case CrdtChoice.List when read.Parent is MemberAccessExpressionSyntax { Name: { Identifier.Text: "Length" } length }:
+                Rewrite(length, _ => "Count");
+                return true;
+            default:
+                return true;
+        }
+    }
+
+    private void Rewrite(ExpressionSyntax node, Func<ExpressionSyntax, string?> change, TypeReference needed = default) =>
+        _edits.Add(NodeEdit.Of(node, old => SyntaxFactory.ParseExpression(change(old.WithoutTrivia())!).WithTriviaFrom(old)).With(needed));
+
+    private IEnumerable<(ExpressionSyntax, SemanticModel)> Arguments() =>
+        from found in References.CreationsOf(property.ContainingType, declared.Compilation, cancellation)
+        from argument in found.Creation.ArgumentList?.Arguments ?? []
+        where found.Model.GetOperation(argument, cancellation) is IArgumentOperation { Parameter: { } to }
+            && RegisterFix.IsDeclaredBy(to, declaration)
+        select (argument.Expression, found.Model);
+
+    private bool ChangeDeclaration()
+    {
+        var (crdt, reference) = TypeAt(declaration, declared);
+        var type = SyntaxFactory.ParseTypeName(crdt).WithTrailingTrivia(SyntaxFactory.Space);
+        switch (declaration)
+        {
+            case ParameterSyntax parameter when parameter.Default is null || NoteInitial(parameter.Default.Value, declared):
+                _edits.Add(NodeEdit.Of(parameter, old => old.WithType(type).WithDefault(null).WithTriviaFrom(old)).With(reference));
+                return true;
+            case PropertyDeclarationSyntax { AccessorList: { } accessors } member
+                when property.SetMethod is { IsInitOnly: true }
+                    && accessors.Accessors.All(static accessor => accessor is { Body: null, ExpressionBody: null })
+                    && (member.Initializer is null || NoteInitial(member.Initializer.Value, declared)):
+                var empty = (PropertyDeclarationSyntax)SyntaxFactory.ParseMemberDeclaration($"T P {{ get; }} = {crdt}.Empty;")!;
+                _edits.Add(NodeEdit.Of(member, old => old.WithType(type)
+                    .WithAccessorList(accessors.WithTrailingTrivia(SyntaxFactory.Space))
+                    .WithInitializer(empty.Initializer).WithSemicolonToken(empty.SemicolonToken).WithTriviaFrom(old)).With(reference));
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    private bool ChangeValue(ExpressionSyntax value, SemanticModel model, List<ExpressionSyntax> reads)
+    {
+        // The CRDT itself is handed on.
+        if (reads.Remove(value))
+            return true;
+        if (value.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not MethodDeclarationSyntax method)
+        {
+            var (crdt, reference) = TypeAt(value, model);
+            Rewrite(value, _ => $"{crdt}.Empty", reference);
+            return value.Parent?.Parent?.Parent is not WithExpressionSyntax && NoteInitial(value, model);
+        }
+
+        if (value.Parent is not AssignmentExpressionSyntax { Parent.Parent: WithExpressionSyntax { Expression: var before } } assignment)
+            return false;
+        if (!before.DescendantNodesAndSelf().All(static part => part is IdentifierNameSyntax or MemberAccessExpressionSyntax))
+            return false;
+
+        // A second write would use the same dot.
+        if (choice.Name is CrdtChoice.Set or CrdtChoice.Flag && !IsOnlyWrite(value, method, model))
+            return false;
+        var context = choice.Name == CrdtChoice.GrowingSet ? "" : _route.NameAt(value, model);
+        if (context is null)
+            return false;
+
+        // The namespace of Dot also has the extension methods.
+        var dot = TypeReference.At(value.SpanStart, "Scuttlegen.Crdt", "Dot", model);
+        var write = new CrdtWrite(choice, $"{before}.{assignment.Left}", context, $"{dot.Name}.From({context})");
+        if (write.Translate(value) is null)
+            return false;
+
+        // In 'state.Count + 1', the member becomes the receiver of the operation.
+        if (choice.Name != CrdtChoice.Register)
+            reads.RemoveAll(read => read.SpanStart == value.SpanStart && value.Contains(read));
+        Rewrite(value, write.Translate, dot);
+        return true;
+    }
+
+    private bool IsOnlyWrite(ExpressionSyntax value, MethodDeclarationSyntax method, SemanticModel model) =>
+        _writers.Add(method)
+        && !value.Ancestors().Any(MayRepeat)
+        && model.GetDeclaredSymbol(method, cancellation) is { } writer
+        && ContextRoute.GetsContext(writer);
+
+    private static bool MayRepeat(SyntaxNode node) => node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax
+        or DoStatementSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax;
+
+    private bool NoteInitial(ExpressionSyntax value, SemanticModel model)
+    {
+        if (choice.Name != CrdtChoice.Register)
+            return CrdtInitials.IsEmpty(value);
+        _initialValues.Add(value.ToString());
+        return CrdtInitials.IsFixed(value, model, cancellation);
+    }
+
+    private (string Name, TypeReference Reference) TypeAt(SyntaxNode place, SemanticModel model)
+    {
+        var reference = TypeReference.At(place.SpanStart, "Scuttlegen.Crdt", choice.Name, model);
+        return (reference.Name + choice.FormatArguments(type => type.ToMinimalDisplayString(model, place.SpanStart)), reference);
+    }
+}
