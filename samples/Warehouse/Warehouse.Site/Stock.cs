@@ -37,7 +37,7 @@ internal static class StockRules
 
     [Reducer]
     public static Stock Choose(Stock stock, CarrierChosen action, ReplayContext context) =>
-        stock with { Carrier = stock.Carrier.Set(action.Name, context.Stamp) };
+        stock with { Carrier = stock.Carrier.Set(action.Name, context) };
 
     [Reducer]
     public static Stock Hold(Stock stock, LotHeld action, ReplayContext context) =>
