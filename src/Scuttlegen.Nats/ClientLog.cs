@@ -6,7 +6,9 @@ namespace Scuttlegen.Nats;
 /// The NATS client's log. Only here does the client say why an attempt to connect failed, so the reasons are remembered. The entries are
 /// lowered to debug level, because the transport reports an outage once, not at each attempt.
 /// </summary>
-internal sealed class ClientLog(ILoggerFactory inner) : ILoggerFactory
+/// <param name="inner">The application's log.</param>
+/// <param name="closed">Cancelled when the session has ended. The client then fails to write its last commands, which is no problem.</param>
+internal sealed class ClientLog(ILoggerFactory inner, CancellationToken closed) : ILoggerFactory
 {
     private const string ConnectionCategory = "NATS.Client.Core.NatsConnection";
 
@@ -25,6 +27,8 @@ internal sealed class ClientLog(ILoggerFactory inner) : ILoggerFactory
             lock (_gate) return [.. _failures];
         }
     }
+
+    private bool IsClosed => closed.IsCancellationRequested;
 
     public ILogger CreateLogger(string categoryName)
     {
@@ -60,7 +64,7 @@ internal sealed class ClientLog(ILoggerFactory inner) : ILoggerFactory
         {
             if (logLevel >= LogLevel.Warning && formatter(state, exception).StartsWith("Server error", StringComparison.Ordinal))
                 Interlocked.Increment(ref owner._serverErrors);
-            inner.Log(logLevel, eventId, state, exception, formatter);
+            inner.Log(owner.IsClosed && logLevel > LogLevel.Debug ? LogLevel.Debug : logLevel, eventId, state, exception, formatter);
         }
     }
 

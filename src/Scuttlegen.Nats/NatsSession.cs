@@ -58,8 +58,8 @@ internal sealed class NatsSession : IAsyncDisposable
         Server = server;
         _logger = logger;
         _onServerError = onServerError;
-        _log = new ClientLog(client.LoggerFactory);
         ClosedToken = _closing.Token;
+        _log = new ClientLog(client.LoggerFactory, ClosedToken);
         _connection = new NatsConnection(client with { LoggerFactory = _log, AuthOpts = limit.Apply(client, ClosedToken) })
         {
             OnConnectingAsync = AllowFirstConnection,
@@ -229,19 +229,16 @@ internal sealed class NatsSession : IAsyncDisposable
     public async Task PingAsync(CancellationToken cancellationToken)
     {
         var answer = AskAsync(since: null, cancellationToken);
-        try
-        {
-            await answer.WaitAsync(Patience, CancellationToken.None).ConfigureAwait(false);
-        }
-        catch (TimeoutException) when (!answer.IsCompleted)
+        await answer.WaitAsync(Patience, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!answer.IsCompleted)
         {
             foreach (var (session, server) in Connected)
             {
                 if (server.Uri.Authority == Server.Uri.Authority && session._silence.IsUnheard) _ = session.ListenAsync(_silence.Since);
             }
-
-            await answer.ConfigureAwait(false);
         }
+
+        await answer.ConfigureAwait(false);
 
         // The answer can overtake the events of errors that the server has sent before it.
         for (var read = _log.ServerErrors; ;)
@@ -341,6 +338,8 @@ internal sealed class NatsSession : IAsyncDisposable
             TimeoutException => $"no answer within {_connection.Opts.ConnectTimeout.TotalSeconds:0.###} seconds",
             SocketException { SocketErrorCode: SocketError.TimedOut } =>
                 $"no answer within {_connection.Opts.ConnectTimeout.TotalSeconds:0.###} seconds",
+            SocketException { SocketErrorCode: SocketError.ConnectionRefused } =>
+                $"{cause.Message.Trim().TrimEnd('.')}. Start nats-server, or correct the address",
             _ => cause.Message.Trim().TrimEnd('.'),
         };
     }

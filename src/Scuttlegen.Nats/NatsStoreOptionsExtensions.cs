@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Nats;
 using Scuttlegen.Nats.Bridge;
@@ -36,10 +37,14 @@ public static class NatsStoreOptionsExtensions
         // Checked here, where the mistake is, and not when the store opens.
         _ = nats.ToClientOptions();
         return options.UseTransport(store =>
-            new NatsTransport(nats.LoggerFactory == NullLoggerFactory.Instance ? nats with { LoggerFactory = store.LoggerFactory } : nats)
-            {
-                ServesOneStore = true,
-            });
+            new NatsTransport(nats with { LoggerFactory = ChooseLog(nats.LoggerFactory, store.LoggerFactory) }) { ServesOneStore = true });
+
+        static ILoggerFactory ChooseLog(ILoggerFactory ofTransport, ILoggerFactory ofStore)
+        {
+            var unset = new StoreOptions().LoggerFactory;
+            var followsStore = ofTransport == unset || ofTransport == NullLoggerFactory.Instance;
+            return followsStore && ofStore != unset ? ofStore : ofTransport;
+        }
     }
 
     /// <summary>

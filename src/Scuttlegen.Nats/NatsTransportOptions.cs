@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 using NATS.Client.Core;
 
 namespace Scuttlegen.Nats;
@@ -77,9 +76,9 @@ public sealed record NatsTransportOptions
     public Func<NatsOpts, NatsOpts> ConfigureClient { get; init; } = static client => client;
 
     /// <summary>
-    /// Where the transport and the NATS client log. Default: where the store logs; nowhere if several stores share the transport.
+    /// Where the transport and the NATS client log. Default: where the store logs; the standard error stream if it is shared.
     /// </summary>
-    public ILoggerFactory LoggerFactory { get; init; } = NullLoggerFactory.Instance;
+    public ILoggerFactory LoggerFactory { get; init; } = new StoreOptions().LoggerFactory;
 
     /// <summary>The options as text for a log, without user, password and token.</summary>
     public override string ToString() => string.Create(

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Net;
 using System.Net.WebSockets;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Streams;
@@ -119,8 +118,8 @@ public sealed record StreamTransportOptions
     /// </summary>
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 
-    /// <summary>Where the transport logs. Default: where the store logs; nowhere if several stores share the transport.</summary>
-    public ILoggerFactory LoggerFactory { get; init; } = NullLoggerFactory.Instance;
+    /// <summary>Where the transport logs. Default: where the store logs; the standard error stream if it is shared.</summary>
+    public ILoggerFactory LoggerFactory { get; init; } = new StoreOptions().LoggerFactory;
 
     /// <summary>Set only by a simulation, whose network then takes the place of sockets.</summary>
     internal Func<CancellationToken, Task<Stream>>? Connect { get; init; }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Microsoft.Extensions.Logging.Abstractions;
 using NATS.Client.Core;
 using Scuttlegen.Nats;
 
@@ -29,6 +30,7 @@ internal readonly record struct NatsAccess(string? NKey, string? Credentials, st
         var options = new NatsTransportOptions
         {
             Url = servers,
+            LoggerFactory = NullLoggerFactory.Instance,
             SubjectPrefix = Prefix ?? new NatsTransportOptions().SubjectPrefix,
             Authentication = new NatsAuthOpts { CredsFile = Credentials, Seed = NKey is null ? null : ReadSeed(NKey) },
             Tls = new NatsTlsOpts { CaFile = Ca, CertFile = Cert, KeyFile = Key },

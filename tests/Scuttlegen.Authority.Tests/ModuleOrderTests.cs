@@ -24,7 +24,7 @@ public sealed class ModuleOrderTests : IDisposable
     public async Task In_memory()
     {
         await using var store = await EarlierStore.OpenAsync(o => _join(o) with { IsAuthority = false }, Cancel);
-        Assert.Equal($"{Common} Conditions Farewell {PlainEnd}", List(store));
+        Assert.Equal($"{Common} Conditions Farewell {PlainEnd} OnlyCopyWatch", List(store));
     }
 
     [Fact]

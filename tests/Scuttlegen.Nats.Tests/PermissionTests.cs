@@ -29,6 +29,21 @@ public sealed class PermissionTests
     }
 
     [Fact]
+    public async Task Closing_a_healthy_store_logs_no_warning()
+    {
+        await using var server = await DocumentedServer.StartAsync();
+        var log = new LogRecorder();
+        for (var run = 0; run < 20; run++)
+        {
+            // Every second store closes while it is still connecting.
+            await using var ada = await server.OpenAsync("ada", DocumentedServer.Ada, log);
+            if (run % 2 == 0) await Ledgers.FlushAsync(ada, succeeds: true);
+        }
+
+        Assert.All(log.Warnings, static text => Assert.Contains("cannot be reached", text, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Peer_without_write_permission_writes_nothing_into_the_room_and_learns_so()
     {
         await using var server = await DocumentedServer.StartAsync();

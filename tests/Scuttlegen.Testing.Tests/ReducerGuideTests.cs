@@ -27,6 +27,17 @@ public sealed partial class BoardStore;
 public sealed class ReducerGuideTests
 {
     [Fact]
+    public void Successive_contexts_are_successive_updates()
+    {
+        var next = ReplayContextFactory.CreateSequence();
+        var first = next();
+        var second = next();
+        Assert.Equal(ReplayContextFactory.Create().NewGuid(), first.NewGuid());
+        Assert.NotEqual(Crdt.Dot.From(first), Crdt.Dot.From(second));
+        Assert.True(second.Stamp > first.Stamp && second.Timestamp > first.Timestamp);
+    }
+
+    [Fact]
     public void A_card_gets_the_time_of_its_update()
     {
         var noon = new DateTimeOffset(2030, 5, 1, 12, 0, 0, TimeSpan.Zero);

@@ -133,7 +133,29 @@ internal sealed class CodecEmitter(
 
         var members = model.Encoded;
         writer.Line($"writer.WriteArrayHeader({Number(members.Count)});");
-        foreach (var member in members) Write(writer, member.Type, ValueOf(member, value));
+        if (!isSized && members.Any(MayMeetNull)) WriteNamingNulls(writer, model, value);
+        else foreach (var member in members) Write(writer, member.Type, ValueOf(member, value));
+    }
+
+    private static bool MayMeetNull(MemberModel member) =>
+        member.Type is TextType or MeasuredType or HelperType or CodecType or NullableType { Inner: HelperType or CodecType }
+        || member.Type.Layout == "version";
+
+    /// <summary>The writers of strings and collections know a null only as 'value'. The innermost record gives it a name.</summary>
+    private void WriteNamingNulls(IndentedWriter writer, ObjectModel model, string value)
+    {
+        writer.Line("var member = \"\";").Open("try");
+        foreach (var member in model.Encoded)
+        {
+            if (MayMeetNull(member)) writer.Line($"member = \"{member.Name}\";");
+            Write(writer, member.Type, ValueOf(member, value));
+        }
+
+        var type = TableEmitter.Literal(Extraction.TypeNames.InContract(model.Type));
+        writer.Close()
+            .Open("catch (global::System.ArgumentNullException e) when (e.ParamName == \"value\")")
+            .Line($"throw global::Scuttlegen.Wire.CborCodec.NullIn({type}, member);")
+            .Close();
     }
 
     // A getter that creates its value on demand may not have done so yet.

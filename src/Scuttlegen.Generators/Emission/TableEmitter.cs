@@ -78,6 +78,8 @@ internal static class TableEmitter
                 .Line($"public override global::Scuttlegen.AccessRole RoleIn({binding.Store.State.Name} state, "
                     + $"global::Scuttlegen.PeerId peer) => state.{access.Access}.RoleOf(peer);")
                 .Line()
+                .Line($"public override bool LacksOwnerIn({binding.Store.State.Name} state) => state.{access.Access}.RootOwner is null;")
+                .Line()
                 .Line($"public override bool IsRevokedIn({binding.Store.State.Name} state, global::Scuttlegen.PeerId peer) => "
                     + $"state.{access.Access}.IsRemoved(peer) "
                     + $"|| (state.{access.Access}.Grants.TryGetValue(state.{access.Access}.PersonOf(peer).Id, out var grant) "

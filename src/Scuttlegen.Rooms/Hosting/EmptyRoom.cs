@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Attachments;
 using Scuttlegen.Hosting;
 
@@ -20,6 +21,7 @@ internal sealed class EmptyRoom<TState>(Store<TState> store, FinalLog<TState> lo
         {
             Room = name,
             Genesis = genesis,
+            LoggerFactory = NullLoggerFactory.Instance,
             SignerFactory = real.SignerFactory,
             RoomCipherFactory = real.RoomCipherFactory,
             Hosting = new StoreHosting<TState>(opened => log = opened),

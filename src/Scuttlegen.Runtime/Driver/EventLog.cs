@@ -88,6 +88,7 @@ internal static class EventLog
     {
         var (id, level) = Entries[happened.GetType()];
         if (happened is TransportDisconnected { IsFailure: false } or DirectFramesRefused { HasEnded: true }) level = LogLevel.Information;
+        exception ??= (happened as ReducerThrew)?.Exception;
         logger.Log(level, new EventId(id, happened.GetType().Name), exception, "{Event}", happened.Message);
     }
 }

@@ -37,6 +37,8 @@ internal static class Leaving
     /// </summary>
     public static async Task FlushAsync(ITransportLink link, Func<bool> hasUnsent, ILogger logger, CancellationToken timeout)
     {
+        // A store that has nothing to send does not wait for its first connection.
+        if (link.IsConnecting && !hasUnsent()) return;
         try
         {
             await link.FlushAsync(timeout).ConfigureAwait(false);

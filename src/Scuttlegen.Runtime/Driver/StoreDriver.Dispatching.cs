@@ -15,7 +15,7 @@ internal sealed partial class StoreDriver<TState>
             stamp = DispatchLocked(kind, Prepare(prepare), WallClock);
         }
 
-        _notifier.TellImmediateSubscribers();
+        EndDispatch();
         return stamp;
     }
 
@@ -31,7 +31,7 @@ internal sealed partial class StoreDriver<TState>
             stamp = DispatchLocked(kind, action, WallClock);
         }
 
-        _notifier.TellImmediateSubscribers();
+        EndDispatch();
         return stamp;
     }
 
@@ -81,7 +81,7 @@ internal sealed partial class StoreDriver<TState>
 
             if (durable is not null)
             {
-                _notifier.TellImmediateSubscribers();
+                EndDispatch();
                 return durable;
             }
 
@@ -130,6 +130,13 @@ internal sealed partial class StoreDriver<TState>
             Fault(exception);
             throw _fault!;
         }
+    }
+
+    /// <summary>The steps of a dispatch that follow the release of the lock.</summary>
+    private void EndDispatch()
+    {
+        _notifier.TellImmediateSubscribers();
+        if (!OperatingSystem.IsBrowser()) ProcessEnd.NoteDispatch(this);
     }
 
     private StoreBusyException TooBusy() => new(

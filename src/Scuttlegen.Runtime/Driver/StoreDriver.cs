@@ -173,6 +173,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         }
 
         if (MetricsSupport.IsOn) StartMetrics();
+        if (!OperatingSystem.IsBrowser()) ProcessEnd.Watch(this);
         _wakeup.Set();
     }
 
@@ -260,13 +261,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     /// </summary>
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
-        Task next;
-        using (_gate.Enter())
-        {
-            ThrowIfUnusable();
-            next = _flushedCount >= _replica.WrittenCount ? Task.CompletedTask : _flushWaiters.WaitFor(_replica.WrittenCount);
-        }
-
+        var next = WhenHandedOverAsync();
         while (true)
         {
             await next.WaitAsync(cancellationToken).ConfigureAwait(false);
@@ -345,6 +340,16 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     }
 
     public async ValueTask DisposeAsync() => await _closing.Value.ConfigureAwait(false);
+
+    /// <summary>Completes when all dispatched actions are durable, and the sender has sent or dropped their frames.</summary>
+    private Task WhenHandedOverAsync()
+    {
+        using (_gate.Enter())
+        {
+            ThrowIfUnusable();
+            return _flushedCount >= _replica.WrittenCount ? Task.CompletedTask : _flushWaiters.WaitFor(_replica.WrittenCount);
+        }
+    }
 
     private void NoteKeyAdded(object? sender, EventArgs e)
     {

@@ -61,6 +61,12 @@ internal static partial class StoreLog
     public static partial void WriteLost(this ILogger logger, string reason);
 
     [LoggerMessage(
+        1116,
+        LogLevel.Warning,
+        "The process ends before the store has stored or sent its last updates. Dispose the store before, with 'await using'.")]
+    public static partial void NotFlushedAtExit(this ILogger logger);
+
+    [LoggerMessage(
         1120,
         LogLevel.Warning,
         "The store is registered twice for the room '{Room}'. The last registration that sets options counts. "

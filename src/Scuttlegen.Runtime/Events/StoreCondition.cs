@@ -37,6 +37,8 @@ internal enum StoreCondition
     WriterMuted,
     MirrorFails,
     RoomFull,
+    PlainText,
+    NoOwner,
     DeviceOverQuota,
     UpgradeAdvised,
     Diverged,
@@ -60,6 +62,9 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
 
     /// <summary>Whether releases before 0.6.0 did not know the condition. Waits then ignore it below the check level 0.6.</summary>
     public bool IsFrom06 { get; init; }
+
+    /// <summary>Whether it is logged as an error, and not as a warning.</summary>
+    public bool IsError { get; init; }
 
     /// <summary>Whether the metric of problems counts it.</summary>
     public bool IsCounted { get; init; } = true;
@@ -93,6 +98,8 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
         StoreCondition.WriterMuted => new("clock", Degraded, Stalled, SyncCause.Clock) { IsFrom06 = true },
         StoreCondition.MirrorFails => new("server", Degraded, UpToDate, SyncCause.MirrorFailure),
         StoreCondition.RoomFull => new("server", Degraded, UpToDate, SyncCause.RoomFull),
+        StoreCondition.PlainText => new("key", Degraded, Phase: null) { IsError = true },
+        StoreCondition.NoOwner => new("access", Degraded, Phase: null) { IsError = true },
         StoreCondition.DeviceOverQuota => new("quota", Degraded, Phase: null),
         StoreCondition.UpgradeAdvised => new("upgrade", Degraded, Phase: null),
         StoreCondition.Diverged => new("divergence", Degraded, Phase: null),

@@ -8,7 +8,7 @@ public sealed class ActionRefusedException : ArgumentException
     /// <summary>Creates the exception.</summary>
     /// <param name="kind">The action's kind.</param>
     /// <param name="message">What is wrong with the action, and what to do.</param>
-    /// <param name="innerException">The exception of the codec, signer or verifier that refused the action, if there was one.</param>
+    /// <param name="innerException">The exception of the codec, signer, verifier or reducer that refused the action, if there was one.</param>
     public ActionRefusedException(string kind, string message, Exception? innerException = null)
         : base(message, innerException) => Kind = kind;
 

@@ -47,6 +47,11 @@ public static class CborCodec
             + $"derived type adds. Declare the member with the derived type, or seal '{typeof(T).Name}'.");
     }
 
+    /// <summary>Creates the exception for a member of a state that is null, or holds a null, although its type does not allow that.</summary>
+    public static ArgumentNullException NullIn(string type, string member) => new(
+        $"{type}.{member}",
+        $"'{type}.{member}' is null or holds a null, which its type does not allow. Give it a value, or declare it with '?'.");
+
     /// <summary>Returns the items of a sequence. While a store encodes an action, it enumerates each lazy sequence only once.</summary>
     public static IEnumerable<T> ReadOnce<T>(IEnumerable<T> sequence) => LazySequences.Read(sequence);
 }

@@ -54,6 +54,9 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether an operation that would lose data is refused. Otherwise it is only reported.</summary>
     internal bool RefusesLosses => CheckLevel >= 6;
 
+    /// <summary>Whether <c>Dispatch</c> refuses an action whose reducer throws, or that would be plain text in an encrypted room.</summary>
+    internal bool RefusesMistakes => CheckLevel >= 7;
+
     /// <summary>
     /// The latest version of the application for which the store has reducers and guards. It may be later than
     /// <see cref="ApplicationVersion"/>.
@@ -316,6 +319,9 @@ public abstract class ReplayTable<TState>
     /// <see cref="StateVersion"/> is not 0, or the store has an authority.
     /// </summary>
     public virtual PeerId? OwnerIn(TState state) => null;
+
+    /// <summary>Whether a state has an <see cref="AccessControl"/>, and that has no owner.</summary>
+    public virtual bool LacksOwnerIn(TState state) => false;
 
     /// <summary>Whether a peer is an owner in a state's <see cref="AccessControl"/>; never if the state has none.</summary>
     public virtual bool IsOwnerIn(TState state, PeerId peer) => false;

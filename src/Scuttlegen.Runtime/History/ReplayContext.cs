@@ -25,6 +25,9 @@ namespace Scuttlegen;
 /// </remarks>
 public sealed class ReplayContext
 {
+    private const string MadeByStore = "A store makes the context. In a test, use the package Scuttlegen.Testing: "
+        + "'var next = ReplayContextFactory.CreateSequence();', and pass 'next()' for each action.";
+
     private readonly SourceTable _sources;
     private readonly StoreId _store;
     private ulong _time;
@@ -38,6 +41,11 @@ public sealed class ReplayContext
     private string _reducer = "";
     private bool _seeded;
     private DrawStream _draws;
+
+    /// <summary>Cannot be called: a store makes the context. The compiler's error says what a test can use.</summary>
+    [Obsolete(MadeByStore, error: true)]
+    [System.ComponentModel.EditorBrowsable(System.ComponentModel.EditorBrowsableState.Never)]
+    public ReplayContext() => throw new NotSupportedException(MadeByStore);
 
     internal ReplayContext(StoreId store, SourceTable sources)
     {

@@ -175,12 +175,14 @@ internal sealed partial class ReplayLog<TState>
     public void SetStateWhileHalted(TState state) => _state = state;
 
     /// <summary>Folds one update and appends it. It must be the last in stamp order.</summary>
+    /// <param name="entry">The update.</param>
+    /// <param name="threw">Takes the place of the report that a reducer threw. If it throws itself, nothing changes.</param>
     /// <exception cref="OutOfMemoryException">Memory ran out in a reducer; nothing changed.</exception>
     /// <exception cref="InsufficientExecutionStackException">A reducer recursed too deep; nothing changed.</exception>
-    public void Append(in LogEntry entry)
+    public void Append(in LogEntry entry, ReducerThrewHandler? threw = null)
     {
         _context.Predicts = false;
-        if (Halt is null) Fold(new ReadOnlySpan<LogEntry>(in entry));
+        if (Halt is null) Fold(_table, new ReadOnlySpan<LogEntry>(in entry), ref _state, _context, threw ?? _reportAndGoOn);
         _log.Append(in entry);
         if (Halt is null && _log.Count >= _checkpoints.NextPosition(_log.Count)) _checkpoints.Add(_log.Count, _state, _log.Count);
     }

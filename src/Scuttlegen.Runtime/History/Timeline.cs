@@ -154,7 +154,7 @@ internal sealed partial class Timeline<TState>
     public void HaltBecause(Exception reason) => _log.HaltBecause(reason);
 
     /// <inheritdoc cref="ReplayLog{TState}.Append"/>
-    public void Append(in LogEntry entry) => _log.Append(in entry);
+    public void Append(in LogEntry entry, ReducerThrewHandler? threw = null) => _log.Append(in entry, threw);
 
     /// <summary>Begins the history with the state of a snapshot. Call this method before the first batch is loaded.</summary>
     public void BeginWith(SignedCut cut, TState state) => _log.BeginWith(cut, state);

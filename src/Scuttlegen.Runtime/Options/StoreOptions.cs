@@ -4,7 +4,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -204,10 +203,10 @@ public sealed record StoreOptions
     public TimeSpan CloseTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Where the store logs. Default: nowhere. A store that is registered for dependency injection logs to the application's logger factory
-    /// by default.
+    /// Where the store logs. Default: the application's logger factory, if the store is registered for dependency injection. Otherwise
+    /// each warning and error is printed once to the standard error stream. <c>NullLoggerFactory.Instance</c> turns that off.
     /// </summary>
-    public ILoggerFactory LoggerFactory { get; init; } = NullLoggerFactory.Instance;
+    public ILoggerFactory LoggerFactory { get; init; } = LastResortLog.Instance;
 
     /// <summary>The clock and timers. Default <see cref="TimeProvider.System"/>.</summary>
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
@@ -229,12 +228,14 @@ public sealed record StoreOptions
 
     private static readonly Func<StoreOptions, IFeedStorage> NewInMemoryStorage = static _ => new InMemoryFeedStorage();
 
+    /// <summary>Whether the log ends with this store.</summary>
+    internal bool HasNoStorage => StorageFactory == NewInMemoryStorage;
+
     /// <summary>
     /// Creates the storage. The default storage is told not to keep any batches, which saves memory: only this store uses it, so no later
     /// opening could read them.
     /// </summary>
-    internal IFeedStorage CreateStorage() =>
-        StorageFactory == NewInMemoryStorage ? new InMemoryFeedStorage(isOpenedOnce: true) : StorageFactory(this);
+    internal IFeedStorage CreateStorage() => HasNoStorage ? new InMemoryFeedStorage(isOpenedOnce: true) : StorageFactory(this);
 
     /// <summary>Checks every option.</summary>
     /// <exception cref="ArgumentException">

@@ -155,6 +155,8 @@ internal sealed partial class Replica<TState>
     /// <summary>Whether the state may be saved. It may not if an author is blocked, or a later version is required.</summary>
     public bool MaySave => IsSettled && Blocked.IsEmpty && !_minimumVersion.HasSeenUpdates;
 
+    public PlainTextGuard<TState> PlainText { get; }
+
     private TimeSpan Now => Context.Now;
 
     /// <inheritdoc cref="OwnActions{TState}.FindObstacle"/>

@@ -89,7 +89,12 @@ internal sealed partial class Replica<TState>
             table, store, self.Peer, sources, _feeds, _encryption, options.Genesis, options.CheckCommuting, Output);
         _minimumVersion = new MinimumVersionWatch<TState>(table, Output);
         _timeline.Decoder.LaterVersionSeen = _minimumVersion.Note;
-        _actions = new OwnActions<TState>(table, store, _own, _timeline, Output);
+        PlainText = new PlainTextGuard<TState>(Context, table, _feeds, _timeline, () => Cuts!.IsLocked);
+        _actions = new OwnActions<TState>(table, store, _own, _timeline, PlainText, Output)
+        {
+            // An authority judges an action in another state, in which its reducer may succeed.
+            RefusesFailures = table is { RefusesMistakes: true, HasAuthority: false } && options.Hosting is null,
+        };
         _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output)
         {
             WallClock = table.OrdersByClock ? ReadWallClock : null,

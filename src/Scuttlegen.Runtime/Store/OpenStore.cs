@@ -112,7 +112,7 @@ public sealed class OpenStore<TState>
                     StoreType = typeof(Store<TState>),
                 };
 
-                var sync = new StoreSync<TState>(driver, tracker);
+                var sync = new StoreSync<TState>(driver, tracker, logger);
                 if (hosting is not null) await hosting.BeginAsync(driver, sync, leases!, logger).ConfigureAwait(false);
                 replica.Authority?.Pause.Report();
 

@@ -12,6 +12,7 @@ namespace Scuttlegen.Runtime;
 internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorage storage, ILogger logger)
 {
     private Func<StoreDriver<TState>, ITransport?, IStoreService>? _startBridge;
+    private OnlyCopyWatch<TState>? _onlyCopy;
 
     private ModuleList Modules => replica.Context.Modules;
 
@@ -59,7 +60,8 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
             DismissesBefore = options.DismissesEarlierRejections ? options.TimeProvider.GetUtcNow() : null,
         };
         var presence = PresenceModule.Create(replica);
-        Modules.Add([.. tracker.Modules, presence]);
+        if (options.HasNoStorage && transport is { StaysOnDevice: false }) _onlyCopy = new OnlyCopyWatch<TState>(replica, logger);
+        Modules.Add([.. tracker.Modules, presence, _onlyCopy]);
         return (tracker, presence);
     }
 
@@ -75,9 +77,10 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
             yield return new SharedLogReader<TState>(driver, shared, attachments.Reload);
         }
 
+        Archiver? archiver = null;
         if ((transport as IArchiveTransport)?.OpenArchive(driver.StoreId) is { } archive)
         {
-            var archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider);
+            archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider);
             sync.Follow(archiver);
             yield return archiver;
         }
@@ -88,6 +91,7 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
                 + "Give it one, for example with the option Archive of UseNats.");
         }
 
+        if (_onlyCopy is not null) yield return _onlyCopy.CreateService(driver, archiver);
         if (driver.Options.Cuts is { } cuts) yield return new CutSchedule<TState>(driver, cuts, logger);
         if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
     }

@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Scuttlegen.Runtime;
 
@@ -48,7 +47,7 @@ public static class StoreServiceCollectionExtensions
             serviceKey,
             provider =>
             {
-                var options = new StoreOptions { LoggerFactory = provider.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance };
+                var options = new StoreOptions { LoggerFactory = provider.GetService<ILoggerFactory>() ?? LastResortLog.Instance };
                 if (configure is null) return options;
                 return configure(provider, options)
                     ?? throw new ArgumentException("The function that configures the store returned null.", nameof(configure));

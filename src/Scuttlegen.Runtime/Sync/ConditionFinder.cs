@@ -55,6 +55,13 @@ internal sealed class ConditionFinder<TState>
         if (disconnection?.Refusal == ConnectionRefusal.Forbidden) Add(StoreCondition.Forbidden, disconnection.Reason);
         if (disconnection?.Refusal == ConnectionRefusal.Unauthenticated) Add(StoreCondition.Unauthenticated, disconnection.Reason);
         if (_replica.Table.IsRevokedIn(State, _replica.Self.Peer)) Add(StoreCondition.Revoked, "This key's role was taken away.");
+        if (_replica.PlainText.HasWrittenPlainText)
+            Add(StoreCondition.PlainText, $"This peer stores and sends its updates as plain text. {PlainTextGuard<TState>.Advice}");
+        if (_replica.Context.Options.Genesis is null || !_replica.Table.LacksOwnerIn(State)) return;
+        Add(
+            StoreCondition.NoOwner,
+            "The state's AccessControl has no owner, so nobody may write. A reducer or migration has replaced it, for example by "
+            + "returning the initial state. Let that code keep it, as in 'Initial with { Access = state.Access }'.");
     }
 
     /// <summary>Finds why the state lacks updates that this peer has received.</summary>

@@ -11,7 +11,12 @@ internal sealed class ProblemLog(ILogger logger)
     public void Note(StoreHealth health)
     {
         var present = Array.FindAll(health.Found.Items, static problem => problem.Severity > ProblemSeverity.Notice);
-        foreach (var begun in Except(present, _logged)) logger.ProblemBegan(begun.Name, begun.Message);
+        foreach (var begun in Except(present, _logged))
+        {
+            if (begun.Rule.IsError) logger.SeriousProblemBegan(begun.Name, begun.Message);
+            else logger.ProblemBegan(begun.Name, begun.Message);
+        }
+
         foreach (var ended in Except(_logged, present)) logger.ProblemEnded(ended.Name, ended.Message);
         _logged = present;
     }

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+
 namespace Scuttlegen.Sync;
 
 /// <summary>
@@ -11,6 +13,7 @@ internal sealed class StoreSync<TState> : StoreSync
     private readonly StoreDriver<TState> _driver;
     private readonly SyncTracker<TState> _tracker;
     private readonly Subscriptions<SyncStatus> _subscriptions;
+    private readonly FirstSyncNotice _notice;
     private volatile bool _isActive;
     private volatile Archiver? _archiver;
 
@@ -22,10 +25,11 @@ internal sealed class StoreSync<TState> : StoreSync
     private bool _isNotifying, _hasNewSubscriber;
     private Storage.ISharedStorage? _tabs;
 
-    public StoreSync(StoreDriver<TState> driver, SyncTracker<TState> tracker)
+    public StoreSync(StoreDriver<TState> driver, SyncTracker<TState> tracker, ILogger logger)
     {
         (_driver, _tracker) = (driver, tracker);
         _subscriptions = new Subscriptions<SyncStatus>(exception => driver.Raise(new SubscriberThrew(exception)));
+        _notice = new FirstSyncNotice(() => Status, driver.Options.TimeProvider, logger);
         tracker.Rejections.Dismiss = DismissAsync;
         tracker.ReadHealth = driver.GetHealth;
         driver.MeasureSync = () => tracker.CanSync ? driver.Use(_ => tracker.Measure(driver.IsUsable)) : null;
@@ -99,12 +103,16 @@ internal sealed class StoreSync<TState> : StoreSync
         return subscription;
     }
 
-    public override Task WhenFirstSyncedAsync(CancellationToken cancellationToken = default) =>
-        WaitUntilAsync(() => ReadStatus().HasSynced || ThrowIfCannotSync(), cancellationToken);
+    public override async Task WhenFirstSyncedAsync(CancellationToken cancellationToken = default)
+    {
+        using var notice = _notice.Begin();
+        await WaitUntilAsync(() => ReadStatus().HasSynced || ThrowIfCannotSync(), cancellationToken).ConfigureAwait(false);
+    }
 
     public override async Task WhenUpToDateAsync(CancellationToken cancellationToken = default)
     {
         ThrowIfCannotSync();
+        using var notice = _notice.Begin();
 
         var proof = _tracker.IsAuthority ? null : _tracker.Contact.Proof;
         var question = _driver.Use(_ => proof?.Ask() ?? 0);

@@ -14,6 +14,23 @@ internal static partial class SyncLog
     [LoggerMessage(1142, LogLevel.Warning, "The search for this peer's refused updates has failed. The store tries again later: {Reason}")]
     public static partial void RefusalsNotFound(this ILogger logger, string reason);
 
+    [LoggerMessage(
+        1143,
+        LogLevel.Warning,
+        "The store ends with {Count} of its own updates only in memory. It has heard of no peer or archive that could take them, "
+        + "so they are probably lost. To keep them, add UseSqlite(path), or UseIndexedDb() in a browser.")]
+    public static partial void OnlyCopyDropped(this ILogger logger, ulong count);
+
+    [LoggerMessage(
+        1144,
+        LogLevel.Warning,
+        "The first sync needs an answer from another peer or an archive, and is still awaited. {Detail} "
+        + "If this peer may be alone, give its transport an archive, or cancel the wait.")]
+    public static partial void FirstSyncAwaited(this ILogger logger, string detail);
+
+    [LoggerMessage(1148, LogLevel.Error, "The store has a serious problem ({Problem}): {Detail}")]
+    public static partial void SeriousProblemBegan(this ILogger logger, string problem, string detail);
+
     [LoggerMessage(1145, LogLevel.Warning, "The store has a problem ({Problem}): {Detail}")]
     public static partial void ProblemBegan(this ILogger logger, string problem, string detail);
 

@@ -9,13 +9,19 @@ namespace Scuttlegen;
 /// <param name="store">The store and room.</param>
 /// <param name="own">Stamps the updates, and holds them until they are durable.</param>
 /// <param name="timeline">The history to which the updates are appended.</param>
+/// <param name="plainText">Knows whether the room is encrypted.</param>
 /// <param name="output">Gets the events.</param>
 internal sealed class OwnActions<TState>(
-    ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline, TurnOutput output)
+    ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline, PlainTextGuard<TState> plainText, TurnOutput output)
 {
     private readonly ActionEncoder<TState> _encoder = new(table);
     private readonly ImmutableArray<KindHooks> _hooks = table.Hooks;
     private readonly LossReports _losses = new(output.Raise);
+    private readonly ReducerThrewHandler _refuse = (in entry, exception) =>
+        throw ActionRefusedException.Thrown(table.NameOf(entry.Kind), "reducer or guard", exception);
+
+    /// <summary>Whether an action is refused if a reducer or guard throws. Otherwise it is logged, and changes nothing.</summary>
+    public bool RefusesFailures { get; init; }
 
     /// <summary>Reduces an action and logs it. An action of a local kind is only reduced: it is neither stored nor sent.</summary>
     /// <exception cref="ActionRefusedException">
@@ -45,7 +51,7 @@ internal sealed class OwnActions<TState>(
         // The entry belongs at the end of the history, because its logical time is later than all others there.
         try
         {
-            timeline.Append(in entry);
+            timeline.Append(in entry, RefusesFailures ? _refuse : null);
         }
         catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
         {
@@ -60,6 +66,7 @@ internal sealed class OwnActions<TState>(
         }
         else
         {
+            plainText.HasWrittenPlainText |= plainText.WouldReveal;
             if (tag.MaxSize == 0) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
             else own.Outbox.AddTagged(table.NameOf(kind), time, entry.WallClock, payload, tag);
 
@@ -142,6 +149,7 @@ internal sealed class OwnActions<TState>(
 
         // Local kinds follow the gossiped ones in the table. Their actions are neither signed nor encoded, and get no sequence.
         if (kind >= table.Kinds.Length) return new LogEntry(action, kind, own.NextTime(wallClock), sequence: 0, wallClock, own.Index);
+        plainText.ThrowIfRefused(kind);
         if (!_hooks.IsEmpty) action = SignIfNeeded(kind, action, wallClock);
         payload = _encoder.EncodeNew(kind, action, _losses.Found);
         if (!table.RoundTripsExactly(kind) || _losses.Found.Count > 0) action = timeline.Decoder.DecodeOwn(kind, payload);
@@ -151,6 +159,7 @@ internal sealed class OwnActions<TState>(
     /// <summary>Turns several actions into the next entry of the log. The entry always holds the decoded actions.</summary>
     private LogEntry ToEntry(ActionGroup group, long wallClock, out ReadOnlySpan<byte> payload)
     {
+        plainText.ThrowIfRefused(LogEntry.GroupKind);
         var encoded = _encoder.EncodeNew(group, part => (IGossipAction)SignIfNeeded(part.Kind, part.Action, wallClock), _losses.Found);
         payload = encoded;
         var decoded = timeline.Decoder.DecodeOwn(LogEntry.GroupKind, encoded);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Testing;
@@ -68,7 +69,9 @@ public static partial class StorageRules
         foreach (var updates in (int[])[1100, 3, 0])
         {
             var storage = names.Count == 0 ? trial.Storage : trial.Create();
-            var store = await GuestBookStore.OpenAsync(o => o.AllowUnsigned() with { StorageFactory = _ => storage }).ConfigureAwait(false);
+            var store = await GuestBookStore
+                .OpenAsync(o => o.AllowUnsigned() with { StorageFactory = _ => storage, LoggerFactory = NullLoggerFactory.Instance })
+                .ConfigureAwait(false);
             await using (store.ConfigureAwait(false))
             {
                 trial.ExpectSame("the state of a store that was opened again", names, store.State.Names);

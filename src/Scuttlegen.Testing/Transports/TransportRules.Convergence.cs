@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Scuttlegen.Testing;
 
@@ -48,7 +49,7 @@ public static partial class TransportRules
         {
             var store = await GuestBookStore.OpenAsync(o => o.AllowUnsigned().UseTransport(trial.Transports[transport]) with
             {
-                Room = room, StorageFactory = _ => storage, Gossip = gossip,
+                Room = room, StorageFactory = _ => storage, Gossip = gossip, LoggerFactory = NullLoggerFactory.Instance,
             }).ConfigureAwait(false);
             store.Subscribe(_ => trial.Watch.Notify(), Delivery.Immediate);
             return store;

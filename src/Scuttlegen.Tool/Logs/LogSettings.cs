@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Tool.Peers;
 using Spectre.Console.Cli;
 
@@ -115,5 +116,6 @@ internal class StoreSettings : NatsSettings
         Genesis = Genesis is null ? null : GenesisText.Read(Genesis),
         MaxClockLead = MaxClockLead ?? options.MaxClockLead,
         PeerName = "scuttlegen log",
+        LoggerFactory = NullLoggerFactory.Instance,
     };
 }

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Streams;
 using Scuttlegen.Tool.Logs;
 
@@ -20,7 +21,7 @@ internal record RunningPeer(string Address)
 
     private sealed class OverStream(string address) : IPeerConnection
     {
-        private readonly StreamTransport _transport = new();
+        private readonly StreamTransport _transport = new(new() { LoggerFactory = NullLoggerFactory.Instance });
 
         public StoreOptions Configure(StoreOptions options) => options.UseTcp(_transport);
 

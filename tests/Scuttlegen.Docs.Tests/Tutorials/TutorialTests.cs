@@ -57,18 +57,30 @@ public sealed class TutorialTests : IDisposable
     }
 
     [Fact]
-    public async Task Two_peers_of_the_readme_count_both_votes()
+    public async Task The_readme_counts_the_votes_of_peers_that_meet_come_later_or_are_offline()
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         timeout.CancelAfter(Patience);
-        await using var nats = NatsServer.Reserve();
-        await nats.ComeUpAsync();
+        await using var nats = await NatsServer.StartAsync("jetstream { store_dir: \".\" }");
         var blocks = ShownCodeTests.BlocksOf("README.md");
         var files = ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal)
             .Add("Poll.cs", blocks[0])
             .Add("Program.cs", blocks[1].Replace("nats://127.0.0.1:4222", nats.Url, StringComparison.Ordinal));
         var (program, _) = await Compiler.CompileAsync(files, runAnalyzers: false, timeout.Token);
-        await RunAsync(program, new Step("README", files, [["ann"], ["bob"]], $"Votes: 2{Environment.NewLine}"), timeout.Token);
+        await VoteAsync(2, "ann", "bob");
+        await VoteAsync(3, "cat");
+        await nats.StopAsync();
+        await VoteAsync(4, "cat");
+
+        async Task VoteAsync(int votes, params string[] voters)
+        {
+            var terminals = Array.ConvertAll(voters, static _ => new Terminal());
+            var runs = terminals.Zip(voters, (terminal, voter) => terminal.RunAsync(() => Start(program, [voter]))).ToList();
+            foreach (var terminal in terminals)
+                await terminal.WaitAsync(text => text.Contains($"Votes: {votes}", StringComparison.Ordinal), timeout.Token);
+            foreach (var terminal in terminals) terminal.PressEnter();
+            await Task.WhenAll(runs).WaitAsync(timeout.Token);
+        }
     }
 
     private static async Task RunAsync(System.Reflection.Assembly program, Step step, CancellationToken cancellationToken)

@@ -19,7 +19,8 @@ public sealed class FolderTests
         ["Ports"] = ["Ids", "Wire"],
         ["Wire"] = ["Ids", "Ports"],
         ["Actions"] = ["Ids", "Wire"],
-        ["Options"] = ["Ids", "Ports", "Wire"],
+        ["Logging"] = [],
+        ["Options"] = ["Ids", "Logging", "Ports", "Wire"],
         ["Events"] = ["Ids", "Ports", "Wire"],
         ["Output"] = ["Events", "Ids", "Ports"],
         ["Signing"] = ["Ids", "Ports", "Wire"],
@@ -71,8 +72,8 @@ public sealed class FolderTests
         ["Telemetry"] = ["Events"],
         ["Driver"] =
         [
-            "Actions", "Authority", "Compaction", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Options", "Output",
-            "Ports", "Replica", "Telemetry", "Wire", "Writing",
+            "Actions", "Authority", "Compaction", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Logging", "Options",
+            "Output", "Ports", "Replica", "Telemetry", "Wire", "Writing",
         ],
         ["Bridging"] =
         [
@@ -108,8 +109,8 @@ public sealed class FolderTests
         ["Store"] =
         [
             "Actions", "Archives", "Attachments", "Authority", "Binding", "Bridging", "Cuts", "Driver", "Events", "Generated", "History",
-            "Hosting", "HotReload", "Ids", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync", "Tables",
-            "Telemetry", "Wire", "Writing",
+            "Hosting", "HotReload", "Ids", "Logging", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync",
+            "Tables", "Telemetry", "Wire", "Writing",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire", "Writing"],
     };

@@ -1,0 +1,44 @@
+using Scuttlegen.Gossip;
+using Scuttlegen.Runtime;
+
+namespace Scuttlegen;
+
+/// <summary>Notices that a peer without a room key writes into a room that it knows to be encrypted.</summary>
+/// <param name="context">The peer's options and keys.</param>
+/// <param name="table">Knows the roles, and the check level.</param>
+/// <param name="feeds">All feeds.</param>
+/// <param name="timeline">Knows the batches that cannot be decrypted.</param>
+/// <param name="isSnapshotLocked">Whether the log begins with a snapshot that cannot be decrypted.</param>
+internal sealed class PlainTextGuard<TState>(
+    ModuleContext context, ReplayTable<TState> table, FeedSet feeds, Timeline<TState> timeline, Func<bool> isSnapshotLocked)
+{
+    public const string Advice = "The room is encrypted, but this store was opened without a room key. Open it with UseRoomKey.";
+
+    /// <summary>Whether this peer has written such an update since it was opened.</summary>
+    public bool HasWrittenPlainText { get; set; }
+
+    /// <summary>Whether the next update would be plain text in an encrypted room. A host may relay such a room without its key.</summary>
+    public bool WouldReveal => !context.Encryption.IsOn && context.Options.Hosting is null && (HasLockedBatch || HasLockedSnapshot);
+
+    private bool HasLockedBatch =>
+        timeline.Decoder.Locked.Count > 0 && timeline.Decoder.Locked.Sources.Any(locked => IsTrusted(feeds[locked.Source].Source.Peer));
+
+    // In a signed store, only the owner makes snapshots. They replace the batches that would be the evidence.
+    private bool HasLockedSnapshot => context.Options.SignerFactory is not null && isSnapshotLocked();
+
+    /// <exception cref="ActionRefusedException">The check level forbids the next update.</exception>
+    public void ThrowIfRefused(int kind)
+    {
+        if (!table.RefusesMistakes || !WouldReveal) return;
+        var name = table.NameOf(kind);
+        throw new ActionRefusedException(name, $"The action '{name}' was not logged, because it would be plain text. {Advice}");
+    }
+
+    // Where everybody may write, a stranger's encrypted batch must not stop the others.
+    private bool IsTrusted(PeerId author)
+    {
+        if (author == context.Self.Peer || table.IsOwnerIn(timeline.State, author)) return true;
+        var mayStrangersWrite = table.MayWriteIn(timeline.State, default);
+        return !mayStrangersWrite && table.MayWriteIn(timeline.State, author);
+    }
+}

@@ -1,0 +1,173 @@
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+using Scuttlegen.Ed25519;
+using Scuttlegen.Monitoring;
+using Scuttlegen.Tests;
+
+namespace Scuttlegen.Generators.Tests.Projects;
+
+/// <summary>Mistakes that only a running store can notice. It reports them, and at the check level 0.7 refuses some.</summary>
+public sealed class FirstMistakeTests : IDisposable
+{
+    private const string Domain = """
+        [GossipAction] public sealed partial record Shared(int Among);
+        [GossipAction] public sealed partial record Cleared;
+        public sealed record Board(AccessControl Access) { public static Board Initial { get; } = new(AccessControl.Initial); }
+
+        public static class Rules
+        {
+            [Reducer] public static int Share(int sum, Shared action) => sum + (6 / action.Among);
+            [Reducer] public static Board Clear(Board board, Cleared action) => Board.Initial;
+        }
+
+        [GossipStore(typeof(int))] public sealed partial class Plain;
+        [GossipStore(typeof(int), HasAuthority = true)] public sealed partial class Decided;
+        [GossipStore(typeof(Board))] public sealed partial class Boards;
+
+        public static class Program
+        {
+            public static IGossipAction Share(int among) => new Shared(among);
+            public static async Task<Store<int>> Open(Func<StoreOptions, StoreOptions> how) => await Plain.OpenAsync(how);
+            public static async Task<Store<int>> OpenDecided() => await Decided.OpenAsync();
+
+            public static async Task<StoreHealth[]> Clear(Func<StoreOptions, StoreOptions> how)
+            {
+                await using var store = await Boards.OpenAsync(how);
+                var before = store.Health;
+                store.Dispatch(new Cleared());
+                return [before, store.Health];
+            }
+        }
+        """;
+
+    private static readonly Lazy<Task<TwoProjects>> Below = new(static () => TwoProjects.Build("", Domain, DomainView.SameProject, "0.6"));
+    private static readonly Lazy<Task<TwoProjects>> At = new(static () => TwoProjects.Build("", Domain, DomainView.SameProject, "0.7"));
+
+    private readonly LogRecorder _log = new();
+    private readonly InMemoryNetwork _network = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _log.Dispose();
+
+    [Fact]
+    public async Task At_the_level_an_action_whose_reducer_throws_is_not_logged()
+    {
+        var build = await At.Value;
+        await using var store = await OpenAsync(build, static o => o);
+        var refusal = Assert.Throws<ActionRefusedException>(() => store.Dispatch([Share(build, 0)]));
+        Assert.IsType<DivideByZeroException>(refusal.InnerException);
+        await Assert.ThrowsAsync<ActionRefusedException>(() => store.DispatchAsync([Share(build, 1), Share(build, 0)], Cancel).AsTask());
+        await store.DispatchAsync([Share(build, 2)], Cancel);
+        Assert.Equal(3, store.State);
+        Assert.Equal(1UL, Assert.Single(store.History).Sequence);
+    }
+
+    [Fact]
+    public async Task Below_the_level_or_with_an_authority_it_is_logged()
+    {
+        await using var below = await OpenAsync(await Below.Value, static o => o);
+        await using var decided = await (await At.Value).Call<Task<Store<int>>>("OpenDecided");
+        await below.DispatchAsync([Share(await Below.Value, 0)], Cancel);
+        decided.Dispatch([Share(await At.Value, 0)]);
+        Assert.Single(below.History);
+        Assert.Single(decided.History);
+        Assert.Equal(1, _log.Count(LogLevel.Error, "DivideByZeroException"));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_peer_that_has_forgotten_its_room_key_does_not_write_plain_text_in_silence(bool isAtLevel)
+    {
+        var build = await (isAtLevel ? At : Below).Value;
+        var disk = new InMemoryFeedStorage();
+        await using (var first = await OpenAsync(build, o => Encrypted(o) with { StorageFactory = _ => disk }))
+            first.Dispatch([Share(build, 1)]);
+
+        var store = await OpenAsync(build, o => o with { StorageFactory = _ => disk });
+        Assert.DoesNotContain(store.Health.Problems, IsPlainText);
+        var refusal = Record.Exception(() => store.Dispatch([Share(build, 2)]));
+        Assert.Equal(isAtLevel, refusal is ActionRefusedException);
+        Assert.Equal(!isAtLevel, store.Health.Problems.Any(IsPlainText));
+        await store.DisposeAsync();
+        Assert.Equal(isAtLevel ? 0 : 1, _log.Count(LogLevel.Error, "as plain text"));
+
+        static bool IsPlainText(StoreProblem problem) => problem.Condition == StoreCondition.PlainText;
+    }
+
+    [Fact]
+    public async Task The_encrypted_update_of_a_stranger_stops_nobody()
+    {
+        var build = await At.Value;
+        await using var store = await OpenAsync(build, Connected);
+        await using var stranger = await OpenAsync(build, o => Encrypted(Connected(o)));
+        stranger.Dispatch([Share(build, 1)]);
+        await Eventually.Holds(() => store.Health.Problems.Any(static problem => problem.Condition == StoreCondition.LockedUpdates));
+        store.Dispatch([Share(build, 2)]);
+        Assert.Equal(3, store.State);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_store_without_a_storage_warns_at_closing_only_if_it_was_alone(bool isAlone)
+    {
+        var build = await At.Value;
+        await using var other = await OpenAsync(build, o => isAlone ? o : Connected(o));
+        await using (var store = await OpenAsync(build, Connected))
+        {
+            if (!isAlone) await store.Sync.WhenFirstSyncedAsync(Cancel);
+            store.Dispatch([Share(build, 1)]);
+        }
+
+        Assert.Equal(isAlone ? 1 : 0, _log.Count(LogLevel.Warning, "1 of its own updates only in memory"));
+    }
+
+    [Fact]
+    public async Task A_long_wait_for_the_first_sync_says_why_once_and_goes_on()
+    {
+        var clock = new FakeTimeProvider();
+        await using var store = await OpenAsync(await At.Value, o => Connected(o) with { TimeProvider = clock });
+        var synced = store.Sync.WhenFirstSyncedAsync(Cancel);
+        clock.Advance(TimeSpan.FromSeconds(4));
+        Assert.Empty(_log.Warnings);
+        clock.Advance(TimeSpan.FromSeconds(20));
+        Assert.Equal(1, _log.Count(LogLevel.Warning, "The first sync needs an answer from another peer"));
+        Assert.False(synced.IsCompleted);
+    }
+
+    [Fact]
+    public async Task A_store_whose_roles_were_erased_is_degraded()
+    {
+        using var key = Ed25519Key.Create();
+        Func<StoreOptions, StoreOptions> owned = o => o.UseEd25519(key) with { Genesis = Genesis.Create(key.Peer, "board") };
+        var health = await (await At.Value).Call<Task<StoreHealth[]>>("Clear", "Program", owned);
+        Assert.Empty(health[0].Problems);
+        Assert.Equal(StoreCondition.NoOwner, Assert.Single(health[1].Problems).Condition);
+    }
+
+    [Theory]
+    [InlineData("[new(\"Ann\", null!)]", "Player.Role")]
+    [InlineData("[null!]", "Lobby.Players")]
+    public async Task A_null_in_a_state_is_named(string players, string member)
+    {
+        var build = await TwoProjects.Build("", $$"""
+            public sealed record Player(string Name, string Role);
+            public sealed record Lobby(ImmutableList<Player> Players);
+            [GossipAction] public sealed partial record Act;
+            [GossipStore(typeof(Lobby))] public sealed partial class TheStore { [Reducer] public static Lobby On(Lobby s, Act a) => s; }
+            public static class Program { public static object Make() => new Lobby({{players}}); }
+            """, DomainView.SameProject);
+        Assert.Equal(member, Assert.IsType<ArgumentNullException>(Record.Exception(() => RoundTrip.Of(build))?.InnerException).ParamName);
+    }
+
+    private static IGossipAction Share(TwoProjects build, int among) => build.Call<IGossipAction>("Share", "Program", among);
+
+    private static StoreOptions Encrypted(StoreOptions options) => options with { RoomCipherFactory = static _ => new TestCipher(1, 1) };
+
+    private StoreOptions Connected(StoreOptions options) => options.AllowUnsigned().UseTransport(_network.Connect());
+
+    private Task<Store<int>> OpenAsync(TwoProjects build, Func<StoreOptions, StoreOptions> configure) =>
+        build.Call<Task<Store<int>>>("Open", "Program", (StoreOptions o) => configure(o) with { LoggerFactory = _log });
+}
