@@ -5,6 +5,9 @@ internal interface IArchivedStore
 {
     StoreOptions Options { get; }
 
+    /// <inheritdoc cref="StoreDriver{TState}.IsUsable"/>
+    bool IsUsable { get; }
+
     /// <inheritdoc cref="StoreDriver{TState}.NextProgress"/>
     Task NextProgress { get; }
 
@@ -36,6 +39,8 @@ internal sealed class ArchivedStore<TState>(StoreDriver<TState> driver) : IArchi
     private readonly ArchiveComparison _comparison = driver.Use(ArchiveComparison.Of);
 
     public StoreOptions Options => driver.Options;
+
+    public bool IsUsable => driver.IsUsable;
 
     public Task NextProgress => driver.NextProgress;
 

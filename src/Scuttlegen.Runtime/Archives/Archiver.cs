@@ -266,7 +266,10 @@ internal sealed partial class Archiver : IStoreService
     {
         _lookDue = Now + _retryDelay;
         _retryDelay = new Backoff(FirstRetry, LongestRetry).After(_retryDelay);
-        if (_problemsTold.Add(failure.Problem)) _store.Tell(new ArchiveFailed(failure.Problem, failure.Message));
+
+        // A store that is closing takes no more entries. That is no fault of the archive.
+        var isClosing = failure.InnerException is ObjectDisposedException && !_store.IsUsable;
+        if (!isClosing && _problemsTold.Add(failure.Problem)) _store.Tell(new ArchiveFailed(failure.Problem, failure.Message));
         _failure = new Failure(failure, _rounds, WasQuick: Now - _lookedAt < Patience);
         Signal();
     }
