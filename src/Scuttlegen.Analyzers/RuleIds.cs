@@ -62,6 +62,11 @@ internal static class RuleIds
     public const string LostComparer = "SCUT4013";
     public const string RejectedPlaceLost = "SCUT4014";
     public const string DotCollision = "SCUT4015";
+    public const string SecondWrite = "SCUT4016";
+    public const string ClockOrder = "SCUT4017";
+    public const string IgnoredInitializer = "SCUT4018";
+    public const string GuardedEdit = "SCUT4019";
+    public const string RevokedEdit = "SCUT4020";
 
     public const string CommutesUnproven = "SCUT5001";
     public const string CommutesCouldBeDeclared = "SCUT5002";

@@ -23,7 +23,7 @@ public sealed class WireContractFix : CodeFixProvider
     private const string OutdatedRecord = "SCUT3014";
     private const string RenamedDraws = "SCUT3022";
     private const string UnreadableSnapshots = "SCUT3024";
-    private const string ShippedName = "WireContract.Shipped.txt";
+    internal const string ShippedName = "WireContract.Shipped.txt";
     private const string UnshippedName = "WireContract.Unshipped.txt";
 
     /// <inheritdoc/>

@@ -15,7 +15,8 @@ internal sealed partial class PathRun
             return Fill(self, call.Arguments, scope);
         var given = call.Arguments.Select(argument => (argument.Parameter?.Ordinal, Value: Evaluate(argument.Value, scope)));
         Term[] arguments = [.. given.OrderBy(static pair => pair.Ordinal).Select(static pair => pair.Value)];
-        var (callee, declared) = (reading.Values.Enter(call, scope.Frame, reading.Cancellation), method.OriginalDefinition);
+        var callee = reading.Values.Enter(call, scope.Frame, entersStates: sought == Collision.OfStamps, reading.Cancellation);
+        var declared = method.OriginalDefinition;
         var local = method.MethodKind == MethodKind.LocalFunction ? FindLocalFunction(scope.Graph, declared) : null;
         var result = CrdtTypes.IsInLibrary(method.ContainingType) ? InvokeLibrary(call, self, arguments, scope)
             : local is not null ? Run(new Scope(scope.Frame, scope.Self, local), declared, arguments)
@@ -39,6 +40,8 @@ internal sealed partial class PathRun
     private Term InvokeLibrary(IInvocationOperation call, Term self, Term[] arguments, Scope scope)
     {
         var method = call.TargetMethod;
+        if (sought == Collision.OfStamps && InvokeWrite(call, self, arguments, scope) is { } written)
+            return written;
         if (method.Name == "From" && arguments is [_, var number])
             return AsDot(number);
 
@@ -48,7 +51,7 @@ internal sealed partial class PathRun
         if (DotUse.ParameterOf(method) is null)
             return CrdtTypes.IsMutation(call.Type) ? self with { Id = new() } : Opaque(call, [self, .. arguments]);
         var use = new DotUse(method, arguments, self.Place + string.Concat(arguments.Select(KeyOf)));
-        if (_stepsLeft > 0 && self.Uses.Exists(use.CollidesWith))
+        if (sought == Collision.OfDots && _stepsLeft > 0 && self.Uses.Exists(use.CollidesWith))
             reading.Report(call, scope.Frame, method, use.Advice);
         return self with { Id = new(), Uses = self.Uses.Add(use) };
     }

@@ -12,7 +12,13 @@ internal sealed partial class PathRun
     private readonly Dictionary<ISymbol, Term> _variables = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<object, int> _keys = [];
 
-    private Term Evaluate(IOperation? operation, Scope scope) => --_stepsLeft <= 0 ? Term.Unknown() : operation switch
+    private Term Evaluate(IOperation? operation, Scope scope)
+    {
+        var value = ValueOf(operation, scope);
+        return sought == Collision.OfStamps ? DistinctItem.Mark(operation, value) : value;
+    }
+
+    private Term ValueOf(IOperation? operation, Scope scope) => --_stepsLeft <= 0 ? Term.Unknown() : operation switch
     {
         null => Term.Unknown(),
         { ConstantValue: { HasValue: true, Value: var value } } =>

@@ -7,10 +7,11 @@ using Scuttlegen.Analyzers.Values;
 namespace Scuttlegen.Analyzers.Dots;
 
 /// <summary>
-/// Runs a reducer symbolically along one path, and reports dots that collide. Paths are never joined, so exclusive branches do not
-/// collide, and a counter has one value. This part chooses the path.
+/// Runs a reducer symbolically along one path, and reports dots or stamps that collide. Paths are never joined, so exclusive branches do
+/// not collide, and a counter has one value. This part chooses the path.
 /// </summary>
-internal sealed partial class PathRun(ReducerRule.Reading reading, Dictionary<Body, ControlFlowGraph?> graphs, List<bool> choices)
+internal sealed partial class PathRun(
+    Collision sought, ReducerRule.Reading reading, Dictionary<Body, ControlFlowGraph?> graphs, List<bool> choices)
 {
     private const int MaxPaths = 64;
     private const int MaxDepth = 10;
@@ -24,14 +25,14 @@ internal sealed partial class PathRun(ReducerRule.Reading reading, Dictionary<Bo
     private bool _preferred;
 
     /// <summary>Runs the path that repeats each loop, and then the paths that differ least from it.</summary>
-    public static void Explore(Frame entry, ReducerRule.Reading reading)
+    public static void Explore(Frame entry, Collision sought, ReducerRule.Reading reading)
     {
         var graphs = new Dictionary<Body, ControlFlowGraph?>();
         List<List<bool>> paths = [[]];
         for (var index = 0; index < paths.Count; index++)
         {
             var (path, given) = (paths[index], paths[index].Count);
-            new PathRun(reading, graphs, path).Run(entry, Term.Unknown(), []);
+            new PathRun(sought, reading, graphs, path).Run(entry, Term.Unknown(), []);
             for (var at = given; at < path.Count && paths.Count < MaxPaths; at++)
                 paths.Add([.. path.Take(at), !path[at]]);
         }

@@ -15,6 +15,9 @@ internal sealed record Term(object Id)
     /// <summary>The changes that have led to this value of a CRDT.</summary>
     public ImmutableList<DotUse> Uses { get; init; } = ImmutableList<DotUse>.Empty;
 
+    /// <summary>The writes that have led to this value of a last-writer-wins register or map.</summary>
+    public ImmutableList<StampedWrite> Writes { get; init; } = ImmutableList<StampedWrite>.Empty;
+
     /// <summary>The keys under which this CRDT lies in an <c>ORMap</c>.</summary>
     public string Place { get; init; } = "";
 
@@ -28,6 +31,11 @@ internal sealed record Term(object Id)
 
     public static Term Tuple(IEnumerable<Term> items) =>
         items.Aggregate(Unknown(), static (tuple, item) => tuple.With($"Item{tuple.Members.Count + 1}", item));
+
+    /// <summary>Whether both are certainly equal. A changed copy keeps the id of its original, but not its members.</summary>
+    public bool IsSameAs(Term other) => Id.Equals(other.Id) && Members == other.Members;
+
+    public Term After(StampedWrite write) => this with { Id = new(), Writes = Writes.Add(write) };
 
     public Term With(string member, Term value) => this with { Members = Members.SetItem(member, value) };
 }

@@ -25,7 +25,7 @@ internal sealed class DotCollisionRule() : ReducerRule(Descriptor, needsCrdts: t
     public override void Enter(Frame frame, Reading reading)
     {
         if (frame.Caller is null && UsesDots(frame, new(SymbolEqualityComparer.Default), reading))
-            PathRun.Explore(frame, reading);
+            PathRun.Explore(frame, Collision.OfDots, reading);
     }
 
     private static bool UsesDots(Frame frame, HashSet<IMethodSymbol> seen, Reading reading) =>

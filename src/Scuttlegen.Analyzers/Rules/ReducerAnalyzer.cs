@@ -25,9 +25,12 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
         new DotCollisionRule(),
         new DroppedResultRule(),
         new FollowsCutRule(),
+        new GuardedEditRule(),
         new ObservedFromStateRule(),
         new RejectedPlaceRule(),
         new ReplicaIdRule(),
+        new RevokedEditRule(),
+        new SecondWriteRule(),
     ];
 
     /// <inheritdoc/>

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
+using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Entries;
 using Scuttlegen.Analyzers.State;
@@ -41,11 +42,29 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
 
         public StateTypes States => StateTypes.For(context.Compilation);
 
+        public Commutation.ReducerIndex Reducers => Commutation.ReducerIndex.For(context.Compilation);
+
         public CancellationToken Cancellation => context.CancellationToken;
 
         public List<(IOperation Operation, Frame Frame)> SourcesOf(IOperation value, Frame frame) => Values.SourcesOf(value, frame, Cancellation);
 
         public Roots RootsOf(IOperation value, Frame frame) => Values.RootsOf(value, frame, Cancellation);
+
+        /// <summary>The calls in a body and in its helpers, also in the methods of a <c>[CrdtState]</c>. Each helper counts once.</summary>
+        public IEnumerable<(IInvocationOperation Call, Frame Frame)> CallsFrom(Frame entry)
+        {
+            var seen = new HashSet<IMethodSymbol>(SymbolEqualityComparer.Default);
+            List<Frame> frames = [entry];
+            for (var index = 0; index < frames.Count; index++)
+            {
+                foreach (var call in frames[index].Body.Steps.OfType<IInvocationOperation>())
+                {
+                    yield return (call, frames[index]);
+                    if (Values.Enter(call, frames[index], entersStates: true, Cancellation) is { } callee && seen.Add(callee.Method))
+                        frames.Add(callee);
+                }
+            }
+        }
 
         public void Report(IOperation at, Frame frame, string sink, params string[] more) =>
             Report(descriptor.DefaultSeverity, at, at, frame, sink, more);

@@ -25,16 +25,14 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {
-        if (operation is not IInvocationOperation call || !TakesEdit(call, "Apply") || FindReason(call, frame, reading) is not { } reason)
+        if (operation is not IInvocationOperation call || !HeldEdits.IsPassedTo(call, "Apply"))
+            return;
+        if (FindReason(call, frame, reading) is not { } reason)
             return;
         var entry = frame.Entry;
         if (!CallsReject(entry, new(SymbolEqualityComparer.Default), reading) && AuthorityStores.Run(entry.Method, reading.States))
             reading.Report(call, frame, call.TargetMethod, reason);
     }
-
-    private static bool TakesEdit(IInvocationOperation call, string name) =>
-        call.TargetMethod is { Parameters: [var edit, _, ..] } method && method.Name == name
-        && CrdtTypes.IsInLibrary(method.ContainingType) && HeldEdits.IsEdit(edit.Type);
 
     private static string? FindReason(IInvocationOperation call, Frame frame, Reading reading)
     {
@@ -61,7 +59,7 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
     /// <summary>A reducer that calls <c>Reject</c> keeps the places itself.</summary>
     private static bool CallsReject(Frame frame, HashSet<IMethodSymbol> seen, Reading reading) =>
         seen.Add(frame.Method) && frame.Body.Steps.OfType<IInvocationOperation>().Any(call =>
-            TakesEdit(call, "Reject")
+            HeldEdits.IsPassedTo(call, "Reject")
             || (reading.Values.Enter(call, frame, reading.Cancellation) is { } callee && CallsReject(callee, seen, reading)));
 
     private static IOperation? ArgumentOf(IInvocationOperation call, int ordinal) =>

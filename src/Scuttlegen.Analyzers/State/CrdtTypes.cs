@@ -34,6 +34,12 @@ internal sealed class CrdtTypes
     public static bool IsInLibrary(ITypeSymbol? type) =>
         type?.ContainingNamespace is { Name: "Crdt", ContainingNamespace: { Name: "Scuttlegen", ContainingNamespace.IsGlobalNamespace: true } };
 
+    /// <summary>Whether the type is marked <c>[CrdtState]</c>.</summary>
+    public static bool IsState(ITypeSymbol type) => type is INamedTypeSymbol
+        && type.GetAttributes().Any(static data => data.AttributeClass is { Name: "CrdtStateAttribute" } mark && IsInLibrary(mark));
+
+    public static bool IsLastWriterWins(ITypeSymbol? type) => type is { Name: "LWWRegister" or "LWWMap" } && IsInLibrary(type);
+
     /// <summary>What a mutator returns: the new value and its delta.</summary>
     public static bool IsMutation(ITypeSymbol? type) => type is INamedTypeSymbol { Name: "Mutation", Arity: 2 } && IsInLibrary(type);
 

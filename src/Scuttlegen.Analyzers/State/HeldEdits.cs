@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace Scuttlegen.Analyzers.State;
 
@@ -15,6 +16,11 @@ internal sealed class HeldEdits
 
     public static bool IsEdit(ITypeSymbol? type) =>
         type is { Name: "Edit" or "ShortEdit", ContainingType.Name: "ReplicatedText" or "ReplicatedList" } && CrdtTypes.IsInLibrary(type);
+
+    /// <summary>Whether the call passes an edit to the method of a text or list that has this name.</summary>
+    public static bool IsPassedTo(IInvocationOperation call, string name) =>
+        call.TargetMethod is { Parameters: [var edit, _, ..] } method && method.Name == name
+        && CrdtTypes.IsInLibrary(method.ContainingType) && IsEdit(edit.Type);
 
     public static bool MayBeSeveralIn(ITypeSymbol type) => new HeldEdits().Count(type) >= Several;
 

@@ -16,6 +16,14 @@ internal static class Marks
         return false;
     }
 
+    /// <summary>Whether a reducer or guard sets <c>Until</c>. It must then stay as it is.</summary>
+    public static bool IsForOldLogs(IMethodSymbol method) => method.GetAttributes()
+        .Where(static data => Is(data, "ReducerAttribute") || Is(data, "GuardAttribute"))
+        .Any(static data => data.NamedArguments.Any(static argument => argument is { Key: "Until", Value.Value: not int.MaxValue }));
+
+    public static bool IsGenerated(ISymbol member) =>
+        member.GetAttributes().Any(static data => data.AttributeClass?.Name == "GeneratedCodeAttribute");
+
     public static bool Is(AttributeData data, string attribute) =>
         data.AttributeClass is { ContainingNamespace: { Name: "Scuttlegen", ContainingNamespace.IsGlobalNamespace: true } } type && type.Name == attribute;
 }

@@ -38,7 +38,11 @@ internal sealed class ValueReader
     }
 
     /// <summary>The frame of what <paramref name="operation"/> calls: a method or computed property in source that no override can replace.</summary>
-    public Frame? Enter(IOperation operation, Frame frame, CancellationToken cancellation)
+    public Frame? Enter(IOperation operation, Frame frame, CancellationToken cancellation) =>
+        Enter(operation, frame, entersStates: false, cancellation);
+
+    /// <summary>With <paramref name="entersStates"/>, also enters the methods that the user wrote in a <c>[CrdtState]</c>.</summary>
+    public Frame? Enter(IOperation operation, Frame frame, bool entersStates, CancellationToken cancellation)
     {
         var called = operation switch
         {
@@ -49,8 +53,11 @@ internal sealed class ValueReader
         if (called is null || frame.Depth >= MaxDepth || called.MethodKind is not (MethodKind.Ordinary or MethodKind.PropertyGet) || !IsFixed(called))
             return null;
         var method = called.OriginalDefinition.PartialImplementationPart ?? called.OriginalDefinition;
+        if (!_bodies.HasSource(method) || frame.Runs(method))
+            return null;
+        var isHelper = entersStates && CrdtTypes.IsState(method.ContainingType) && !Marks.IsGenerated(method);
         // What a CRDT does is its own affair, and what counts is that its operation was called.
-        if (!_bodies.HasSource(method) || frame.Runs(method) || (_crdts is not null && _crdts.IsCrdt(method.ContainingType)))
+        if (!isHelper && _crdts is not null && _crdts.IsCrdt(method.ContainingType))
             return null;
         return BodyOf(method, cancellation) is { } body ? new Frame(method, body, operation, frame) : null;
     }

@@ -45,7 +45,8 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
     private static IEnumerable<NodeEdit> EditsFor(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation) =>
         state.DeclaringSyntaxReferences[0].GetSyntax(cancellation) is TypeDeclarationSyntax declaration
             ? InitialValues.Of(state, compilation, cancellation)
-                .Select(value => NodeEdit.Of(declaration, old => WithInitial(old, state.Name, value)))
+                .Select(value => $"public static {state.Name} Initial {{ get; }} = {value};")
+                .Select(initial => NodeEdit.Of(declaration, old => WithFirstMember(old, initial)))
             : [];
 
     private static IEnumerable<INamedTypeSymbol> PartsOf(INamedTypeSymbol state) => state.IsRecord
@@ -67,12 +68,11 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
         .FirstOrDefault(static data => data.AttributeClass is { Name: "GossipStoreAttribute", ContainingNamespace.Name: "Scuttlegen" })?
         .ConstructorArguments.FirstOrDefault().Value as INamedTypeSymbol;
 
-    private static TypeDeclarationSyntax WithInitial(TypeDeclarationSyntax type, string name, string value)
+    internal static TypeDeclarationSyntax WithFirstMember(TypeDeclarationSyntax type, string declaration)
     {
         var (line, indentation) = (Layout.NewLineOf(type), Layout.IndentationOf(type));
         var hasOthers = type.Members.Count > 0;
-        var member = SyntaxFactory.ParseMemberDeclaration(
-            $"{indentation}    public static {name} Initial {{ get; }} = {value};{line}{(hasOthers ? line.ToString() : "")}")!;
+        var member = SyntaxFactory.ParseMemberDeclaration($"{indentation}    {declaration}{line}{(hasOthers ? line.ToString() : "")}")!;
         if (!type.SemicolonToken.IsKind(SyntaxKind.SemicolonToken))
             return type.WithMembers(type.Members.Insert(0, member));
 

@@ -41,6 +41,16 @@ internal sealed class Application
     public void Add(string name, string text) =>
         _solution = _solution.AddDocument(DocumentId.CreateNewId(_id), name, text.ReplaceLineEndings("\n"));
 
+    public void AddAdditionalFile(string name, string text) =>
+        _solution = _solution.AddAdditionalDocument(DocumentId.CreateNewId(_id), name, text);
+
+    public async Task<string> ReadGeneratedAsync()
+    {
+        var files = await Project.GetSourceGeneratedDocumentsAsync(Cancel);
+        var texts = await Task.WhenAll(files.Select(static file => file.GetTextAsync(Cancel)));
+        return string.Concat(texts.AsEnumerable());
+    }
+
     public void Remove(MetadataReference reference) => _solution = _solution.RemoveMetadataReference(_id, reference);
 
     /// <summary>Changes the text of every file; <see langword="null"/> deletes the file.</summary>

@@ -70,7 +70,7 @@ public sealed class RuleTable
                 var severity = preset == "Strict" ? Presets.Strict(rule) : Presets.Relaxed(rule);
                 // A line here would hold for the suggestions of such a rule, too, and make them warnings.
                 var isLeft = preset == "Relaxed" && severity == "warning" && rule.DefaultSeverity == DiagnosticSeverity.Warning;
-                text.Append((isLeft && Suggesting.Contains(rule.Id)) || OnGuards.Contains(rule.Id) || rule.Id == RuleIds.RuntimeVersion
+                text.Append((isLeft && Suggesting.Contains(rule.Id)) || OnGuards.Contains(rule.Id) || SelfRaising.Contains(rule.Id)
                     ? $"# {rule.Id}: as without a preset\n"
                     : $"dotnet_diagnostic.{rule.Id}.severity = {severity}\n");
             }
@@ -79,12 +79,14 @@ public sealed class RuleTable
         Repository.Match($"src/Scuttlegen.Runtime/build/Scuttlegen.{preset}.globalconfig", text.ToString());
     }
 
-    [Fact]
-    public void The_check_level_makes_errors_of_its_warnings() => Repository.Match(
-        "src/Scuttlegen.Runtime/build/Scuttlegen.Level06.globalconfig",
-        "# Chosen by a ScuttlegenCheckLevel of 0.6 or later. Your own .editorconfig or .globalconfig overrides it.\n"
+    [Theory]
+    [InlineData(6)]
+    [InlineData(7)]
+    public void The_check_level_makes_errors_of_its_warnings(int level) => Repository.Match(
+        $"src/Scuttlegen.Runtime/build/Scuttlegen.Level0{level}.globalconfig",
+        $"# Chosen by a ScuttlegenCheckLevel of 0.{level} or later. Your own .editorconfig or .globalconfig overrides it.\n"
         + "is_global = true\nglobal_level = -9\n\n"
-        + string.Concat(OfLevel06.Select(static id => $"dotnet_diagnostic.{id}.severity = error\n")));
+        + string.Concat((level == 6 ? OfLevel06 : OfLevel07).Select(static id => $"dotnet_diagnostic.{id}.severity = error\n")));
 
     [Theory]
     [InlineData("_ScuttlegenIds06", "Shipped", "## Release 0.6.0")]
@@ -103,6 +105,14 @@ public sealed class RuleTable
 
     /// <summary>Warnings on code that earlier releases compiled. Only the check level makes errors of them, and no preset does.</summary>
     private static readonly string[] OfLevel06 = ["SCUT3029", RuleIds.DotCollision];
+
+    private static readonly string[] OfLevel07 = [RuleIds.ClockOrder];
+
+    /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
+    private static readonly string[] NeverRaised = [RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit];
+
+    /// <summary>These choose the severity of each finding, so no level or preset names them.</summary>
+    private static readonly string[] SelfRaising = [RuleIds.RuntimeVersion, RuleIds.IgnoredInitializer];
 
     /// <summary>The store decides how severe these are, so no preset names them.</summary>
     private static readonly HashSet<string> OnGuards =
@@ -170,7 +180,7 @@ public sealed class RuleTable
         ];
 
         public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)
-            || OfLevel06.Contains(rule.Id) || rule.Id == RuleIds.RuntimeVersion
+            || OfLevel06.Concat(OfLevel07).Concat(NeverRaised).Concat(SelfRaising).Contains(rule.Id)
             ? Word(rule.DefaultSeverity)
             : Word(rule.DefaultSeverity == DiagnosticSeverity.Info ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error);
 

@@ -1,0 +1,30 @@
+using Microsoft.CodeAnalysis;
+using Scuttlegen.Analyzers.Entries;
+using Scuttlegen.Analyzers.State;
+using Scuttlegen.Analyzers.Values;
+
+namespace Scuttlegen.Analyzers.Rules;
+
+/// <summary>A rule on edits of texts and lists in stores without an authority, which do not keep the place of a refused edit.</summary>
+internal abstract class RefusedEditRule(DiagnosticDescriptor descriptor) : ReducerRule(descriptor, needsCrdts: true)
+{
+    public override bool Concerns(EntryKind kind) => kind == EntryKind.Reducer;
+
+    public override void Enter(Frame frame, Reading reading)
+    {
+        if (frame.Caller is not null || Marks.IsForOldLogs(frame.Method))
+            return;
+        var edit = reading.CallsFrom(frame).FirstOrDefault(static found => HeldEdits.IsPassedTo(found.Call, "Apply"));
+        if (edit.Call is null)
+            return;
+        var refuser = AuthorityStores.StoresOf(frame.Method, reading.States)
+            .Where(static store => !AuthorityStores.Sets(store, "HasAuthority"))
+            .Select(store => FindRefuser(frame.Method, store, reading))
+            .FirstOrDefault(static name => name is not null);
+        if (refuser is not null)
+            reading.Report(edit.Call, edit.Frame, edit.Call.TargetMethod, refuser);
+    }
+
+    /// <summary>The name of a guard or slice that can refuse the reducer's action after its author has seen the edit.</summary>
+    protected abstract string? FindRefuser(IMethodSymbol reducer, AttributeData store, Reading reading);
+}
