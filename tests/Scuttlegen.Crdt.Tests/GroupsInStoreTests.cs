@@ -182,5 +182,5 @@ public static class SignsReducer
         state with { Map = state.Map.Remove(action.Sign, context.Stamp).Value };
 }
 
-[GossipStore(typeof(Signs), StateVersion = 1)]
+[GossipStore(typeof(Signs), StateVersion = 1, OrdersByClock = false)]
 public sealed partial class SignsStore;

@@ -132,5 +132,5 @@ public static class SharedBoardReducer
     public static SharedBoard Apply(SharedBoard state, Written action, ReplayContext context) => state with { Text = state.Text.Apply(action.Edit, Dot.From(context)) };
 }
 
-[GossipStore(typeof(SharedBoard))]
+[GossipStore(typeof(SharedBoard), OrdersByClock = false)]
 public sealed partial class SharedBoardStore;

@@ -48,7 +48,7 @@ public sealed partial record Voted(Guid Card, Season Due);
 [GossipAction]
 public sealed partial record VoteWithdrawn(Guid Card, ORSet<PeerId>.Removal Vote);
 
-[GossipStore(typeof(Wall))]
+[GossipStore(typeof(Wall), OrdersByClock = false)]
 public sealed partial class WallStore
 {
     [Reducer]

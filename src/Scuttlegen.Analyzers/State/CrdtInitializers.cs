@@ -41,7 +41,7 @@ internal sealed class CrdtInitializers(Compilation compilation, CancellationToke
 
     private bool IsEmpty(IOperation? value, int aliases) => value switch
     {
-        null or IInvalidOperation or IDefaultValueOperation or ILiteralOperation => true,
+        null or IInvalidOperation or IDefaultValueOperation or ILiteralOperation or IParameterReferenceOperation => true,
         ISymbolInitializerOperation or IConversionOperation or IArgumentOperation or IBlockOperation or IReturnOperation
             or ICollectionExpressionOperation or IObjectCreationOperation => value.ChildOperations.All(part => IsEmpty(part, aliases)),
         IMemberReferenceOperation { Instance: null, Member.Name: "Empty" } => true,

@@ -16,7 +16,7 @@ public sealed class RefusedEditTests
             s with { Text = s.IsLocked ? s.Text.Reject(a.Edit, Dot.From(c)) : s.Text.Apply(a.Edit, Dot.From(c)) };
         """;
 
-    // The note is locked while Bob types his first letter offline. Ann's view of his last update ends the wait.
+    // The note is locked while Bob types his first letter offline. His last update locks it again, which ends the wait.
     private const string OfflineTyping = """
         var network = new InMemoryNetwork();
         var link = network.Connect();
@@ -32,9 +32,10 @@ public sealed class RefusedEditTests
         clock.Seconds++;
         bob.Dispatch(new Typed(bob.State.Text.PrepareInsert(1, "he pump")));
         bob.Dispatch(new Locked(true));
+        var synced = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var watch = ann.Subscribe(note => { if (note.IsLocked) synced.TrySetResult(note.Text.ToString()); });
         link.Reconnect();
-        await ann.WhenAsync(note => note.IsLocked);
-        return ann.State.Text.ToString();
+        return await synced.Task;
         """;
 
     [Theory]

@@ -153,5 +153,5 @@ public static class CatalogueReducers
     public static Catalogue Tick(Catalogue state, CatalogueTicked action) => state with { Ticks = state.Ticks + 1 };
 }
 
-[GossipStore(typeof(Catalogue), StateVersion = 1)]
+[GossipStore(typeof(Catalogue), StateVersion = 1, OrdersByClock = false)]
 public sealed partial class CatalogueStore;

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Scuttlegen.Undo;
 
 namespace Scuttlegen.Crdt.Tests;
@@ -26,6 +27,7 @@ public static class PageRules
     public static Page Apply(Page state, PageLocked action) => state with { IsLocked = action.IsLocked };
 
     [Reducer]
+    [SuppressMessage("Scuttlegen.State", "SCUT4019", Justification = "The tests need edits that a guard refuses.")]
     public static Page Apply(Page state, PageEdited action, ReplayContext context) => new(
         state.Text.Apply(action.Edit, Dot.From(context)),
         (state.Marks ?? TextMarks.Empty).Apply(action.Marks, Dot.From(context), context.Stamp));

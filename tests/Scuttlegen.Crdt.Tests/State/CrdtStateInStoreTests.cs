@@ -62,5 +62,5 @@ public static class DocumentReducer
     public static Document Apply(Document state, TagTaken action) => state with { Tags = state.Tags.Remove(action.Removal) };
 }
 
-[GossipStore(typeof(Document))]
+[GossipStore(typeof(Document), OrdersByClock = false)]
 public sealed partial class DocumentStore;

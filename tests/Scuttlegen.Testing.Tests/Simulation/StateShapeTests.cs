@@ -44,7 +44,7 @@ public sealed record Outline(ReplicatedTree<string> Tree, LWWRegister<string> La
         state.Tree.Create(TreeNodeId.Root, action.Title, Dot.From(context), context.Stamp), state.Last.Set(action.Title, context.Stamp));
 }
 
-[GossipStore(typeof(Outline))]
+[GossipStore(typeof(Outline), OrdersByClock = false)]
 public sealed partial class OutlineStore;
 
 [GossipAction]
