@@ -7,7 +7,10 @@ namespace Scuttlegen.Analyzers.Dots;
 internal sealed record DistinctItem(object Collection, long Index)
 {
     private static readonly HashSet<string> SetsAndMaps =
-        ["ISet", "IReadOnlySet", "IImmutableSet", "IDictionary", "IReadOnlyDictionary", "GSet", "ORSet", "RWSet", "LWWMap", "ORMap"];
+    [
+        "ISet", "IReadOnlySet", "IImmutableSet", "IDictionary", "IReadOnlyDictionary",
+        "GSet", "ORSet", "RWSet", "TwoPhaseSet", "LWWMap", "ORMap", "PNCounterMap",
+    ];
 
     private static readonly HashSet<string> RemoveRepeats = ["Distinct", "Union", "Except", "Intersect", "GroupBy", "CountBy"];
 
@@ -17,7 +20,7 @@ internal sealed record DistinctItem(object Collection, long Index)
     /// <summary>Gives the value of an expression distinct items, if the expression cannot repeat one.</summary>
     public static Term Mark(IOperation? expression, Term value)
     {
-        if (expression?.Type is not { } type || !HasNoRepeats(expression))
+        if (expression?.Type is not { SpecialType: SpecialType.None } type || !HasNoRepeats(expression))
             return value;
         var hasKeys = type.AllInterfaces.Prepend(type).Any(IsSequenceOfEntries);
         return value with { Item = index => ItemOf(new DistinctItem(value.Id, index), hasKeys) };

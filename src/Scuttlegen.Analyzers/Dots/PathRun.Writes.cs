@@ -5,10 +5,12 @@ namespace Scuttlegen.Analyzers.Dots;
 /// <content>Writes to last-writer-wins registers and maps.</content>
 internal sealed partial class PathRun
 {
-    /// <summary>The CRDT after the call, or <see langword="null"/> if the call is no such write.</summary>
+    /// <summary>The result of a call that writes or enumerates a CRDT; <see langword="null"/> for other calls.</summary>
     private Term? InvokeWrite(IInvocationOperation call, Term self, Term[] arguments, Scope scope)
     {
         var method = call.TargetMethod;
+        if (method.Name == "GetEnumerator")
+            return self;
         var operands = arguments.Take(arguments.Length - 1);
         if (StampedWrite.TakesContext(method))
             return arguments[0].After(StampedWrite.Of(method, [.. operands.Skip(1)], Member(arguments.Last(), "Stamp")));

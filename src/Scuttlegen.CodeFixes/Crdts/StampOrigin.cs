@@ -22,10 +22,16 @@ internal sealed class StampOrigin(Compilation compilation, CancellationToken can
         // A recursive helper passes its parameter to itself.
         if (!_followed.Add(variable))
             return true;
-        var isAssigned = References.To(variable, compilation, cancellation)
-            .Any(static found => found.Model.AnalyzeDataFlow(found.Use) is not { Succeeded: true, WrittenInside.IsEmpty: true });
+        var isAssigned = References.To(variable, compilation, cancellation).Any(static found => IsAssigned(found.Use));
         return !isAssigned && values.DefaultIfEmpty().All(IsContext);
     }
+
+    private static bool IsAssigned(SyntaxNode use) => use.Parent switch
+    {
+        AssignmentExpressionSyntax assignment => assignment.Left == use,
+        ArgumentSyntax { Parent: TupleExpressionSyntax tuple } => IsAssigned(tuple),
+        _ => use.Parent is RefExpressionSyntax or ArgumentSyntax { RefKindKeyword.Text: "ref" or "out" },
+    };
 
     private IEnumerable<IOperation?> FirstValueOf(ILocalSymbol local, SemanticModel model)
     {

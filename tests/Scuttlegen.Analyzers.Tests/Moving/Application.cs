@@ -47,7 +47,8 @@ internal sealed class Application
     public async Task<string> ReadGeneratedAsync()
     {
         var files = await Project.GetSourceGeneratedDocumentsAsync(Cancel);
-        var texts = await Task.WhenAll(files.Select(static file => file.GetTextAsync(Cancel)));
+        var inOrder = files.OrderBy(static file => file.HintName, StringComparer.Ordinal);
+        var texts = await Task.WhenAll(inOrder.Select(static file => file.GetTextAsync(Cancel)));
         return string.Concat(texts.AsEnumerable());
     }
 

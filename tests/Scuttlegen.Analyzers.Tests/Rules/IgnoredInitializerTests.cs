@@ -29,7 +29,7 @@ public sealed class IgnoredInitializerTests
     {
         var program = CrdtProgram.Of(
             Poll + more + StoreOf(root),
-            $"await using var store = await Polls.OpenAsync(); return string.Concat(store.State{path}.Options) + Poll.Empty.Options.Count;");
+            $"await using var s = await Polls.OpenAsync(); return string.Concat(s.State{path}.Options) + Poll.Empty.Options.Count;");
         Assert.Equal("0", await program.RunAsync());
 
         Assert.Equal(1, await program.FixAllAsync(RuleIds.IgnoredInitializer));
@@ -54,7 +54,7 @@ public sealed class IgnoredInitializerTests
     [InlineData("Poll.Empty with { Options = Poll.Empty.Options.Add(\"no\") }")]
     [InlineData("Poll.Empty.With(options: Poll.Empty.Options.Add(\"no\"))")]
     public Task An_initial_state_that_gives_a_value_is_not_reported(string value) => CrdtProgram.ReportsAtMarksAsync(
-        Poll + $"public sealed record Root(Poll P) {{ public static Root Initial => new({value}); static Poll Make() => new(GCounter.Empty); }}"
+        Poll + $"public record Root(Poll P) {{ public static Root Initial => new({value}); static Poll Make() => new(GCounter.Empty); }}"
             + StoreOf("Root"),
         RuleIds.IgnoredInitializer);
 

@@ -78,7 +78,7 @@ public sealed class RefusedEditTests
     public async Task Following_the_advice_shows_the_accepted_text(bool keepsOldLogs)
     {
         var versioned = (Guard + Applies).Replace("]", "(Until = 1)]", StringComparison.Ordinal)
-            + Rejects.Replace("]", "(Since = 2)]", StringComparison.Ordinal);
+            + Rejects.Replace("]", "(Since = 2), DrawsAs(\"Notes.Type(Typed)\")]", StringComparison.Ordinal);
         var program = CrdtProgram.Of(NotesWith(keepsOldLogs ? versioned : Rejects), OfflineTyping);
         await program.AssertCleanAsync();
         Assert.Equal("he pump", await program.RunAsync());

@@ -15,7 +15,7 @@ internal static class CrdtProgram
     /// <param name="types">The declarations.</param>
     /// <param name="run">The statements that <see cref="RunAsync"/> runs. They return a string.</param>
     public static Application Of(string types, string run = "return await Task.FromResult(\"\");") =>
-        new([(File, Usings + types), ("Run.cs", $"{Usings} public static class Run {{ public static async Task<string> Go() {{ {run} }} }}")]);
+        new([(File, Usings + types), ("Run.cs", $"{Usings} static class Run {{ public static async Task<string> Go() {{ {run} }} }}")]);
 
     public static Task<object?> RunAsync(this Application application) => application.RunAsync("Run", "Go");
 
