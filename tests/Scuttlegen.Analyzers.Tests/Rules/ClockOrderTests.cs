@@ -87,5 +87,7 @@ public sealed class ClockOrderTests
 
     // That hash covers the text of the store's attribute. Peers with different hashes still sync.
     private static IEnumerable<string> WithoutHashOfSource(string code) => code.Split('\n')
-        .Where(static line => !line.StartsWith("//", StringComparison.Ordinal) && !line.Contains("Rules", StringComparison.Ordinal));
+        .Where(static line => !line.StartsWith("//", StringComparison.Ordinal))
+        .Where(static line => !line.Contains("string Rules =>", StringComparison.Ordinal))
+        .Where(static line => !line.Contains("\"Scuttlegen.Code\"", StringComparison.Ordinal));
 }
