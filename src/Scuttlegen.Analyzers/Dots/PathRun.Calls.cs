@@ -12,7 +12,7 @@ internal sealed partial class PathRun
     {
         var (method, self) = (call.TargetMethod, Evaluate(call.Instance, scope));
         if (method.Name == "With" && reading.Crdts!.IsCrdt(method.ContainingType))
-            return Fill(self, call.Arguments, scope);
+            return MergeWrites(self, Fill(self, call.Arguments, scope));
         var given = call.Arguments.Select(argument => (argument.Parameter?.Ordinal, Value: Evaluate(argument.Value, scope)));
         Term[] arguments = [.. given.OrderBy(static pair => pair.Ordinal).Select(static pair => pair.Value)];
         var callee = reading.Values.Enter(call, scope.Frame, entersStates: sought == Collision.OfStamps, reading.Cancellation);

@@ -13,15 +13,29 @@ internal sealed partial class PathRun
             return self;
         var operands = arguments.Take(arguments.Length - 1);
         if (StampedWrite.TakesContext(method))
-            return arguments[0].After(StampedWrite.Of(method, [.. operands.Skip(1)], Member(arguments.Last(), "Stamp")));
-        if (!StampedWrite.TakesStamp(method))
-            return null;
+            return Write(arguments[0], StampedWrite.Of(call, scope.Frame, [.. operands.Skip(1)], Member(arguments.Last(), "Stamp")));
+        return StampedWrite.TakesStamp(method) ? Write(self, StampedWrite.Of(call, scope.Frame, [.. operands], arguments.Last())) : null;
+    }
 
-        var write = StampedWrite.Of(method, [.. operands], arguments.Last());
-        var mayLose = self.Writes.Exists(earlier => write.MayLoseTo(earlier) && !AreDifferent(write.Key, earlier.Key));
-        if (mayLose && _stepsLeft > 0)
-            reading.Report(call, scope.Frame, method, write.Key is null ? "the same register" : "a key that may be the same");
-        return self.After(write);
+    /// <summary><c>With</c> merges a write into the state's member, even if it was made on an older value of that member.</summary>
+    private Term MergeWrites(Term state, Term changed)
+    {
+        foreach (var held in state.Members)
+        {
+            if (changed.Members[held.Key].Writes is [.., var write] && !held.Value.Writes.Contains(write))
+                changed = changed.With(held.Key, Write(held.Value, write));
+        }
+
+        return changed;
+    }
+
+    private Term Write(Term target, StampedWrite write)
+    {
+        var method = write.Call.TargetMethod;
+        var mayLose = target.Writes.Exists(earlier => write.MayLoseTo(earlier) && !AreDifferent(write.Key, earlier.Key));
+        if (mayLose && StampedWrite.TakesStamp(method) && _stepsLeft > 0)
+            reading.Report(write.Call, write.Frame, method, write.Key is null ? "the same register" : "a key that may be the same");
+        return target with { Id = new(), Writes = target.Writes.Add(write) };
     }
 
     private bool AreDifferent(Term? key, Term? other)

@@ -1,13 +1,17 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.State;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Dots;
 
 /// <summary>One write to an <c>LWWRegister</c>, to an entry of an <c>LWWMap</c>, or to the value of a tree's node.</summary>
+/// <param name="Call">The call that writes.</param>
+/// <param name="Frame">The body that has the call.</param>
 /// <param name="Key">The key or node; <see langword="null"/> for a register.</param>
 /// <param name="Value">The value; <see langword="null"/> for a removal.</param>
 /// <param name="Stamp">The stamp that orders the write.</param>
-internal sealed record StampedWrite(Term? Key, Term? Value, Term Stamp)
+internal sealed record StampedWrite(IInvocationOperation Call, Frame Frame, Term? Key, Term? Value, Term Stamp)
 {
     public static bool TakesStamp(IMethodSymbol method) => method.Name switch
     {
@@ -20,11 +24,11 @@ internal sealed record StampedWrite(Term? Key, Term? Value, Term Stamp)
         method.ContainingType.Name == "ContextWriteExtensions" && CrdtTypes.IsInLibrary(method.ContainingType);
 
     /// <summary>Reads a call. The operands are its arguments between the CRDT and the stamp.</summary>
-    public static StampedWrite Of(IMethodSymbol method, Term[] operands, Term stamp) => (method.Name, operands) switch
+    public static StampedWrite Of(IInvocationOperation call, Frame frame, Term[] operands, Term stamp) => operands switch
     {
-        ("Remove", _) => new(operands[0], Value: null, stamp),
-        (_, [var key, var value]) => new(key, value, stamp),
-        _ => new(Key: null, operands[0], stamp),
+        [var key] when call.TargetMethod.Name == "Remove" => new(call, frame, key, Value: null, stamp),
+        [var key, var value] => new(call, frame, key, value, stamp),
+        _ => new(call, frame, Key: null, operands[0], stamp),
     };
 
     /// <summary>Whether an earlier write to the same place can stay in place of this one.</summary>

@@ -35,7 +35,5 @@ internal sealed record Term(object Id)
     /// <summary>Whether both are certainly equal. A changed copy keeps the id of its original, but not its members.</summary>
     public bool IsSameAs(Term other) => Id.Equals(other.Id) && Members == other.Members;
 
-    public Term After(StampedWrite write) => this with { Id = new(), Writes = Writes.Add(write) };
-
     public Term With(string member, Term value) => this with { Members = Members.SetItem(member, value) };
 }

@@ -64,6 +64,7 @@ public sealed class SecondWriteTests
     [Theory]
     [InlineData("""s = s.With(status: s.Status.Set("part", c.Stamp)); s = s.With(status: s.Status.Set("done", c.Stamp));""", "done")]
     [InlineData("""s = s with { Status = s.Status.Set("part", c.Stamp).Value.Set(stamp: c.Stamp, value: "done") };""", "done")]
+    [InlineData("""s = s.With(status: s.Status.Set("part", c.Stamp)).Value.With(status: s.Status.Set("done", c.Stamp));""", "done")]
     [InlineData("""var at = c.Stamp; s = s.Mark("part", at).Mark("done", at);""", "done")]
     [InlineData("""foreach (var x in a.Items) s = s.With(stock: s.Stock.Set(x, s.Stock.ContainsKey(x) ? 8 : 9, c.Stamp));""", "8")]
     [InlineData("""s = s.With(stock: s.Stock.Set("tea", 1, c.Stamp)); s = s.With(stock: s.Stock.Remove("tea", c.Stamp));""", "")]
