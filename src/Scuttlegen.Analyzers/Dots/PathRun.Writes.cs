@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Dots;
 
@@ -12,7 +13,7 @@ internal sealed partial class PathRun
         if (method.Name == "GetEnumerator")
             return self;
         var operands = arguments.Take(arguments.Length - 1);
-        if (StampedWrite.TakesContext(method))
+        if (CrdtTypes.IsContextWrite(method))
             return Write(arguments[0], StampedWrite.Of(call, scope.Frame, [.. operands.Skip(1)], Member(arguments.Last(), "Stamp")));
         return StampedWrite.TakesStamp(method) ? Write(self, StampedWrite.Of(call, scope.Frame, [.. operands], arguments.Last())) : null;
     }

@@ -20,9 +20,6 @@ internal sealed record StampedWrite(IInvocationOperation Call, Frame Frame, Term
         _ => false,
     };
 
-    public static bool TakesContext(IMethodSymbol method) =>
-        method.ContainingType.Name == "ContextWriteExtensions" && CrdtTypes.IsInLibrary(method.ContainingType);
-
     /// <summary>Reads a call. The operands are its arguments between the CRDT and the stamp.</summary>
     public static StampedWrite Of(IInvocationOperation call, Frame frame, Term[] operands, Term stamp) => operands switch
     {
