@@ -109,7 +109,7 @@ public sealed class RuleTable
     private static readonly string[] OfLevel07 = [RuleIds.ClockOrder];
 
     /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
-    private static readonly string[] NeverRaised = [RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit];
+    private static readonly string[] NeverRaised = ["SCUT3031", RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit];
 
     /// <summary>These choose the severity of each finding, so no level or preset names them.</summary>
     private static readonly string[] SelfRaising = [RuleIds.RuntimeVersion, RuleIds.IgnoredInitializer];
@@ -185,7 +185,7 @@ public sealed class RuleTable
             : Word(rule.DefaultSeverity == DiagnosticSeverity.Info ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error);
 
         /// <summary>What of states cannot be generated.</summary>
-        private static readonly HashSet<string> Ungenerated = [RuleIds.CrdtStateMember, "SCUT4011", "SCUT4012"];
+        private static readonly HashSet<string> Ungenerated = [RuleIds.CrdtStateMember, "SCUT4011", "SCUT4012", "SCUT4021"];
 
         // What cannot be generated, or breaks the wire, is an error in any case.
         public static string Relaxed(DiagnosticDescriptor rule) => Uncertain.Contains(rule.Id)
