@@ -10,9 +10,12 @@ public sealed class LongUndoTests
     [InlineData("backspace")]
     [InlineData("delete")]
     [InlineData("replace")]
+    public Task Text(string kind) => Marks(kind);
+
+    [Theory]
     [InlineData("format")]
     [InlineData("mixed")]
-    public Task Rich_text(string kind) => IsLinearAsync(async count =>
+    public Task Marks(string kind) => IsLinearAsync(maxGrowth: 1.2, async count =>
     {
         await using var store = await PageStore.OpenAsync(null, TestContext.Current.CancellationToken);
         foreach (var action in store.State.Edit([new(0, 0, new string('a', 2 * count))])) store.Dispatch(action);
@@ -34,7 +37,7 @@ public sealed class LongUndoTests
     [InlineData("set")]
     [InlineData("keys")]
     [InlineData("one key")]
-    public Task Collections(string kind) => IsLinearAsync(async count =>
+    public Task Collections(string kind) => IsLinearAsync(maxGrowth: 1.5, async count =>
     {
         await using var store = await BinderStore.OpenAsync(null, TestContext.Current.CancellationToken);
         store.Dispatch(new BinderListed(store.State.List.PrepareInsert(0, [.. Enumerable.Range(0, count + 1)])));
@@ -53,12 +56,12 @@ public sealed class LongUndoTests
         });
     });
 
-    private static async Task IsLinearAsync(Func<int, Task<long>> measure)
+    private static async Task IsLinearAsync(double maxGrowth, Func<int, Task<long>> measure)
     {
         var few = await measure(125);
         var many = await measure(1000);
 #if !NO_SHARING
-        Assert.True(many < 1.5 * few, $"An edit takes {few} bytes in a short step, and {many} in a long one.");
+        Assert.True(many < maxGrowth * few, $"An edit takes {few} bytes in a short step, and {many} in a long one.");
 #endif
     }
 
