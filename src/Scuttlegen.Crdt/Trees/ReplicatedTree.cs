@@ -195,13 +195,12 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     public ReplicatedTree<T> Merge(ReplicatedTree<T> other)
     {
         ArgumentNullException.ThrowIfNull(other);
+        if (ReferenceEquals(this, other)) return this;
         return Join(other, TieRule.Greater);
     }
 
     private ReplicatedTree<T> Join(ReplicatedTree<T> other, TieRule ties)
     {
-        if (ReferenceEquals(this, other)) return this;
-
         // The side with more moves goes on from what is worked out there, up to the first move that is new to it.
         var (larger, smaller) = MoveCount >= other.MoveCount ? (this, other) : (other, this);
         var added = new MoveUnion.Added();
