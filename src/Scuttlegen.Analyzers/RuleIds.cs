@@ -63,6 +63,7 @@ internal static class RuleIds
     public const string RejectedPlaceLost = "SCUT4014";
     public const string DotCollision = "SCUT4015";
     public const string SecondWrite = "SCUT4016";
+    public const string ChainedChange = "SCUT4030";
     public const string ClockOrder = "SCUT4017";
     public const string IgnoredInitializer = "SCUT4018";
     public const string GuardedEdit = "SCUT4019";

@@ -17,6 +17,7 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
 
     private static readonly ImmutableArray<ReducerRule> Rules =
     [
+        new ChainedChangeRule(),
         new ClaimedIdentityRule(),
         new CrdtReplacedRule(),
         new DeviceClockRule(),

@@ -1,0 +1,59 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Language;
+using Scuttlegen.Analyzers.State;
+using Scuttlegen.Analyzers.Values;
+
+namespace Scuttlegen.Analyzers.Rules;
+
+/// <summary>SCUT4030: <c>With</c> and <c>ORMap.Update</c> apply the delta of one operation, and get the last of a chain.</summary>
+internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: true)
+{
+    private static readonly DiagnosticDescriptor Descriptor = new(
+        RuleIds.ChainedChange,
+        "Only the last of several chained changes is applied",
+        "{0} passes a chain of changes to '{1}' ({2}), which applies only the last one; {3}",
+        RuleDescriptor.State,
+        DiagnosticSeverity.Warning,
+        isEnabledByDefault: true,
+        description: "With and ORMap.Update merge the delta of the operation that they get. That lacks the operations before it.",
+        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ChainedChange));
+
+    public override void Visit(IOperation operation, Frame frame, Reading reading)
+    {
+        if (operation is not IInvocationOperation { TargetMethod: var method } call || Marks.IsForOldLogs(frame.Method))
+            return;
+        var isWith = method.Name == "With" && CrdtTypes.IsState(method.ContainingType);
+        var isUpdate = method.Name == "Update" && CrdtTypes.IsInLibrary(method.ContainingType);
+        if (!isWith && !isUpdate)
+            return;
+        if (call.Arguments.SelectMany(static argument => ValuesOf(argument.Value)).Any(IsChain))
+            reading.Report(call, frame, method, isWith ? "use a 'with' expression" : "call 'Update' once for each change");
+    }
+
+    private static bool IsChain(IOperation change) =>
+        change is IInvocationOperation call && CrdtTypes.IsMutation(call.Type)
+        && CrdtTypes.ReceiverOf(call) is { } receiver
+        && ValuesOf(receiver).Any(static earlier => earlier is IInvocationOperation && CrdtTypes.IsMutation(earlier.Type));
+
+    /// <summary>The operations whose results an expression may have, or a lambda may return.</summary>
+    private static List<IOperation> ValuesOf(IOperation expression)
+    {
+        List<IOperation> values = [expression];
+        for (var index = 0; index < values.Count; index++)
+            values.AddRange([.. Behind(values[index]).Except(values)]);
+        return values;
+    }
+
+    private static IEnumerable<IOperation> Behind(IOperation value) => value switch
+    {
+        IConversionOperation conversion => [conversion.Operand],
+        IPropertyReferenceOperation { Property.Name: "Value", Instance: { } held } when CrdtTypes.IsMutation(held.Type) => [held],
+        IConditionalOperation { WhenFalse: { } other } choice => [choice.WhenTrue, other],
+        ISwitchExpressionOperation choice => choice.Arms.Select(static arm => arm.Value),
+        ILocalReferenceOperation local => Locals.ValuesOf(local),
+        IDelegateCreationOperation lambda =>
+            lambda.Descendants().OfType<IReturnOperation>().Select(static end => end.ReturnedValue).OfType<IOperation>(),
+        _ => [],
+    };
+}
