@@ -7,14 +7,14 @@ using Scuttlegen.Generators.Values;
 
 namespace Scuttlegen.Generators;
 
-/// <summary>Reports the elements, keys and values of CRDTs that get no codec: the rule SCUT3031.</summary>
+/// <summary>Reports the elements, keys and values of CRDTs that get no codec, or are mutable: SCUT3031 and SCUT3032.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class CrdtValueAnalyzer : DiagnosticAnalyzer
 {
     /// <inheritdoc/>
     /// <remarks>The generator itself reports the rule on maps. It is here for the tools that list rules.</remarks>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
-        [Descriptors.UnsupportedValue, Descriptors.InvalidMapValue];
+        [Descriptors.UnsupportedValue, Descriptors.MutableValue, Descriptors.InvalidMapValue];
 
     /// <inheritdoc/>
     public override void Initialize(AnalysisContext context)

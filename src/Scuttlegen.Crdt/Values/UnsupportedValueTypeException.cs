@@ -3,11 +3,11 @@ namespace Scuttlegen.Crdt;
 /// <summary>A CRDT was asked to hold values of a type that has no canonical bytes.</summary>
 public sealed class UnsupportedValueTypeException : NotSupportedException
 {
+    private const string NotGenerated = "the build has generated no codec for it. If it gave no warning, it did not see this use: "
+        + "name the type in a CRDT in your own code, as in typeof(GSet<YourType>)";
+
     internal UnsupportedValueTypeException(Type valueType, string? reason)
-        : base(
-            $"This CRDT cannot hold values of type {valueType}: {reason ?? "the build has generated no codec for it"}. "
-            + "See the build's warning SCUT3031. If there is none, name the type in a CRDT in your own code, "
-            + $"such as typeof(GSet<{valueType.Name}>), or pass a codec to ValueCodec.Provide.")
+        : base($"This CRDT cannot hold values of type {valueType}: {reason ?? NotGenerated}. The rule SCUT3031 has the ways out.")
         => ValueType = valueType;
 
     /// <summary>The type that has no codec.</summary>

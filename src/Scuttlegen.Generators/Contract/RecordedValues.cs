@@ -24,7 +24,8 @@ internal static class RecordedValues
         var values = LibraryCrdts.ValuesOf(crdt);
         for (var i = 0; i < values.Count; i++)
         {
-            if (open.Count < MaxDepth && LibraryCrdts.NeedsCodec(values[i])) yield return new(LabelOf(i), Describe(values[i], actions, open));
+            if (open.Count < MaxDepth && LibraryCrdts.NeedsCodec(values[i]))
+                yield return new(LabelOf(i), Describe(values[i], actions, open));
         }
     }
 

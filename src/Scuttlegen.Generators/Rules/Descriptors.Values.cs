@@ -15,6 +15,12 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor UnsupportedValuePart = Warning(
         RuleIds.UnsupportedValue, Wire, "CRDT cannot hold values of this type", "'{0}' ({1}) cannot be serialized, because {2}; {3}", "");
 
+    public static readonly DiagnosticDescriptor MutableValue = Warning(
+        RuleIds.MutableValue, Wire,
+        "Value of a CRDT is mutable",
+        "A '{0}' in this CRDT can change on one peer alone: {1}",
+        "A CRDT keeps the object that it is given. A change of that object reaches no other peer.");
+
     public static readonly DiagnosticDescriptor InvalidMapValue = Error(
         RuleIds.InvalidMapValue, State,
         "Type cannot be a value of an ORMap",

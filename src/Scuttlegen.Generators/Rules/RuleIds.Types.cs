@@ -14,5 +14,6 @@ internal static partial class RuleIds
     public const string IncompleteLayout = "SCUT3029";
     public const string UnverifiedLayout = "SCUT3030";
     public const string UnsupportedValue = "SCUT3031";
+    public const string MutableValue = "SCUT3032";
     public const string InvalidMapValue = "SCUT4021";
 }

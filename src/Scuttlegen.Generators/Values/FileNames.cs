@@ -41,10 +41,10 @@ internal sealed class FileNames
     private static GenericDeclaration DeclarationOf(TypeParameterListSyntax parameters) =>
         new(parameters.LessThanToken.GetPreviousToken().ValueText, AppliedNamesIn(parameters.Parent!));
 
-    private static bool IsCalled(SimpleNameSyntax name) => name.Parent switch
+    /// <summary>Whether the name may be that of a method which is called, or passed to another one.</summary>
+    private static bool IsCalled(SimpleNameSyntax name)
     {
-        MemberAccessExpressionSyntax access => access.Name == name && access.Parent is InvocationExpressionSyntax,
-        MemberBindingExpressionSyntax binding => binding.Parent is InvocationExpressionSyntax,
-        var parent => parent is InvocationExpressionSyntax,
-    };
+        var isMember = name.Parent is MemberBindingExpressionSyntax || (name.Parent as MemberAccessExpressionSyntax)?.Name == name;
+        return (isMember ? name.Parent! : name).Parent is InvocationExpressionSyntax or ArgumentSyntax;
+    }
 }

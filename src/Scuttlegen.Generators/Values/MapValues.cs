@@ -6,7 +6,7 @@ namespace Scuttlegen.Generators.Values;
 /// <summary>Finds an <c>ORMap</c> whose values violate its constraint, and the type that its author is looking for.</summary>
 internal static class MapValues
 {
-    /// <summary>Whether the type's name contains such a map. The compiler would repeat its error wherever generated code names it.</summary>
+    /// <summary>Whether the type's name contains such a map. The compiler repeats its error wherever generated code names it.</summary>
     public static bool IsInvalid(ITypeSymbol type) =>
         type is INamedTypeSymbol { IsGenericType: true } && RuntimeTypes.PartsOf(type).Any(IsInvalidMap);
 

@@ -65,5 +65,7 @@ internal static class RuntimeTypes
     };
 
     private static NullableAnnotation Widest(ITypeSymbol argument, ITypeParameterSymbol? parameter = null) =>
-        argument.IsReferenceType && parameter?.HasNotNullConstraint != true ? NullableAnnotation.Annotated : NullableAnnotation.NotAnnotated;
+        argument.IsReferenceType && parameter?.HasNotNullConstraint != true
+            ? NullableAnnotation.Annotated
+            : NullableAnnotation.NotAnnotated;
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -16,6 +17,9 @@ internal sealed class UseFinder
 
     // The names of the types of libraries that use CRDTs. Their generic types may hold one.
     private readonly List<ICollection<string>> _ofLibraries;
+
+    // Each model has symbols of its own for local functions.
+    private readonly ConcurrentDictionary<SyntaxTree, SemanticModel> _semantics = new();
 
     public UseFinder(Compilation compilation)
     {
@@ -81,11 +85,10 @@ internal sealed class UseFinder
 
     private IEnumerable<(SimpleNameSyntax Name, ISymbol Symbol)> NamesIn(SyntaxNode code, CancellationToken cancellation)
     {
-        SemanticModel? semantics = null;
         foreach (var name in FileNames.AppliedIn(code))
         {
             if (!LeadsToCrdt(name.Identifier.ValueText) || NeedsNoCodec(name)) continue;
-            semantics ??= _compilation.GetSemanticModel(code.SyntaxTree);
+            var semantics = _semantics.GetOrAdd(code.SyntaxTree, tree => _compilation.GetSemanticModel(tree));
 
             // Arguments may use generated members, which do not exist yet. The method is then only a candidate.
             var info = semantics.GetSymbolInfo(name, cancellation);

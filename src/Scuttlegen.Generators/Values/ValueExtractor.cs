@@ -58,6 +58,7 @@ internal sealed class ValueExtractor
         {
             Codec = codec,
             Signature = string.Join(ValueModel.DeclaredBy, DeclaredCodecNames().Prepend(codec.Layout)),
+            MutablePart = FindMutableParts().FirstOrDefault(),
             SortsByValue = ByteOrder.FollowsValues(codec, _layout.Shapes.Select(static laidOut => laidOut.Type)),
             ForeignClasses = ForeignClasses().ToEquatableArray(),
         };
@@ -70,6 +71,18 @@ internal sealed class ValueExtractor
     private IEnumerable<string> DeclaredCodecNames() => _layout.Types
         .Select(type => DeclaredCodecs.In(_compilation).Find(type, out _)).OfType<INamedTypeSymbol>()
         .Select(RuntimeTypes.KeyOf).OrderBy(static name => name, StringComparer.Ordinal);
+
+    private IEnumerable<string> FindMutableParts()
+    {
+        foreach (var (type, shape) in _layout.Shapes.Where(static laidOut => laidOut.Type.IsReferenceType))
+        {
+            foreach (var member in shape.Members.Where(static member => member.IsMutable))
+                yield return $"'{type.Name}.{member.Symbol.Name}' can be set; make it a property with an init accessor";
+        }
+
+        foreach (var array in _layout.Types.OfType<IArrayTypeSymbol>())
+            yield return $"the items of an array can be set; use ImmutableArray<{RuntimeTypes.InMessage(array.ElementType)}>";
+    }
 
     private IEnumerable<ForeignClass> ForeignClasses() =>
         from laidOut in _layout.Shapes

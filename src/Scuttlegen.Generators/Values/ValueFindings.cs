@@ -9,7 +9,8 @@ namespace Scuttlegen.Generators.Values;
 internal sealed class ValueFindings(Compilation compilation, AnalyzerOptions options)
 {
     private const string Unordered = "its bytes do not sort as its values do, so another value could win; "
-        + "hold a number, a string or a time, or pass a codec with the right order to ValueCodec.Provide";
+        + "hold a long, decimal, string or DateTime, or a record of unsigned numbers, "
+        + "or pass a codec with the right order to ValueCodec.Provide";
 
     private readonly PrivateFields _privateFields = new(compilation, options);
     private readonly Lazy<ILookup<string, string>> _generated = new(() =>
@@ -23,7 +24,8 @@ internal sealed class ValueFindings(Compilation compilation, AnalyzerOptions opt
 
     private ProjectUses Uses => ProjectUses.Of(compilation);
 
-    public IEnumerable<Diagnostic> In(SyntaxTree file) => Report(Uses.In(file), FindRefusal);
+    public IEnumerable<Diagnostic> In(SyntaxTree file) => Report(Uses.In(file), FindRefusal)
+        .Concat(Report(Uses.In(file), use => ValueExtractor.Of(use.Type, compilation).MutablePart, Descriptors.MutableValue));
 
     public IEnumerable<Diagnostic> OfStore(INamedTypeSymbol store)
     {
@@ -38,14 +40,15 @@ internal sealed class ValueFindings(Compilation compilation, AnalyzerOptions opt
         Report(Uses.All, use => FindRefusal(use) is null ? FindUnseen(use.Type) ?? FindDerived(use.Type) : null);
 
     /// <summary>Reports each type once, and at its CRDT if the project names that.</summary>
-    private IEnumerable<Diagnostic> Report(IEnumerable<PlacedUse> uses, Func<ValueUse, string?> findReason) =>
+    private IEnumerable<Diagnostic> Report(
+        IEnumerable<PlacedUse> uses, Func<ValueUse, string?> findReason, DiagnosticDescriptor? rule = null) =>
         from placed in uses
         where placed.Use.IsHeld
         let reason = findReason(placed.Use)
         where reason is not null && !IsProvided(placed.Use.Type)
         where placed.IsDirect || !Uses.Of(placed.Use.Type, placed.Use.Role).Any(static other => other.IsDirect)
         group placed.Place by (Type: RuntimeTypes.InMessage(placed.Use.Type), Reason: reason) into same
-        select Diagnostic.Create(Descriptors.UnsupportedValue, same.First(), same.Key.Type, same.Key.Reason);
+        select Diagnostic.Create(rule ?? Descriptors.UnsupportedValue, same.First(), same.Key.Type, same.Key.Reason);
 
     private bool IsProvided(ITypeSymbol type) =>
         Uses.Provides(type, ValueRole.ProvidedItself) || Uses.Provides(type, ValueRole.ProvidedCodec);

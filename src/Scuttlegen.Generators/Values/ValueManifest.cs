@@ -58,7 +58,8 @@ internal static class ValueManifest
         select (entry.Key, Entry: new ManifestEntry(assembly.Name, NameOf(type), entry.Text)))
         .ToLookup(static found => found.Key, static found => found.Entry, StringComparer.Ordinal);
 
-    private static string NameOf(INamedTypeSymbol type) => TypeNames.InSignature(type.Arity > 0 ? type.ConstructUnboundGenericType() : type);
+    private static string NameOf(INamedTypeSymbol type) =>
+        TypeNames.InSignature(type.Arity > 0 ? type.ConstructUnboundGenericType() : type);
 
     private static bool CanBeNamed(INamedTypeSymbol type, Compilation compilation) => type.CanBeReferencedByName
         && new ValueLimits(compilation).FindUnnamed(type) is null

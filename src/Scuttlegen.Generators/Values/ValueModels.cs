@@ -23,6 +23,9 @@ internal sealed record ValueModel(string Key, string Type, EquatableArray<string
     /// <summary>Equal for codecs with equal bytes: the layout, and the declared codecs in it.</summary>
     public string Signature { get; init; } = "";
 
+    /// <summary>How a value can change while a CRDT holds it, and the way out; <see langword="null"/> if it cannot.</summary>
+    public string? MutablePart { get; init; }
+
     public bool SortsByValue { get; init; }
 
     public EquatableArray<ForeignClass> ForeignClasses { get; init; }

@@ -13,7 +13,7 @@ internal interface IFlushedAtExit
     void ReportUnflushed();
 }
 
-/// <summary>Flushes the open stores when the process ends. It disposes none, because the program's own handlers may still dispatch.</summary>
+/// <summary>Flushes the open stores when the process ends. It disposes none, because other handlers may still dispatch.</summary>
 internal static class ProcessEnd
 {
     // Weakly, so that a store which nobody uses can be collected.

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Scuttlegen;
 
-/// <summary>The log of a program that has configured none. It prints each warning and error once, and never makes its caller wait.</summary>
+/// <summary>The log of a program that has configured none. It prints each warning and error once, and never blocks its caller.</summary>
 /// <param name="findOutput">Returns the stream to print to.</param>
 internal sealed class LastResortLog(Func<TextWriter> findOutput) : ILoggerFactory
 {

@@ -13,7 +13,8 @@ internal sealed class OnlyCopyWatch<TState>(Replica<TState> replica, ILogger log
     private ulong _settled;
 
     // On a medium such as NATS, a connection does not show that any peer listens.
-    private bool HasListener => replica.Context is { IsConnected: true } context && (!context.ReachesEveryPeer || context.Members.Count > 0);
+    private bool HasListener =>
+        replica.Context is { IsConnected: true } context && (!context.ReachesEveryPeer || context.Members.Count > 0);
 
     public override void TurnStored(TimeSpan now)
     {

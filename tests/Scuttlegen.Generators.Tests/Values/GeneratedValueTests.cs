@@ -47,6 +47,8 @@ public sealed class GeneratedValueTests
     [InlineData(Card, "return Hex(default(ImmutableArray<Card>));", "80")]
     [InlineData(Card, "return Hex((new Card(1), 2)) + Hex<(Card? A, int B)>((null, 2));", "8281010282F602")]
     [InlineData("public sealed record Note(string Text);", "return GSet<Note>.Empty.Add(new(new('\\ud83d', 50000))).Value.Count;", "1")]
+    [InlineData(Card, "return new[] { new Card(1) }.Select(Hex).Single();", "8101")]
+    [InlineData(Card, "return Count(new Card(1)); static int Count<T>(T x) where T : notnull => GSet<T>.Empty.Add(x).Value.Count;", "1")]
     [InlineData("", "return MaxRegister<DateTime>.Empty.Raise(new(2030, 1, 1)).Value.Raise(new(1, 1, 1)).Value.Value.Year;", "2030")]
     [InlineData("public sealed record Id { private Id(int n) => N = n; public int N { get; } public static Id Of(int n) => new(n); }",
         "return Hex(Id.Of(5));", "8105")]
@@ -85,6 +87,16 @@ public sealed class GeneratedValueTests
         AssertWarns(build, "its bytes do not sort as its values do");
         var refusal = Assert.Throws<UnsupportedValueTypeException>(() => build.Call<object>("Run"));
         Assert.Contains("do not sort", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("public sealed class Card { public int Rank { get; set; } }", "'Card.Rank' can be set")]
+    [InlineData("public sealed record Card(int[]? Ranks = null);", "use ImmutableArray<int>")]
+    public async Task A_mutable_type_gets_a_codec_and_a_warning(string declaration, string reason)
+    {
+        var build = await TwoProjects.Build("", ProgramOf(declaration, "return GSet<Card>.Empty.Add(new()).Value.Count;"));
+        AssertWarns(build, reason, "SCUT3032");
+        Assert.Equal(1, build.Call<object>("Run"));
     }
 
     [Fact]
@@ -127,7 +139,8 @@ public sealed class GeneratedValueTests
             public abstract record Move { private Move() { } public sealed record Pass : Move; }
             public sealed record Game(GSet<Card> Cards, GSet<Move> Moves);
             """;
-        const string Body = "var old = new CborReader([0x81, 3]); return Hex(ValueCodec<Card>.Default.Read(ref old)) + Hex<Move>(new Move.Pass());";
+        const string Body = "var old = new CborReader([0x81, 3]); "
+            + "return Hex(ValueCodec<Card>.Default.Read(ref old)) + Hex<Move>(new Move.Pass());";
         var build = await TwoProjects.Build(Domain, ProgramOf("", Body));
         Assert.Empty(build.Findings);
         Start(build, isDomainFirst);
@@ -204,10 +217,10 @@ public sealed class GeneratedValueTests
         System.Runtime.CompilerServices.RuntimeHelpers.RunModuleConstructor(first.ManifestModule.ModuleHandle);
     }
 
-    private static void AssertWarns(TwoProjects build, string reason)
+    private static void AssertWarns(TwoProjects build, string reason, string id = "SCUT3031")
     {
         var found = Assert.Single(build.Findings);
-        Assert.Equal(("SCUT3031", DiagnosticSeverity.Warning), (found.Id, found.Severity));
+        Assert.Equal((id, DiagnosticSeverity.Warning), (found.Id, found.Severity));
         Assert.Contains(reason, found.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 
