@@ -16,11 +16,6 @@ internal interface IStoreService : IAsyncDisposable
     {
     }
 
-    /// <summary>Called when the process ends without closing the store, after its flush.</summary>
-    void ProcessEnds()
-    {
-    }
-
     /// <summary>Completes when the service has passed on all that is durable.</summary>
     ValueTask FlushAsync(CancellationToken cancellationToken) => default;
 

@@ -41,19 +41,16 @@ internal static class ProcessEnd
     public static void Forget(IFlushedAtExit store) => Open.Remove(store);
 
     /// <summary>Flushes the action of a handler that runs after this one. Nothing else would.</summary>
-    public static void NoteDispatch(IFlushedAtExit store)
+    public static void NoteDispatch()
     {
-        if (_endingThread is { } ending && ending == Thread.CurrentThread && _timeLeft > TimeSpan.Zero) Flush([store]);
+        if (_endingThread is { } ending && ending == Thread.CurrentThread && _timeLeft > TimeSpan.Zero) FlushAll();
     }
 
     private static void FlushAll()
     {
         _endingThread = Thread.CurrentThread;
-        Flush([.. Open.Select(static entry => entry.Key)]);
-    }
+        var stores = Open.Select(static entry => entry.Key).ToArray();
 
-    private static void Flush(IFlushedAtExit[] stores)
-    {
         // On other threads, because the caller of Environment.Exit may hold a store's lock for ever.
         var began = TimeProvider.System.GetTimestamp();
         var flushes = Array.ConvertAll(stores, static store => Task.Run(store.FlushAtExitAsync));

@@ -70,7 +70,6 @@ internal sealed partial class StoreDriver<TState>
         SignalProgress();
         await StepAsync(_notifier.DisposeAsync).ConfigureAwait(false);
         if (MetricsSupport.IsOn) StoreMetrics.Remove(this);
-        if (!OperatingSystem.IsBrowser()) ProcessEnd.Forget(this);
         if (Options.LoggerFactory is LastResortLog log) await log.WhenPrintedAsync().ConfigureAwait(false);
 
         Task AwaitAsync(Task task) => StepAsync(() => new ValueTask(task));

@@ -136,7 +136,7 @@ internal sealed partial class StoreDriver<TState>
     private void EndDispatch()
     {
         _notifier.TellImmediateSubscribers();
-        if (!OperatingSystem.IsBrowser()) ProcessEnd.NoteDispatch(this);
+        if (!OperatingSystem.IsBrowser()) ProcessEnd.NoteDispatch();
     }
 
     private StoreBusyException TooBusy() => new(

@@ -23,7 +23,6 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     private readonly ISigner? _signer;
     private readonly IRoomCipher? _cipher;
     private readonly ILogger _logger;
-    private bool _hasLoggedLostWrite;
     private readonly TimeProvider _time;
     private readonly long _startedAt;
     private readonly Inbox _inbox;
@@ -173,7 +172,6 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         }
 
         if (MetricsSupport.IsOn) StartMetrics();
-        if (!OperatingSystem.IsBrowser()) ProcessEnd.Watch(this);
         _wakeup.Set();
     }
 
@@ -261,8 +259,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     /// </summary>
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
-        var next = WhenHandedOverAsync();
-        while (true)
+        for (var next = WhenHandedOverAsync(); ;)
         {
             await next.WaitAsync(cancellationToken).ConfigureAwait(false);
             if (_connection.Link is { IsConnecting: true } first)
@@ -342,7 +339,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     public async ValueTask DisposeAsync() => await _closing.Value.ConfigureAwait(false);
 
     /// <summary>Completes when all dispatched actions are durable, and the sender has sent or dropped their frames.</summary>
-    private Task WhenHandedOverAsync()
+    public Task WhenHandedOverAsync()
     {
         using (_gate.Enter())
         {
@@ -414,9 +411,6 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         }
 
         events.Clear();
-        if (_hasLoggedLostWrite || _replica.Parts.Timeline.LostWrite is not { } lost) return;
-        _hasLoggedLostWrite = true;
-        _logger.WriteLost(lost);
     }
 
     /// <summary>Stops the store for good because of an exception, and tells all callers that wait. Needs the lock.</summary>

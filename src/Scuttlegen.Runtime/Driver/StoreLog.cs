@@ -67,6 +67,13 @@ internal static partial class StoreLog
     public static partial void NotFlushedAtExit(this ILogger logger);
 
     [LoggerMessage(
+        1117,
+        LogLevel.Warning,
+        "The genesis makes other peers readers, but the state has no roles, so everybody may write. "
+        + "Give the state a property of the type AccessControl.")]
+    public static partial void RolesIgnored(this ILogger logger);
+
+    [LoggerMessage(
         1120,
         LogLevel.Warning,
         "The store is registered twice for the room '{Room}'. The last registration that sets options counts. "

@@ -55,6 +55,8 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
     public (SyncTracker<TState> Tracker, PresenceModule Presence) AtStart(ITransport? transport)
     {
         var options = replica.Context.Options;
+        var hasNoRoles = replica.Table is { TakesGenesis: false, IsKeeper: false };
+        if (hasNoRoles && options.Genesis?.DefaultRole == AccessRole.Reader) logger.RolesIgnored();
         var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger)
         {
             DismissesBefore = options.DismissesEarlierRejections ? options.TimeProvider.GetUtcNow() : null,
@@ -94,5 +96,9 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         if (_onlyCopy is not null) yield return _onlyCopy.CreateService(driver, archiver);
         if (driver.Options.Cuts is { } cuts) yield return new CutSchedule<TState>(driver, cuts, logger);
         if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
+        if (OperatingSystem.IsBrowser()) yield break;
+        var exit = new ExitFlush<TState>(driver, () => _onlyCopy?.Check(driver, archiver), logger);
+        ProcessEnd.Watch(exit);
+        yield return exit;
     }
 }

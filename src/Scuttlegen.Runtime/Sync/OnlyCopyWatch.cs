@@ -22,22 +22,24 @@ internal sealed class OnlyCopyWatch<TState>(Replica<TState> replica, ILogger log
     }
 
     /// <summary>The service has to follow the archiver, which adds the last updates when the store closes.</summary>
-    public IStoreService CreateService(StoreDriver<TState> driver, Archiver? archiver) => new AtEnd(() => driver.Use(_ => Check(archiver)));
+    public IStoreService CreateService(StoreDriver<TState> driver, Archiver? archiver) => new AtClosing(() => Check(driver, archiver));
 
-    /// <returns>Whether all is well.</returns>
-    private bool Check(Archiver? archiver)
+    /// <summary>Warns of the updates that nobody else has, each once. Takes the lock.</summary>
+    public void Check(StoreDriver<TState> driver, Archiver? archiver)
+    {
+        var unsent = driver.Use(_ => TakeUnsent(archiver));
+        if (unsent > 0) logger.OnlyCopyDropped(unsent);
+    }
+
+    private ulong TakeUnsent(Archiver? archiver)
     {
         var unsent = replica.WrittenCount - Math.Min(_settled, replica.WrittenCount);
         _settled = replica.WrittenCount;
-        if (unsent == 0 || archiver?.EndOf(replica.Self).Sequence >= replica.LastOwnSequence) return true;
-        logger.OnlyCopyDropped(unsent);
-        return false;
+        return archiver?.EndOf(replica.Self).Sequence >= replica.LastOwnSequence ? 0 : unsent;
     }
 
-    private sealed class AtEnd(Action check) : IStoreService
+    private sealed class AtClosing(Action check) : IStoreService
     {
-        public void ProcessEnds() => check();
-
         public ValueTask DisposeAsync()
         {
             check();

@@ -7,6 +7,15 @@ namespace Scuttlegen.Sync;
 internal sealed class ProblemLog(ILogger logger)
 {
     private StoreProblem[] _logged = [];
+    private bool _hasLoggedLostWrite;
+
+    /// <summary>Logs the first write that a reducer has lost.</summary>
+    public void NoteLostWrite(string? reason)
+    {
+        if (reason is null || _hasLoggedLostWrite) return;
+        _hasLoggedLostWrite = true;
+        logger.WriteLost(reason);
+    }
 
     public void Note(StoreHealth health)
     {

@@ -5,6 +5,8 @@ namespace Scuttlegen.Sync;
 /// <summary>The log messages about the sync status. Never change the id of a message.</summary>
 internal static partial class SyncLog
 {
+    private const string WhoMeets = "Peers meet only if their stores have the same Name, the same Room and one shared Genesis.";
+
     [LoggerMessage(1140, LogLevel.Warning, "The stored sync status cannot be read under the key '{Key}', and is left out: {Reason}")]
     public static partial void StatusNotRead(this ILogger logger, string key, string reason);
 
@@ -17,15 +19,16 @@ internal static partial class SyncLog
     [LoggerMessage(
         1143,
         LogLevel.Warning,
-        "The store ends with {Count} of its own updates only in memory. It has heard of no peer or archive that could take them, "
-        + "so they are probably lost. To keep them, add UseSqlite(path), or UseIndexedDb() in a browser.")]
+        "The store ends with {Count} of its own updates only in memory. No peer or archive has answered, so they are lost unless one was "
+        + "listening. Add UseSqlite to keep them here, or an archive for peers that come later. To wait for a peer, call "
+        + "Sync.WhenUpToDateAsync. " + WhoMeets)]
     public static partial void OnlyCopyDropped(this ILogger logger, ulong count);
 
     [LoggerMessage(
         1144,
         LogLevel.Warning,
         "The first sync needs an answer from another peer or an archive, and is still awaited. {Detail} "
-        + "If this peer may be alone, give its transport an archive, or cancel the wait.")]
+        + "If this peer may be alone, give its transport an archive, or cancel the wait. " + WhoMeets)]
     public static partial void FirstSyncAwaited(this ILogger logger, string detail);
 
     [LoggerMessage(1148, LogLevel.Error, "The store has a serious problem ({Problem}): {Detail}")]

@@ -233,6 +233,7 @@ internal sealed class SyncTracker<TState> : Module
         if (_archiver is { Answers: true } && !Contact.ArchiveAnswers && _replica.Context.IsConnected) NoteArchive(_archiver);
         Update();
         Contact.AskIfNeeded();
+        _log.NoteLostWrite(_replica.Parts.Timeline.LostWrite);
         if (now - _sampled.At >= SampleInterval || _replica.Context.IsClosing) Sample();
         if (now < Deadline) return;
         var former = _written.Source;

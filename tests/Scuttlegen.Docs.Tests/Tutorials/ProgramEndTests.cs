@@ -47,7 +47,7 @@ public sealed class ProgramEndTests(ProgramEndTests.BuiltProgram program) : ICla
 
     [Theory]
     [InlineData("throw", "at TallyStore.Add(")]
-    [InlineData("alone", "To keep them, add UseSqlite")]
+    [InlineData("alone", "Add UseSqlite to keep them")]
     [InlineData("locked", "The process ends before the store has stored")]
     public async Task A_problem_is_printed(string mode, string message) =>
         Assert.Contains(message, (await RunAsync(mode)).Errors, StringComparison.Ordinal);

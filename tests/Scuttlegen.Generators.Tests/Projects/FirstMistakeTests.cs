@@ -148,6 +148,17 @@ public sealed class FirstMistakeTests : IDisposable
     }
 
     [Theory]
+    [InlineData(AccessRole.Reader, 1)]
+    [InlineData(AccessRole.None, 0)]
+    public async Task Readers_in_a_store_without_roles_are_reported(AccessRole role, int warnings)
+    {
+        using var key = Ed25519Key.Create();
+        var genesis = Genesis.Create(key.Peer, "board", role);
+        await using var store = await OpenAsync(await At.Value, o => o.UseEd25519(key) with { Genesis = genesis });
+        Assert.Equal(warnings, _log.Count(LogLevel.Warning, "everybody may write"));
+    }
+
+    [Theory]
     [InlineData("[new(\"Ann\", null!)]", "Player.Role")]
     [InlineData("[null!]", "Lobby.Players")]
     public async Task A_null_in_a_state_is_named(string players, string member)

@@ -861,6 +861,8 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
 
         public override global::Scuttlegen.AccessRole RoleIn(global::Shop.Notes state, global::Scuttlegen.PeerId peer) => state.Access.RoleOf(peer);
 
+        public override bool LacksOwnerIn(global::Shop.Notes state) => state.Access.RootOwner is null;
+
         public override bool IsRevokedIn(global::Shop.Notes state, global::Scuttlegen.PeerId peer) => state.Access.IsRemoved(peer) || (state.Access.Grants.TryGetValue(state.Access.PersonOf(peer).Id, out var grant) && grant.Role == global::Scuttlegen.AccessRole.None);
     }
 

@@ -21,12 +21,22 @@ partial class NotesStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(3);
-            global::Scuttlegen.Wire.CborCodec.Write<global::Scuttlegen.AccessControl>(ref writer, value.Access);
-            writer.WriteString(value.Text);
-            if (value.Knock is null)
-                writer.WriteNull();
-            else
-                writer.WriteString(value.Knock);
+            var member = "";
+            try
+            {
+                member = "Access";
+                global::Scuttlegen.Wire.CborCodec.Write<global::Scuttlegen.AccessControl>(ref writer, value.Access);
+                member = "Text";
+                writer.WriteString(value.Text);
+                if (value.Knock is null)
+                    writer.WriteNull();
+                else
+                    writer.WriteString(value.Knock);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Notes", member);
+            }
         }
 
         public static global::Shop.Notes ReadNotes(ref global::Scuttlegen.Wire.CborReader reader)

@@ -21,16 +21,26 @@ partial class ShopStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(4);
-            WriteCart(ref writer, value.Cart);
-            if (value.Saved is null)
-                writer.WriteNull();
-            else
-                WriteCart(ref writer, value.Saved);
-            writer.WriteInt32(value.Total);
-            if (value.Winner is null)
-                writer.WriteNull();
-            else
-                writer.WriteString(value.Winner);
+            var member = "";
+            try
+            {
+                member = "Cart";
+                WriteCart(ref writer, value.Cart);
+                member = "Saved";
+                if (value.Saved is null)
+                    writer.WriteNull();
+                else
+                    WriteCart(ref writer, value.Saved);
+                writer.WriteInt32(value.Total);
+                if (value.Winner is null)
+                    writer.WriteNull();
+                else
+                    writer.WriteString(value.Winner);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Shop", member);
+            }
         }
 
         public static global::Shop.Shop ReadShop(ref global::Scuttlegen.Wire.CborReader reader)
@@ -50,7 +60,16 @@ partial class ShopStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(1);
-            WriteImmutableListOfLine(ref writer, value.Lines);
+            var member = "";
+            try
+            {
+                member = "Lines";
+                WriteImmutableListOfLine(ref writer, value.Lines);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Cart", member);
+            }
         }
 
         public static global::Shop.Cart ReadCart(ref global::Scuttlegen.Wire.CborReader reader)
@@ -67,8 +86,17 @@ partial class ShopStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(2);
-            writer.WriteGuid(value.Id);
-            writer.WriteString(value.Name);
+            var member = "";
+            try
+            {
+                writer.WriteGuid(value.Id);
+                member = "Name";
+                writer.WriteString(value.Name);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Line", member);
+            }
         }
 
         public static global::Shop.Line ReadLine(ref global::Scuttlegen.Wire.CborReader reader)

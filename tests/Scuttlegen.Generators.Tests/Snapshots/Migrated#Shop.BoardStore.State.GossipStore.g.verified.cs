@@ -21,7 +21,16 @@ partial class BoardStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(1);
-            WriteImmutableListOfCard(ref writer, value.Cards);
+            var member = "";
+            try
+            {
+                member = "Cards";
+                WriteImmutableListOfCard(ref writer, value.Cards);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Board", member);
+            }
         }
 
         public static global::Shop.Board ReadBoard(ref global::Scuttlegen.Wire.CborReader reader)
@@ -39,8 +48,17 @@ partial class BoardStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(2);
-            writer.WriteString(value.Text);
-            writer.WriteInt32(value.Stars);
+            var member = "";
+            try
+            {
+                member = "Text";
+                writer.WriteString(value.Text);
+                writer.WriteInt32(value.Stars);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Card", member);
+            }
         }
 
         public static global::Shop.Card ReadCard(ref global::Scuttlegen.Wire.CborReader reader)

@@ -190,15 +190,24 @@ partial record Product : global::Scuttlegen.Tables.IRow<global::Shop.Product>
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(6);
-            writer.WriteInt32(value.Id);
-            writer.WriteString(value.Name);
-            writer.WriteInt32(value.Group);
-            writer.WriteDecimal(value.Price);
-            if (value.Code is null)
-                writer.WriteNull();
-            else
-                writer.WriteString(value.Code);
-            writer.WriteBoolean(value.IsApproved);
+            var member = "";
+            try
+            {
+                writer.WriteInt32(value.Id);
+                member = "Name";
+                writer.WriteString(value.Name);
+                writer.WriteInt32(value.Group);
+                writer.WriteDecimal(value.Price);
+                if (value.Code is null)
+                    writer.WriteNull();
+                else
+                    writer.WriteString(value.Code);
+                writer.WriteBoolean(value.IsApproved);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Product", member);
+            }
         }
 
         public static global::Shop.Product ReadProduct(ref global::Scuttlegen.Wire.CborReader reader)

@@ -21,7 +21,16 @@ partial class StockStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(1);
-            global::Scuttlegen.Wire.CborCodec.Write<global::Scuttlegen.Tables.Table<int, global::Shop.Product>>(ref writer, value.Products);
+            var member = "";
+            try
+            {
+                member = "Products";
+                global::Scuttlegen.Wire.CborCodec.Write<global::Scuttlegen.Tables.Table<int, global::Shop.Product>>(ref writer, value.Products);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Stock", member);
+            }
         }
 
         public static global::Shop.Stock ReadStock(ref global::Scuttlegen.Wire.CborReader reader)
@@ -38,15 +47,24 @@ partial class StockStore
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             writer.WriteArrayHeader(6);
-            writer.WriteInt32(value.Id);
-            writer.WriteString(value.Name);
-            writer.WriteInt32(value.Group);
-            writer.WriteDecimal(value.Price);
-            if (value.Code is null)
-                writer.WriteNull();
-            else
-                writer.WriteString(value.Code);
-            writer.WriteBoolean(value.IsApproved);
+            var member = "";
+            try
+            {
+                writer.WriteInt32(value.Id);
+                member = "Name";
+                writer.WriteString(value.Name);
+                writer.WriteInt32(value.Group);
+                writer.WriteDecimal(value.Price);
+                if (value.Code is null)
+                    writer.WriteNull();
+                else
+                    writer.WriteString(value.Code);
+                writer.WriteBoolean(value.IsApproved);
+            }
+            catch (global::System.ArgumentNullException e) when (e.ParamName == "value")
+            {
+                throw global::Scuttlegen.Wire.CborCodec.NullIn("Shop.Product", member);
+            }
         }
 
         public static global::Shop.Product ReadProduct(ref global::Scuttlegen.Wire.CborReader reader)
