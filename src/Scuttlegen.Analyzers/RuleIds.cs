@@ -15,6 +15,9 @@ internal static class RuleIds
     public const string GuardTrustsName = "SCUT0041";
     public const string GuardComparesDevice = "SCUT0042";
     public const string GuardTrustsClock = "SCUT0043";
+    public const string DiscardedResult = "SCUT0044";
+    public const string AsyncSubscriber = "SCUT0045";
+    public const string RepeatedContext = "SCUT0046";
 
     public const string ClockRead = "SCUT1001";
     public const string Randomness = "SCUT1002";
@@ -67,6 +70,11 @@ internal static class RuleIds
     public const string IgnoredInitializer = "SCUT4018";
     public const string GuardedEdit = "SCUT4019";
     public const string RevokedEdit = "SCUT4020";
+    public const string IgnoredInitial = "SCUT4022";
+    public const string StructDefaults = "SCUT4023";
+    public const string AccessReplaced = "SCUT4024";
+    public const string CountedId = "SCUT4025";
+    public const string ActionIndex = "SCUT4026";
 
     public const string CommutesUnproven = "SCUT5001";
     public const string CommutesCouldBeDeclared = "SCUT5002";

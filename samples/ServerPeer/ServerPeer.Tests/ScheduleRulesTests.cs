@@ -7,7 +7,9 @@ public sealed class ScheduleRulesTests
 {
     private static readonly RoomBooked Tea = new(Guid.NewGuid(), "Blue", new DateOnly(2030, 5, 1), 10, "Tea");
 
-    private static Schedule Book(Schedule state, RoomBooked action) => ScheduleRules.Book(state, action, ReplayContextFactory.Create());
+    private readonly Func<ReplayContext> _next = ReplayContextFactory.CreateSequence();
+
+    private Schedule Book(Schedule state, RoomBooked action) => ScheduleRules.Book(state, action, _next());
 
     [Fact]
     public void The_first_booking_of_an_hour_gets_the_room()
@@ -42,7 +44,7 @@ public sealed class ScheduleRulesTests
         Assert.True(ScheduleRules.IsNew(Schedule.Initial, Tea));
         Assert.False(ScheduleRules.IsNew(booked, Tea));
 
-        var confirmed = ScheduleRules.Confirm(booked, new BookingConfirmed(Tea.Id), ReplayContextFactory.Create());
+        var confirmed = ScheduleRules.Confirm(booked, new BookingConfirmed(Tea.Id), _next());
         Assert.True(ScheduleRules.IsOpen(booked, new BookingConfirmed(Tea.Id)));
         Assert.False(ScheduleRules.IsOpen(confirmed, new BookingConfirmed(Tea.Id)));
 

@@ -46,8 +46,7 @@ public sealed class IgnoredInitializerRule : DiagnosticAnalyzer
         if (FirstValues.Of(member, context.Compilation, context.CancellationToken) is not { GivesValue: false, Empties: [_, ..] } first)
             return;
 
-        var isError = first.IsOfStore && CheckLevel.Of(context.Options.AnalyzerConfigOptionsProvider) >= 7;
-        var severity = isError ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
+        var severity = RuleDescriptor.SeverityAtLevel07(first.IsOfStore, context.Options);
         context.ReportDiagnostic(Diagnostic.Create(
             Descriptor, member.Locations[0], severity, additionalLocations: null, properties: null,
             member.ContainingType.Name, member.Name, first.Empties[0].State.Name));

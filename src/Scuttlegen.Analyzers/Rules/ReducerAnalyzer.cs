@@ -17,7 +17,10 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
 
     private static readonly ImmutableArray<ReducerRule> Rules =
     [
+        new AccessReplacedRule(),
+        new ActionIndexRule(),
         new ClaimedIdentityRule(),
+        new CountedIdRule(),
         new CrdtReplacedRule(),
         new DeviceClockRule(),
         new DeviceKeyRule(),

@@ -44,6 +44,10 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
 
         public Commutation.ReducerIndex Reducers => Commutation.ReducerIndex.For(context.Compilation);
 
+        public Compilation Compilation => context.Compilation;
+
+        public AnalyzerOptions Options => context.Options;
+
         public CancellationToken Cancellation => context.CancellationToken;
 
         public List<(IOperation Operation, Frame Frame)> SourcesOf(IOperation value, Frame frame) => Values.SourcesOf(value, frame, Cancellation);

@@ -54,10 +54,7 @@ internal sealed class FirstValues(IPropertySymbol member, Bodies bodies, Cancell
     private bool MakesState => GivesValue || Empties.Count > 0;
 
     private static IEnumerable<ISymbol> ReducersAndTheirStates(Compilation compilation) =>
-        StateTypes.TypesIn(compilation.Assembly.GlobalNamespace)
-            .SelectMany(static type => type.GetMembers().OfType<IMethodSymbol>())
-            .Where(static method => method.Parameters.Length > 0 && Marks.Has(method, "ReducerAttribute"))
-            .SelectMany(static reducer => new ISymbol[] { reducer, reducer.Parameters[0].Type });
+        Marks.ReducersIn(compilation).SelectMany(static reducer => new ISymbol[] { reducer, reducer.Parameters[0].Type });
 
     private void Read(IEnumerable<ISymbol> roots)
     {

@@ -14,7 +14,7 @@ namespace Scuttlegen.CodeFixes;
 [Shared]
 public sealed class IgnoredInitializerFix() : SinkFix(RuleIds.IgnoredInitializer)
 {
-    private const string Title = "Begin with 'Initial' (changes how old logs replay; to avoid that, use a reducer with 'Since')";
+    private const string Title = "Begin with 'Initial' " + ReplayNote.OfInitial;
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {

@@ -14,7 +14,7 @@ namespace Scuttlegen.CodeFixes;
 [Shared]
 public sealed class SecondWriteFix() : SinkFix(RuleIds.SecondWrite)
 {
-    private const string Title = "Pass the context (changes how old logs replay, unless this is a new reducer with 'Since')";
+    private const string Title = "Pass the context " + ReplayNote.OfReducer;
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {

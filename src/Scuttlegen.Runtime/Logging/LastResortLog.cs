@@ -37,7 +37,7 @@ internal sealed class LastResortLog(Func<TextWriter> findOutput) : ILoggerFactor
         {
             if (_printing.IsCompleted) return Task.CompletedTask;
             var left = LongestWait - TimeProvider.System.GetElapsedTime(_lastLineAt!.Value);
-            return left > TimeSpan.Zero ? Task.WhenAny(_printing, Task.Delay(left)) : Task.CompletedTask;
+            return left > TimeSpan.Zero ? Task.WhenAny(_printing, Task.Delay(left, TimeProvider.System)) : Task.CompletedTask;
         }
     }
 

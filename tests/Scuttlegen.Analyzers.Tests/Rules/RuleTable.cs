@@ -109,10 +109,18 @@ public sealed class RuleTable
     private static readonly string[] OfLevel07 = [RuleIds.ClockOrder];
 
     /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
-    private static readonly string[] NeverRaised = ["SCUT3031", RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit];
+    private static readonly string[] NeverRaised =
+    [
+        "SCUT3031", RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
+        RuleIds.CountedId, RuleIds.ActionIndex,
+    ];
 
     /// <summary>These choose the severity of each finding, so no level or preset names them.</summary>
-    private static readonly string[] SelfRaising = [RuleIds.RuntimeVersion, RuleIds.IgnoredInitializer];
+    private static readonly string[] SelfRaising =
+    [
+        RuleIds.RuntimeVersion, RuleIds.IgnoredInitializer, RuleIds.DiscardedResult, RuleIds.IgnoredInitial, RuleIds.StructDefaults,
+        RuleIds.AccessReplaced,
+    ];
 
     /// <summary>The store decides how severe these are, so no preset names them.</summary>
     private static readonly HashSet<string> OnGuards =

@@ -10,7 +10,7 @@ internal static class CrdtProgram
     public const string File = "App.cs";
 
     private const string Usings = "using System; using System.Collections.Immutable; using System.Linq; using System.Threading.Tasks; "
-        + "using Scuttlegen; using Scuttlegen.Crdt; ";
+        + "using Scuttlegen; using Scuttlegen.Crdt; using Scuttlegen.Testing; ";
 
     /// <param name="types">The declarations.</param>
     /// <param name="run">The statements that <see cref="RunAsync"/> runs. They return a string.</param>
@@ -21,6 +21,15 @@ internal static class CrdtProgram
 
     public static async Task AssertCleanAsync(this Application application) =>
         Assert.Equal("", string.Join('\n', (await application.FindAsync()).Where(static one => one.Severity > DiagnosticSeverity.Info)));
+
+    /// <summary>Asserts that the program gives the right result only after the fix of a rule, and that it is clean then.</summary>
+    public static async Task AssertFixGivesAsync(this Application application, string rule, string right)
+    {
+        Assert.NotEqual(right, await application.RunAsync());
+        Assert.NotEqual(0, await application.FixAllAsync(rule));
+        await application.AssertCleanAsync();
+        Assert.Equal(right, await application.RunAsync());
+    }
 
     /// <summary>Asserts that the program compiles, and that the rules report exactly at the lines that end with their ids.</summary>
     public static async Task ReportsAtMarksAsync(string types, params string[] ids)

@@ -29,6 +29,7 @@ internal static class Programs
         .. Net100.References.All,
         MetadataReference.CreateFromFile(typeof(ReducerAttribute).Assembly.Location),
         MetadataReference.CreateFromFile(typeof(Crdt.Dot).Assembly.Location),
+        MetadataReference.CreateFromFile(typeof(Scuttlegen.Testing.ReplayContextFactory).Assembly.Location),
     ];
 
     public static CSharpParseOptions ParseOptions { get; } = CSharpParseOptions.Default.WithLanguageVersion(LanguageVersion.Preview).WithPreprocessorSymbols("DEBUG", "TRACE");

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+using Scuttlegen.Analyzers.State;
+
+namespace Scuttlegen.Analyzers.Rules;
+
+/// <summary>SCUT4022 and SCUT4023: a store does not begin with the values that its state declares.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
+{
+    private static readonly DiagnosticDescriptor Ignored = new(
+        RuleIds.IgnoredInitial,
+        "Initial state is ignored",
+        "The store does not begin with '{0}', because {1}; it needs a property 'public static {2} Initial' in '{2}'{3}; if old "
+            + "logs must replay as they did, set the values in a reducer with 'Since' instead",
+        RuleDescriptor.State,
+        DiagnosticSeverity.Warning,
+        isEnabledByDefault: true,
+        description: "A store begins with a static property or field of its state's own type, named Initial or Empty.",
+        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.IgnoredInitial));
+
+    private static readonly DiagnosticDescriptor Skipped = new(
+        RuleIds.StructDefaults,
+        "Struct state loses its default values",
+        "The struct '{0}' begins with zeros and nulls, because its constructor is not called; it needs a property 'public static "
+            + "{0} Initial => {1};'{2}; if old logs must replay as they did, set the values in a reducer with 'Since' instead",
+        RuleDescriptor.State,
+        DiagnosticSeverity.Warning,
+        isEnabledByDefault: true,
+        description: "The default of a struct runs no constructor or initializer, and 'new()' ignores optional parameters.",
+        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.StructDefaults));
+
+    /// <inheritdoc/>
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Ignored, Skipped];
+
+    /// <inheritdoc/>
+    public override void Initialize(AnalysisContext context)
+    {
+        context.EnableConcurrentExecution();
+        context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
+        context.RegisterCompilationStartAction(static start =>
+        {
+            if (start.Compilation.GetTypeByMetadataName("Scuttlegen.GossipStoreAttribute") is not null)
+                start.RegisterSymbolAction(Analyze, SymbolKind.NamedType);
+        });
+    }
+
+    private static void Analyze(SymbolAnalysisContext context)
+    {
+        if (FirstState.Of((INamedTypeSymbol)context.Symbol, context.Compilation, context.CancellationToken) is not { } first)
+            return;
+
+        // The right first value of the root may set its slices too.
+        if (Check(first.Root, first, context) || !first.IsComplete)
+            return;
+        foreach (var slice in first.Slices)
+            Check(slice, first, context);
+    }
+
+    private static bool Check(INamedTypeSymbol state, FirstState first, SymbolAnalysisContext context)
+    {
+        var use = first.Asks(state) ? "" : $", which '{first.Root.Name}.Initial' must use";
+        var initials = new IgnoredInitials(state, first);
+        if (initials.Find() is { } member)
+        {
+            var name = $"{member.ContainingType.Name}.{member.Name}";
+            Report(context, Ignored, member, initials.IsCertain(member), name, initials.ReasonFor(member), state.Name, use);
+            return true;
+        }
+
+        if (StructDefaults.FindSkipped(state, first) is not { } constructor)
+            return false;
+        var isCertain = first.Asks(state) && constructor.Parameters.All(static parameter => parameter.IsOptional);
+        var creation = constructor.Parameters is [var parameter, ..] ? $"new({parameter.Name}: …)" : "new()";
+        Report(context, Skipped, state, isCertain, state.Name, creation, use);
+        return true;
+    }
+
+    // Reported at the store, because an editor shows only the findings that arise in the file that it analyzes.
+    private static void Report(
+        SymbolAnalysisContext context, DiagnosticDescriptor rule, ISymbol cause, bool isCertain, params object[] words)
+    {
+        var severity = RuleDescriptor.SeverityAtLevel07(isCertain, context.Options);
+        var places = cause.Locations.Where(place => place.SourceTree is { } tree && context.Compilation.ContainsSyntaxTree(tree)).Take(1);
+        context.ReportDiagnostic(Diagnostic.Create(rule, context.Symbol.Locations[0], severity, places, properties: null, words));
+    }
+}

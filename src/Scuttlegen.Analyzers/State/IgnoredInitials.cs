@@ -1,0 +1,72 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace Scuttlegen.Analyzers.State;
+
+/// <summary>Finds members that look like the first value of a state or slice, but that the store does not begin with.</summary>
+internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
+{
+    private static readonly HashSet<string> NearNames = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "Default", "DefaultState", "CreateDefault", "Empty", "Init", "Start", "StartState", "Seed", "New", "Create",
+    };
+
+    private bool IsRoot => IsState(first.Root);
+
+    public ISymbol? Find()
+    {
+        // The root's code has chosen a value for this slice.
+        if (!first.Asks(state) && !first.ValuesOf(state).All(FirstState.IsBlank))
+            return null;
+        var inherited = state.BaseType?.GetMembers("Initial") ?? [];
+        return state.GetMembers().Concat(inherited).Concat(first.Store.GetMembers())
+            .Where(member => LooksInitial(member) && !first.Uses(member))
+            .OrderByDescending(static member => member.Name == "Initial")
+            .FirstOrDefault(MayDiffer);
+    }
+
+    /// <summary>Whether the member can only be meant as the store's first state.</summary>
+    public bool IsCertain(ISymbol member) =>
+        IsRoot && member.Name == "Initial" && IsState(member.ContainingType) && GivesState(member) && first.HasSource(state);
+
+    public string ReasonFor(ISymbol member) => member switch
+    {
+        _ when !IsState(member.ContainingType) => $"it is not declared in '{state.Name}'",
+        { Name: not "Initial" } => "its name is not 'Initial'",
+        IMethodSymbol => "it is a method",
+        { IsStatic: false } => "it is not static",
+        _ when !first.CanRead(member) => "it is not public",
+        _ when !GivesState(member) => $"its type is not '{state.Name}'",
+        _ => $"the first value of '{first.Root.Name}' does not use it",
+    };
+
+    private bool LooksInitial(ISymbol member)
+    {
+        if (member.IsImplicitlyDeclared || FirstState.TypeOf(member) is null)
+            return false;
+        if (member.Name == "Initial")
+            return GivesState(member) || (member.IsStatic && IsState(member.ContainingType));
+        if (first.StaticOf(state) is { Name: "Initial" } || !member.IsStatic)
+            return false;
+        var isNear = NearNames.Contains(member.Name) || member.Name.IndexOf("Initial", StringComparison.OrdinalIgnoreCase) >= 0;
+        return isNear && GivesState(member);
+    }
+
+    private bool GivesState(ISymbol member) => IsState(FirstState.TypeOf(member)) && member is not IMethodSymbol { Parameters.Length: > 0 };
+
+    private bool MayDiffer(ISymbol member) => first.HasSource(member.ContainingType)
+        ? first.CodeOf(member).Any(AddsContent)
+        : member.Name == "Initial";
+
+    // 'Default = new([], 0)' and 'Default => Empty' are the value with which the store begins anyway.
+    private bool AddsContent(IOperation part) => part switch
+    {
+        IArgumentOperation { ArgumentKind: ArgumentKind.Explicit, Parameter.IsOptional: true } or ISimpleAssignmentOperation => true,
+        { IsImplicit: true } => false,
+        { ConstantValue: { HasValue: true, Value: var constant } } => !StructDefaults.IsZero(constant),
+        IObjectCreationOperation { Type.IsValueType: true, Constructor.IsImplicitlyDeclared: true } => false,
+        _ => FirstState.MemberOf(part) is { Name: not "Empty" } member && !first.Uses(member),
+    };
+
+    private bool IsState(ITypeSymbol? type) => SymbolEqualityComparer.Default.Equals(type, state);
+}

@@ -1,0 +1,43 @@
+using System.Composition;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CodeFixes;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>Takes an id from the context, so that it stays the same wherever its update is ordered.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(CountedIdFix))]
+[Shared]
+public sealed class CountedIdFix() : SinkFix(RuleIds.CountedId)
+{
+    private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
+    {
+        if (sink is not ExpressionSyntax id || sink.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method)
+            yield break;
+        if (model.GetSymbolInfo(id, cancellation).Symbol is IParameterSymbol || IsRepeated(id, method))
+            yield break;
+        var type = model.GetTypeInfo(id, cancellation).ConvertedType?.SpecialType;
+        var route = new ContextRoute(model.Compilation, cancellation);
+        if (CallFor(type) is not { } call || route.NameAt(id, model) is not { } context)
+            yield break;
+
+        var limit = type == SpecialType.System_Int32 ? "; for more than about 1,000 items, use a Guid" : "";
+        var edit = new NodeEdit(id, old => SyntaxFactory.ParseExpression($"{context}.{call}").WithTriviaFrom(old));
+        yield return route.OfferOf($"Use a random id{limit} {ReplayNote.OfReducer}", "Scuttlegen.RandomId", [edit], method.Identifier.Text);
+    }
+
+    private static string? CallFor(SpecialType? type) => type switch
+    {
+        SpecialType.System_Int32 => "Next()",
+        SpecialType.System_Int64 => "NextInt64()",
+        SpecialType.System_UInt64 => "NextUInt64()",
+        SpecialType.System_String => "NewGuid().ToString()",
+        _ => null,
+    };
+
+    // A second copy would get another random value. The counter's own 'NextId + 1' is no copy.
+    private static bool IsRepeated(ExpressionSyntax id, MethodDeclarationSyntax method) => method.DescendantNodes()
+        .Any(other => other != id && SyntaxFactory.AreEquivalent(other, id) && other.Parent is not BinaryExpressionSyntax);
+}
