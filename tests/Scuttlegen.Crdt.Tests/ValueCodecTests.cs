@@ -104,7 +104,7 @@ public sealed class ValueCodecTests
     {
         var refused = Assert.Throws<UnsupportedValueTypeException>(() => ORSet<object>.Empty.Add(new object(), Peers.Dot(0, 1)));
         Assert.Equal(typeof(object), refused.ValueType);
-        Assert.Contains("System.Version", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("System.Object", refused.Message, StringComparison.Ordinal);
         Assert.Contains("SCUT3031", refused.Message, StringComparison.Ordinal);
         Assert.Throws<UnsupportedValueTypeException>(() => ORSet<object>.Delta.OfAdd(new object(), Peers.Dot(0, 1)));
         Assert.Throws<UnsupportedValueTypeException>(() => LWWRegister<object>.Empty.Set(new object(), Peers.Stamp(1, 0)));

@@ -6,7 +6,7 @@ using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Rules;
 
-/// <summary>SCUT4030: <c>With</c> and <c>ORMap.Update</c> apply the delta of one operation, and get the last of a chain.</summary>
+/// <summary>SCUT4027: <c>With</c> and <c>ORMap.Update</c> apply the delta of one operation, and get the last of a chain.</summary>
 internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: true)
 {
     private static readonly DiagnosticDescriptor Descriptor = new(

@@ -18,7 +18,10 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
     private static readonly ImmutableArray<ReducerRule> Rules =
     [
         new ChainedChangeRule(),
+        new AccessReplacedRule(),
+        new ActionIndexRule(),
         new ClaimedIdentityRule(),
+        new CountedIdRule(),
         new CrdtReplacedRule(),
         new DeviceClockRule(),
         new DeviceKeyRule(),
