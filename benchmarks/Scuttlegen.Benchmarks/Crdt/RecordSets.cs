@@ -47,7 +47,7 @@ internal static class RecordSets
         where T : notnull
     {
         var set = ORSet<T>.Empty;
-        for (var i = 0; i < values.Length; i++) set = set.Add(values[i], new Dot(default, (ulong)i + 1));
+        for (var i = 0; i < values.Length; i++) set = set.Add(values[i], new Dot(default, (ulong)i + 1, 0));
         return set;
     }
 

@@ -17,9 +17,9 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
 
     private static readonly ImmutableArray<ReducerRule> Rules =
     [
-        new ChainedChangeRule(),
         new AccessReplacedRule(),
         new ActionIndexRule(),
+        new ChainedChangeRule(),
         new ClaimedIdentityRule(),
         new CountedIdRule(),
         new CrdtReplacedRule(),

@@ -1,3 +1,4 @@
+using Scuttlegen.Analyzers.Tests.Moving;
 using Scuttlegen.Analyzers.Tests.Testing;
 using Xunit;
 

@@ -51,7 +51,7 @@ internal static class Checks
         {
             try
             {
-                new StoreOptions().UseWebRtc("ws://localhost/room", new() { IceServers = [new IceServer(parts[0], parts[1], parts[2])] });
+                _ = new StoreOptions().UseWebRtc("ws://localhost/room", new() { IceServers = [new IceServer(parts[0], parts[1], parts[2])] });
                 return "accepted";
             }
             catch (ArgumentException refusal)
