@@ -246,7 +246,10 @@ internal sealed partial class Archiver : IStoreService
     private async ValueTask WaitAsync(Task task, TimeSpan longest)
     {
         if (longest <= TimeSpan.Zero) return;
-        await task.WaitAsync(longest, _time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // Timers drop parts of a millisecond. The caller would then loop without waiting, for ever if the clock is a test's.
+        var rounded = TimeSpan.FromMilliseconds(Math.Ceiling(longest.TotalMilliseconds));
+        await task.WaitAsync(rounded, _time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Tells the application that the archive can be used again, if it could not, or that it has a wrong setting.</summary>
