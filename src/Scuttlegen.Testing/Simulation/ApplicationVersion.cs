@@ -21,6 +21,9 @@ internal abstract class ApplicationVersion
     /// <summary>Whether the store has an authority, which is peer 0.</summary>
     public abstract bool HasAuthority { get; }
 
+    /// <summary>Whether the check level keeps an action out of the log if its reducer throws.</summary>
+    public abstract bool RefusesFailures { get; }
+
     /// <summary>Whether peers can be upgraded from this version to a newer one.</summary>
     public abstract bool IsOld { get; }
 
@@ -59,6 +62,8 @@ internal sealed class ApplicationVersion<TState>(ReplayTable<TState> table, Type
     public override string TransitionCode => Transition?.Code ?? "";
 
     public override bool HasAuthority => table.HasAuthority;
+
+    public override bool RefusesFailures => table.CheckLevel >= 7;
 
     public ReplayTable<TState> Table => table;
 

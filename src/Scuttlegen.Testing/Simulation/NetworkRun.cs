@@ -50,8 +50,19 @@ internal sealed class NetworkRun
     /// <summary>How often each kind of event has happened.</summary>
     public IReadOnlyDictionary<string, int> Seen => _world.Seen;
 
+    /// <summary>How many actions are in no history because the application's code threw for them, by cause.</summary>
+    public Dictionary<string, long> Failures { get; } = [];
+
     /// <summary>Counts an event.</summary>
     public void See(string what) => _world.See(what);
+
+    /// <summary>Counts an action that was not logged.</summary>
+    public void See(ActionRefusedException refused)
+    {
+        See("an action refused before it was logged");
+        if (Newest.RefusesFailures && refused.InnerException is not null)
+            Failures[refused.Message] = Failures.GetValueOrDefault(refused.Message) + 1;
+    }
 
     /// <exception cref="ArgumentException">The version belongs to another store.</exception>
     public int AddPeer(ApplicationVersion version)

@@ -72,9 +72,9 @@ internal sealed record StoryStep(StepKind Kind, int Peer = -1, long Milliseconds
             Do(run);
             return this;
         }
-        catch (ActionRefusedException)
+        catch (ActionRefusedException refused)
         {
-            run.See("an action refused before it was logged");
+            run.See(refused);
             return null;
         }
         catch (CutRefusedException)
