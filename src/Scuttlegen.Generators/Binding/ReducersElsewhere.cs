@@ -22,7 +22,8 @@ internal static class ReducersElsewhere
                 && Reduces(method, store)
                 && compilation.IsSymbolAccessibleWithin(method, compilation.Assembly));
         var ours = store.State.ShortName;
-        if (found is null) return $"declare a static method [Reducer] {ours} Method({ours} state, TAction action)";
+        var edit = store.Tables.Count > 0 ? $"put [EditedBy(AccessRole.Writer)] on the table '{store.Tables[0].Slice}', or " : "";
+        if (found is null) return $"{edit}declare a static method [Reducer] {ours} Method({ours} state, TAction action)";
 
         var state = found.Parameters[0].Type;
         var name = $"{TypeNames.Short(found.ContainingType)}.{found.Name}";

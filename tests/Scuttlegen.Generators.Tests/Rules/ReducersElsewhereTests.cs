@@ -39,6 +39,23 @@ public sealed class ReducersElsewhereTests
         Assert.EndsWith("declare a static method [Reducer] Counter Method(Counter state, TAction action)", found.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task For_a_table_the_message_names_the_attribute_that_allows_edits()
+    {
+        static string App(string attribute) => $$"""
+            using Scuttlegen;
+            using Scuttlegen.Tables;
+            [Row] public sealed partial record Item(int Id, string Name);
+            public sealed record Shop({{attribute}} Table<int, Item> Items);
+            [GossipStore(typeof(Shop))] public sealed partial class ShopStore;
+            """;
+
+        const string Advised = "[EditedBy(AccessRole.Writer)]";
+        var message = Assert.Single(await Find(State, App(""))).GetMessage(CultureInfo.InvariantCulture);
+        Assert.Contains($"put {Advised} on the table 'Items'", message, StringComparison.Ordinal);
+        Assert.Empty(await Find(State, App(Advised)));
+    }
+
     private static async Task<IReadOnlyList<Microsoft.CodeAnalysis.Diagnostic>> Find(string library, string app)
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile(library).WithAssemblyName("Lib"));
