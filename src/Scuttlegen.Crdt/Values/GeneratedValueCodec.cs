@@ -70,8 +70,8 @@ public abstract class GeneratedValueCodec<T>(string signature, bool sortsByValue
         if (reader.TryReadNull()) Refuse.NotAllowed(start, "A value of a CRDT is never null");
     }
 
-    /// <summary>Disables this codec if a class of another project has more fields than the build could see.</summary>
-    /// <param name="type">The class.</param>
+    /// <summary>Disables this codec if a type of another project has more fields than the codec writes.</summary>
+    /// <param name="type">The type.</param>
     /// <param name="written">How many of its members the codec writes.</param>
     protected void CheckFields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.AllFields)] Type type, int written)
     {

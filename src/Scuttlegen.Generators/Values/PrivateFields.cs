@@ -6,7 +6,7 @@ using Scuttlegen.Generators.Extraction;
 namespace Scuttlegen.Generators.Values;
 
 /// <summary>
-/// Counts the fields of a class of another project, as its generated codec does at run time. A build has only the project's reference
+/// Counts the fields of a type of another project, as its generated codec does at run time. A build has only the project's reference
 /// assembly, so this reads the assembly itself.
 /// </summary>
 internal sealed class PrivateFields(Compilation compilation, AnalyzerOptions options)
@@ -15,8 +15,8 @@ internal sealed class PrivateFields(Compilation compilation, AnalyzerOptions opt
 
     private readonly ConcurrentDictionary<string, IAssemblySymbol?> _assemblies = new(StringComparer.Ordinal);
 
-    /// <summary>The reason and its way out, if the class has more fields than its codec writes.</summary>
-    public string? FindLoss(ForeignClass foreign)
+    /// <summary>The reason and its way out, if the type has more fields than its codec writes.</summary>
+    public string? FindLoss(ForeignType foreign)
     {
         var type = compilation.GetTypesByMetadataName(foreign.MetadataName)
             .FirstOrDefault(found => found.ContainingAssembly.Name == foreign.Assembly);

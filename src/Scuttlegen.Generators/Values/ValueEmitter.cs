@@ -68,7 +68,7 @@ internal static class ValueEmitter
         writer.Line()
             .Open($"private sealed class Codec : global::Scuttlegen.Crdt.CompilerServices.GeneratedValueCodec<{value.Type}>")
             .Open($"public Codec() : base(\"{signature}\", sortsByValue: {(value.SortsByValue ? "true" : "false")})");
-        foreach (var foreign in value.ForeignClasses)
+        foreach (var foreign in value.ForeignTypes)
             writer.Line(FormattableString.Invariant($"CheckFields(typeof({foreign.Type}), {foreign.Members});"));
         writer.Close().Line();
 

@@ -60,7 +60,7 @@ internal sealed class ValueExtractor
             Signature = string.Join(ValueModel.DeclaredBy, DeclaredCodecNames().Prepend(codec.Layout)),
             MutablePart = FindMutableParts().FirstOrDefault(),
             SortsByValue = ByteOrder.FollowsValues(codec, _layout.Shapes.Select(static laidOut => laidOut.Type)),
-            ForeignClasses = ForeignClasses().ToEquatableArray(),
+            ForeignTypes = ForeignTypes().ToEquatableArray(),
         };
     }
 
@@ -84,11 +84,12 @@ internal sealed class ValueExtractor
             yield return $"the items of an array can be set; use ImmutableArray<{RuntimeTypes.InMessage(array.ElementType)}>";
     }
 
-    private IEnumerable<ForeignClass> ForeignClasses() =>
+    private IEnumerable<ForeignType> ForeignTypes() =>
         from laidOut in _layout.Shapes
         let type = laidOut.Type
-        where type.IsReferenceType && !SourceView.HierarchyOf(type).TrueForAll(new SourceView(_compilation.Assembly).IsOwn)
-        select new ForeignClass(
+        where type.IsReferenceType || !TypeNames.Assembly(type).IsPlatform
+        where !SourceView.HierarchyOf(type).TrueForAll(new SourceView(_compilation.Assembly).IsOwn)
+        select new ForeignType(
             TypeNames.InSignature(type), type.ContainingAssembly.Name, TypeNames.Metadata(type), laidOut.Shape.Members.Count);
 
     private void Note(Diagnostic problem)

@@ -62,7 +62,7 @@ internal sealed class ValueFindings(Compilation compilation, AnalyzerOptions opt
     }
 
     private string? FindPrivateData(ValueModel model) =>
-        model.ForeignClasses.Select(_privateFields.FindLoss).FirstOrDefault(static loss => loss is not null);
+        model.ForeignTypes.Select(_privateFields.FindLoss).FirstOrDefault(static loss => loss is not null);
 
     private string? FindRival(ITypeSymbol type, ValueModel model)
     {

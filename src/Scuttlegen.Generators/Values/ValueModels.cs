@@ -28,16 +28,16 @@ internal sealed record ValueModel(string Key, string Type, EquatableArray<string
 
     public bool SortsByValue { get; init; }
 
-    public EquatableArray<ForeignClass> ForeignClasses { get; init; }
+    public EquatableArray<ForeignType> ForeignTypes { get; init; }
 
     public bool HasOwnCodec => Codec?.Root is CodecType { Codec: null, Row: null };
 
     public static string LayoutIn(string signature) => signature.Split([DeclaredBy], StringSplitOptions.None)[0];
 }
 
-/// <summary>A class of another project, whose private fields the generator cannot see.</summary>
+/// <summary>A type of another project. The generator cannot see what its private fields hold.</summary>
 /// <param name="Members">How many of its members are written.</param>
-internal sealed record ForeignClass(string Type, string Assembly, string MetadataName, int Members);
+internal sealed record ForeignType(string Type, string Assembly, string MetadataName, int Members);
 
 internal sealed record ProvidedValue(string Key, ValueRole Role);
 

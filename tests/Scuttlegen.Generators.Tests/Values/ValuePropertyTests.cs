@@ -48,12 +48,12 @@ public sealed class ValuePropertyTests
         }
         """;
 
-    /// <summary>Set <c>SCUTTLEGEN_SHAPE_SEEDS</c> to try more.</summary>
+    /// <summary>Set <c>SCUTTLEGEN_SHAPE_SEEDS</c> to try more. Seed 3 has failed once.</summary>
     public static TheoryData<int> Seeds =>
     [
         .. Enumerable.Range(1, Environment.GetEnvironmentVariable("SCUTTLEGEN_SHAPE_SEEDS") is { } count
             ? int.Parse(count, CultureInfo.InvariantCulture)
-            : 1),
+            : 1).Union([3]),
     ];
 
     [Theory]
@@ -61,7 +61,9 @@ public sealed class ValuePropertyTests
     public async Task Values_survive_merges_actions_snapshots_and_restarts(int seed)
     {
         var random = new Random(seed);
-        var values = Enumerable.Range(0, 6).Select(i => RandomValue.Next(random, $"Type{i}x")).ToList();
+
+        // Stores with one state type would share their reducers.
+        var values = Enumerable.Range(0, 6).Select(i => RandomValue.Next(random, $"Type{i}x")).Distinct().ToList();
         var domain = Usings + string.Concat(values.Select(static value => value.Declarations));
         var application = Shared + string.Concat(values.Select(ProgramOf));
         var own = await TwoProjects.Build(domain, application, DomainView.SameProject);
