@@ -110,14 +110,14 @@ internal sealed partial class StoreDriver<TState>
     private object Prepare<TAction>(Func<TState, TAction> prepare) =>
         prepare(State) ?? throw new InvalidOperationException("The function given to Dispatch returned null instead of an action.");
 
+    private bool ReportsRefusals => _notifier.HasEventSubscribers || (Table.RefusesMistakes && Options.LoggerFactory is LastResortLog);
+
     /// <summary>Dispatches an action. Needs the lock.</summary>
     private Stamp DispatchLocked(int kind, object action, long wallClock)
     {
         try
         {
-            // Let the replica watch for guards that refuse this peer's own updates only if events have a subscriber. Such refusals are
-            // watched only to raise events.
-            _replica.WatchesRefusals = _notifier.HasEventSubscribers;
+            _replica.WatchesRefusals = ReportsRefusals;
             var stamp = _replica.Dispatch(kind, action, wallClock);
             Publish();
             _wakeup.SetWhileLocked();

@@ -74,7 +74,7 @@ internal sealed partial class StoreDriver<TState>
         using (_gate.Enter())
         {
             if (_fault is not null) return;
-            _replica.WatchesRefusals = _notifier.HasEventSubscribers;
+            _replica.WatchesRefusals = ReportsRefusals;
             if (_connection.TakeDirectRefusal() is { } refusal) _replica.GetEvents().Add(refusal);
             foreach (var frame in input.Frames!) (_framesReceived, _bytesReceived) = (_framesReceived + 1, _bytesReceived + frame.Length);
         }

@@ -19,7 +19,7 @@ internal sealed class OwnRefusals(SourceTable sources, PeerId self)
     // answer counts.
     private readonly Dictionary<(int Source, ulong Time), (int Kind, string? Guard)> _judged = [];
 
-    /// <summary>Whether the application subscribes to events. If not, nothing is noted.</summary>
+    /// <summary>Whether refusals are reported, which runs guards twice. If not, nothing is noted.</summary>
     public bool IsWatching { get; set; }
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace Scuttlegen;
 
 /// <summary>
 /// Wraps a replay table, to find out which of this peer's own updates a guard refuses. A replay with this table notes them in
-/// <see cref="OwnRefusals"/>. If the application does not subscribe to events, this class only forwards the calls.
+/// <see cref="OwnRefusals"/>. If refusals are not reported, this class only forwards the calls.
 /// </summary>
 internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusals refusals) : ReplayTable<TState>
 {

@@ -60,7 +60,7 @@ internal sealed class NetworkRun
     public void See(ActionRefusedException refused)
     {
         See("an action refused before it was logged");
-        if (Newest.RefusesFailures && refused.InnerException is not null)
+        if (Newest.RefusesMistakes && refused.InnerException is not null)
             Failures[refused.Message] = Failures.GetValueOrDefault(refused.Message) + 1;
     }
 

@@ -23,9 +23,16 @@ internal sealed class Simulation(ApplicationVersion newest, ApplicationVersion? 
         if (options.IsParallel) Parallel.For(0, seeds, (seed, loop) => RunSeed(options.FirstSeed + seed, loop.Break));
         else for (var seed = 0; seed < seeds && _failed is null; seed++) RunSeed(options.FirstSeed + seed, static () => { });
 
-        if (_failed is not { } failed) return _result;
+        if (_failed is not { } failed) return CheckedResult();
         if (failed.Thrown is not null) ExceptionDispatchInfo.Throw(failed.Thrown);
         throw Explain(failed.Seed, new Shrinker(RunShorter, failed.Run!, options.MaxShrinks).Shrink());
+    }
+
+    private SimulationResult CheckedResult()
+    {
+        if (_result.Updates > 0 || !newest.RefusesMistakes) return _result;
+        throw new ArgumentException(
+            $"The simulation has tested nothing, because no action was logged. Pass actions that work in the initial state.\n{_result}");
     }
 
     private void ThrowIfNeverCut()

@@ -34,13 +34,26 @@ public sealed class ThrowingReducerTests
     [InlineData(7)]
     public void The_result_names_the_exception_at_every_check_level(int level)
     {
-        var version = new ApplicationVersion<Bill>(BillStore.TableAt(level), typeof(BillStore))
-        {
-            Actions = static (random, _, _) => new BillSplit(random.Next(3)),
-        };
-
-        var result = new Testing.Simulation(version, null, new SimulationOptions()).Run(3);
+        var result = Run(level, mostPersons: 2);
 
         Assert.Contains(nameof(DivideByZeroException), Assert.Single(result.Unapplied).Key, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void At_level_7_a_simulation_fails_if_it_logs_no_action()
+    {
+        var thrown = Assert.Throws<ArgumentException>(() => Run(level: 7, mostPersons: 0));
+
+        Assert.Contains(nameof(DivideByZeroException), thrown.Message, StringComparison.Ordinal);
+        Assert.Equal(0, Simulate.Store<BillStore, Bill>(actions: static (_, _) => null, seeds: 1).Updates);
+    }
+
+    private static SimulationResult Run(int level, int mostPersons)
+    {
+        var version = new ApplicationVersion<Bill>(BillStore.TableAt(level), typeof(BillStore))
+        {
+            Actions = (random, _, _) => new BillSplit(random.Next(mostPersons + 1)),
+        };
+        return new Testing.Simulation(version, null, new SimulationOptions()).Run(3);
     }
 }
