@@ -38,6 +38,7 @@ public sealed class AllFixesTests
     [
         nameof(DeclareCodecFix), nameof(DrawsAsFix), nameof(EnumNumbersFix), nameof(GenericDispatchFix), nameof(FluxorReducerFix),
         nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(JsonUnionFix), nameof(InitAccessorFix),
+        nameof(ChainedChangeFix),
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
