@@ -45,7 +45,11 @@ public sealed class ScaleTests(ITestOutputHelper output)
     {
         var files = SourcesOf(project).Select(path => (path, File.ReadAllText(path))).ToArray();
         var usings = ("Usings.cs", "global using System.Net.Http; global using System.Threading; global using Scuttlegen.Crdt;");
-        await FindAsync(Programs.CompileWithHints([usings, .. files]));
+
+        // The compiler itself crashes on some collection expressions whose types are missing.
+        var roslyn = new[] { typeof(Compilation), typeof(CSharpCompilation) }
+            .Select(static type => MetadataReference.CreateFromFile(type.Assembly.Location));
+        await FindAsync(Programs.CompileWithHints([usings, .. files]).AddReferences(roslyn));
     }
 
     private async Task<ImmutableArray<Diagnostic>> FindAsync(CSharpCompilation compilation)

@@ -269,7 +269,8 @@ internal sealed class Maker(int seed, bool isBackward, Assembly program)
         var sources = table.Invoke([.. table.GetParameters().Select(parameter => parameter.DefaultValue)]);
         var source = RuntimeHelpers.GetUninitializedObject(Named(runtime, "Source"));
         var index = sources.GetType().GetMethod("GetOrAdd", Hidden)!.Invoke(sources, [source]);
-        var context = type.GetConstructors(Hidden).Single().Invoke([RuntimeHelpers.GetUninitializedObject(Named(runtime, "StoreId")), sources]);
+        var context = type.GetConstructors(Hidden).Single(static constructor => !constructor.IsPublic)
+            .Invoke([RuntimeHelpers.GetUninitializedObject(Named(runtime, "StoreId")), sources]);
         var entryType = Named(runtime, "LogEntry");
         var entry = entryType.GetConstructors(Hidden).OrderByDescending(constructor => constructor.GetParameters().Length).First().Invoke([null, 0, (ulong)(seed + 1), (ulong)(seed + 1), 1_710_000_000_000L + (seed * 1000), index]);
         type.GetMethods(Hidden)
