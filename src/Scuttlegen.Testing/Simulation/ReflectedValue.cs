@@ -38,7 +38,10 @@ internal sealed class ReflectedValue(object? value, Action<string>? skipped = nu
         DateTime or DateTimeOffset => ((IFormattable)_value).ToString("yyyy-MM-dd HH:mm:ss.FFFFFFFK", CultureInfo.InvariantCulture),
         IFormattable scalar => scalar.ToString(null, CultureInfo.InvariantCulture),
 
-        // Registers, counters and flags say what they hold only to the debugger.
+        // The stamp explains which write has won, and how two registers with one value differ.
+        _ when StampOfRegister(_value) is { Time: > 0 } stamp => $"{_value} at {stamp:S}",
+
+        // Anchors say what they hold only to the debugger.
         _ when DataMembers.IsOfLibrary(_value.GetType())
             && _value.GetType().GetProperty("DebuggerDisplay", BindingFlags.NonPublic | BindingFlags.Instance) is { } display =>
             $"{display.GetValue(_value)}",
@@ -74,6 +77,11 @@ internal sealed class ReflectedValue(object? value, Action<string>? skipped = nu
             members.Pairs.Select(pair => ToMember(pair.Name, pair.Old.GetValue(old))),
             members.Pairs.Select(pair => ToMember(pair.Name, pair.New.GetValue(_value))));
     }
+
+    private static Stamp? StampOfRegister(object value) =>
+        value.GetType() is { IsGenericType: true } type && type.GetGenericTypeDefinition() == typeof(Crdt.LWWRegister<>)
+            ? (Stamp?)type.GetProperty(nameof(Stamp))!.GetValue(value)
+            : null;
 
     /// <summary>Whether this value and an earlier one are compared part by part.</summary>
     private bool HasPartsLike(object? old)
