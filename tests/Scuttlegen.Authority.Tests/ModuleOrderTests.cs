@@ -24,7 +24,15 @@ public sealed class ModuleOrderTests : IDisposable
     public async Task In_memory()
     {
         await using var store = await EarlierStore.OpenAsync(o => _join(o) with { IsAuthority = false }, Cancel);
-        Assert.Equal($"{Common} Conditions Farewell {PlainEnd} OnlyCopyWatch", List(store));
+        Assert.Equal($"{Common} Conditions Farewell {PlainEnd}", List(store));
+    }
+
+    [Fact]
+    public async Task Without_a_storage()
+    {
+        await using var store = await EarlierStore.OpenAsync(
+            o => _join(o) with { IsAuthority = false, StorageFactory = o.StorageFactory }, Cancel);
+        Assert.EndsWith($"{PlainEnd} OnlyCopyWatch", List(store), StringComparison.Ordinal);
     }
 
     [Fact]
