@@ -4,7 +4,7 @@ using Scuttlegen.Generators.Values;
 
 namespace Scuttlegen.Generators.Contract;
 
-/// <summary>What a contract says about a type argument of a CRDT: <c>Value0:generated(layout)</c> or <c>Value0:provided</c>.</summary>
+/// <summary>A contract's entry for a type argument of a CRDT: <c>Value0:generated(layout)</c> or <c>Value0:provided</c>.</summary>
 internal static class RecordedValues
 {
     private const string Generated = "generated";

@@ -5,7 +5,7 @@ using Scuttlegen.Generators.Extraction;
 
 namespace Scuttlegen.Generators.Values;
 
-/// <summary>What a referenced assembly does for one type.</summary>
+/// <summary>A codec that a referenced assembly generates or provides.</summary>
 /// <param name="AnyType">A type by which generated code finds the assembly's module.</param>
 /// <param name="Text">The signature of its generated codec, or the word for a provided one.</param>
 internal sealed record ManifestEntry(string Assembly, string AnyType, string Text)

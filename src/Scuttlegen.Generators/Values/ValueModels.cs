@@ -50,7 +50,7 @@ internal sealed record InvalidMap(string Value, string Advice, string Path, Text
         Diagnostic.Create(Rules.Descriptors.InvalidMapValue, Location.Create(Path, Span, Lines), Value, Advice);
 }
 
-/// <summary>What a project, or one of its files, does with values of CRDTs.</summary>
+/// <summary>The types that a project or a file puts into CRDTs, and their codecs.</summary>
 internal sealed record ProjectValues(
     EquatableArray<ValueModel> Values = default,
     EquatableArray<ProvidedValue> Provided = default,
