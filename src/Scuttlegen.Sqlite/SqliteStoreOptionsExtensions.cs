@@ -1,10 +1,13 @@
 using Scuttlegen.Sqlite;
+using Scuttlegen.Storage;
 
 namespace Scuttlegen;
 
 /// <summary>Configures <see cref="StoreOptions"/> to keep the store in a SQLite file.</summary>
 public static class SqliteStoreOptionsExtensions
 {
+    private static readonly string[] ConnectionKeywords = ["Data Source=", "DataSource=", "Filename="];
+
     /// <summary>
     /// Keeps the store in a SQLite file of its own, which is created if it is missing. To share a file, also pass a name.
     /// </summary>
@@ -23,7 +26,7 @@ public static class SqliteStoreOptionsExtensions
 
         // Checked here, where the mistake is, and not when the store opens.
         var full = new SqliteFeedStorage(path).Path;
-        return options with { StorageFactory = _ => new SqliteFeedStorage(full) };
+        return UseFile(options, path, () => new SqliteFeedStorage(full));
     }
 
     /// <summary>Keeps the store in a SQLite file that it shares with other stores of this process, such as all rooms of a user.</summary>
@@ -42,7 +45,7 @@ public static class SqliteStoreOptionsExtensions
         var full = Path.GetFullPath(path);
         var former = movedFrom is null ? null : new SqliteFeedStorage(movedFrom).Path;
         if (former == full) throw new ArgumentException($"A log cannot move into its own file '{path}'.", nameof(movedFrom));
-        return options with { StorageFactory = _ => new NamedLog(full, name, former) };
+        return UseFile(options, path, () => new NamedLog(full, name, former));
     }
 
     /// <summary>
@@ -57,4 +60,15 @@ public static class SqliteStoreOptionsExtensions
         ArgumentNullException.ThrowIfNull(log);
         return options with { StorageFactory = _ => log };
     }
+
+    // A connection string is a valid file name, and stores have been kept under such names. So it only gets a warning.
+    private static StoreOptions UseFile(StoreOptions options, string path, Func<IFeedStorage> create) => options with
+    {
+        StorageFactory = final =>
+        {
+            var keyword = Array.Find(ConnectionKeywords, word => path.StartsWith(word, StringComparison.OrdinalIgnoreCase));
+            if (keyword is not null) final.LoggerFactory.CreateLogger("Scuttlegen.Sqlite").ConnectionStringAsPath(keyword);
+            return create();
+        },
+    };
 }

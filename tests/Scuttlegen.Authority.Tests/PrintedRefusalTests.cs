@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Runtime;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Authority.Tests.PrintedRefusals;
 
@@ -20,7 +21,7 @@ public sealed record Jar(int Biscuits)
 [GossipStore(typeof(Jar))]
 public sealed partial class JarStore
 {
-    internal static async Task<JarStore> OpenAtAsync(int level, LastResortLog log, CancellationToken cancel) =>
+    internal static async Task<JarStore> OpenAtAsync(int level, ILoggerFactory log, CancellationToken cancel) =>
         new(await OpenStore<Jar>.OpenAsync(new CheckedTable(level), options => options with { LoggerFactory = log }, cancel));
 
     // The generator writes this for ScuttlegenCheckLevel, which would hold for the whole project.
@@ -30,7 +31,7 @@ public sealed partial class JarStore
     }
 }
 
-/// <summary>A guard refuses actions of a program that has neither a logger nor a subscriber of events.</summary>
+/// <summary>A guard refuses actions of a program that has no subscriber of events.</summary>
 public sealed class PrintedRefusalTests
 {
     [Theory]
@@ -48,6 +49,20 @@ public sealed class PrintedRefusalTests
         log.CreateLogger("Test").Log(LogLevel.Warning, 1, Lines.End, null, static (text, _) => text);
         await output.Ended.Task.WaitAsync(TestContext.Current.CancellationToken);
         Assert.Equal(times, output.ToString().AsSpan().Count("The guard 'Jar.HasBiscuits' refuses"));
+    }
+
+    [Theory]
+    [InlineData(6, 0)]
+    [InlineData(7, 2)]
+    public async Task A_configured_logger_gets_each_refusal_from_level_7_on(int level, int times)
+    {
+        using var log = new LogRecorder();
+        await using (var store = await JarStore.OpenAtAsync(level, log, TestContext.Current.CancellationToken))
+        {
+            for (var i = 0; i < 3; i++) store.Dispatch(new BiscuitTaken());
+        }
+
+        Assert.Equal(times, log.Count(LogLevel.Warning, "The guard 'Jar.HasBiscuits' refuses"));
     }
 
     private sealed class Lines : StringWriter

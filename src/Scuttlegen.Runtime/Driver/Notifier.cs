@@ -27,6 +27,8 @@ internal sealed class Notifier<TState> : IAsyncDisposable
     private readonly Subscriptions<StoreEvent> _eventSubscriptions;
     private readonly Wakeup _wakeup = new();
     private readonly Func<object?> _read;
+    private readonly ILogger _logger;
+    private readonly SubscriberLoops _subscriberLoops;
     private readonly Task _loop;
 
     // Whether there ever was a subscriber to events. Until then, events stay in the queue. Only the loop uses this field.
@@ -37,10 +39,12 @@ internal sealed class Notifier<TState> : IAsyncDisposable
     private volatile Exception? _fault;
 
     /// <param name="read">Reads the newest state, boxed if it is a struct. A different object means a different state.</param>
-    /// <param name="logger">Logs the exceptions that subscribers throw.</param>
+    /// <param name="logger">Logs the exceptions and mistakes of subscribers.</param>
     public Notifier(Func<object?> read, ILogger logger)
     {
         _read = read;
+        _logger = logger;
+        _subscriberLoops = new SubscriberLoops(logger);
 
         // Exceptions of subscribers to events are only logged. An event about them would go to the same subscriber, which might throw
         // again, without end.
@@ -58,7 +62,11 @@ internal sealed class Notifier<TState> : IAsyncDisposable
         _loop = Task.Run(RunAsync);
     }
 
-    public IDisposable Subscribe(Action<TState> subscriber, Delivery delivery) => Add(subscriber, delivery);
+    public IDisposable Subscribe(Action<TState> subscriber, Delivery delivery)
+    {
+        if (_isStopped) _logger.SubscribedAfterDisposal();
+        return Add(subscriber, delivery);
+    }
 
     public IDisposable Subscribe(IObserver<TState> observer, Delivery delivery)
     {
@@ -97,6 +105,7 @@ internal sealed class Notifier<TState> : IAsyncDisposable
 
     public IDisposable Subscribe(Action<StoreEvent> subscriber)
     {
+        if (_isStopped) _logger.SubscribedAfterDisposal();
         var subscription = _eventSubscriptions.Add(subscriber, Delivery.Batched);
         _wakeup.Set();
         return subscription;
@@ -122,8 +131,19 @@ internal sealed class Notifier<TState> : IAsyncDisposable
         if (!_immediate.Subscriptions.IsEmpty) _immediate.NotifyIfChanged();
     }
 
+    /// <summary>Call this on the thread that has dispatched an action, after it has released the store's lock.</summary>
+    public void TellOfDispatch()
+    {
+        _subscriberLoops.NoteDispatch();
+        TellImmediateSubscribers();
+    }
+
     /// <summary>Notes that something other than a dispatch has changed the state.</summary>
-    public void NoteMerge() => Volatile.Write(ref _hasMerged, true);
+    public void NoteMerge()
+    {
+        _subscriberLoops.NoteMerge();
+        Volatile.Write(ref _hasMerged, true);
+    }
 
     /// <summary>For the store's loop, which must leave a dispatched change to the thread that has dispatched it.</summary>
     public void TellImmediateSubscribersOfMerge()
@@ -160,7 +180,7 @@ internal sealed class Notifier<TState> : IAsyncDisposable
     {
         var group = delivery.IsImmediate ? _immediate : _batched;
         group.SkipCurrentState();
-        var subscription = group.Subscriptions.Add(subscriber, delivery, completed);
+        var subscription = group.Subscriptions.Add(_subscriberLoops.Watch(subscriber), delivery, completed);
         if (delivery.IsImmediate) group.NotifyIfChanged();
         else _wakeup.Set();
         return subscription;

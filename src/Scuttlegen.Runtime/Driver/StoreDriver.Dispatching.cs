@@ -110,7 +110,7 @@ internal sealed partial class StoreDriver<TState>
     private object Prepare<TAction>(Func<TState, TAction> prepare) =>
         prepare(State) ?? throw new InvalidOperationException("The function given to Dispatch returned null instead of an action.");
 
-    private bool ReportsRefusals => _notifier.HasEventSubscribers || (Table.RefusesMistakes && Options.LoggerFactory is LastResortLog);
+    private bool ReportsRefusals => _notifier.HasEventSubscribers || (Table.RefusesMistakes && Options.LogsRefusals);
 
     /// <summary>Dispatches an action. Needs the lock.</summary>
     private Stamp DispatchLocked(int kind, object action, long wallClock)
@@ -135,7 +135,7 @@ internal sealed partial class StoreDriver<TState>
     /// <summary>The steps of a dispatch that follow the release of the lock.</summary>
     private void EndDispatch()
     {
-        _notifier.TellImmediateSubscribers();
+        _notifier.TellOfDispatch();
         if (!OperatingSystem.IsBrowser()) ProcessEnd.NoteDispatch();
     }
 

@@ -74,6 +74,24 @@ internal static partial class StoreLog
     public static partial void RolesIgnored(this ILogger logger);
 
     [LoggerMessage(
+        1118,
+        LogLevel.Warning,
+        "The store is disposed, so its new subscriber is never called. Do not return a store from the scope of its 'await using'.")]
+    public static partial void SubscribedAfterDisposal(this ILogger logger);
+
+    [LoggerMessage(
+        1119,
+        LogLevel.Warning,
+        "A subscriber dispatches in each call, which calls it again. Subscribe with a selector, or make that change in the reducer.")]
+    public static partial void SubscriberTriggersItself(this ILogger logger);
+
+    [LoggerMessage(
+        1121,
+        LogLevel.Warning,
+        "Undo has nothing to reverse, because all actions were dispatched to the store itself. Call Dispatch of the UndoStack instead.")]
+    public static partial void UndoStackBypassed(this ILogger logger);
+
+    [LoggerMessage(
         1120,
         LogLevel.Warning,
         "The store is registered twice for the room '{Room}'. The last registration that sets options counts. "

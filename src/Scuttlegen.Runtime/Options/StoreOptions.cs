@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;
@@ -236,6 +237,9 @@ public sealed record StoreOptions
     /// opening could read them.
     /// </summary>
     internal IFeedStorage CreateStorage() => HasNoStorage ? new InMemoryFeedStorage(isOpenedOnce: true) : StorageFactory(this);
+
+    /// <summary>Whether the log is the place to report refused own updates. A host gives the verdict to its caller instead.</summary>
+    internal bool LogsRefusals => Hosting is null && LoggerFactory is not NullLoggerFactory;
 
     /// <summary>Checks every option.</summary>
     /// <exception cref="ArgumentException">

@@ -40,7 +40,10 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
 
     AttachmentStore ISyncedStore.Attachments => _attachments.Store;
 
-    /// <summary>The newest state. It includes every action that this peer has dispatched before.</summary>
+    /// <summary>
+    /// The newest state. It includes every action that this peer has dispatched before. Those of other peers arrive after the store has
+    /// opened: subscribe, or await <c>Sync.WhenUpToDateAsync()</c> first.
+    /// </summary>
     public TState State => _driver.State;
 
     /// <summary>A snapshot of the history, in the order of stamps. It does not change when the store does.</summary>

@@ -19,11 +19,25 @@ public sealed partial class UndoStack<TState>
     /// <exception cref="StoreBusyException">Too many bytes still wait to be stored. The rest of the step stays on the stack.</exception>
     /// <exception cref="StoreFaultedException">The store stopped.</exception>
     /// <exception cref="ObjectDisposedException">The store was disposed.</exception>
-    public UnappliedCause? Undo() => Call(() => Reverse(_undo, _redo));
+    public UnappliedCause? Undo() => Call(() =>
+    {
+        WarnIfBypassed();
+        return Reverse(_undo, _redo);
+    });
 
     /// <summary>Undoes the latest undo, by inverting its inverses.</summary>
     /// <inheritdoc cref="Undo" path="/*[not(self::summary)]"/>
     public UnappliedCause? Redo() => Call(() => Reverse(_redo, _undo));
+
+    private void WarnIfBypassed()
+    {
+        var isBypassed = _driver.Use(static replica => replica.WrittenCount) > _unusedSince;
+        if (!isBypassed) return;
+
+        _unusedSince = null;
+        var logger = _driver.Options.LoggerFactory.CreateLogger($"Scuttlegen.{_driver.Table.StoreName}");
+        new CarefulLogger(logger).UndoStackBypassed();
+    }
 
     private UnappliedCause? Reverse(List<Step> from, List<Step> to)
     {

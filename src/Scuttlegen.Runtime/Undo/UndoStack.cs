@@ -30,6 +30,9 @@ public sealed partial class UndoStack<TState>
     private NoteChain _notes = new();
     private int _openScopes;
 
+    // How many updates this peer had written when the stack was created. Null after the stack's first dispatch, or after its warning.
+    private ulong? _unusedSince;
+
     // The step that the next action may join, and the reasons why it may.
     private Step? _latest;
     private bool _isLatestInScope;
@@ -50,6 +53,7 @@ public sealed partial class UndoStack<TState>
         store.StoreSync.Activate();
         (_replica, _rejections) =
             _driver.Use(static replica => (replica, replica.Context.Modules.OfType<SyncTracker<TState>>().Single().Rejections));
+        _unusedSince = _driver.Use(static replica => replica.WrittenCount);
         _subscribers = new StateSubscribers<int>(
             () => Abilities[_driver.Use(_ => (HasStep(_undo) ? 1 : 0) + (HasStep(_redo) ? 2 : 0))],
             new Subscriptions<int>(exception => _driver.Raise(new SubscriberThrew(exception)), Notifier<TState>.MarkAsOnLoop));
@@ -220,6 +224,7 @@ public sealed partial class UndoStack<TState>
 
     private void Push(RecordedUpdate<TState>? update, TimeSpan joinWithin)
     {
+        _unusedSince = null;
         if (update is null && _replica.Order is null) return;
         var (time, isJoinable) = (_driver.Options.TimeProvider, joinWithin > TimeSpan.Zero);
         var joins = _isLatestInScope || (isJoinable && _latestJoinableSince is { } since && time.GetElapsedTime(since) <= joinWithin);

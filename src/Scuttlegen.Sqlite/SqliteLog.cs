@@ -1,0 +1,14 @@
+using Microsoft.Extensions.Logging;
+
+namespace Scuttlegen.Sqlite;
+
+/// <summary>The log messages of the SQLite storage. Never change the id of a message.</summary>
+internal static partial class SqliteLog
+{
+    [LoggerMessage(
+        7001,
+        LogLevel.Warning,
+        "UseSqlite takes a path, not a connection string, so the file's name begins with '{Keyword}'. "
+        + "Pass only the path. To keep the data, also rename the files of that name while the store is closed.")]
+    public static partial void ConnectionStringAsPath(this ILogger logger, string keyword);
+}
