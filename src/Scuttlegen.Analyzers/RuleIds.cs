@@ -18,6 +18,7 @@ internal static class RuleIds
     public const string DiscardedResult = "SCUT0044";
     public const string AsyncSubscriber = "SCUT0045";
     public const string RepeatedContext = "SCUT0046";
+    public const string ReplacedTransport = "SCUT0048";
 
     public const string ClockRead = "SCUT1001";
     public const string Randomness = "SCUT1002";

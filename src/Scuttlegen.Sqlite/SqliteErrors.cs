@@ -67,7 +67,8 @@ internal static class SqliteErrors
         FeedStorageError.OtherStore,
         path,
         $"The log '{path}' holds {(held is { } known && known != wanted ? $"store {known}" : "another store")}, not {wanted}: "
-        + "another store, another room, or one with another genesis wrote it. Give each a path of its own.");
+        + "another store, another room, or one with another genesis wrote it. Genesis.Create returns a new genesis at each call, "
+        + "so save the first one as text, and pass Genesis.Parse of it. Give other stores and rooms a path of their own.");
 
     public static FeedStorageException NewerFormat(string path, long version) => new(
         FeedStorageError.NewerFormat,

@@ -138,8 +138,8 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     public StoreHealth Health => _driver.GetHealth();
 
     /// <summary>
-    /// Does the same as <see cref="Subscribe(Action{TState}, Delivery)"/>. The calls are posted to the <see cref="SynchronizationContext"/>
-    /// that is current now. If there is none, the store uses <see cref="Delivery.Batched"/>.
+    /// Calls <paramref name="subscriber"/> with later states; read <see cref="State"/> for the present one. The calls are posted to the
+    /// <see cref="SynchronizationContext"/> that is current now. If there is none, the store uses <see cref="Delivery.Batched"/>.
     /// </summary>
     /// <exception cref="ArgumentNullException"><paramref name="subscriber"/> is <see langword="null"/>.</exception>
     public IDisposable Subscribe(Action<TState> subscriber) => Subscribe(subscriber, Delivery.Captured);
@@ -168,7 +168,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
 
     /// <summary>
     /// Does the same as <see cref="Subscribe(Action{TState})"/>, but calls <paramref name="subscriber"/> only when the part of the state
-    /// that <paramref name="selector"/> returns has changed.
+    /// that <paramref name="selector"/> returns has changed. A list that the selector builds counts as changed each time.
     /// </summary>
     /// <param name="selector">
     /// Returns the part of a state that the subscriber needs. It is called once now, then with each new state.
@@ -289,9 +289,9 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     public ValueTask FlushAsync(CancellationToken cancellationToken = default) => _driver.FlushAsync(cancellationToken);
 
     /// <summary>
-    /// Cuts the log: a snapshot of the state takes the place of the updates that are older than <see cref="CutOptions.OlderThan"/>. All
-    /// peers go on from this snapshot, and new peers begin with it. Updates that were written before the cut and arrive later still take
-    /// effect: they follow the snapshot.
+    /// Cuts the log: a snapshot of the state takes the place of the updates that are older than <see cref="CutOptions.OlderThan"/>, by
+    /// default 30 days. All peers go on from this snapshot, and new peers begin with it. Updates that were written before the cut and
+    /// arrive later still take effect: they follow the snapshot.
     /// </summary>
     /// <remarks>
     /// <para>

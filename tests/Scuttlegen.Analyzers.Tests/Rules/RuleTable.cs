@@ -113,6 +113,7 @@ public sealed class RuleTable
     [
         "SCUT3031", "SCUT3032", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
+        RuleIds.ReplacedTransport,
         RuleIds.CountedId, RuleIds.ActionIndex,
     ];
 
