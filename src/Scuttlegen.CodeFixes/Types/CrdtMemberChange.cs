@@ -12,31 +12,47 @@ internal sealed class CrdtMemberChange(
 {
     private readonly ContextRoute _route = new(declared.Compilation, cancellation);
     private readonly List<NodeEdit> _edits = [];
+    private readonly List<(ExpressionSyntax Value, SemanticModel Model)> _values = [];
+    private readonly List<ExpressionSyntax> _reads = [];
     private readonly HashSet<SyntaxNode> _writers = [];
     private readonly HashSet<string> _initialValues = [];
 
     /// <summary>The change; <see langword="null"/> if the CRDT cannot do all that the code does with the member.</summary>
     public Offer? Offer()
     {
-        var values = new List<(ExpressionSyntax Value, SemanticModel Model)>(Arguments());
-        var reads = new List<ExpressionSyntax>();
-        foreach (var (use, model) in References.To(property, declared.Compilation, cancellation))
-        {
-            if (use.Parent is AssignmentExpressionSyntax assignment && assignment.Left == use)
-                values.Add((assignment.Right, model));
-            else if (use.FirstAncestorOrSelf<BaseExpressionColonSyntax>() is null)
-                reads.Add(use);
-            else
-                return null; // A pattern cannot call a method.
-        }
+        var isPossible = FindUses()
+            && ChangeDeclaration()
+            && _values.TrueForAll(given => ChangeValue(given.Value, given.Model))
+            && _initialValues.Count <= 1
+            && _reads.TrueForAll(ChangeRead);
+        if (!isPossible)
+            return null;
 
-        if (!ChangeDeclaration() || !values.TrueForAll(given => ChangeValue(given.Value, given.Model, reads))
-            || _initialValues.Count > 1)
-            return null;
-        if (!reads.TrueForAll(ChangeRead))
-            return null;
         var key = choice.Name == CrdtChoice.Register ? "Scuttlegen.MakeRegister" : "Scuttlegen.Make" + choice.Name;
         return _route.OfferOf($"Use {choice.Name} for '{property.Name}'", key, _edits, property.Name, property.ContainingType.Name);
+    }
+
+    private bool FindUses()
+    {
+        _values.AddRange(Arguments());
+        foreach (var (use, model) in References.To(property, declared.Compilation, cancellation))
+        {
+            if (ValueAssignedTo(use) is { } value)
+                _values.Add((value, model));
+            else if (use.FirstAncestorOrSelf<BaseExpressionColonSyntax>() is null)
+                _reads.Add(use);
+            else
+                return false; // A pattern cannot call a method.
+        }
+
+        return true;
+    }
+
+    private static ExpressionSyntax? ValueAssignedTo(ExpressionSyntax use)
+    {
+        if (use.Parent is not AssignmentExpressionSyntax assignment)
+            return null;
+        return assignment.Left == use ? assignment.Right : null;
     }
 
     private bool ChangeRead(ExpressionSyntax read)
@@ -61,8 +77,11 @@ internal sealed class CrdtMemberChange(
         }
     }
 
-    private void Rewrite(ExpressionSyntax node, Func<ExpressionSyntax, string?> change, TypeReference needed = default) =>
-        _edits.Add(NodeEdit.Of(node, old => SyntaxFactory.ParseExpression(change(old.WithoutTrivia())!).WithTriviaFrom(old)).With(needed));
+    private void Rewrite(ExpressionSyntax node, Func<ExpressionSyntax, string?> change, TypeReference needed = default)
+    {
+        var edit = NodeEdit.Of(node, old => SyntaxFactory.ParseExpression(change(old.WithoutTrivia())!).WithTriviaFrom(old));
+        _edits.Add(edit.With(needed));
+    }
 
     private IEnumerable<(ExpressionSyntax, SemanticModel)> Arguments() =>
         from found in References.CreationsOf(property.ContainingType, declared.Compilation, cancellation)
@@ -71,49 +90,80 @@ internal sealed class CrdtMemberChange(
             && RegisterFix.IsDeclaredBy(to, declaration)
         select (argument.Expression, found.Model);
 
-    private bool ChangeDeclaration()
+    private bool ChangeDeclaration() => declaration switch
     {
-        var (crdt, reference) = TypeAt(declaration, declared);
-        var type = SyntaxFactory.ParseTypeName(crdt).WithTrailingTrivia(SyntaxFactory.Space);
-        switch (declaration)
-        {
-            case ParameterSyntax parameter when parameter.Default is null || NoteInitial(parameter.Default.Value, declared):
-                _edits.Add(NodeEdit.Of(parameter, old => old.WithType(type).WithDefault(null).WithTriviaFrom(old)).With(reference));
-                return true;
-            case PropertyDeclarationSyntax { AccessorList: { } accessors } member
-                when property.SetMethod is { IsInitOnly: true }
-                    && accessors.Accessors.All(static accessor => accessor is { Body: null, ExpressionBody: null })
-                    && (member.Initializer is null || NoteInitial(member.Initializer.Value, declared)):
-                var empty = (PropertyDeclarationSyntax)SyntaxFactory.ParseMemberDeclaration($"T P {{ get; }} = {crdt}.Empty;")!;
-                _edits.Add(NodeEdit.Of(member, old => old.WithType(type)
-                    .WithAccessorList(accessors.WithTrailingTrivia(SyntaxFactory.Space))
-                    .WithInitializer(empty.Initializer).WithSemicolonToken(empty.SemicolonToken).WithTriviaFrom(old)).With(reference));
-                return true;
-            default:
-                return false;
-        }
+        ParameterSyntax parameter => ChangeParameter(parameter),
+        PropertyDeclarationSyntax { AccessorList: { } accessors } member => ChangeProperty(member, accessors),
+        _ => false,
+    };
+
+    private bool ChangeParameter(ParameterSyntax parameter)
+    {
+        if (!NoteInitializer(parameter.Default))
+            return false;
+
+        var (crdt, reference) = TypeAt(parameter, declared);
+        var edit = NodeEdit.Of(parameter, old => old.WithType(ParseType(crdt)).WithDefault(null).WithTriviaFrom(old));
+        _edits.Add(edit.With(reference));
+        return true;
     }
 
-    private bool ChangeValue(ExpressionSyntax value, SemanticModel model, List<ExpressionSyntax> reads)
+    private bool ChangeProperty(PropertyDeclarationSyntax member, AccessorListSyntax accessors)
+    {
+        var isAutoInit = property.SetMethod is { IsInitOnly: true }
+            && accessors.Accessors.All(static accessor => accessor is { Body: null, ExpressionBody: null });
+        if (!isAutoInit)
+            return false;
+        if (!NoteInitializer(member.Initializer))
+            return false;
+
+        var (crdt, reference) = TypeAt(member, declared);
+        var empty = (PropertyDeclarationSyntax)SyntaxFactory.ParseMemberDeclaration($"T P {{ get; }} = {crdt}.Empty;")!;
+        var edit = NodeEdit.Of(member, old => old
+            .WithType(ParseType(crdt))
+            .WithAccessorList(accessors.WithTrailingTrivia(SyntaxFactory.Space))
+            .WithInitializer(empty.Initializer)
+            .WithSemicolonToken(empty.SemicolonToken)
+            .WithTriviaFrom(old));
+        _edits.Add(edit.With(reference));
+        return true;
+    }
+
+    private static TypeSyntax ParseType(string name) => SyntaxFactory.ParseTypeName(name).WithTrailingTrivia(SyntaxFactory.Space);
+
+    private bool ChangeValue(ExpressionSyntax value, SemanticModel model)
     {
         // The CRDT itself is handed on.
-        if (reads.Remove(value))
+        if (_reads.Remove(value))
             return true;
-        if (value.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not MethodDeclarationSyntax method)
-        {
-            var (crdt, reference) = TypeAt(value, model);
-            Rewrite(value, _ => $"{crdt}.Empty", reference);
-            return value.Parent?.Parent?.Parent is not WithExpressionSyntax && NoteInitial(value, model);
-        }
 
+        return value.FirstAncestorOrSelf<MemberDeclarationSyntax>() is MethodDeclarationSyntax method
+            ? ChangeWrite(value, method, model)
+            : ChangeInitial(value, model);
+    }
+
+    private bool ChangeInitial(ExpressionSyntax value, SemanticModel model)
+    {
+        if (value.Parent is { Parent.Parent: WithExpressionSyntax })
+            return false;
+
+        var (crdt, reference) = TypeAt(value, model);
+        Rewrite(value, _ => $"{crdt}.Empty", reference);
+        return NoteInitial(value, model);
+    }
+
+    private bool ChangeWrite(ExpressionSyntax value, MethodDeclarationSyntax method, SemanticModel model)
+    {
         if (value.Parent is not AssignmentExpressionSyntax { Parent.Parent: WithExpressionSyntax { Expression: var before } } assignment)
             return false;
-        if (!before.DescendantNodesAndSelf().All(static part => part is IdentifierNameSyntax or MemberAccessExpressionSyntax))
+        if (!IsMemberPath(before))
             return false;
 
         // A second write would use the same dot.
-        if (choice.Name is CrdtChoice.Set or CrdtChoice.Flag && !IsOnlyWrite(value, method, model))
+        var usesDot = choice.Name is CrdtChoice.Set or CrdtChoice.Flag;
+        if (usesDot && !IsOnlyWrite(value, method, model))
             return false;
+
         var context = choice.Name == CrdtChoice.GrowingSet ? "" : _route.NameAt(value, model);
         if (context is null)
             return false;
@@ -126,10 +176,13 @@ internal sealed class CrdtMemberChange(
 
         // In 'state.Count + 1', the member becomes the receiver of the operation.
         if (choice.Name != CrdtChoice.Register)
-            reads.RemoveAll(read => read.SpanStart == value.SpanStart && value.Contains(read));
+            _reads.RemoveAll(read => read.SpanStart == value.SpanStart && value.Contains(read));
         Rewrite(value, write.Translate, dot);
         return true;
     }
+
+    private static bool IsMemberPath(ExpressionSyntax expression) =>
+        expression.DescendantNodesAndSelf().All(static part => part is IdentifierNameSyntax or MemberAccessExpressionSyntax);
 
     private bool IsOnlyWrite(ExpressionSyntax value, MethodDeclarationSyntax method, SemanticModel model) =>
         _writers.Add(method)
@@ -137,8 +190,15 @@ internal sealed class CrdtMemberChange(
         && model.GetDeclaredSymbol(method, cancellation) is { } writer
         && ContextRoute.GetsContext(writer);
 
-    private static bool MayRepeat(SyntaxNode node) => node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax
-        or DoStatementSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax;
+    private static bool MayRepeat(SyntaxNode node) => node
+        is ForStatementSyntax
+        or CommonForEachStatementSyntax
+        or WhileStatementSyntax
+        or DoStatementSyntax
+        or AnonymousFunctionExpressionSyntax
+        or LocalFunctionStatementSyntax;
+
+    private bool NoteInitializer(EqualsValueClauseSyntax? initializer) => initializer is null || NoteInitial(initializer.Value, declared);
 
     private bool NoteInitial(ExpressionSyntax value, SemanticModel model)
     {
