@@ -46,6 +46,7 @@ public sealed partial record Saved;
 [GossipAction]
 public sealed partial record Viewed;
 
+#pragma warning disable SCUT4026 // The inspector must follow items that have no id.
 public static class SketchReducers
 {
     [Reducer]

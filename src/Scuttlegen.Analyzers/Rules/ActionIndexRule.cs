@@ -13,10 +13,10 @@ internal sealed class ActionIndexRule() : ReducerRule(Descriptor, needsCrdts: fa
         RuleIds.ActionIndex,
         "Index in an action can hit another item",
         "{0} uses an index from its action in '{1}' ({2}), so it hits another item if a late update adds or removes one; give "
-            + "each item a Guid, and put that id into the action; if old logs must replay as they did, do that in a new reducer with "
-            + "'Since'",
+            + "each item a Guid, and put that id into the action; if old logs must replay as they did, do that in a new action "
+            + "whose reducer has 'Since'",
         RuleDescriptor.State,
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
         description: "An index is valid only in the list that its author saw.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ActionIndex));
@@ -27,6 +27,9 @@ internal sealed class ActionIndexRule() : ReducerRule(Descriptor, needsCrdts: fa
     {
         if (!Marks.IsForSharedUpdates(frame.Entry.Method))
             return;
+        if (IsInListMethod(frame, reading))
+            return;
+
         var lists = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
         foreach (var index in frame.Body.Operations.OfType<IArgumentOperation>().Where(SelectsItem))
         {
@@ -36,6 +39,13 @@ internal sealed class ActionIndexRule() : ReducerRule(Descriptor, needsCrdts: fa
                 reading.Report(index.Value, frame, list);
         }
     }
+
+    // The caller's frame checks a call of the user's own list type. Inside that type, all lists would seem to be the same member.
+    private static bool IsInListMethod(Frame frame, Reading reading) =>
+        frame.Call is IInvocationOperation call
+        && call.Arguments.Any(SelectsItem)
+        && frame.Method.ContainingType.AllInterfaces.Any(static type => type.SpecialType == SpecialType.System_Collections_IEnumerable)
+        && ListOf(call, frame.Caller!, reading, []) is not null;
 
     // SCUT4010 reports indexes into CRDTs.
     private static bool SelectsItem(IArgumentOperation argument) =>

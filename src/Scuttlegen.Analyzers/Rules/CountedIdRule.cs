@@ -99,7 +99,12 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
             .Where(other => Marks.IsForSharedUpdates(other) && !SymbolEqualityComparer.Default.Equals(other, reducer))
             .Where(other => SymbolEqualityComparer.Default.Equals(other.ReturnType, reducer.ReturnType))
             .Select(static other => other.Parameters[1].Type)
-            .FirstOrDefault(action => action.GetMembers().OfType<IPropertySymbol>().Any(member => Carries(member.Type, id)));
+            .FirstOrDefault(action => MemberTypesOf(action).Any(member => Carries(member, id)));
+
+    private static IEnumerable<ITypeSymbol> MemberTypesOf(ITypeSymbol action) => action.GetMembers()
+        .Where(static member => member is { IsStatic: false, Kind: SymbolKind.Property or SymbolKind.Field })
+        .Select(FirstState.TypeOf)
+        .OfType<ITypeSymbol>();
 
     private static bool Carries(ITypeSymbol member, ITypeSymbol? id) => member.GetMembers("Id").Select(FirstState.TypeOf)
         .Concat((member as INamedTypeSymbol)?.TypeArguments ?? [])

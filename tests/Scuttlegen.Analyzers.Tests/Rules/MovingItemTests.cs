@@ -67,6 +67,38 @@ public sealed class MovingItemTests
         RuleIds.CountedId,
         RuleIds.ActionIndex);
 
+    [Fact]
+    public Task An_action_can_carry_the_id_in_a_field_but_not_in_a_static_member() => CrdtProgram.ReportsAtMarksAsync(
+        """
+        [GossipAction] public sealed partial class Act(int id) { public readonly int Id = id; public static long Limit => 9; }
+        public sealed record S(ImmutableSortedDictionary<int, int> Map, ImmutableSortedDictionary<long, int> Log);
+        public static class Rules
+        {
+            [Reducer] public static S A(S s, Act a) => s with { Map = s.Map.Add(s.Map.Count, 0) }; // SCUT4025
+            [Reducer] public static S B(S s, Act a) => s with { Log = s.Log.Add(s.Log.Count, 0) };
+        }
+        """,
+        RuleIds.CountedId);
+
+    [Fact]
+    public Task Lists_of_the_users_own_type_are_told_apart() => CrdtProgram.ReportsAtMarksAsync(
+        """
+        [GossipAction] public sealed partial record Act(int N);
+        public sealed record Row(ImmutableList<int> Inner) : System.Collections.IEnumerable
+        {
+            public Row RemoveAt(int index) => new(Inner.RemoveAt(index));
+            public Row SetItem(int index, int value) => new(Inner.SetItem(index, value));
+            public System.Collections.IEnumerator GetEnumerator() => Inner.GetEnumerator();
+        }
+        public sealed record S(Row Items, Row Cells);
+        public static class Rules
+        {
+            [Reducer] public static S A(S s, Act a) => s with { Items = s.Items.RemoveAt(a.N) }; // SCUT4026
+            [Reducer] public static S B(S s, Act a) => s with { Cells = s.Cells.SetItem(a.N, 1) };
+        }
+        """,
+        RuleIds.ActionIndex);
+
     private static string ListWith(string type, string id, string context = "") => $$"""
         [GossipAction] public sealed partial record Added(string Text);
         [GossipAction] public sealed partial record Deleted({{type}} Id);

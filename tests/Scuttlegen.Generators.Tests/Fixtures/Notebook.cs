@@ -45,8 +45,10 @@ internal static class NotebookReducers
     [Reducer]
     public static Notebook Note(Notebook state, Noted action, ReplayContext context) => state with { Notes = state.Notes.Add($"{context.Source.Peer:S} {action.Text}") };
 
+#pragma warning disable SCUT4026 // The result is meant to depend on the order of updates.
     [Reducer]
     public static Notebook Tear(Notebook state, Torn action) => action.Page < state.Notes.Length ? state with { Notes = state.Notes.RemoveAt(action.Page) } : state;
+#pragma warning restore SCUT4026
 
     [Reducer(Slice = nameof(Notebook.Knocks))]
     public static ImmutableArray<string> Knock(ImmutableArray<string> state, Knocked action) => state.Add(action.Name);
