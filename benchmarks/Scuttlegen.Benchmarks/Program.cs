@@ -76,6 +76,12 @@ if (args is ["generator", "build" or "build-nested", .. var options])
     return 0;
 }
 
+if (args is ["generator", "keys", .. var otherVersions])
+{
+    await KeyFigures.RunAsync(otherVersions);
+    return 0;
+}
+
 if (args is ["generator", .. var size])
 {
     EditFigures.Run(size is [var actions] ? int.Parse(actions, CultureInfo.InvariantCulture) : EditFigures.Actions);

@@ -38,12 +38,14 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
         .. Enumerable.Range(0, Actions).Select(i => (ActionPath(i), Action(i, ""))),
         .. Enumerable.Range(0, Actions).Select(i => (ReducerPath(i), Reducer(i, "+"))),
         .. Enumerable.Range(0, Stores).Select(i => (Name($"Stores/Store{i}.cs"), Store(i))),
-        .. Enumerable.Range(0, Actions).Select(i => (Name($"Callers/C{i}.cs"), Caller(i))),
+        .. Enumerable.Range(0, Actions).Select(i => (CallerPath(i), Caller(i, "1"))),
     ];
 
     public static string ActionPath(int i) => Name($"Actions/A{i}.cs");
 
     public static string ReducerPath(int i) => Name($"Reducers/R{i}.cs");
+
+    public static string CallerPath(int i) => Name($"Callers/C{i}.cs");
 
     public static string PayloadPath(int i) => Name($"Payloads/P{i}.cs");
 
@@ -126,7 +128,7 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
         """);
 
     /// <summary>Two calls for each action. The other variants call a store that takes any object.</summary>
-    private string Caller(int i) => Name($$"""
+    public string Caller(int i, string value) => Name($$"""
         using App.Feature{{i % 20}};
 
         namespace App;
@@ -136,7 +138,7 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
             internal static void Click(Store{{i % (Stores * SlicesOfStore) / SlicesOfStore}} store, A{{i}} action)
             {
                 store.Dispatch(action);
-                store.Dispatch(_ => action with { By = 1 });
+                store.Dispatch(_ => action with { By = {{value}} });
             }
         }
 
