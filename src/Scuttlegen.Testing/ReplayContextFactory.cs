@@ -30,7 +30,7 @@ public static class ReplayContextFactory
 
     /// <summary>
     /// Makes the context of one update. Two calls with equal arguments give the same update, with the same draws in every version. For
-    /// several actions, use <see cref="CreateSequence"/>.
+    /// several actions, use <see cref="CreateSequence"/>. For a second peer, pass <c>new() { Source = new(default, 2) }</c>.
     /// </summary>
     /// <param name="update">The update that is reduced, or <see langword="null"/> for one with default values.</param>
     /// <exception cref="ArgumentOutOfRangeException">

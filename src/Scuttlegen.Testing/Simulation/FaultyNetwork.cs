@@ -26,6 +26,8 @@ internal class FaultyNetwork<TPeer>(World world)
     /// <summary>The longest delay. Each frame has its own, so frames overtake one another.</summary>
     public int MaxDelayMilliseconds { get; set; } = 1;
 
+    public bool HasCutConnections => _cut.Any(static link => link.From != link.To);
+
     protected World World => world;
 
     protected List<TPeer> Peers { get; } = [];

@@ -16,6 +16,7 @@ internal sealed class NetworkRun
     private readonly FaultyNetwork<SimulatedPeer> _network;
     private readonly List<SimulatedPeer> _peers = [];
     private readonly OldBatches _oldBatches = new();
+    private readonly HashSet<int> _startedBySettle = [];
 
     // All peers may write. Otherwise the actions of most peers would change nothing in a state with an AccessControl.
     private readonly StoreOptions _options = new()
@@ -25,6 +26,8 @@ internal sealed class NetworkRun
         // A version without OrdersByClock needs this lead to accept the updates of a version with it.
         MaxClockLead = 100_000UL << 30,
     };
+
+    private bool _isReconnectedBySettle;
 
     /// <param name="newest">The version to which peers are upgraded.</param>
     /// <param name="links">The faults of the connections.</param>
@@ -42,6 +45,9 @@ internal sealed class NetworkRun
 
     public ApplicationVersion Newest { get; }
 
+    /// <inheritdoc cref="SimulationOptions.AllowsExceptions"/>
+    public bool AllowsExceptions { get; set; }
+
     public IReadOnlyList<SimulatedPeer> Peers => _peers;
 
     /// <summary>The virtual time.</summary>
@@ -57,11 +63,13 @@ internal sealed class NetworkRun
     public void See(string what) => _world.See(what);
 
     /// <summary>Counts an action that was not logged.</summary>
-    public void See(ActionRefusedException refused)
+    /// <exception cref="SimulationException">The application's code has thrown, although it must not.</exception>
+    public void See(int peer, ActionRefusedException refused)
     {
         See("an action refused before it was logged");
-        if (Newest.RefusesMistakes && refused.InnerException is not null)
-            Failures[refused.Message] = Failures.GetValueOrDefault(refused.Message) + 1;
+        if (refused.InnerException is null) return;
+        if (MustNotThrow(_peers[peer])) throw LostAction(refused.Message);
+        if (Newest.RefusesMistakes) Failures[refused.Message] = Failures.GetValueOrDefault(refused.Message) + 1;
     }
 
     /// <exception cref="ArgumentException">The version belongs to another store.</exception>
@@ -104,12 +112,14 @@ internal sealed class NetworkRun
 
     public void Disconnect(int peer, int other)
     {
+        _isReconnectedBySettle = false;
         _network.Cut(_peers[peer], _peers[other]);
         _network.Cut(_peers[other], _peers[peer]);
     }
 
     public void Connect(int peer, int other)
     {
+        if (_isReconnectedBySettle) RefuseEndedFault("reconnected all peers", "offline");
         _network.Heal(_peers[peer], _peers[other]);
         _network.Heal(_peers[other], _peers[peer]);
     }
@@ -117,7 +127,14 @@ internal sealed class NetworkRun
     public void Crash(int peer)
     {
         See("a crash");
+        _startedBySettle.Remove(peer);
         _peers[peer].Crash();
+    }
+
+    public void Start(int peer)
+    {
+        if (_startedBySettle.Contains(peer)) RefuseEndedFault($"started peer {peer}", "down");
+        _peers[peer].Start();
     }
 
     public void Restore(int peer)
@@ -165,10 +182,12 @@ internal sealed class NetworkRun
     /// <summary>Ends all faults, lets the peers exchange what they lack, and compares their states.</summary>
     public void Settle()
     {
+        _isReconnectedBySettle |= _network.HasCutConnections;
         _network.HealAll();
         (_network.Loss, _network.Duplication, _network.MaxDelayMilliseconds) = (0, 0, 1);
         foreach (var peer in _peers)
         {
+            if (!peer.IsUp) _startedBySettle.Add(peer.Number);
             peer.DiskMilliseconds = 1;
             peer.Start();
         }
@@ -179,7 +198,35 @@ internal sealed class NetworkRun
         foreach (var peer in _peers) peer.Resume();
         if (!HaveAgreed()) Agree();
         Compare();
+        ThrowIfReducerThrew();
     }
+
+    // A test that ends a fault after Settle has assumed that the fault lasted, so it has not tested what its author meant.
+    private void RefuseEndedFault(string ending, string condition)
+    {
+        if (!Newest.RefusesMistakes) return;
+        throw new InvalidOperationException(
+            $"Settle() has {ending} already, because it ends all faults. "
+                + $"To let time pass while a peer stays {condition}, call Run(TimeSpan.FromMinutes(1)) instead.");
+    }
+
+    // The reducers of an old version cannot be changed any more.
+    private bool MustNotThrow(SimulatedPeer peer) =>
+        Newest.RefusesMistakes
+        && !AllowsExceptions
+        && peer.Version == Newest;
+
+    private void ThrowIfReducerThrew()
+    {
+        if (_peers.Find(MustNotThrow) is not { } peer) return;
+        var thrown = peer.Process!.Unapplied().FirstOrDefault(static updates => updates.Cause.Reason == UnappliedReason.Exception);
+        if (thrown is not null) throw LostAction(thrown.Cause.Message);
+    }
+
+    private static SimulationException LostAction(string cause) => new(
+        SimulationFault.Exception,
+        $"{cause}\nHandle this case, or refuse the action with a [Guard]. If your application never dispatches it, pass 'actions'. "
+            + "If the exception is intended, set AllowsExceptions in the SimulationOptions, or on a SimulatedNetwork.");
 
     private void Agree()
     {

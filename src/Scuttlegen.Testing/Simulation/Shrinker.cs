@@ -35,8 +35,11 @@ internal sealed class Shrinker(Func<Story, StoryRun?> run, StoryRun found, int b
     private bool Try(Story story)
     {
         if (budget-- <= 0) return false;
+
+        // With other links a peer has another state, in which its old action may throw although its user would never dispatch it.
+        if (_best.Failure!.Fault == SimulationFault.Exception) story = story with { Steps = WithoutActions(story.Steps) };
         var attempt = run(story);
-        if (attempt?.Failure?.Fault != _best.Failure!.Fault) return false;
+        if (attempt?.Failure?.Fault != _best.Failure.Fault) return false;
         _best = attempt;
         return true;
     }
@@ -45,8 +48,10 @@ internal sealed class Shrinker(Func<Story, StoryRun?> run, StoryRun found, int b
     /// Tries other steps. All actions are made again, from the states that peers now have: with the old ones, a peer might do what its user
     /// cannot do in that state.
     /// </summary>
-    private bool TrySteps(IEnumerable<StoryStep> steps) =>
-        Try(Best with { Steps = [.. steps.Select(static step => step with { Action = null })] });
+    private bool TrySteps(IEnumerable<StoryStep> steps) => Try(Best with { Steps = WithoutActions(steps) });
+
+    private static ImmutableArray<StoryStep> WithoutActions(IEnumerable<StoryStep> steps) =>
+        [.. steps.Select(static step => step with { Action = null })];
 
     private void TryQuietLinks()
     {

@@ -63,6 +63,14 @@ public sealed class SimulatedNetwork<TStore, TState>
         for (var peer = 0; peer < peers; peer++) AddPeer();
     }
 
+    /// <inheritdoc cref="SimulationOptions.AllowsExceptions"/>
+    /// <remarks>This concerns <see cref="Settle"/>. <see cref="Dispatch(int, object)"/> throws whenever a real store would.</remarks>
+    public bool AllowsExceptions
+    {
+        get => _run.AllowsExceptions;
+        init => _run.AllowsExceptions = value;
+    }
+
     /// <summary>The state that a peer shows.</summary>
     /// <exception cref="InvalidOperationException">The peer is down, or has another version of the application.</exception>
     public TState this[int peer] => Replica(peer).State;
@@ -118,26 +126,29 @@ public sealed class SimulatedNetwork<TStore, TState>
     public IGossipAction Read(int peer, string kind, string bytes) =>
         _run.Peers[peer].Version.Decode(kind, Convert.FromHexString(bytes));
 
-    /// <summary>Lets time pass. Peers exchange updates, and do what is due.</summary>
+    /// <summary>Lets time pass. Peers exchange updates, and do what is due. Disconnected peers stay offline.</summary>
     public void Run(TimeSpan time) => _run.Run(time);
 
-    /// <summary>Cuts all connections of a peer.</summary>
+    /// <summary>Cuts all connections of a peer, until <see cref="Connect(int)"/> or <see cref="Settle"/>.</summary>
     public void Disconnect(int peer) => _run.Disconnect(peer);
 
-    /// <summary>Cuts the connection between two peers.</summary>
+    /// <summary>Cuts the connection between two peers, until <see cref="Connect(int, int)"/> or <see cref="Settle"/>.</summary>
     public void Disconnect(int peer, int other) => _run.Disconnect(peer, other);
 
     /// <summary>Restores all connections of a peer.</summary>
+    /// <exception cref="InvalidOperationException">At check level 0.7: <see cref="Settle"/> has done that already.</exception>
     public void Connect(int peer) => _run.Connect(peer);
 
     /// <summary>Restores the connection between two peers.</summary>
+    /// <exception cref="InvalidOperationException">At check level 0.7: <see cref="Settle"/> has done that already.</exception>
     public void Connect(int peer, int other) => _run.Connect(peer, other);
 
     /// <summary>Stops a peer at once. It loses what is not on its disk yet, also actions that it has dispatched in this moment.</summary>
     public void Crash(int peer) => _run.Crash(peer);
 
     /// <summary>Starts a peer that has crashed.</summary>
-    public void Start(int peer) => _run.Peers[peer].Start();
+    /// <exception cref="InvalidOperationException">At check level 0.7: <see cref="Settle"/> has done that already.</exception>
+    public void Start(int peer) => _run.Start(peer);
 
     /// <summary>Makes a backup of a peer's disk.</summary>
     public void BackUp(int peer) => _run.Peers[peer].BackUp();
@@ -175,10 +186,11 @@ public sealed class SimulatedNetwork<TStore, TState>
     public void Upgrade(int peer) => _run.Upgrade(peer);
 
     /// <summary>
-    /// Ends all faults, starts the peers that are down, and lets all peers exchange what they lack. Then checks that peers of the same
+    /// Reconnects and starts all peers, ends all other faults, and lets the peers exchange what they lack. Then checks that peers of the same
     /// version have equal states, and that each can read its state back from its disk. A restored authority is resumed before.
+    /// To let time pass while a peer stays offline, call <see cref="Run"/> instead.
     /// </summary>
-    /// <exception cref="SimulationException">Some states are different.</exception>
+    /// <exception cref="SimulationException">Some states are different. Or, at check level 0.7, a reducer or guard has thrown.</exception>
     public void Settle() => _run.Settle();
 
     private SteppedReplica<TState> Replica(int peer) => _run.Peers[peer].Process switch

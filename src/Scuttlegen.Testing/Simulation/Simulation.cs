@@ -49,7 +49,7 @@ internal sealed class Simulation(ApplicationVersion newest, ApplicationVersion? 
         SimulationResult? summary = null;
         try
         {
-            run = StoryRun.Of(Story.Invent(seed, options, old is not null), newest, old);
+            run = StoryRun.Of(Story.Invent(seed, options, old is not null), newest, old, options);
             if (run.Failure is null) summary = run.Summarize();
         }
         catch (Exception exception)
@@ -78,7 +78,7 @@ internal sealed class Simulation(ApplicationVersion newest, ApplicationVersion? 
     {
         try
         {
-            return StoryRun.Of(story, newest, old);
+            return StoryRun.Of(story, newest, old, options);
         }
         catch (Exception)
         {

@@ -16,4 +16,7 @@ public enum SimulationFault
     /// The peers do not exchange all updates although all connections work, for example because an admission refuses some.
     /// </summary>
     Disagreement,
+
+    /// <summary>A reducer or a hook has thrown for an action, at check level 0.7.</summary>
+    Exception,
 }

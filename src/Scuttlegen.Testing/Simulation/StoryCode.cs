@@ -11,7 +11,9 @@ internal static class StoryCode
         if (old is null) arguments.Add($"peers: {story.Peers.Length}");
         if (newest.DemandCode.Length > 0) arguments.Add($"invariant: {newest.DemandCode}");
         if (story.Links != new LinkFaults()) arguments.Add($"links: {CSharpLiteral.TryWrite(story.Links)}");
-        var lines = new List<string> { $"var network = new SimulatedNetwork<{newest.TypeArguments}>({string.Join(", ", arguments)});" };
+        var creation = $"new SimulatedNetwork<{newest.TypeArguments}>({string.Join(", ", arguments)})";
+        if (network.AllowsExceptions) creation += " { AllowsExceptions = true }";
+        var lines = new List<string> { $"var network = {creation};" };
         if (old is not null)
         {
             var keeps = old.DemandCode.Length > 0 ? $"keeps: {old.DemandCode}" : "";

@@ -12,9 +12,10 @@ internal sealed record StoryRun(Story Story, NetworkRun Network, SimulationExcep
     /// <param name="story">The story.</param>
     /// <param name="newest">The version of the application to which peers are upgraded.</param>
     /// <param name="old">The version with which some peers begin; <see langword="null"/> if there is only one.</param>
-    public static StoryRun Of(Story story, ApplicationVersion newest, ApplicationVersion? old)
+    /// <param name="options">Says whether reducers may throw.</param>
+    public static StoryRun Of(Story story, ApplicationVersion newest, ApplicationVersion? old, SimulationOptions options)
     {
-        var network = new NetworkRun(newest, story.Links);
+        var network = new NetworkRun(newest, story.Links) { AllowsExceptions = options.AllowsExceptions };
         var steps = ImmutableArray.CreateBuilder<StoryStep>(story.Steps.Length);
         SimulationException? failure = null;
         try

@@ -74,7 +74,7 @@ internal sealed record StoryStep(StepKind Kind, int Peer = -1, long Milliseconds
         }
         catch (ActionRefusedException refused)
         {
-            run.See(refused);
+            run.See(Peer, refused);
             return null;
         }
         catch (CutRefusedException)
