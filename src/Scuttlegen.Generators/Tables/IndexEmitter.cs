@@ -65,18 +65,25 @@ internal sealed class IndexEmitter(IndentedWriter writer, string row, RowIndex i
             var prefix = values.GetRange(0, given);
             var parameters = string.Concat(prefix.Select((value, i) => $", {_members[i].Type.Name} {value}"));
             var rows = given == 0 ? "The rows" : $"The rows with this {Names(_members.Take(given), " and ")}";
-            var order = $"sorted by {Names(_members.Skip(given), ", then ")}";
-            EmitRange(TypeNames.Escape(index.Name), $"{rows}, {order}.", parameters, prefix, prefix);
+            var order = DescribeOrder(given);
+            EmitRange(TypeNames.Escape(index.Name), $"{rows}, {order}", parameters, prefix, prefix);
             if (given == Width) break;
 
             var next = _members[given];
             EmitRange(
                 index.Name + "Between",
-                $"{rows} whose <c>{next.Name}</c> lies between two values, both included, {order}.",
+                $"{rows} whose <c>{next.Name}</c> lies between two values, both included, {order}",
                 $"{parameters}, {next.Type.Name} lowest, {next.Type.Name} highest",
                 [.. prefix, "lowest"],
                 [.. prefix, "highest"]);
         }
+    }
+
+    private string DescribeOrder(int given)
+    {
+        var order = $"sorted by {Names(_members.Skip(given), ", then ")}.";
+        var sortsText = _members.Skip(given).Any(static member => member.Type is TextType or NullableType { Inner: TextType });
+        return sortsText ? order + " \"Z\" comes before \"a\"; for alphabetical order, use a <c>TableView</c>." : order;
     }
 
     private void EmitRange(string name, string summary, string parameters, List<string> lower, List<string> upper) => writer.Line()

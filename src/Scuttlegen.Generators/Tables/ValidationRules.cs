@@ -12,7 +12,10 @@ namespace Scuttlegen.Generators.Tables;
 /// </summary>
 internal static class ValidationRules
 {
-    public const string WriteGuard = "write the rule as a [Guard]";
+    public const string WriteGuard =
+        "write the rule as a [Guard] for each action that adds or changes such a row (with [EditedBy], both RowAdded and RowPatched); "
+        + "then suppress this warning with #pragma, because the build cannot tell what a guard checks";
+
     public const string OnlyOwnMembers = "only the attributes of a row's own stored members become guards";
 
     private const string Expressions = "global::System.Text.RegularExpressions.";

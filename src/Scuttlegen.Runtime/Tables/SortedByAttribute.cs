@@ -1,9 +1,11 @@
 namespace Scuttlegen.Tables;
 
 /// <summary>
-/// Declares an index of a row. Its tables get methods that return ranges of the index: <c>products.ByGroup(7)</c>. Text is compared
-/// ordinally, <see langword="null"/> comes first, and ties go by key. Adding or removing an index needs no migration.
+/// Declares an index of a row: with <c>[SortedBy("Name")]</c>, <c>table.ByName()</c> returns the sorted rows. The table itself and its
+/// <c>Rows</c> stay in the order of their keys. Text is compared ordinally, so "Z" comes before "a"; for alphabetical order, use a
+/// <see cref="TableView{TRow}"/>.
 /// </summary>
+/// <remarks><see langword="null"/> comes first, and ties go by key. Adding or removing an index needs no migration.</remarks>
 /// <param name="members">The names of the members to sort by, the most significant first.</param>
 [AttributeUsage(AttributeTargets.Class, AllowMultiple = true, Inherited = false)]
 public sealed class SortedByAttribute(params string[] members) : Attribute

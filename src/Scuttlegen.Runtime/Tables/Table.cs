@@ -39,7 +39,10 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
     /// <summary>The keys, in ascending order.</summary>
     public IEnumerable<TKey> Keys => _rows.Items.Select(Format.KeyOf);
 
-    /// <summary>All rows in the order of their keys, as a list.</summary>
+    /// <summary>
+    /// All rows in the order of their keys, as a list. For the order of <c>[SortedBy("Name")]</c>, call <c>ByName()</c> instead. For
+    /// alphabetical order, use a <see cref="TableView{TRow}"/>.
+    /// </summary>
     public RowRange<TRow> Rows => new(this, index: null, 0, Count);
 
     internal static BlockFormat<TKey, TRow> Format => field ??= TRow.Schema.FormatFor<TKey>();
@@ -66,7 +69,10 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
     /// <summary>Returns the table with one more row.</summary>
     /// <exception cref="ArgumentException">There is a row with this key already.</exception>
     public Table<TKey, TRow> Add(TRow row) => ContainsKey(KeyOf(row))
-        ? throw new ArgumentException($"The table has a '{typeof(TRow).Name}' with this key already. Use Set to replace it.", nameof(row))
+        ? throw new ArgumentException(
+            $"The table has a '{typeof(TRow).Name}' with this key already. Give a new row a unique key, such as context.NewGuid(). "
+                + "Set would overwrite the old row.",
+            nameof(row))
         : With(null, row);
 
     /// <summary>Returns the table with a row added, or in place of the row with its key.</summary>

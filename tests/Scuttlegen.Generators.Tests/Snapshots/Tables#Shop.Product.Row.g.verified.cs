@@ -243,7 +243,7 @@ public static class ProductRowExtensions
     /// <summary>Makes the action that removes the row from its table.</summary>
     public static global::Scuttlegen.Tables.RowRemoved<int, global::Shop.Product> PrepareRemove(this global::Shop.Product row) => new(row.Id);
 
-    /// <summary>The rows, sorted by <c>Code</c>, then <c>Id</c>.</summary>
+    /// <summary>The rows, sorted by <c>Code</c>, then <c>Id</c>. "Z" comes before "a"; for alphabetical order, use a <c>TableView</c>.</summary>
     public static global::Scuttlegen.Tables.RowRange<global::Shop.Product> ByCode(this global::Scuttlegen.Tables.Table<int, global::Shop.Product> table) =>
         global::Scuttlegen.Tables.TableCode.Range<int, global::Shop.Product, (string?, int)>(
             table,
@@ -251,7 +251,7 @@ public static class ProductRowExtensions
             lower: null,
             upper: null);
 
-    /// <summary>The rows whose <c>Code</c> lies between two values, both included, sorted by <c>Code</c>, then <c>Id</c>.</summary>
+    /// <summary>The rows whose <c>Code</c> lies between two values, both included, sorted by <c>Code</c>, then <c>Id</c>. "Z" comes before "a"; for alphabetical order, use a <c>TableView</c>.</summary>
     public static global::Scuttlegen.Tables.RowRange<global::Shop.Product> ByCodeBetween(this global::Scuttlegen.Tables.Table<int, global::Shop.Product> table, string? lowest, string? highest) =>
         global::Scuttlegen.Tables.TableCode.Range<int, global::Shop.Product, (string?, int)>(
             table,
