@@ -22,39 +22,58 @@ internal sealed class AccessReplacedRule() : ReducerRule(Descriptor, needsCrdts:
 
     public static bool IsAccess(ITypeSymbol? type) => type is { Name: "AccessControl", ContainingNamespace.Name: "Scuttlegen" };
 
-    public static IPropertySymbol? MemberOf(ITypeSymbol? state) => state is null
-        ? null
-        : state.GetMembers().OfType<IPropertySymbol>().FirstOrDefault(IsSlice) ?? MemberOf(state.BaseType);
+    public static IPropertySymbol? MemberOf(ITypeSymbol? state)
+    {
+        if (state is null)
+            return null;
+
+        var declared = state.GetMembers().OfType<IPropertySymbol>().FirstOrDefault(IsSlice);
+        return declared ?? MemberOf(state.BaseType);
+    }
 
     /// <summary>The expression for the roles that a reducer or migration gets, if it gets any.</summary>
-    public static string? IncomingOf(IMethodSymbol method) => method.Parameters switch
+    public static string? IncomingOf(IMethodSymbol method)
     {
-        [var state, ..] when IsAccess(state.Type) => state.Name,
-        [var state, ..] when MemberOf(state.Type) is { } member => $"{state.Name}.{member.Name}",
-        _ => null,
-    };
+        if (method.Parameters is not [var state, ..])
+            return null;
+        if (IsAccess(state.Type))
+            return state.Name;
+
+        var member = MemberOf(state.Type);
+        return member is null ? null : $"{state.Name}.{member.Name}";
+    }
 
     public override void Enter(Frame frame, Reading reading)
     {
         var method = frame.Method;
-        if (frame.Caller is not null || IncomingOf(method) is not { } incoming || Marks.IsForOldLogs(method))
+        if (frame.Caller is not null)
             return;
+        if (IncomingOf(method) is not { } incoming)
+            return;
+        if (Marks.IsForOldLogs(method))
+            return;
+
         var member = MemberOf(method.ReturnType)?.Name;
         if (member is null && !IsAccess(method.ReturnType))
             return;
 
+        var replaced = member ?? "AccessControl";
         var advice = member is null ? $"return {incoming}" : $"with {{ {member} = {incoming} }}";
-        var since = method.Parameters.Length > 1 ? "; if old logs must replay as they did, do that in a new reducer with 'Since'" : "";
+        var isReducer = method.Parameters.Length > 1;
+        var since = isReducer ? "; if old logs must replay as they did, do that in a new reducer with 'Since'" : "";
         foreach (var result in frame.Body.Returned)
         {
             foreach (var foreign in new ForeignAccess(reading).In(result, frame))
             {
                 var isDirect = result.Syntax.Contains(foreign.Syntax);
                 var severity = RuleDescriptor.SeverityAtLevel07(isDirect, reading.Options);
-                reading.Report(severity, isDirect ? foreign : result, foreign, frame, member ?? "AccessControl", advice, since);
+                var place = isDirect ? foreign : result;
+                reading.Report(severity, place, foreign, frame, replaced, advice, since);
             }
         }
     }
 
-    private static bool IsSlice(IPropertySymbol member) => member is { IsStatic: false, SetMethod: not null } && IsAccess(member.Type);
+    private static bool IsSlice(IPropertySymbol member) =>
+        member is { IsStatic: false, SetMethod: not null }
+        && IsAccess(member.Type);
 }

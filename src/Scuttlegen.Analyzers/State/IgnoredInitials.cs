@@ -15,19 +15,26 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
 
     public ISymbol? Find()
     {
-        // The root's code has chosen a value for this slice.
-        if (!first.Asks(state) && !first.ValuesOf(state).All(FirstState.IsBlank))
+        if (IsChosenByRoot())
             return null;
+
         var inherited = state.BaseType?.GetMembers("Initial") ?? [];
-        return state.GetMembers().Concat(inherited).Concat(first.Store.GetMembers())
-            .Where(member => LooksInitial(member) && !first.Uses(member))
+        return state.GetMembers()
+            .Concat(inherited)
+            .Concat(first.Store.GetMembers())
+            .Where(LooksInitial)
+            .Where(member => !first.Uses(member))
             .OrderByDescending(static member => member.Name == "Initial")
             .FirstOrDefault(MayDiffer);
     }
 
     /// <summary>Whether the member can only be meant as the store's first state.</summary>
     public bool IsCertain(ISymbol member) =>
-        IsRoot && member.Name == "Initial" && IsState(member.ContainingType) && GivesState(member) && first.HasSource(state);
+        IsRoot
+        && member.Name == "Initial"
+        && IsState(member.ContainingType)
+        && GivesState(member)
+        && first.HasSource(state);
 
     public string ReasonFor(ISymbol member) => member switch
     {
@@ -40,19 +47,36 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
         _ => $"the first value of '{first.Root.Name}' does not use it",
     };
 
+    /// <summary>Whether the root's code has chosen a value for this slice.</summary>
+    private bool IsChosenByRoot() => !first.Asks(state) && !first.ValuesOf(state).All(FirstState.IsBlank);
+
     private bool LooksInitial(ISymbol member)
     {
-        if (member.IsImplicitlyDeclared || FirstState.TypeOf(member) is null)
+        if (member.IsImplicitlyDeclared)
+            return false;
+        if (FirstState.TypeOf(member) is null)
             return false;
         if (member.Name == "Initial")
-            return GivesState(member) || (member.IsStatic && IsState(member.ContainingType));
-        if (first.StaticOf(state) is { Name: "Initial" } || !member.IsStatic)
+            return GivesState(member) || IsStaticMemberOfState(member);
+        if (first.StaticOf(state) is { Name: "Initial" })
             return false;
-        var isNear = NearNames.Contains(member.Name) || member.Name.IndexOf("Initial", StringComparison.OrdinalIgnoreCase) >= 0;
-        return isNear && GivesState(member);
+
+        return member.IsStatic
+            && IsNearName(member.Name)
+            && GivesState(member);
     }
 
-    private bool GivesState(ISymbol member) => IsState(FirstState.TypeOf(member)) && member is not IMethodSymbol { Parameters.Length: > 0 };
+    private static bool IsNearName(string name) =>
+        NearNames.Contains(name)
+        || name.IndexOf("Initial", StringComparison.OrdinalIgnoreCase) >= 0;
+
+    private bool IsStaticMemberOfState(ISymbol member) => member.IsStatic && IsState(member.ContainingType);
+
+    private bool GivesState(ISymbol member)
+    {
+        var needsArguments = member is IMethodSymbol { Parameters.Length: > 0 };
+        return !needsArguments && IsState(FirstState.TypeOf(member));
+    }
 
     private bool MayDiffer(ISymbol member) => first.HasSource(member.ContainingType)
         ? first.CodeOf(member).Any(AddsContent)
@@ -61,12 +85,17 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
     // 'Default = new([], 0)' and 'Default => Empty' are the value with which the store begins anyway.
     private bool AddsContent(IOperation part) => part switch
     {
-        IArgumentOperation { ArgumentKind: ArgumentKind.Explicit, Parameter.IsOptional: true } or ISimpleAssignmentOperation => true,
+        IArgumentOperation { ArgumentKind: ArgumentKind.Explicit, Parameter.IsOptional: true } => true,
+        ISimpleAssignmentOperation => true,
         { IsImplicit: true } => false,
         { ConstantValue: { HasValue: true, Value: var constant } } => !StructDefaults.IsZero(constant),
         IObjectCreationOperation { Type.IsValueType: true, Constructor.IsImplicitlyDeclared: true } => false,
-        _ => FirstState.MemberOf(part) is { Name: not "Empty" } member && !first.Uses(member),
+        _ => IsUnusedMember(part),
     };
+
+    private bool IsUnusedMember(IOperation part) =>
+        FirstState.MemberOf(part) is { Name: not "Empty" } member
+        && !first.Uses(member);
 
     private bool IsState(ITypeSymbol? type) => SymbolEqualityComparer.Default.Equals(type, state);
 }

@@ -21,6 +21,8 @@ public sealed class DiscardedResultRule : DiagnosticAnalyzer
         description: "Methods such as UseSqlite return a changed copy. If nothing uses the copy, the change is lost.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.DiscardedResult));
 
+    private static readonly HashSet<string> OtherImmutableTypes = ["Table", "Patch", "RowRange", "LogicalClock", "Mutator"];
+
     /// <inheritdoc/>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Descriptor];
 
@@ -41,22 +43,31 @@ public sealed class DiscardedResultRule : DiagnosticAnalyzer
         var value = context.Operation;
         if (value.Type is not { } type || !Marks.IsOfToolkit(type))
             return;
-        var isOurCall = value is IInvocationOperation call && ReturnsCopy(call.TargetMethod.OriginalDefinition);
-        var isOptions = type.Name.EndsWith("Options", StringComparison.Ordinal) && type.IsRecord;
-        var isOtherValue = type.Name is "Table" or "Patch" or "RowRange" or "LogicalClock" or "Mutator";
-        if (!isOptions && !(isOtherValue && isOurCall))
+
+        var isOurCall = IsCopyingCall(value);
+        var isOtherCopy = isOurCall && OtherImmutableTypes.Contains(type.Name);
+        if (!IsOptions(type) && !isOtherCopy)
             return;
-        if (!IsDropped(value) && !IsNeverRead(value))
+
+        var isDropped = IsDropped(value);
+        if (!isDropped && !IsNeverRead(value))
             return;
 
         // A method of the user may be called for its side effects.
-        var severity = RuleDescriptor.SeverityAtLevel07(isOurCall && IsDropped(value), context.Options);
+        var isCertain = isOurCall && isDropped;
+        var severity = RuleDescriptor.SeverityAtLevel07(isCertain, context.Options);
         context.ReportDiagnostic(Diagnostic.Create(
             Descriptor, value.Syntax.GetLocation(), severity, additionalLocations: null, properties: null, type.Name));
     }
 
-    private static bool ReturnsCopy(IMethodSymbol method)
+    private static bool IsOptions(ITypeSymbol type) => type.IsRecord && type.Name.EndsWith("Options", StringComparison.Ordinal);
+
+    private static bool IsCopyingCall(IOperation value)
     {
+        if (value is not IInvocationOperation call)
+            return false;
+
+        var method = call.TargetMethod.OriginalDefinition;
         var receiver = method.IsExtensionMethod ? method.Parameters[0].Type : method.ContainingType;
         return Marks.IsOfToolkit(method) && receiver.Name == method.ReturnType.Name;
     }
@@ -69,15 +80,32 @@ public sealed class DiscardedResultRule : DiagnosticAnalyzer
     };
 
     // As in Assert.Throws(() => options.UseSqlite("")).
-    private static bool MayExpectException(IOperation statement) =>
-        statement.Parent is IBlockOperation { Parent: IAnonymousFunctionOperation { Symbol.Parameters.IsEmpty: true } } body
-        && body.Operations.All(other => other == statement || other.IsImplicit);
+    private static bool MayExpectException(IOperation statement)
+    {
+        if (statement.Parent is not IBlockOperation { Parent: IAnonymousFunctionOperation lambda } body)
+            return false;
+
+        var isOnlyStatement = body.Operations.All(other => other == statement || other.IsImplicit);
+        return isOnlyStatement && lambda.Symbol.Parameters.IsEmpty;
+    }
 
     // As in Assert.Single(options): a generic method only passes its argument on.
-    private static bool IsAssertion(IOperation value) =>
-        value is IInvocationOperation { TargetMethod: { MethodKind: not MethodKind.DelegateInvoke } method }
-        && method.OriginalDefinition.ReturnType is ITypeParameterSymbol;
+    private static bool IsAssertion(IOperation value)
+    {
+        if (value is not IInvocationOperation call)
+            return false;
 
-    private static bool IsNeverRead(IOperation value) =>
-        Variables.AssignedFrom(value) is { Name: not "_" } variable && !Variables.MayBeReadAfter(variable, value);
+        var method = call.TargetMethod.OriginalDefinition;
+        return method.MethodKind != MethodKind.DelegateInvoke
+            && method.ReturnType is ITypeParameterSymbol;
+    }
+
+    private static bool IsNeverRead(IOperation value)
+    {
+        var variable = Variables.AssignedFrom(value);
+        if (variable is null || variable.Name == "_")
+            return false;
+
+        return !Variables.MayBeReadAfter(variable, value);
+    }
 }
