@@ -1,86 +1,98 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
-using Scuttlegen.Analyzers.Effects;
-using Scuttlegen.Analyzers.Language;
-using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Usage;
 
-/// <summary>A call of a reducer whose context comes from <c>ReplayContextFactory.Create()</c> without arguments.</summary>
+/// <summary>A call of a reducer whose context comes from a call of <c>ReplayContextFactory</c> without arguments.</summary>
 /// <param name="Call">The call of the reducer, or of a helper around it.</param>
 /// <param name="State">The state that it gets.</param>
-/// <param name="Context">The argument for the context, or <see langword="null"/> if a helper supplies it.</param>
-internal sealed record ReducerCall(IInvocationOperation Call, IOperation State, IOperation? Context)
+/// <param name="Factory">The call of <c>Create()</c> or <c>CreateSequence()</c>.</param>
+internal sealed record ReducerCall(IInvocationOperation Call, IOperation State, IInvocationOperation Factory)
 {
+    /// <summary>The argument for the context, or <see langword="null"/> if a helper supplies it.</summary>
+    public IOperation? Context => DefaultContexts.ArgumentOf(Call);
+
+    private bool IsOfSequence => Factory.TargetMethod.Name == "CreateSequence";
+
     public static List<ReducerCall> AllIn(IOperation body, CancellationToken cancellation)
     {
+        var contexts = new DefaultContexts(cancellation);
         var calls = new List<ReducerCall>();
         foreach (var call in body.Descendants().OfType<IInvocationOperation>())
         {
             if (StateOf(call) is not { } state)
                 continue;
-            var context = ContextOf(call);
-            var contexts = context is null ? ResultsOf(call, cancellation).Select(ContextOf).OfType<IOperation>() : [context];
-            if (contexts.Select(Variables.Resolve).Any(value => IsCreate(value) || ResultsOf(value, cancellation).Any(IsCreate)))
-                calls.Add(new ReducerCall(call, state, context));
+            if (contexts.FactoryOf(call) is { } factory)
+                calls.Add(new ReducerCall(call, state, factory));
         }
 
         return calls;
     }
 
-    /// <summary>Whether this call gets the result of another, or its own result from an earlier round of a loop.</summary>
+    /// <summary>Whether this call gets the update and the result of another, or its own from an earlier round of a loop.</summary>
     public bool Follows(ReducerCall earlier)
     {
+        if (IsOfSequence || earlier.IsOfSequence)
+            return false;
         if (earlier == this)
             return IsInLoop() || IsInAggregate();
         if (IsSameUpdateOnPurpose(earlier))
             return false;
-        return Variables.Resolve(State) == earlier.Call || LastAssignedState() == earlier.Call;
+
+        return Variables.ValueAt(State, Call) == earlier.Call;
     }
 
-    private bool IsInLoop() => Variables.AssignedFrom(Call) is { } state
-        && SymbolEqualityComparer.Default.Equals(state, Variables.NamedBy(State))
-        && Variables.LoopsAround(Call).Any(loop => !state.Locations.Any(declared => loop.Span.Contains(declared.SourceSpan)));
+    /// <summary>Whether this call can be meant as the work of a second peer, if its result is merged with that of another call.</summary>
+    public bool IsSecondPeerOf(ReducerCall earlier)
+    {
+        if (earlier.Call.Syntax.Span.End > Call.Syntax.SpanStart)
+            return false;
+        if (IsOfSequence)
+            return Factory.Syntax != earlier.Factory.Syntax;
 
-    private bool IsInAggregate() => State is IParameterReferenceOperation { Parameter.Ordinal: 0 }
-        && Call.Parent is IReturnOperation { Parent.Parent: IAnonymousFunctionOperation lambda }
-        && lambda.Parent?.Parent?.Parent is IInvocationOperation { TargetMethod.Name: "Aggregate" };
+        return !IsSameUpdateOnPurpose(earlier) && !Follows(earlier);
+    }
+
+    private bool IsInLoop()
+    {
+        if (Variables.AssignedFrom(Call) is not { } state)
+            return false;
+        if (!SymbolEqualityComparer.Default.Equals(state, Variables.NamedBy(State)))
+            return false;
+
+        return Variables.LoopsAround(Call).Any(loop => !Declares(loop, state));
+    }
+
+    private bool IsInAggregate()
+    {
+        if (State is not IParameterReferenceOperation { Parameter.Ordinal: 0 })
+            return false;
+        if (Call.Parent is not IReturnOperation { Parent.Parent: IAnonymousFunctionOperation lambda })
+            return false;
+
+        return lambda is { Parent.Parent.Parent: IInvocationOperation { TargetMethod.Name: "Aggregate" } };
+    }
 
     // A test may give one action and its context to two reducers, or apply them twice.
-    private bool IsSameUpdateOnPurpose(ReducerCall earlier) => Context is not null
+    private bool IsSameUpdateOnPurpose(ReducerCall earlier) =>
+        Context is not null
         && OtherArguments().All(static variable => variable is not null)
         && OtherArguments().SequenceEqual(earlier.OtherArguments(), SymbolEqualityComparer.Default);
 
-    private IEnumerable<ISymbol?> OtherArguments() =>
-        Call.Arguments.Where(argument => argument.Value != State).Select(static argument => Variables.NamedBy(argument.Value));
+    private IEnumerable<ISymbol?> OtherArguments() => Call.Arguments
+        .Where(argument => argument.Value != State)
+        .Select(static argument => Variables.NamedBy(argument.Value));
 
-    private IOperation? LastAssignedState() => Variables.NamedBy(State) is { } state
-        ? Call.Root().Descendants()
-            .Where(value => value.Syntax.Span.End <= Call.Syntax.SpanStart && !Locals.IsWritten(value))
-            .LastOrDefault(value => SymbolEqualityComparer.Default.Equals(Variables.AssignedFrom(value), state))
-        : null;
+    private static bool Declares(SyntaxNode loop, ISymbol variable) =>
+        variable.Locations.Any(declared => loop.Span.Contains(declared.SourceSpan));
 
-    private static IOperation? StateOf(IInvocationOperation call) => call.Arguments
-        .Where(static argument => argument.Parameter?.Ordinal == 0)
-        .FirstOrDefault(argument => SymbolEqualityComparer.Default.Equals(argument.Parameter!.Type, call.Type))?.Value;
-
-    private static IOperation? ContextOf(IOperation call) =>
-        (call as IInvocationOperation)?.Arguments.FirstOrDefault(static given => given.Parameter?.Type.Name == "ReplayContext")?.Value;
-
-    private static bool IsCreate(IOperation value) => value is IInvocationOperation
+    private static IOperation? StateOf(IInvocationOperation call)
     {
-        TargetMethod: { Name: "Create", ContainingType.Name: "ReplayContextFactory" },
-        Arguments: [{ ArgumentKind: ArgumentKind.DefaultValue }],
-    };
+        var first = call.Arguments.FirstOrDefault(static argument => argument.Parameter?.Ordinal == 0);
+        if (first is null)
+            return null;
 
-    /// <summary>The values that a helper returns, or with which a field or property begins.</summary>
-    private static IEnumerable<IOperation> ResultsOf(IOperation use, CancellationToken cancellation)
-    {
-        var member = (use as IInvocationOperation)?.TargetMethod ?? (use as IMemberReferenceOperation)?.Member;
-        if (member is null)
-            return [];
-        return FirstValues.CodeOf(member, Bodies.For(use.SemanticModel!.Compilation), cancellation)
-            .SelectMany(static root => root.Descendants())
-            .Where(static value => value.Parent is IReturnOperation or IFieldInitializerOperation or IPropertyInitializerOperation);
+        var returnsSameType = SymbolEqualityComparer.Default.Equals(first.Parameter!.Type, call.Type);
+        return returnsSameType ? first.Value : null;
     }
 }

@@ -31,6 +31,21 @@ internal static class Variables
         _ => value,
     };
 
+    /// <summary>Like <see cref="Resolve"/>, but a variable that changes has the value that it got last before a place.</summary>
+    public static IOperation? ValueAt(IOperation use, IOperation place)
+    {
+        var resolved = Resolve(use);
+        if (NamedBy(resolved) is null)
+            return resolved;
+        if (NamedBy(use) is not { } variable)
+            return null;
+
+        return place.Root().Descendants()
+            .Where(value => value.Syntax.Span.End <= place.Syntax.SpanStart)
+            .Where(static value => !Locals.IsWritten(value))
+            .LastOrDefault(value => SymbolEqualityComparer.Default.Equals(AssignedFrom(value), variable));
+    }
+
     /// <summary>Whether any code may read a value that is assigned to the variable at this place.</summary>
     public static bool MayBeReadAfter(ISymbol variable, IOperation place)
     {

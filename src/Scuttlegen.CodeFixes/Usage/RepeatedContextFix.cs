@@ -10,7 +10,7 @@ using Scuttlegen.Analyzers.Usage;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>Takes the contexts of successive reducer calls from <c>ReplayContextFactory.CreateSequence()</c>.</summary>
+/// <summary>Takes the contexts of successive reducer calls from <c>CreateSequence()</c>, or gives a second peer its own source.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(RepeatedContextFix))]
 [Shared]
 public sealed class RepeatedContextFix() : SinkFix(RuleIds.RepeatedContext)
@@ -20,8 +20,36 @@ public sealed class RepeatedContextFix() : SinkFix(RuleIds.RepeatedContext)
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
         if (model.GetOperation(sink, cancellation) is not { } reported)
-            yield break;
+            return [];
+
         var all = ReducerCall.AllIn(reported.Root(), cancellation);
+        var merged = MergedCalls.AllIn(reported.Root(), all).Where(pair => pair.Later.Call == reported).ToList();
+        return merged.Count > 0 ? OfferSource(merged) : OfferSequence(reported, all, model, cancellation);
+    }
+
+    private static IEnumerable<Offer> OfferSource(List<MergedCalls> merged)
+    {
+        var later = merged[0].Later;
+        var factories = later.Call.Root().Descendants().OfType<IInvocationOperation>().Where(DefaultContexts.IsFactory).ToList();
+        var position = factories.IndexOf(later.Factory);
+        var isShared = merged.Exists(pair => pair.Earlier.Factory == later.Factory);
+        if (position < 0 || isShared)
+            yield break;
+
+        // The default source has the number 1.
+        var taken = factories.SelectMany(static factory => factory.Syntax.DescendantTokens()).Select(static token => token.Value).ToList();
+        var number = Math.Max(2, position + 1);
+        while (taken.Contains(number))
+            number++;
+
+        var arguments = SyntaxFactory.ParseArgumentList($"(new() {{ Source = new(default, {number}) }})");
+        var edit = new NodeEdit(((InvocationExpressionSyntax)later.Factory.Syntax).ArgumentList, old => arguments.WithTriviaFrom(old));
+        yield return new Offer("Give this peer its own source", "Scuttlegen.OwnSource", [edit]);
+    }
+
+    private static IEnumerable<Offer> OfferSequence(
+        IOperation reported, List<ReducerCall> all, SemanticModel model, CancellationToken cancellation)
+    {
         var chain = all.FindAll(call => all.Exists(other => call.Follows(other) || other.Follows(call)));
 
         // A test with two chains may compare their results, and then needs equal contexts in both.
@@ -39,7 +67,7 @@ public sealed class RepeatedContextFix() : SinkFix(RuleIds.RepeatedContext)
             yield break;
 
         var name = body.DescendantTokens().Any(static token => token.Text == "next") ? "nextContext" : "next";
-        var factory = TypeReference.At(sink.SpanStart, "Scuttlegen.Testing", "ReplayContextFactory", model);
+        var factory = TypeReference.At(reported.Syntax.SpanStart, "Scuttlegen.Testing", "ReplayContextFactory", model);
         var index = body.ChildNodes().ToList().IndexOf(statement);
         var next = SyntaxFactory.ParseExpression($"{name}()");
         var edits = contexts.Select(context => new NodeEdit(context.Syntax, old => next.WithTriviaFrom(old)))

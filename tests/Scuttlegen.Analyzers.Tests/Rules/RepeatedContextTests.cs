@@ -24,6 +24,45 @@ public sealed class RepeatedContextTests
         .Of(Poll, $"await Task.Yield(); var s = ORSet<int>.Empty; {code} return string.Concat(s);")
         .AssertFixGivesAsync(RuleIds.RepeatedContext, "12");
 
+    [Theory]
+    [InlineData("Create", "var all = Likes.Add(s, new(), ann).Merge(Likes.Add(s, new(), bob));", "2")]
+    [InlineData("Create", "var all = Likes.Add(s, new(), bob); s = Likes.Add(s, new(), ann); all = s.Merge(all);", "2")]
+    [InlineData("Create", "var all = Likes.Add(s, new(), ann).Merge(Likes.Add(s, new(), bob)).Merge(Likes.Add(s, new(), eve));", "3")]
+    [InlineData("CreateSequence", "var all = Likes.Add(s, new(), ann()).Merge(Likes.Add(s, new(), bob()));", "2")]
+    public Task After_the_fix_a_merge_keeps_the_like_of_each_peer(string factory, string code, string likes) => CrdtProgram
+        .Of(
+            """
+            [GossipAction] public sealed partial record Liked;
+            [GossipStore(typeof(GCounter))] public sealed partial class Likes
+            {
+                [Reducer] public static GCounter Add(GCounter s, Liked a, ReplayContext c) => s.Increment(c.Source);
+            }
+            """,
+            $"""
+            var ann = ReplayContextFactory.{factory}();
+            var bob = ReplayContextFactory.{factory}();
+            var eve = ReplayContextFactory.{factory}();
+            await Task.Yield(); var s = GCounter.Empty; {code} return all.Value.ToString();
+            """)
+        .AssertFixGivesAsync(RuleIds.RepeatedContext, likes);
+
+    [Fact]
+    public Task Only_merges_of_two_peers_are_reported() => CrdtProgram.ReportsAtMarksAsync(
+        Poll + """
+        record Tests(ORSet<int> Votes)
+        {
+            static readonly Func<ReplayContext> Next = ReplayContextFactory.CreateSequence();
+            static ORSet<int> Vote(ORSet<int> s, int n) => Poll.Vote(s, new(n), ReplayContextFactory.Create());
+            static Tests Wrap(Tests t, ReplayContext c) => new(Poll.Vote(t.Votes, new(1), c));
+            object A() => Vote(Votes, 1).Merge(Vote(Votes, 2)); // SCUT0046
+            object B() => Wrap(this, Next()).Votes.Merge(Wrap(this, ReplayContextFactory.Create()).Votes); // SCUT0046
+            object C() { var one = Vote(Votes, 1); Vote(Votes, 2); return one.Merge(one).Merge(Votes); }
+            object D() { var one = Poll.Vote(Votes, new(1), Next()); return one.Merge(Poll.Vote(one, new(2), Next())); }
+            object E(Voted a) { var c = ReplayContextFactory.Create(); return Poll.Vote(Votes, a, c).Merge(Poll.Vote(Votes, a, c)); }
+        }
+        """,
+        RuleIds.RepeatedContext);
+
     [Fact]
     public Task Only_calls_that_build_on_each_other_are_reported() => CrdtProgram.ReportsAtMarksAsync(
         Poll + """
