@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Emission;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Outlines;
 using Scuttlegen.Generators.Reach;
 using Scuttlegen.Generators.Tables;
 using Scuttlegen.Generators.Values;
@@ -50,7 +51,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
         });
 
         // 3. Stores matched with reducers and with what they need to know of actions.
-        var stores = declared.Select(static (all, _) => Bind(all));
+        var stores = declared.Select(static (all, _) => StoreFaultFinder.Bind(all));
         var bindings = stores.SelectMany(static (stores, _) => stores.Bindings).WithTrackingName(TrackingNames.Bindings);
         context.RegisterSourceOutput(bindings, static (output, binding) =>
         {
@@ -73,8 +74,8 @@ public sealed class GossipGenerator : IIncrementalGenerator
 
         // 5. The registration depends on the store alone, so that it stays while actions come and go.
         var registrations = stores
-            .SelectMany(static (stores, _) => Registrations.Of(
-                [.. stores.Bindings.Select(binding => binding.Store).Where(store => store.Registration != RegistrationKind.None)]))
+            .Combine(context.AnalyzerConfigOptionsProvider)
+            .SelectMany(static (pair, _) => Registrations.Of(pair.Left, CheckLevel.Of(pair.Right)))
             .WithTrackingName(TrackingNames.Registrations);
         context.RegisterSourceOutput(registrations, static (output, registration) =>
             Add(output, registration.HintName + RegistrationSuffix, RegistrationEmitter.Emit(registration)));
@@ -99,6 +100,9 @@ public sealed class GossipGenerator : IIncrementalGenerator
 
         // 9. Hashes of the code that stores run, by which peers know whether they run the same rules.
         RulesOutputs.Register(context, declared, stores, values);
+
+        // 10. Outlines of what has errors, so that one mistake gives one error.
+        OutlineOutputs.Register(context, declared, stores);
     }
 
     /// <summary>Whether a file is one that this generator writes.</summary>
@@ -111,15 +115,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
         || tree.FilePath.EndsWith(ValueEmitter.FileName, StringComparison.Ordinal)
         || tree.FilePath.EndsWith(SharedCodecs.FileName, StringComparison.Ordinal);
 
-    private static BoundStores Bind(Declarations declared)
-    {
-        var actions = new Dictionary<string, ActionFacts>(StringComparer.Ordinal);
-        foreach (var action in declared.Actions) actions[action.Facts.Type] = action.Facts;
-        var bindings = declared.Stores.Select(store => StoreBinder.Bind(store, declared.Reducers, declared.Hooks, actions));
-        return new BoundStores(bindings.OfType<StoreBinding>().ToEquatableArray());
-    }
-
-    private static void Add(SourceProductionContext output, string hintName, string source) =>
+    internal static void Add(SourceProductionContext output, string hintName, string source) =>
         output.AddSource(hintName, SourceText.From(source, Utf8));
 }
 

@@ -41,6 +41,7 @@ public sealed partial class ConsumerTests
     [Theory]
     [InlineData("-p:WarningsAsErrors=SCUT1020")]
     [InlineData("-p:ScuttlegenCheckLevel=0.7")]
+    [InlineData("-p:ScuttlegenCheckLevel=0.7;IsImplicitlyTriggeredBuild=true;TreatWarningsAsErrors=false")]
     public async Task A_project_can_make_an_error_of_a_new_warning(string property)
     {
         var build = await consumers.BuildAsync("NewWarning", property, "-p:MSBuildTreatWarningsAsErrors=false");

@@ -14,7 +14,7 @@ internal sealed class Findings
     // From here on, the overloads of a store cost about a second of each build, or more.
     private const int ManyActions = 50;
 
-    private static readonly Dictionary<string, DiagnosticDescriptor> ByRule = new(StringComparer.Ordinal)
+    public static readonly Dictionary<string, DiagnosticDescriptor> ByRule = new(StringComparer.Ordinal)
     {
         [RuleIds.StoreWithoutReducers] = Descriptors.StoreWithoutReducers,
         [RuleIds.DuplicateReducer] = Descriptors.DuplicateReducer,
@@ -41,6 +41,7 @@ internal sealed class Findings
     private readonly List<IPropertySymbol> _editedTables = [];
     private readonly List<INamedTypeSymbol> _reasons = [];
     private readonly List<StoreBinding> _bindings = [];
+    private readonly List<Outlines.Omission> _invalidReducers = [];
     private readonly HookFindings _hooks;
     private bool _hasInvalidStore;
 
@@ -104,11 +105,16 @@ internal sealed class Findings
                 case IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation } method:
                     _hooks.Visit(method);
                     if (Attributes.Find(method, Attributes.DrawsAs) is not null) _renamed.Add(method);
-                    if (Attributes.Find(method, Attributes.Reducer) is not null
-                        && ReducerExtractor.Extract(method, _compilation, ReportingAt(method)) is { } reducer) _reducers.Add((reducer, method));
+                    if (Attributes.Find(method, Attributes.Reducer) is not null) VisitReducer(method);
                     break;
             }
         }
+    }
+
+    private void VisitReducer(IMethodSymbol method)
+    {
+        if (ReducerExtractor.Extract(method, _compilation, ReportingAt(method)) is { } reducer) _reducers.Add((reducer, method));
+        else _invalidReducers.Add(Outlines.OmissionExtractor.OfMethod(method, _compilation, reason: ""));
     }
 
     private void VisitType(INamedTypeSymbol type)
@@ -184,7 +190,8 @@ internal sealed class Findings
         if (_hasInvalidStore) return;
         foreach (var (reducer, method) in _reducers) ReportIfUnused(reducer, method);
         var stores = _stores.ConvertAll(s => s.Model);
-        _hooks.Bind(stores, _reducers.ConvertAll(r => r.Model), facts, upcasts);
+        HashSet<string> meant = [.. _invalidReducers.SelectMany(static reducer => reducer.Actions).Select(static action => action.Type)];
+        _hooks.Bind(stores, _reducers.ConvertAll(r => r.Model), facts, upcasts, meant);
         foreach (var (reducer, _) in _reducers)
         {
             versions.ReportIfNotBegun(
@@ -199,7 +206,7 @@ internal sealed class Findings
         foreach (var property in _localSlices) ReportIfMisplaced(property);
         foreach (var property in _editedTables) ReportIfNotEdited(property);
         var reduced = new HashSet<string>(
-            _reducers.Select(r => r.Model.ActionType).Concat(hooks.Upcasts.Select(u => u.From)), StringComparer.Ordinal);
+            _reducers.Select(r => r.Model.ActionType).Concat(hooks.Upcasts.Select(u => u.From)).Concat(meant), StringComparer.Ordinal);
         var wide = _reducers.Select(r => r.Model).Where(reducer => reducer.IsWide).ToList();
         foreach (var action in _actions)
         {
@@ -279,6 +286,8 @@ internal sealed class Findings
         {
             // One whose action type no action has is reported itself.
             if (_reducers.Any(r => r.Model.IsWide && StoreBinder.Concerns(model, r.Model))) return;
+            var states = model.Slices.Select(static slice => slice.Type.Name).Append(model.State.Name);
+            if (_invalidReducers.Exists(reducer => reducer.Types.Intersect(states).Any())) return;
             arguments = [.. arguments, ReducersElsewhere.WayOut(model, _compilation)];
         }
 

@@ -5,11 +5,18 @@ using Scuttlegen.Generators.Rules;
 
 namespace Scuttlegen.Generators.Binding;
 
+/// <summary>Why a store does not call a method whose signature is valid.</summary>
+/// <param name="Types">The state and the actions that the method takes.</param>
+internal sealed record HookFault(object Model, string Name, DiagnosticDescriptor Rule, string Reason, string[] Types);
+
 /// <summary>What is wrong with the guards and hooks of one compilation.</summary>
 /// <param name="compilation">The compilation.</param>
 /// <param name="report">Takes a finding about a method.</param>
 internal sealed class HookFindings(Compilation compilation, Action<IMethodSymbol, Diagnostic> report)
 {
+    private const string SignsTheSame =
+        "signs the same action, and the order of the two would decide what is signed; merge them into one method";
+
     private static readonly (string Attribute, HookRole Role)[] Roles =
         [(Attributes.Verifier, HookRole.Verifier), (Attributes.Signer, HookRole.Signer), (Attributes.Admission, HookRole.Admission)];
 
@@ -71,27 +78,49 @@ internal sealed class HookFindings(Compilation compilation, Action<IMethodSymbol
     /// <param name="reducers">The reducers, sound ones.</param>
     /// <param name="facts">The actions of this compilation, by type.</param>
     /// <param name="upcasts">What old actions become.</param>
+    /// <param name="ofInvalidReducers">The actions whose reducer has an error. Their hooks get no second one.</param>
     public void Bind(
+        IReadOnlyList<StoreModel> stores,
+        IReadOnlyList<ReducerModel> reducers,
+        IReadOnlyDictionary<string, ActionFacts> facts,
+        Upcasts upcasts,
+        ISet<string> ofInvalidReducers)
+    {
+        var all = Set with { Hooks = _hooks.Select(static hook => hook.Model).ToEquatableArray() };
+        foreach (var fault in FaultsOf(all, stores, reducers, facts, upcasts).Where(fault => !ofInvalidReducers.Overlaps(fault.Types)))
+        {
+            var method = SymbolOf(fault.Model)
+                ?? _hooks.Find(hook => ReferenceEquals(hook.Model, fault.Model)).Symbol
+                ?? _upcasts.Find(upcast => ReferenceEquals(upcast.Model, fault.Model)).Symbol;
+            Report(fault.Rule, method, fault.Reason);
+        }
+    }
+
+    /// <summary>The guards, hooks and upcasts that belong to no kind of any store.</summary>
+    public static IEnumerable<HookFault> FaultsOf(
+        HookSet hooks,
         IReadOnlyList<StoreModel> stores,
         IReadOnlyList<ReducerModel> reducers,
         IReadOnlyDictionary<string, ActionFacts> facts,
         Upcasts upcasts)
     {
-        UpcastFindings.Report(_upcasts, upcasts, reducers, _guards.ConvertAll(static guard => guard.Model), stores, report);
-        foreach (var (guard, method) in _guards)
+        foreach (var fault in UpcastFindings.FaultsOf(hooks.Upcasts, upcasts, reducers, hooks.Guards, stores)) yield return fault;
+        foreach (var guard in hooks.Guards.Where(static guard => !guard.ComesAlong))
         {
             // If a guard takes only old actions, the finding about their upcast says so.
             var actions = facts.Values.Where(action => HookBinder.IsOf(guard, action));
             if (upcasts.OldActions.Any(old => HookBinder.IsOf(guard, old)) && actions.All(action => upcasts.IsOld(action.Type))) continue;
-            if (!BroughtMembers.ComesAlong(method) && FaultOf(guard, stores, reducers, facts) is { } reason) Report(Descriptors.InvalidGuard, method, reason);
+            if (FaultOf(guard, stores, reducers, facts) is { } reason)
+                yield return new HookFault(guard, guard.DisplayName, Descriptors.InvalidGuard, reason, [guard.State.Name, guard.ActionType]);
         }
 
         var signed = new Dictionary<string, HookModel>(StringComparer.Ordinal);
-        foreach (var (hook, method) in _hooks.OrderBy(h => h.Model.StableName, StringComparer.Ordinal))
+        foreach (var hook in hooks.Hooks.OrderBy(static hook => hook.StableName, StringComparer.Ordinal))
         {
-            if (FaultOf(hook, stores, reducers, facts, upcasts) is { } reason) Report(HookExtractor.RuleOf(hook.Role), method, reason);
+            HookFault Fault(string why) => new(hook, hook.DisplayName, HookExtractor.RuleOf(hook.Role), why, [hook.ActionType]);
+            if (FaultOf(hook, stores, reducers, facts, upcasts) is { } reason) yield return Fault(reason);
             if (hook.Role != HookRole.Signer) continue;
-            if (signed.TryGetValue(hook.ActionType, out var other)) Report(Descriptors.InvalidSigner, method, $"'{other.DisplayName}' signs the same action, and the order of the two would decide what is signed; merge them into one method");
+            if (signed.TryGetValue(hook.ActionType, out var other)) yield return Fault($"'{other.DisplayName}' {SignsTheSame}");
             else signed.Add(hook.ActionType, hook);
         }
     }

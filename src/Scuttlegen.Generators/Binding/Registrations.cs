@@ -1,13 +1,18 @@
-using System.Collections.Immutable;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Outlines;
 
 namespace Scuttlegen.Generators.Binding;
 
 /// <summary>Names the registrations of stores: nested stores by the types around them too, joined so that no two of one namespace have one name.</summary>
 internal static class Registrations
 {
-    public static IEnumerable<RegistrationModel> Of(ImmutableArray<StoreModel> stores)
+    public static IEnumerable<RegistrationModel> Of(BoundStores bound, int level)
     {
+        var outlines = OutlineOutputs.Emitted(bound.Faults.Outlines, level).Where(static store => !store.TakenNames.Contains("OpenAsync"));
+        var stores = bound.Bindings.Select(static binding => binding.Store)
+            .Select(static store => new { store.Declaration, store.Type, store.NameParts, store.Registration })
+            .Concat(outlines.Select(static store => new { store.Declaration, store.Type, store.NameParts, store.Registration }))
+            .Where(static store => store.Registration != RegistrationKind.None);
         var taken = new HashSet<(string Namespace, string Name)>();
 
         // The least nested first: a store that stands alone has its own name, whatever is nested elsewhere.

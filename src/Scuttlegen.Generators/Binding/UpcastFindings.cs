@@ -1,4 +1,3 @@
-using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
 
@@ -12,19 +11,17 @@ internal static class UpcastFindings
     /// <param name="reducers">The reducers, sound ones.</param>
     /// <param name="guards">The guards, sound ones.</param>
     /// <param name="stores">The stores, sound ones. A library of actions has none.</param>
-    /// <param name="report">Takes a finding about a method.</param>
-    public static void Report(
-        IReadOnlyList<(UpcastModel Model, IMethodSymbol Symbol)> declared,
+    public static IEnumerable<HookFault> FaultsOf(
+        IReadOnlyList<UpcastModel> declared,
         Upcasts upcasts,
         IReadOnlyList<ReducerModel> reducers,
         IReadOnlyList<GuardModel> guards,
-        IReadOnlyList<StoreModel> stores,
-        Action<IMethodSymbol, Diagnostic> report)
+        IReadOnlyList<StoreModel> stores)
     {
-        foreach (var (upcast, method) in declared)
+        foreach (var upcast in declared)
         {
             if (FaultOf(upcast) is { } reason)
-                report(method, Diagnostic.Create(Descriptors.InvalidUpcast, method.Locations.FirstOrDefault(), method.Name, reason));
+                yield return new HookFault(upcast, upcast.DisplayName, Descriptors.InvalidUpcast, reason, [upcast.From, upcast.To]);
         }
 
         string? FaultOf(UpcastModel upcast)

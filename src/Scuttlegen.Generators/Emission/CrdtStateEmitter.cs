@@ -13,7 +13,6 @@ internal static class CrdtStateEmitter
 
     public static string Emit(CrdtStateModel state)
     {
-        if (state.RefusedMember is not null) return RefusedCrdtStateEmitter.Emit(state);
         var self = state.Type;
         var writer = Boilerplate.Begin(state.Declaration, $"global::Scuttlegen.Crdt.IDeltaCrdt<{self}, {state.Delta}>, {CodecOf(self)}");
         EmitOperations(writer, state);

@@ -14,10 +14,11 @@ internal enum DispatchMode
 internal sealed record DispatchMethod(string Result, string Name, string Parameters, string Target, string Arguments, string Documentation);
 
 /// <summary>The methods that dispatch an action, with their documentation.</summary>
-/// <param name="store">The store.</param>
+/// <param name="state">The type of the store's state.</param>
+/// <param name="declaresCanDispatch">Whether the user has written a member of that name.</param>
 /// <param name="type">The action's type, or a type parameter.</param>
 /// <param name="cref">Names the action in the documentation.</param>
-internal sealed class DispatchMethods(StoreModel store, string type, string cref)
+internal sealed class DispatchMethods(string state, bool declaresCanDispatch, string type, string cref)
 {
     private const string Stamp = "global::Scuttlegen.Stamp";
     private const string LaterStamp = $"global::System.Threading.Tasks.ValueTask<{Stamp}>";
@@ -29,7 +30,12 @@ internal sealed class DispatchMethods(StoreModel store, string type, string cref
     private const string PrepareText = "<param name=\"prepare\">Makes the action from the current state.</param>";
     private const string ReturnsText = "<returns>The stamp, which identifies the update on every peer.</returns>";
 
-    private string Prepare => $"global::System.Func<{store.State.Name}, {type}> prepare";
+    public DispatchMethods(StoreModel store, string type, string cref)
+        : this(store.State.Name, store.DeclaresCanDispatch, type, cref)
+    {
+    }
+
+    private string Prepare => $"global::System.Func<{state}, {type}> prepare";
 
     public static DispatchMode ModeOf(KindBinding kind) =>
         kind.Action.IsLocal ? DispatchMode.Local : kind.Hooks.Signer is { IsAsync: true } ? DispatchMode.Signed : DispatchMode.Gossiped;
@@ -90,7 +96,7 @@ internal sealed class DispatchMethods(StoreModel store, string type, string cref
     private DispatchMethod DispatchPrepared(string summary, string returns) =>
         new(Stamp, "Dispatch", Prepare, $"DispatchCore<{type}>", "prepare", Document(summary, PrepareText, returns));
 
-    private DispatchMethod[] CanDispatch() => store.DeclaresCanDispatch ? [] :
+    private DispatchMethod[] CanDispatch() => declaresCanDispatch ? [] :
     [
         new(
             "bool", "CanDispatch", $"{type} action", "CanDispatchCore", "action, out _",

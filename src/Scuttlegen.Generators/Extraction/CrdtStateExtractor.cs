@@ -30,11 +30,27 @@ internal static class CrdtStateExtractor
             return null;
         }
 
-        var members = Members(state, shape, problems, out var refused);
+        var members = Members(state, shape, problems);
         return members is null ? null : new CrdtStateModel(
             TypeNames.Declaration(state), state.Name, TypeNames.InCode(state), ActionExtractor.UnusedMemberName(state, "CrdtCode"),
-            members.ToEquatableArray(), refused);
+            members.ToEquatableArray());
     }
+
+    /// <summary>The members of a refused state. Those that do not merge come last, and take any value.</summary>
+    public static EquatableArray<CrdtMemberModel> OutlineMembers(INamedTypeSymbol state, Compilation compilation, out string? refused)
+    {
+        var parameters = new LocalNames("delta");
+        var byMerging = new ObjectShape(state, state, compilation).Members
+            .Where(static member => member.Symbol.Name.Length > 0)
+            .Where(static member => member.Symbol.DeclaredAccessibility is Accessibility.Public or Accessibility.Internal)
+            .ToLookup(member => IsUsable(member.Type, state), member => Model(member, parameters, new LocalNames()));
+        refused = byMerging[false].FirstOrDefault()?.Name;
+        var others = byMerging[false].Select(static member => member with { Delta = "object", Change = "object?" });
+        return byMerging[true].Concat(others).ToEquatableArray();
+    }
+
+    private static bool IsUsable(ITypeSymbol type, INamedTypeSymbol state) =>
+        CrdtInterfaces.Merges(type) && FaultOf(type, state) is null && !Values.MapValues.IsInvalid(type);
 
     private static bool HasValidShape(INamedTypeSymbol state, Problems problems)
     {
@@ -69,7 +85,7 @@ internal static class CrdtStateExtractor
         return declares;
     }
 
-    private static bool IsGenerated(ISymbol member)
+    public static bool IsGenerated(ISymbol member)
     {
         if (member.Name is Empty or With or CrdtStateModel.DeltaName) return true;
         return member switch
@@ -82,10 +98,9 @@ internal static class CrdtStateExtractor
         };
     }
 
-    private static List<CrdtMemberModel>? Members(INamedTypeSymbol state, ObjectShape shape, Problems problems, out string? refused)
+    private static List<CrdtMemberModel>? Members(INamedTypeSymbol state, ObjectShape shape, Problems problems)
     {
         var isComplete = true;
-        refused = null;
         var members = new List<CrdtMemberModel>();
         var parameters = new LocalNames("delta");
         var locals = new LocalNames("reader", "writer", "value", "other", "delta", "count", "place");
@@ -97,8 +112,8 @@ internal static class CrdtStateExtractor
             // The compiler has said why.
             else if (member.Symbol.Name.Length == 0 || member.Type.TypeKind == TypeKind.Error) isComplete = false;
             else if (FaultOf(member, state) is { } fault) Fail(member.Symbol, fault);
-            else if (!CrdtInterfaces.Merges(member.Type)) refused ??= member.Symbol.Name; // SCUT4005 says so.
-            else if (Values.MapValues.IsInvalid(member.Type)) refused ??= member.Symbol.Name; // SCUT4021 says so.
+            else if (!CrdtInterfaces.Merges(member.Type)) isComplete = false; // SCUT4005 says so.
+            else if (Values.MapValues.IsInvalid(member.Type)) isComplete = false; // SCUT4021 says so.
             else members.Add(Model(member, parameters, locals));
         }
 

@@ -39,6 +39,7 @@ internal static class GuardExtractor
             TypeNames.Fact(method.ContainingType))
         {
             GivesReason = IsReason(method.ReturnType),
+            ComesAlong = BroughtMembers.ComesAlong(method),
         };
     }
 

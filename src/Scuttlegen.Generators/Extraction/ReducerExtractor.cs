@@ -49,7 +49,10 @@ internal static class ReducerExtractor
             VersionUses.MayReadVersion(method),
             StateUses.Of(method),
             DirectCalls.CodeHash(method),
-            TypeNames.Fact(method.ContainingType));
+            TypeNames.Fact(method.ContainingType))
+        {
+            ComesAlong = BroughtMembers.ComesAlong(method),
+        };
     }
 
     private static (string? Reason, Location? Location) FindFault(IMethodSymbol method)

@@ -51,7 +51,7 @@ internal static class StoreExtractor
         var identity = new IdentityExtractor(store, compilation);
         var stateIdentity = identity.Check(state);
         var slices = Slices(state, store, compilation, identity);
-        var parts = Chain(store).Select(t => t.Name).ToEquatableArray();
+        var parts = NamePartsOf(store);
         var model = new StoreModel(
             TypeNames.Declaration(store) with { Marks = CompilerMarks.Of(store) },
             TypeNames.InCode(store),
@@ -104,12 +104,28 @@ internal static class StoreExtractor
             return $"it derives from '{TypeNames.Short(parent)}', and its base class is Store<{TypeNames.Short(state)}>; remove the base class";
         if (store.Name is "OpenAsync" or "Dispatch" or "DispatchAsync") return "a method of that name is generated into it; give it another name";
         if (DeclaresConstructor(store)) return "it declares a constructor, and only OpenAsync may create it; remove the constructor";
-        if (state is INamedTypeSymbol { IsUnboundGenericType: true } || state.IsStatic || state.IsRefLikeType || state.SpecialType == SpecialType.System_Void)
+        if (!CanBeState(state))
             return $"'{TypeNames.Short(state)}' cannot be a state; name a concrete record, class or struct";
-        if (!TypeNames.IsInternal(state) || (TypeNames.IsPublic(store) && !TypeNames.IsPublic(state)))
+        if (HidesState(store, state))
             return $"its state '{TypeNames.Short(state)}' is less accessible than itself; give both the same accessibility";
         return null;
     }
+
+    public static EquatableArray<string> NamePartsOf(INamedTypeSymbol store) => Chain(store).Select(t => t.Name).ToEquatableArray();
+
+    public static bool CanDeriveFromStore(INamedTypeSymbol store, ITypeSymbol state) =>
+        store is { TypeKind: TypeKind.Class, IsRecord: false, BaseType: { } parent }
+        && (parent.SpecialType == SpecialType.System_Object || IsStoreOf(parent, state))
+        && CanBeState(state)
+        && TypeNames.IsInternal(state);
+
+    /// <summary>Whether the state is less accessible than its store.</summary>
+    public static bool HidesState(INamedTypeSymbol store, ITypeSymbol state) =>
+        !TypeNames.IsInternal(state) || (TypeNames.IsPublic(store) && !TypeNames.IsPublic(state));
+
+    private static bool CanBeState(ITypeSymbol state) =>
+        state is { IsStatic: false, IsRefLikeType: false, TypeKind: not TypeKind.Error, SpecialType: not SpecialType.System_Void }
+            and not INamedTypeSymbol { IsUnboundGenericType: true };
 
     private static bool IsStoreOf(INamedTypeSymbol type, ITypeSymbol state) =>
         type.OriginalDefinition.Is(Attributes.Namespace, "Store`1") && SymbolEqualityComparer.Default.Equals(type.TypeArguments[0], state);
@@ -122,7 +138,7 @@ internal static class StoreExtractor
         where member is not IMethodSymbol { Arity: > 0 }
         select (new OwnMember(name, member is IMethodSymbol method ? method.Parameters.Select(p => TypeNames.InSignature(p.Type)).ToEquatableArray() : null), member);
 
-    private static bool DeclaresConstructor(INamedTypeSymbol store) => store.InstanceConstructors.Any(c =>
+    public static bool DeclaresConstructor(INamedTypeSymbol store) => store.InstanceConstructors.Any(c =>
         c.DeclaringSyntaxReferences.Any(r => !IsGenerated(r) && r.GetSyntax() is ConstructorDeclarationSyntax or ClassDeclarationSyntax { ParameterList: not null }));
 
     // The analyzer sees the constructor that the generator made.
@@ -136,7 +152,7 @@ internal static class StoreExtractor
         return chain;
     }
 
-    private static RegistrationKind Registration(INamedTypeSymbol store, string joinedName, Compilation compilation)
+    public static RegistrationKind Registration(INamedTypeSymbol store, string joinedName, Compilation compilation)
     {
         if (!TypeNames.IsInternal(store) || compilation.GetTypeByMetadataName("Microsoft.Extensions.DependencyInjection.IServiceCollection") is null)
             return RegistrationKind.None;

@@ -4,9 +4,8 @@ namespace Scuttlegen.Generators.Model;
 /// <param name="Name">The type's name in documentation.</param>
 /// <param name="Type">The type as written in generated code.</param>
 /// <param name="Code">The name of the nested class that holds what is nobody's to call.</param>
-/// <param name="RefusedMember">The first member that does not merge, if there is one. It is not among the members.</param>
 internal sealed record CrdtStateModel(
-    DeclarationModel Declaration, string Name, string Type, string Code, EquatableArray<CrdtMemberModel> Members, string? RefusedMember)
+    DeclarationModel Declaration, string Name, string Type, string Code, EquatableArray<CrdtMemberModel> Members)
 {
     public const string DeltaName = "Delta";
 

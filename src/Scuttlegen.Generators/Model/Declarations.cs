@@ -1,3 +1,5 @@
+using Scuttlegen.Generators.Outlines;
+
 namespace Scuttlegen.Generators.Model;
 
 /// <summary>The models of all that is marked in one compilation, in the order of their declarations.</summary>
@@ -9,7 +11,9 @@ internal sealed record Declarations(
     HookSet Hooks,
     EquatableArray<CrdtStateModel> CrdtStates,
     EquatableArray<RowModel> Rows,
-    EquatableArray<SeenModel> Seen)
+    EquatableArray<SeenModel> Seen,
+    EquatableArray<StoreOutline> StoreOutlines,
+    OmissionSet Omitted)
 {
     /// <summary>Whether there is anything that a store of another assembly could reduce or call.</summary>
     public bool MayServeStores =>
@@ -21,5 +25,5 @@ internal sealed record Declarations(
         .Select(static right => right?.Late).OfType<LateRight>().Distinct();
 }
 
-/// <summary>The stores of one compilation that are generated.</summary>
-internal sealed record BoundStores(EquatableArray<StoreBinding> Bindings);
+/// <summary>The stores of one compilation that are generated, and those that have errors.</summary>
+internal sealed record BoundStores(EquatableArray<StoreBinding> Bindings, StoreFaults Faults);

@@ -28,6 +28,9 @@ internal sealed record GuardModel(
     /// <summary>Whether it returns a reason or null, in place of a Boolean.</summary>
     public bool GivesReason { get; init; }
 
+    /// <summary>Whether it comes along with its type into the stores of other projects.</summary>
+    public bool ComesAlong { get; init; }
+
     /// <summary>Whether it compares the states <c>before</c> and <c>result</c>, after the reducers have run.</summary>
     public bool IsOnResult { get; init; }
 

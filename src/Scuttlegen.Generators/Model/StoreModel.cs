@@ -29,7 +29,11 @@ internal sealed record ReducerModel(
     bool ReadsVersion,
     StateUse? Use,
     string CodeHash,
-    TypeFact DeclaringType);
+    TypeFact DeclaringType)
+{
+    /// <summary>Whether it comes along with its type into the stores of other projects.</summary>
+    public bool ComesAlong { get; init; }
+}
 
 /// <summary>The members of the state that a reducer names, in ordinal order.</summary>
 internal sealed record StateUse(EquatableArray<string> Reads, EquatableArray<string> Writes);

@@ -98,6 +98,10 @@ internal static partial class StoreLog
         + "To replace a registration, first call RemoveAll for the store.")]
     public static partial void RegisteredTwice(this ILogger logger, string room);
 
+    /// <summary>A build without analyzers has left out a reducer, guard or hook that has an error. The message names it.</summary>
+    [LoggerMessage(1122, LogLevel.Error, "{Reason}")]
+    public static partial void BuiltDespiteError(this ILogger logger, string reason);
+
     [LoggerMessage(
         1195,
         LogLevel.Information,

@@ -51,6 +51,9 @@ public abstract class ReplayTable<TState>
     /// <summary>The property <c>ScuttlegenCheckLevel</c> of the store's project: 6 for 0.6, and 0 if it is not set.</summary>
     public virtual int CheckLevel => 0;
 
+    /// <summary>The error for which a build without analyzers has left out a marked method; usually <see langword="null"/>.</summary>
+    public virtual string? BuildError => null;
+
     /// <summary>Whether an operation that would lose data is refused. Otherwise it is only reported.</summary>
     internal bool RefusesLosses => CheckLevel >= 6;
 

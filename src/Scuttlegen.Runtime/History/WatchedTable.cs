@@ -26,6 +26,8 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override int CheckLevel => table.CheckLevel;
 
+    public override string? BuildError => table.BuildError;
+
     public override ImmutableArray<Type> ActionTypes => table.ActionTypes;
 
     public override string Contract => table.Contract;

@@ -19,6 +19,7 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
     /// <returns>The saver, with which the log is loaded; <see langword="null"/> if this store saves no states.</returns>
     public async ValueTask<StateSaver<TState>?> BeforeLoadingAsync(IHostedOpening<TState>? hosting, CancellationToken cancellationToken)
     {
+        if (replica.Table.BuildError is { } error) logger.BuiltDespiteError(error);
         if (hosting is not null && storage is IBatchLookup lookup) Modules.Add(hosting.CreateModules(replica, lookup, logger));
         var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryCreate(replica, storage, logger);
         Modules.Add(saver);

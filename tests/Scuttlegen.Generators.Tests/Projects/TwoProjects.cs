@@ -92,7 +92,7 @@ internal sealed record TwoProjects(ImmutableArray<Diagnostic> Findings, Assembly
         return image.ToArray();
     }
 
-    private sealed class Options(string? level) : AnalyzerConfigOptionsProvider
+    internal sealed class Options(string? level) : AnalyzerConfigOptionsProvider
     {
         public override AnalyzerConfigOptions GlobalOptions { get; } = new Properties(level);
 

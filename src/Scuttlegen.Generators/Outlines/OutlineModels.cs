@@ -1,0 +1,57 @@
+using Scuttlegen.Generators.Model;
+
+namespace Scuttlegen.Generators.Outlines;
+
+/// <summary>A marked type or method that the generator leaves out because of an error.</summary>
+/// <param name="Reason">The error, as the analyzer would report it.</param>
+/// <param name="Types">The type and its supertypes, or the method's class and the types in its signature.</param>
+internal sealed record Omission(string Reason, EquatableArray<string> Types)
+{
+    /// <summary>The actions that other code may try to dispatch.</summary>
+    public EquatableArray<ActionName> Actions { get; init; }
+
+    /// <summary>What stands in for the generated members of a type; <see langword="null"/> if nothing can.</summary>
+    public Outline? Outline { get; init; }
+}
+
+internal sealed record ActionName(string Type, bool IsPublic);
+
+/// <summary>The omissions of one compilation.</summary>
+/// <param name="Actions">Those of actions, presence and reasons.</param>
+internal sealed record OmissionSet(
+    EquatableArray<Omission> Methods,
+    EquatableArray<Omission> Actions,
+    EquatableArray<Omission> Stores,
+    EquatableArray<Omission> CrdtStates);
+
+/// <summary>The members of a refused type. They all throw, and exist so that the code that uses the type still compiles.</summary>
+internal abstract record Outline(DeclarationModel Declaration, string Type)
+{
+    public string Reason { get; init; } = "";
+
+    /// <summary>Whether the compiler reports the mistake too, once the outline exists. An example is a missing <c>partial</c>.</summary>
+    public bool FailsBuild { get; init; }
+
+    /// <summary>The names of generated members that the user's own members have taken.</summary>
+    public EquatableArray<string> TakenNames { get; init; }
+}
+
+internal sealed record ActionOutline(DeclarationModel Declaration, string Type, string Kind, bool IsReason) : Outline(Declaration, Type);
+
+internal sealed record CrdtOutline(DeclarationModel Declaration, string Type, EquatableArray<CrdtMemberModel> Members)
+    : Outline(Declaration, Type);
+
+internal sealed record StoreOutline(
+    DeclarationModel Declaration,
+    string Type,
+    EquatableArray<string> NameParts,
+    RegistrationKind Registration,
+    string State,
+    bool IsStatePublic) : Outline(Declaration, Type);
+
+/// <summary>A store that is generated, although an error has left out some of its methods.</summary>
+/// <param name="Missing">The actions that it would dispatch without the error.</param>
+internal sealed record IncompleteStore(StoreModel Store, string Reason, EquatableArray<ActionName> Missing);
+
+/// <summary>What errors do to the stores of one compilation.</summary>
+internal sealed record StoreFaults(EquatableArray<StoreOutline> Outlines, EquatableArray<IncompleteStore> Incomplete);

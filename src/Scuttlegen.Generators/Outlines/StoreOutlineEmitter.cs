@@ -1,0 +1,60 @@
+using Scuttlegen.Generators.Emission;
+using Scuttlegen.Generators.Extraction;
+
+namespace Scuttlegen.Generators.Outlines;
+
+/// <summary>Prints the members that a store lacks because of an error.</summary>
+internal static class StoreOutlineEmitter
+{
+    private const string Runtime = "global::Scuttlegen.Runtime";
+    private const string Options = "global::Scuttlegen.StoreOptions";
+
+    /// <summary>It is not known which actions the store will have, so its methods take any.</summary>
+    public static string Emit(StoreOutline store)
+    {
+        var refusal = Reasons.Throw(store.Reason);
+        var source = $"{Runtime}.ITableSource<{store.State}>";
+        var name = TypeNames.Escape(store.NameParts[store.NameParts.Count - 1]);
+        var writer = Boilerplate.Begin(store.Declaration, $"global::Scuttlegen.Store<{store.State}>, {source}")
+            .Line($"private {name}({Runtime}.OpenStore<{store.State}> open) : base(open) {{ }}")
+            .Line()
+            .Line($"static {Runtime}.ReplayTable<{store.State}> {source}.CreateTable() => {refusal}");
+        if (!store.TakenNames.Contains("OpenAsync"))
+        {
+            writer.Line()
+                .Line("/// <summary>Opens the store, once the error in its declaration is corrected.</summary>")
+                .Line($"public static global::System.Threading.Tasks.ValueTask<{store.Type}> OpenAsync(")
+                .Line($"    global::System.Func<{Options}, {Options}>? configure = null,")
+                .Line($"    global::System.Threading.CancellationToken cancellationToken = default) => {refusal}");
+        }
+
+        var methods = new DispatchMethods(store.State, declaresCanDispatch: false, "TAction", "an action").Of(DispatchMode.Gossiped, "");
+        foreach (var method in methods.Where(method => !store.TakenNames.Contains(method.Name)))
+            Emit(writer, method with { Name = method.Name + "<TAction>" }, store.IsStatePublic, refusal);
+        return Boilerplate.End(writer, store.Declaration);
+    }
+
+    /// <summary>Below check level 0.7 the store still runs, so it gets no method that could take a valid call from another one.</summary>
+    public static string Emit(IncompleteStore incomplete, int level)
+    {
+        var store = incomplete.Store;
+        var reason = $"The store '{store.StoreName}' was built despite an error, so it lacks some of its rules. {incomplete.Reason}";
+        var writer = Boilerplate.Begin(store.Declaration).Open($"private sealed partial class {store.TableClass}");
+        if (level >= 7) writer.Line($"public {store.TableClass}() => {Reasons.Throw(reason)}");
+        else writer.Line($"public override string BuildError => {TableEmitter.Literal(reason)};");
+        writer.Close();
+
+        foreach (var action in incomplete.Missing)
+        {
+            foreach (var method in new DispatchMethods(store, action.Type, "the action").Of(DispatchMode.Gossiped, ""))
+                Emit(writer, method, action.IsPublic, Reasons.Throw(reason));
+        }
+
+        return Boilerplate.End(writer, store.Declaration);
+    }
+
+    private static void Emit(IndentedWriter writer, DispatchMethod method, bool isPublic, string refusal) => writer
+        .Line()
+        .Line(method.Documentation)
+        .Line($"{(isPublic ? "public" : "internal")} {method.Result} {method.Name}({method.Parameters}) => {refusal}");
+}
