@@ -74,9 +74,11 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
 
             // Whether a reducer has a store, and a store its reducers, takes the whole compilation: once, when first asked for.
             var findings = new Lazy<Findings>(() => Findings.For(start.Compilation));
+            var owners = new FindingOwners(start.Compilation);
             start.RegisterSymbolAction(
                 symbol =>
                 {
+                    if (!owners.Contains(symbol.Symbol)) return;
                     foreach (var diagnostic in findings.Value.At(symbol.Symbol))
                     {
                         if (AddedFindings.Configure(diagnostic, symbol) is { } configured) symbol.ReportDiagnostic(configured);

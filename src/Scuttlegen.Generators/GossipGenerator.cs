@@ -26,6 +26,8 @@ public sealed class GossipGenerator : IIncrementalGenerator
     internal const string RowSuffix = ".Row.g.cs";
     internal const string RightSuffix = ".Right.g.cs";
     internal const string DispatchSuffix = ".Dispatch.GossipStore.g.cs";
+    internal const string RulesSuffix = ".Rules.GossipStore.g.cs";
+    internal const string ContractSuffix = "-Contract.GossipStore.g.cs";
     internal const string RegistrationSuffix = ".Registration.GossipStore.g.cs";
 
     private static readonly Encoding Utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
@@ -54,12 +56,15 @@ public sealed class GossipGenerator : IIncrementalGenerator
         var stores = declared.Select(static (all, _) => StoreFaultFinder.Bind(all));
         var bindings = stores.SelectMany(static (stores, _) => stores.Bindings).WithTrackingName(TrackingNames.Bindings);
         context.RegisterSourceOutput(bindings, static (output, binding) =>
+            Add(output, binding.Store.Declaration.HintName + ContractSuffix, ContractEmitter.Emit(binding)));
+        var shapes = bindings.Select(static (binding, _) => StoreShape.Of(binding));
+        context.RegisterSourceOutput(shapes, static (output, binding) =>
         {
             Add(output, binding.Store.Declaration.HintName + StoreSuffix, StoreEmitter.Emit(binding));
             if (binding.Store.DispatchClass is not null)
                 Add(output, binding.Store.Declaration.HintName + DispatchSuffix, GenericDispatchEmitter.EmitExtensions(binding));
         });
-        CheckLevelOutputs.Register(context, bindings);
+        CheckLevelOutputs.Register(context, shapes);
         var rights = declared.SelectMany(static (all, _) => all.LateRights);
         context.RegisterSourceOutput(rights, static (output, right) =>
             Add(output, right.Declaration.HintName + RightSuffix, LateRightEmitter.Emit(right)));

@@ -24,10 +24,27 @@ public sealed class LateDeclarationAnalyzer : DiagnosticAnalyzer
         // A reducer that another generator wrote stands in generated code.
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.Analyze | GeneratedCodeAnalysisFlags.ReportDiagnostics);
         context.EnableConcurrentExecution();
-        context.RegisterCompilationAction(static end =>
-        {
-            if (SeenEmitter.Read(end.Compilation, end.CancellationToken) is { } seen)
-                new LateDeclarations(end.Compilation, seen, end.ReportDiagnostic).Find(end.CancellationToken);
-        });
+
+        // A plain compilation action would run whenever an editor analyzes one file. An end action needs the whole project.
+#pragma warning disable RS1013
+        context.RegisterCompilationStartAction(static start => start.RegisterCompilationEndAction(Analyze));
+#pragma warning restore RS1013
+    }
+
+    private static void Analyze(CompilationAnalysisContext context)
+    {
+        if (SeenEmitter.Read(context.Compilation, context.CancellationToken) is not { } seen) return;
+
+        // Only a project with findings pays for reading its declarations again.
+        var recorded = new GeneratorView(seen, ValidActions: []);
+        if (Find(context, recorded).Count == 0) return;
+        Find(context, recorded.WithUnsavedEdits(context.Compilation, context.CancellationToken)).ForEach(context.ReportDiagnostic);
+    }
+
+    private static List<Diagnostic> Find(CompilationAnalysisContext context, GeneratorView view)
+    {
+        var found = new List<Diagnostic>();
+        new LateDeclarations(context.Compilation, view, found.Add).Find(context.CancellationToken);
+        return found;
     }
 }

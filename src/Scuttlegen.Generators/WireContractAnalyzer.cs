@@ -235,6 +235,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
 
     private static void AnalyzeDraws(SymbolAnalysisContext context, Lazy<ReleasedDraws> draws)
     {
+        if (!Attributes.IsMarked(context.Symbol)) return;
         foreach (var renamed in draws.Value.Renamed)
         {
             if (!SymbolEqualityComparer.Default.Equals(renamed.Now.Symbol, context.Symbol)) continue;

@@ -10,22 +10,29 @@ namespace Scuttlegen.Analyzers.Commutation;
 internal static class CommutationProof
 {
     /// <summary>What stands in the way, in the order of the conditions and of the source; empty if the reducer commutes.</summary>
-    public static ImmutableArray<Obstacle> ObstaclesOf(Entry reducer, ReducerIndex index, CancellationToken cancellation)
+    public static ImmutableArray<Obstacle> ObstaclesOf(Entry reducer, ReducerIndex index, CancellationToken cancellation) =>
+        [.. Find(reducer, index, cancellation)];
+
+    /// <summary>Whether the reducer commutes. It reads other reducers only up to the first obstacle.</summary>
+    public static bool Holds(Entry reducer, ReducerIndex index, CancellationToken cancellation) =>
+        !Find(reducer, index, cancellation).Any();
+
+    private static IEnumerable<Obstacle> Find(Entry reducer, ReducerIndex index, CancellationToken cancellation)
     {
-        var obstacles = ImmutableArray.CreateBuilder<Obstacle>();
         var reading = index.ReadingOf(reducer.Method, cancellation);
         foreach (var other in index.OfSameAction(reducer).OrderBy(other => other.Name, StringComparer.Ordinal))
         {
             var site = other.Method.DeclaringSyntaxReferences[0].GetSyntax(cancellation);
             if (other.IsGuard)
-                obstacles.Add(new Obstacle($"the guard '{other.Name}' decides from the state whether the update counts", site));
+                yield return new Obstacle($"the guard '{other.Name}' decides from the state whether the update counts", site);
             else if (!other.Commutes && index.ReadingOf(other.Method, cancellation).Obstacles is [var first, ..])
-                obstacles.Add(new Obstacle($"'{other.Name}', which reduces the same action, does not commute: {first.Reason}", first.Site));
+                yield return new($"'{other.Name}', which reduces the same action, does not commute: {first.Reason}", first.Site);
         }
 
-        obstacles.AddRange(reading.Obstacles.OrderBy(obstacle => obstacle.Site.SpanStart).ThenBy(obstacle => obstacle.Reason, StringComparer.Ordinal));
+        var own = reading.Obstacles.OrderBy(obstacle => obstacle.Site.SpanStart).ThenBy(obstacle => obstacle.Reason, StringComparer.Ordinal);
         var joins = reading.Touches.Where(touch => touch.Kind == TouchKind.Join).ToList();
-        AddMixed(joins, obstacles);
+        foreach (var obstacle in own.Concat(FindMixed(joins)))
+            yield return obstacle;
         foreach (var neighbour in index.NeighboursOf(reducer))
         {
             foreach (var touch in index.ReadingOf(neighbour.Entry.Method, cancellation).Touches)
@@ -33,22 +40,20 @@ internal static class CommutationProof
                 var place = touch.Place.Below(neighbour.Theirs);
                 if (joins.Find(join => IsDisturbed(join, join.Place.Below(neighbour.Mine), touch, place)) is not { Site: not null } disturbed)
                     continue;
-                obstacles.Add(new Obstacle(Describe(neighbour.Entry, touch, disturbed), touch.Site));
+                yield return new Obstacle(Describe(neighbour.Entry, touch, disturbed), touch.Site);
                 break;
             }
         }
-
-        return obstacles.ToImmutable();
     }
 
-    private static void AddMixed(List<Touch> joins, ImmutableArray<Obstacle>.Builder obstacles)
+    private static IEnumerable<Obstacle> FindMixed(List<Touch> joins)
     {
         for (var i = 0; i < joins.Count; i++)
         {
             for (var j = 0; j < i; j++)
             {
                 if (joins[i].Place.Overlaps(joins[j].Place) && !joins[i].Join.CommutesWith(joins[j].Join))
-                    obstacles.Add(new Obstacle($"it joins {joins[i].Place} by {joins[i].Join.Family} and by {joins[j].Join.Family}", joins[i].Site));
+                    yield return new($"it joins {joins[i].Place} by {joins[i].Join.Family} and by {joins[j].Join.Family}", joins[i].Site);
             }
         }
     }

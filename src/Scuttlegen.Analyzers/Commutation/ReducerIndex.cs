@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Commutation;
 
@@ -113,18 +114,17 @@ internal sealed class ReducerIndex
     private sealed class Listing
     {
         private readonly ImmutableArray<Entry>.Builder _entries = ImmutableArray.CreateBuilder<Entry>();
+        private readonly NameGraph _names;
+        private readonly Lazy<HashSet<INamedTypeSymbol>> _actions;
 
         public Listing(Compilation compilation)
         {
+            _names = NameGraph.For(compilation);
             Collect(compilation.Assembly.GlobalNamespace);
             Entries = _entries.ToImmutable();
             ByAction = Entries.ToLookup(static entry => (ISymbol)entry.Action, SymbolEqualityComparer.Default);
             Wide = Entries.Where(static entry => entry.IsWide).ToImmutableArray();
-            foreach (var entry in Entries)
-            {
-                if (!entry.IsWide && entry.Action is INamedTypeSymbol action)
-                    Actions.Add(action);
-            }
+            _actions = new(() => FindActions(compilation));
         }
 
         public ImmutableArray<Entry> Entries { get; }
@@ -135,20 +135,20 @@ internal sealed class ReducerIndex
         public ImmutableArray<Entry> Wide { get; }
 
         /// <summary>The gossiped actions that are declared here, and whatever else some reducer or guard names.</summary>
-        public HashSet<INamedTypeSymbol> Actions { get; } = new(SymbolEqualityComparer.Default);
+        public HashSet<INamedTypeSymbol> Actions => _actions.Value;
 
         /// <summary>The states that stores hold.</summary>
         public HashSet<ISymbol> Stored { get; } = new(SymbolEqualityComparer.Default);
 
         private void Collect(INamespaceOrTypeSymbol container)
         {
-            foreach (var member in container.GetMembers())
+            foreach (var member in MembersOf(container))
             {
                 switch (member)
                 {
                     case INamespaceOrTypeSymbol inner:
-                        if (inner is INamedTypeSymbol type)
-                            AddMarked(type);
+                        if (inner is INamedTypeSymbol type && _names.MayUse(type, "GossipStoreAttribute"))
+                            AddStored(type);
                         Collect(inner);
                         break;
                     case IMethodSymbol { PartialDefinitionPart: null } method when Entry.Of(method) is { } entry:
@@ -158,14 +158,24 @@ internal sealed class ReducerIndex
             }
         }
 
-        private void AddMarked(INamedTypeSymbol type)
+        private ImmutableArray<ISymbol> MembersOf(INamespaceOrTypeSymbol container) =>
+            container is ITypeSymbol type && !_names.MayUse(type, "ReducerAttribute") && !_names.MayUse(type, "GuardAttribute")
+                ? ImmutableArray<ISymbol>.CastUp(type.GetTypeMembers())
+                : container.GetMembers();
+
+        private HashSet<INamedTypeSymbol> FindActions(Compilation compilation)
+        {
+            var declared = StateTypes.TypesIn(compilation.Assembly.GlobalNamespace).Where(ActionCollections.IsAction);
+            var named = Entries.Where(static entry => !entry.IsWide).Select(static entry => entry.Action).OfType<INamedTypeSymbol>();
+            return new(declared.Concat(named), SymbolEqualityComparer.Default);
+        }
+
+        private void AddStored(INamedTypeSymbol type)
         {
             foreach (var data in type.GetAttributes())
             {
                 if (Entry.IsOurs(data.AttributeClass, "GossipStoreAttribute") && data.ConstructorArguments is [{ Value: ITypeSymbol root }])
                     Stored.Add(root);
-                else if (Entry.IsOurs(data.AttributeClass, "GossipActionAttribute"))
-                    Actions.Add(type);
             }
         }
     }

@@ -17,7 +17,7 @@ internal sealed class Subtypes(Compilation compilation)
     private static Dictionary<ISymbol, List<INamedTypeSymbol>> Find(Compilation compilation)
     {
         var below = new Dictionary<ISymbol, List<INamedTypeSymbol>>(SymbolEqualityComparer.Default);
-        foreach (var type in AllTypes(compilation.Assembly.GlobalNamespace))
+        foreach (var type in State.StateTypes.TypesIn(compilation.Assembly.GlobalNamespace))
         {
             foreach (var above in Above(type))
             {
@@ -50,18 +50,4 @@ internal sealed class Subtypes(Compilation compilation)
         IArrayTypeSymbol array => NamedIn(array.ElementType),
         _ => [],
     };
-
-    private static IEnumerable<INamedTypeSymbol> AllTypes(INamespaceOrTypeSymbol container)
-    {
-        foreach (var member in container.GetMembers())
-        {
-            if (member is INamedTypeSymbol type)
-                yield return type;
-            if (member is INamespaceOrTypeSymbol inner)
-            {
-                foreach (var nested in AllTypes(inner))
-                    yield return nested;
-            }
-        }
-    }
 }

@@ -53,7 +53,7 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
         .SelectMany(declared => FactsOf(declared, cancellation).Effects);
 
     // The compiler names the folder of generated files after the generator's class.
-    private static bool IsGenerated(SyntaxTree? tree) => tree?.FilePath.Contains("Scuttlegen.Generators.GossipGenerator") == true;
+    public static bool IsGenerated(SyntaxTree? tree) => tree?.FilePath.Contains("Scuttlegen.Generators.GossipGenerator") == true;
 
     private static List<Caller> CallersIn(SyntaxTree tree) =>
     [
@@ -77,7 +77,7 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
         _ => null,
     };
 
-    private static string? NameOf(TypeSyntax type) => type switch
+    public static string? NameOf(TypeSyntax type) => type switch
     {
         QualifiedNameSyntax qualified => NameOf(qualified.Right),
         AliasQualifiedNameSyntax aliased => NameOf(aliased.Name),
@@ -118,13 +118,25 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
         return member switch
         {
             { MethodKind: MethodKind.Constructor } => _callers.Value[Bodies.IsCopyConstructor(member) ? Copy : "new " + type],
-            { AssociatedSymbol: { } property } => _callers.Value[property.Name],
+            { AssociatedSymbol: { } property } => MayBeUsed(property) ? _callers.Value[property.Name] : [],
 
             // Collections and operators call these without naming them.
             { MethodKind: MethodKind.UserDefinedOperator or MethodKind.Conversion } => _callers.Value[type],
             _ when name is "Equals" or "GetHashCode" or "CompareTo" => _callers.Value[type],
             _ => _callers.Value[type].Where(caller => caller.Names.Contains(name)),
         };
+    }
+
+    // Names such as Id and Count occur all over generated code, and in many classes that it never meets.
+    private bool MayBeUsed(ISymbol property)
+    {
+        if (!_callers.Value.Contains(property.Name))
+            return false;
+
+        var type = property.ContainingType;
+        var names = NameGraph.For(compilation);
+        var mayFillSlot = property.IsOverride || type.AllInterfaces.Any(contract => !contract.GetMembers(property.Name).IsEmpty);
+        return mayFillSlot || names.MayBeInherited(type) || names.MayBeReached(type);
     }
 
     private IEnumerable<Entry> CallsIn(SyntaxNode caller, IMethodSymbol member, CancellationToken cancellation)

@@ -73,10 +73,19 @@ internal sealed class NamedEntries
         return NamesFor(tree).Where(name => spellings.Exists(name.Pattern.IsMatch));
     }
 
-    private IEnumerable<Name> NamesFor(SyntaxTree tree) => Settings.SelectMany(setting =>
-        _options.GetOptions(tree).TryGetValue(setting.Key, out var value)
-            ? _parsed.GetOrAdd((setting.Key, value), line => Parse(line.Value, line.Key, setting.Kind))
-            : []);
+    private IEnumerable<Name> NamesFor(SyntaxTree tree)
+    {
+        IEnumerable<Name> names = [];
+        foreach (var (key, kind) in Settings)
+        {
+            if (_options.GetOptions(tree).TryGetValue(key, out var value))
+                names = names.Concat(NamesIn(key, value, kind));
+        }
+
+        return names;
+    }
+
+    private List<Name> NamesIn(string key, string value, EntryKind kind) => _parsed.GetOrAdd((key, value), _ => Parse(value, key, kind));
 
     private sealed record Name(string Key, string Text, EntryKind Kind, Regex Pattern);
 }

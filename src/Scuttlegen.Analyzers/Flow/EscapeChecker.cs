@@ -18,7 +18,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
     {
         if (value.Nodes.IsEmpty || source is null || target is null || !Hides(target)
             || SymbolEqualityComparer.Default.Equals(source, target)
-            || run.Collections.Find(source) is not { Collection: var held } || !run.Collections.IsWritable(held))
+            || run.Collections.Find(source) is not { Collection: var held } || !MutableTypes.IsMutable(held))
             return value;
         var isCollection = ActionCollections.Contains(source);
         if (FlowTypes.IsSequence(source) && FlowTypes.IsSequence(target) && FlowTypes.ElementTypeOf(source) is { } element
@@ -31,7 +31,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
         }
 
         var isHidden = isCollection || target.SpecialType == SpecialType.System_Object;
-        return isHidden && !value.IsMadeHere ? value.Or(objects.SeenAs(held, value, site, state)) : value;
+        return isHidden && !value.IsMadeHere && run.Collections.AreUsed ? value.Or(objects.SeenAs(held, value, site, state)) : value;
     }
 
     /// <summary>Notes what an entry point returns that must not be part of a state.</summary>

@@ -47,7 +47,11 @@ public sealed class AllowListRule : DiagnosticAnalyzer
         context.EnableConcurrentExecution();
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterAdditionalFileAction(Analyze);
-        context.RegisterCompilationAction(ReportUnusedNames);
+
+        // A plain compilation action would run whenever an editor analyzes one file.
+#pragma warning disable RS1013
+        context.RegisterCompilationStartAction(static start => start.RegisterCompilationEndAction(ReportUnusedNames));
+#pragma warning restore RS1013
     }
 
     private static void ReportUnusedNames(CompilationAnalysisContext context)

@@ -40,7 +40,7 @@ public sealed class CommutationHintRule : DiagnosticAnalyzer
         // One that changes nothing gains nothing; and the body alone mostly settles it.
         if (!index.IsObstructed(method, context.CancellationToken)
             && index.ReadingOf(method, context.CancellationToken).Touches.Any(touch => touch.Kind == TouchKind.Join)
-            && CommutationProof.ObstaclesOf(reducer, index, context.CancellationToken).IsEmpty
+            && CommutationProof.Holds(reducer, index, context.CancellationToken)
             // Of one that other rules reject, first things first.
             && EffectEngine.For(context.Compilation, context.Options)
             .FindingsIn(new(new Callee(method), Entries.EntryKind.Reducer), context.CancellationToken).IsEmpty)

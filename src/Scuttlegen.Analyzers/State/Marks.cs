@@ -27,6 +27,7 @@ internal static class Marks
         && (action.IsAbstract || Has(action, "GossipActionAttribute"));
 
     public static IEnumerable<IMethodSymbol> ReducersIn(Compilation compilation) => StateTypes.TypesIn(compilation.Assembly.GlobalNamespace)
+        .Where(type => NameGraph.For(compilation).MayUse(type, "ReducerAttribute"))
         .SelectMany(static type => type.GetMembers().OfType<IMethodSymbol>())
         .Where(static method => method.Parameters.Length > 0 && Has(method, "ReducerAttribute"));
 

@@ -32,13 +32,15 @@ internal sealed class StateTypes
         _all = new(FindAll);
     }
 
+    private NameGraph Names => NameGraph.For(_compilation);
+
     /// <summary>The state types of <paramref name="compilation"/>, found when first asked for.</summary>
     public static StateTypes For(Compilation compilation) => Known.GetValue(compilation, static key => new StateTypes(key));
 
     /// <summary>Whether the type is one of them. Where a store leads there straight, that is known without looking at the whole program, as an editor wants it after each key stroke.</summary>
     public bool Contains(ITypeSymbol? type) =>
         type is INamedTypeSymbol { OriginalDefinition: var definition } && SymbolEqualityComparer.Default.Equals(definition.ContainingAssembly, _assembly)
-        && (_stored.Value.Contains(definition) || _all.Value.Contains(definition));
+        && (_stored.Value.Contains(definition) || (Names.MayBeReached(definition) && _all.Value.Contains(definition)));
 
     /// <summary>
     /// Whether the member is part of a state, so that SCUT4002 looks at it. Private members are left out, and so are members of private
@@ -85,8 +87,10 @@ internal sealed class StateTypes
         var derived = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(SymbolEqualityComparer.Default);
         foreach (var type in TypesIn(_assembly.GlobalNamespace))
         {
-            AddStored(type, waiting);
-            AddReduced(type, waiting, actions);
+            if (Names.MayUse(type, "GossipStoreAttribute"))
+                AddStored(type, waiting);
+            if (Names.MayUse(type, "ReducerAttribute"))
+                AddReduced(type, waiting, actions);
             if (type.BaseType is { } parent)
                 AddDerived(derived, parent, type);
             foreach (var contract in type.Interfaces)
@@ -131,18 +135,20 @@ internal sealed class StateTypes
         }
     }
 
-    private static void AddReduced(INamedTypeSymbol type, Stack<Held> waiting, Stack<Held> actions)
+    private void AddReduced(INamedTypeSymbol type, Stack<Held> waiting, Stack<Held> actions)
     {
         foreach (var member in type.GetMembers())
         {
             if (member is IMethodSymbol { IsStatic: true, MethodKind: MethodKind.Ordinary, Parameters: [var state, var action, ..] } method
-                && Marks.Has(member, "ReducerAttribute") && !Marks.Has(action.Type, "LocalActionAttribute") && !HasStateLast(method))
+                && Marks.Has(member, "ReducerAttribute") && !IsLocal(action.Type) && !HasStateLast(method))
             {
                 waiting.Push(new(state.Type));
                 actions.Push(new(action.Type));
             }
         }
     }
+
+    private bool IsLocal(ITypeSymbol action) => Names.MayUse(action, "LocalActionAttribute") && Marks.Has(action, "LocalActionAttribute");
 
     // Apply(Paid action, Account state): the generator reports this order. Until it is mended, do not take the action for a state.
     private static bool HasStateLast(IMethodSymbol reducer) =>
@@ -233,15 +239,13 @@ internal sealed class StateTypes
 
     public static IEnumerable<INamedTypeSymbol> TypesIn(INamespaceOrTypeSymbol holder)
     {
-        foreach (var member in holder.GetMembers())
+        // The compiler can list nested types without creating the other members.
+        foreach (var member in holder is INamespaceSymbol space ? space.GetMembers() : holder.GetTypeMembers())
         {
             if (member is INamedTypeSymbol type)
                 yield return type;
-            if (member is INamespaceOrTypeSymbol inner)
-            {
-                foreach (var nested in TypesIn(inner))
-                    yield return nested;
-            }
+            foreach (var nested in TypesIn(member))
+                yield return nested;
         }
     }
 }

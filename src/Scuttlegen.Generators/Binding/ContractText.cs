@@ -9,7 +9,13 @@ internal static class ContractText
 {
     public const string Format = "scuttlegen contract 1";
 
-    public static string Write(StoreModel store, IReadOnlyList<KindBinding> kinds, KindBinding? genesis)
+    private static readonly char[] LineEnd = ['\n'];
+
+    public static string[] LinesOf(StoreBinding binding) =>
+        Write(binding.Store, [.. binding.Kinds, .. binding.VersionedKinds], binding.Genesis)
+            .Split(LineEnd, StringSplitOptions.RemoveEmptyEntries);
+
+    private static string Write(StoreModel store, IReadOnlyList<KindBinding> kinds, KindBinding? genesis)
     {
         var text = new StringBuilder();
         text.Append(Format).Append('\n');
@@ -73,7 +79,7 @@ internal static class ContractText
     // Names come from users: a line break in one must not look like another line of the contract.
     public static string Quote(string name)
     {
-        var text = new StringBuilder("\"");
+        var text = new StringBuilder("\"", name.Length + 2);
         foreach (var c in name)
         {
             if (c is '"' or '\\') text.Append('\\').Append(c);

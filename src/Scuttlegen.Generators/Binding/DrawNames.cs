@@ -15,6 +15,7 @@ internal static class DrawNames
 
     private static string? Kept(EquatableArray<KeptDraws> names, string kind, string? slice)
     {
+        if (names.Count == 0) return null;
         var ofKind = names.Where(kept => KeptDraws.KindOf(kept.Name) == kind).ToList();
         return (ofKind.Find(kept => kept.Slice is not null && kept.Slice == slice) ?? ofKind.Find(kept => kept.Slice is null))?.Name;
     }

@@ -1,8 +1,9 @@
+using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Reuse;
 using Scuttlegen.Generators.Rules;
 using Scuttlegen.Generators.Tables;
 
@@ -42,12 +43,14 @@ internal sealed class Findings
     private readonly List<INamedTypeSymbol> _reasons = [];
     private readonly List<StoreBinding> _bindings = [];
     private readonly List<Outlines.Omission> _invalidReducers = [];
+    private readonly KeptAnswers _kept;
     private readonly HookFindings _hooks;
     private bool _hasInvalidStore;
 
     private Findings(Compilation compilation)
     {
         _compilation = compilation;
+        _kept = KeptAnswers.For(compilation);
         _hooks = new HookFindings(compilation, Add);
     }
 
@@ -87,11 +90,11 @@ internal sealed class Findings
 
     private void Visit(INamespaceOrTypeSymbol container)
     {
-        foreach (var member in container.GetMembers())
+        foreach (var member in MembersToVisit(container))
         {
             switch (member)
             {
-                case INamedTypeSymbol type:
+                case INamedTypeSymbol type when !OwnOutput.Includes(type):
                     VisitType(type);
                     Visit(type);
                     break;
@@ -104,42 +107,51 @@ internal sealed class Findings
                     break;
                 case IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation } method:
                     _hooks.Visit(method);
-                    if (Attributes.Find(method, Attributes.DrawsAs) is not null) _renamed.Add(method);
-                    if (Attributes.Find(method, Attributes.Reducer) is not null) VisitReducer(method);
+                    if (_kept.Has(method, Attributes.DrawsAs)) _renamed.Add(method);
+                    if (_kept.Has(method, Attributes.Reducer)) VisitReducer(method);
                     break;
             }
         }
     }
 
+    // The compiler creates all members of a type when the first is asked for. Nested types are the exception.
+    private ImmutableArray<ISymbol> MembersToVisit(INamespaceOrTypeSymbol container) =>
+        container is INamedTypeSymbol type && !_kept.Ask(type, FindingOwners.HasMarkedMembers)
+            ? ImmutableArray<ISymbol>.CastUp(type.GetTypeMembers())
+            : container.GetMembers();
+
     private void VisitReducer(IMethodSymbol method)
     {
-        if (ReducerExtractor.Extract(method, _compilation, ReportingAt(method)) is { } reducer) _reducers.Add((reducer, method));
+        if (_kept.Extract(method, ReducerExtractor.Extract, ReportingAt(method)) is { } reducer) _reducers.Add((reducer, method));
         else _invalidReducers.Add(Outlines.OmissionExtractor.OfMethod(method, _compilation, reason: ""));
     }
 
     private void VisitType(INamedTypeSymbol type)
     {
-        if (Attributes.Find(type, Attributes.Action) is not null) _actionTypes.UnionWith(ActionExtractor.Supertypes(type));
-        if (Attributes.Find(type, Attributes.Action) is not null
-            && ActionExtractor.Extract(type, _compilation, ReportingAt(type)) is { } action) _actions[action.Facts.Type] = (action.Facts, type);
-        if (Attributes.Find(type, Attributes.Presence) is not null) ActionExtractor.ExtractPresence(type, _compilation, ReportingAt(type));
-        if (Attributes.Find(type, Attributes.Reason) is not null)
+        if (_kept.Has(type, Attributes.Action)) _actionTypes.UnionWith(_kept.Ask(type, ActionExtractor.Supertypes));
+        if (_kept.Has(type, Attributes.Action)
+            && _kept.Extract(type, ActionExtractor.Extract, ReportingAt(type)) is { } action)
+            _actions[action.Facts.Type] = (action.Facts, type);
+        if (_kept.Has(type, Attributes.Presence)) _kept.Extract(type, ActionExtractor.ExtractPresence, ReportingAt(type));
+        if (_kept.Has(type, Attributes.Reason))
         {
             _reasons.Add(type);
-            ActionExtractor.ExtractReason(type, _compilation, ReportingAt(type));
+            _kept.Extract(type, ActionExtractor.ExtractReason, ReportingAt(type));
         }
 
-        if (Attributes.Find(type, Attributes.LocalAction) is { } local)
+        if (_kept.Has(type, Attributes.LocalAction))
         {
-            if (Attributes.Find(type, Attributes.Action) is not null)
+            var local = Attributes.Find(type, Attributes.LocalAction);
+            if (_kept.Has(type, Attributes.Action))
                 Add(type, Diagnostic.Create(Descriptors.LocalAndGossiped, Attributes.LocationOf(local), type.Name));
             else if (ActionExtractor.ExtractLocal(type, ReportingAt(type)) is { } facts) _actions[facts.Type] = (facts, type);
         }
 
-        if (CrdtInterfaces.IsState(type)) CrdtStateExtractor.Extract(type, _compilation, ReportingAt(type));
-        if (TableTypes.IsRow(type)) RowExtractor.Extract(type, _compilation, ReportingAt(type));
-        if (Attributes.Find(type, Attributes.Store) is null) return;
-        if (StoreExtractor.Extract(type, _compilation, new Problems(diagnostic => Add(OwnerOf(diagnostic, type), diagnostic))) is { } store) _stores.Add((store, type));
+        if (_kept.Has(type, Attributes.CrdtState)) _kept.Extract(type, CrdtStateExtractor.Extract, ReportingAt(type));
+        if (_kept.Has(type, Attributes.Row)) _kept.Extract(type, RowExtractor.Extract, ReportingAt(type));
+        if (!_kept.Has(type, Attributes.Store)) return;
+        var problems = new Problems(diagnostic => Add(FindingOwners.Of(diagnostic, type, _compilation), diagnostic));
+        if (_kept.Extract(type, StoreExtractor.Extract, problems) is { } store) _stores.Add((store, type));
         else _hasInvalidStore = true;
     }
 
@@ -165,10 +177,7 @@ internal sealed class Findings
                 var owner = _actions.TryGetValue(action.Type, out var own) ? own.Symbol : symbol;
                 return (ReportingAt(owner), owner.Locations[0]);
             });
-            var attribute = Attributes.Find(symbol, Attributes.Store);
-            var count = binding.Kinds.Count + binding.LocalKinds.Count;
-            if (attribute.Named("GenericDispatch") is null && count >= ManyActions)
-                Add(symbol, Diagnostic.Create(Descriptors.ManyOverloads, Attributes.LocationOf(attribute), symbol.Name, count));
+            if (store.DispatchClass is null) ReportIfManyOverloads(binding, symbol);
 
             // The binding lacks one of two reducers that overlap. That is no gap.
             if (!hasDuplicate) versions.ReportGaps(binding);
@@ -182,7 +191,7 @@ internal sealed class Findings
         foreach (var (reducer, method) in _reducers)
         {
             ReportIfUnclaimed(reducer, method);
-            if (!reducer.IsWide || _actionTypes.Contains(reducer.ActionType) || BroughtMembers.ComesAlong(method)) continue;
+            if (!reducer.IsWide || _actionTypes.Contains(reducer.ActionType) || reducer.ComesAlong) continue;
             ReportActionless(method);
         }
 
@@ -213,6 +222,14 @@ internal sealed class Findings
             if (!reduced.Contains(action.Key) && !wide.Exists(reducer => ReducedActions.IsOf(reducer, action.Value.Facts)))
                 Add(action.Value.Symbol, Diagnostic.Create(Descriptors.ActionWithoutReducer, action.Value.Symbol.Locations.FirstOrDefault(), action.Value.Symbol.Name));
         }
+    }
+
+    private void ReportIfManyOverloads(StoreBinding binding, INamedTypeSymbol store)
+    {
+        var attribute = Attributes.Find(store, Attributes.Store);
+        var count = binding.Kinds.Count + binding.LocalKinds.Count;
+        if (attribute.Named("GenericDispatch") is null && count >= ManyActions)
+            Add(store, Diagnostic.Create(Descriptors.ManyOverloads, Attributes.LocationOf(attribute), store.Name, count));
     }
 
     private void ReportActionless(IMethodSymbol method)
@@ -257,7 +274,7 @@ internal sealed class Findings
 
     private void ReportIfUnused(ReducerModel reducer, IMethodSymbol method)
     {
-        if (BroughtMembers.ComesAlong(method) || _stores.Any(s => StoreBinder.Concerns(s.Model, reducer))) return;
+        if (reducer.ComesAlong || _stores.Any(s => StoreBinder.Concerns(s.Model, reducer))) return;
         if (reducer.Slice is null)
         {
             Add(method, Diagnostic.Create(Descriptors.ReducerWithoutStore, method.Locations.FirstOrDefault(), reducer.DisplayName, reducer.State.ShortName));
@@ -297,13 +314,6 @@ internal sealed class Findings
     }
 
     private IMethodSymbol? SymbolOf(object reducer) => _reducers.Find(r => ReferenceEquals(r.Model, reducer)).Symbol;
-
-    /// <summary>Finds the type in whose declaration a diagnostic stands. For a store, that may be its state or a row.</summary>
-    private INamedTypeSymbol OwnerOf(Diagnostic diagnostic, INamedTypeSymbol store) =>
-        diagnostic.Location.SourceTree is { } tree && _compilation.ContainsSyntaxTree(tree)
-        && tree.GetRoot().FindNode(diagnostic.Location.SourceSpan).FirstAncestorOrSelf<TypeDeclarationSyntax>() is { } declaration
-            ? _compilation.GetSemanticModel(tree).GetDeclaredSymbol(declaration) as INamedTypeSymbol ?? store
-            : store;
 
     private Problems ReportingAt(ISymbol symbol) => new(diagnostic => Add(symbol, diagnostic));
 

@@ -13,23 +13,36 @@ internal static class HookBinder
     /// <param name="version">The version of the application that wrote the updates.</param>
     public static KindHooks Bind(StoreModel store, ActionFacts action, ActionFacts today, HookSet hooks, int version)
     {
-        var guards = GuardsOf(store, today, hooks)
+        var guards = GuardsOf(store, today, hooks);
+        var hung = hooks.Hooks.Where(hook => hook.ActionType == action.Type && !action.IsLocal).ToList();
+        if (guards.Count + hung.Count == 0) return KindHooks.None;
+
+        var bound = guards
             .Where(guard => guard.Versions.Includes(version))
             .OrderBy(guard => guard.StableName, StringComparer.Ordinal).ThenBy(guard => guard.ActionType, StringComparer.Ordinal)
             .Select(guard => new GuardBinding(guard, Match(store, guard, action.IsLocal) is { IsRoot: false, Slices: [var slice] } ? slice : null));
-        var hung = hooks.Hooks.Where(hook => hook.ActionType == action.Type && !action.IsLocal).OrderBy(hook => hook.StableName, StringComparer.Ordinal).ToList();
+        hung = [.. hung.OrderBy(hook => hook.StableName, StringComparer.Ordinal)];
         return new KindHooks(
-            guards.ToEquatableArray(),
+            bound.ToEquatableArray(),
             hung.Where(hook => hook.Role == HookRole.Verifier).ToEquatableArray(),
             hung.FirstOrDefault(hook => hook.Role == HookRole.Signer),
             hung.Where(hook => hook.Role == HookRole.Admission && hook.State!.Name == store.State.Name).ToEquatableArray());
     }
 
     /// <summary>The guards that judge updates of any version.</summary>
-    public static IEnumerable<GuardModel> GuardsOf(StoreModel store, ActionFacts action, HookSet hooks) =>
-        hooks.Guards.Concat(store.Brought.Guards)
-            .Concat(action.Rights.Select(right => Rights.GuardOf(right, action, store)).OfType<GuardModel>())
-            .Where(guard => IsOf(guard, action) && MayJudge(store, guard, action.IsLocal));
+    public static List<GuardModel> GuardsOf(StoreModel store, ActionFacts action, HookSet hooks)
+    {
+        var guards = new List<GuardModel>();
+        foreach (var guard in hooks.Guards) Consider(guard);
+        foreach (var guard in store.Brought.Guards) Consider(guard);
+        foreach (var right in action.Rights) Consider(Rights.GuardOf(right, action, store));
+        return guards;
+
+        void Consider(GuardModel? guard)
+        {
+            if (guard is not null && IsOf(guard, action) && MayJudge(store, guard, action.IsLocal)) guards.Add(guard);
+        }
+    }
 
     /// <summary>Whether the guard is of that action: of its type or, if it is gossiped, of something that it is.</summary>
     public static bool IsOf(GuardModel guard, ActionFacts action) => ReducedActions.IsOf(guard.ActionType, guard.IsWide, action);

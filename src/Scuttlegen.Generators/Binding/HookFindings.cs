@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Reuse;
 using Scuttlegen.Generators.Rules;
 
 namespace Scuttlegen.Generators.Binding;
@@ -20,6 +21,7 @@ internal sealed class HookFindings(Compilation compilation, Action<IMethodSymbol
     private static readonly (string Attribute, HookRole Role)[] Roles =
         [(Attributes.Verifier, HookRole.Verifier), (Attributes.Signer, HookRole.Signer), (Attributes.Admission, HookRole.Admission)];
 
+    private readonly KeptAnswers _kept = KeptAnswers.For(compilation);
     private readonly List<(GuardModel Model, IMethodSymbol Symbol)> _guards = [];
     private readonly List<(HookModel Model, IMethodSymbol Symbol)> _hooks = [];
     private readonly List<(UpcastModel Model, IMethodSymbol Symbol)> _upcasts = [];
@@ -53,14 +55,15 @@ internal sealed class HookFindings(Compilation compilation, Action<IMethodSymbol
     public void Visit(IMethodSymbol method)
     {
         var problems = new Problems(diagnostic => report(method, diagnostic));
-        if (Attributes.Find(method, Attributes.Guard) is not null && GuardExtractor.Extract(method, compilation, problems) is { } guard) _guards.Add((guard, method));
-        if (Attributes.Find(method, Attributes.Upcast) is not null
-            && UpcastExtractor.Extract(method, compilation, problems) is { } upcast)
+        if (_kept.Has(method, Attributes.Guard) && _kept.Extract(method, GuardExtractor.Extract, problems) is { } guard)
+            _guards.Add((guard, method));
+        if (_kept.Has(method, Attributes.Upcast)
+            && _kept.Extract(method, UpcastExtractor.Extract, problems) is { } upcast)
         {
             _upcasts.Add((upcast, method));
         }
 
-        if (Attributes.Find(method, Attributes.StateMigration) is not null
+        if (_kept.Has(method, Attributes.StateMigration)
             && Attributes.Find(method.ContainingType, Attributes.Store) is null)
         {
             var reason = $"'{method.ContainingType.Name}' is no store; move the method into the class that has [GossipStore]";
@@ -69,7 +72,8 @@ internal sealed class HookFindings(Compilation compilation, Action<IMethodSymbol
 
         foreach (var (attribute, role) in Roles)
         {
-            if (Attributes.Find(method, attribute) is not null && HookExtractor.Extract(role, method, compilation, problems) is { } hook) _hooks.Add((hook, method));
+            if (_kept.Has(method, attribute) && HookExtractor.Extract(role, method, compilation, problems) is { } hook)
+                _hooks.Add((hook, method));
         }
     }
 

@@ -8,8 +8,7 @@ using Scuttlegen.Generators.Rules;
 namespace Scuttlegen.Generators.Binding;
 
 /// <summary>Finds what the generator did not see: marked types and methods, and data of what they hold.</summary>
-internal sealed class LateDeclarations(
-    Compilation compilation, IReadOnlyDictionary<string, SeenDeclaration> seen, Action<Diagnostic> report)
+internal sealed class LateDeclarations(Compilation compilation, GeneratorView view, Action<Diagnostic> report)
 {
     private const string OwnProject = "in a project of its own, which this one refers to";
 
@@ -49,7 +48,7 @@ internal sealed class LateDeclarations(
     private bool IsSeen(INamedTypeSymbol type, AttributeData attribute, string consequence)
     {
         if (!TypeNames.IsNamed(type)) return true;
-        if (seen.TryGetValue(TypeNames.Metadata(type), out var declaration))
+        if (view.Seen.TryGetValue(TypeNames.Metadata(type), out var declaration))
         {
             _attributes.Compare(type, declaration);
             return true;
@@ -64,7 +63,7 @@ internal sealed class LateDeclarations(
     private void VisitMethod(IMethodSymbol method)
     {
         if (!Methods.Any(name => Attributes.Find(method, name) is not null) || DirectCalls.IsBroken(method)) return;
-        if (seen.TryGetValue(SeenExtractor.NameOf(method), out var declaration))
+        if (view.Seen.TryGetValue(SeenExtractor.NameOf(method), out var declaration))
         {
             _attributes.Compare(method, declaration);
             return;
@@ -91,7 +90,7 @@ internal sealed class LateDeclarations(
 
             var location = holder?.Locations.FirstOrDefault() ?? LocationOf(owner, attribute);
             var place = holder is null ? $"'{type.Name}'" : $"'{holder.ContainingSymbol.Name}.{holder.Name}'";
-            if (!seen.TryGetValue(TypeNames.Metadata(type), out var declaration))
+            if (!view.Seen.TryGetValue(TypeNames.Metadata(type), out var declaration))
             {
                 isFound = true;
                 Report(type, location, $"'{type.Name}'", $"{place} cannot be sent or compared", WayToSee(type));
@@ -184,10 +183,11 @@ internal sealed class LateDeclarations(
     private void CompareParts(INamedTypeSymbol action, AttributeData attribute)
     {
         if (Attributes.Find(action, Attributes.Action) is null || ActionExtractor.HasCodec(action)
+            || view.ValidActions.Contains(TypeNames.InCode(action))
             || ActionExtractor.Extract(action, compilation, Problems.Ignored) is null) return;
         foreach (var (type, holder) in DataTypes.Of(action, compilation))
         {
-            if (!seen.TryGetValue(TypeNames.Metadata(type), out var declaration)
+            if (!view.Seen.TryGetValue(TypeNames.Metadata(type), out var declaration)
                 || SeenExtractor.Parts(type) <= declaration.Parts) continue;
             Report(
                 type,

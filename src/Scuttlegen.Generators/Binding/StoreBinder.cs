@@ -132,16 +132,20 @@ internal static class StoreBinder
         }
 
         return new StoreBinding(
-            store, initial, bound, local, versioned, genesis, ContractText.Write(store, [.. bound, .. versioned], genesis),
+            store, initial, bound, local, versioned, genesis,
             CodeTypes(store, [.. bound, .. versioned], genesis).ToEquatableArray(),
             sets.Bits.ToEquatableArray(), sets.NeededIdentities().ToEquatableArray(),
             sets.ArePartsWorthReplaying([.. bound, .. local, .. versioned]));
 
-        IEnumerable<(VersionRange, bool)> VersionsOf(ActionFacts action) =>
-            slots.Of(upcasts.TodayOf(action).Type).Select(static reducer => (reducer.Versions, reducer.ReadsVersion))
-                .Concat(HookBinder.GuardsOf(store, upcasts.TodayOf(action), hooks)
-                    .Concat(store.Tables.SelectMany(static table => table.ResultGuards))
-                    .Select(static guard => (guard.Versions, guard.ReadsVersion)));
+        List<(VersionRange, bool)> VersionsOf(ActionFacts action)
+        {
+            var today = upcasts.TodayOf(action);
+            var guards = HookBinder.GuardsOf(store, today, hooks);
+            foreach (var table in store.Tables) guards.AddRange(table.ResultGuards);
+            var methods = guards.ConvertAll(static guard => (guard.Versions, guard.ReadsVersion));
+            foreach (var reducer in slots.Of(today.Type)) methods.Add((reducer.Versions, reducer.ReadsVersion));
+            return methods;
+        }
     }
 
     /// <summary>Whether a reducer of this store names an action. Then no upcast replaces the action there.</summary>
@@ -151,8 +155,12 @@ internal static class StoreBinder
     /// <summary>Whether the reducer is for this store, sure of its slice or not.</summary>
     public static bool Concerns(StoreModel store, ReducerModel reducer)
     {
-        var match = Match(store, reducer);
-        return match.IsRoot || match.Slices.Count > 0;
+        for (var i = 0; i < store.Slices.Count; i++)
+        {
+            if (Fits(store.Slices[i], reducer)) return true;
+        }
+
+        return IsOfRoot(store, reducer);
     }
 
     /// <summary>Whether the reducer is for this store beyond doubt.</summary>
@@ -161,11 +169,16 @@ internal static class StoreBinder
     public static ActionFacts? FactsOf(ReducerModel reducer, IReadOnlyDictionary<string, ActionFacts> actions) =>
         reducer.KnownAction ?? (actions.TryGetValue(reducer.ActionType, out var facts) ? facts : null);
 
+    private static bool IsOfRoot(StoreModel store, ReducerModel reducer) => reducer.Slice is null && store.State.Name == reducer.State.Name;
+
+    private static bool Fits(SliceModel slice, ReducerModel reducer) =>
+        slice.Type.Name == reducer.State.Name && (reducer.Slice is null || reducer.Slice == slice.Name);
+
     private static (bool IsRoot, bool IsAmbiguous, IReadOnlyList<SliceModel> Slices) Match(StoreModel store, ReducerModel reducer)
     {
         var isLocal = reducer.KnownAction?.IsLocal == true;
-        if (reducer.Slice is null && store.State.Name == reducer.State.Name) return (true, false, []);
-        var slices = store.Slices.Where(s => s.Type.Name == reducer.State.Name && (reducer.Slice is null || reducer.Slice == s.Name)).ToList();
+        if (IsOfRoot(store, reducer)) return (true, false, []);
+        var slices = store.Slices.Where(slice => Fits(slice, reducer)).ToList();
 
         // Of several slices of one type a local action can mean only local ones, a gossiped action only the others.
         if (slices.Count > 1 && slices.Any(s => s.IsLocal == isLocal)) slices.RemoveAll(s => s.IsLocal != isLocal);
@@ -183,15 +196,19 @@ internal static class StoreBinder
         }
 
         var root = slots.Find(action.Type, ReducerSlots.Root, version);
-        var onResult =
-            from table in store.Tables
-            from guard in table.ResultGuards
-            where guard.Versions.Includes(version) && !action.IsGenesis
-            where slices.Exists(bound => bound.Slice.Name == table.Slice) || (root is not null && root.Use?.Writes.Contains(table.Slice) != false)
-            select new GuardBinding(guard, store.Slices.First(slice => slice.Name == table.Slice));
-        hooks = hooks with { Guards = hooks.Guards.Concat(onResult).ToEquatableArray() };
+        if (store.Tables.Count > 0 && !action.IsGenesis)
+            hooks = hooks with { Guards = hooks.Guards.Concat(GuardsOnResult(store, slices, root, version)).ToEquatableArray() };
         return new KindBinding(action, slices.ToEquatableArray(), root, hooks, sets.FactsOf(slices, root, hooks.Guards));
     }
+
+    private static IEnumerable<GuardBinding> GuardsOnResult(
+        StoreModel store, List<ReducerBinding> slices, ReducerModel? root, int version) =>
+        from table in store.Tables
+        from guard in table.ResultGuards
+        where guard.Versions.Includes(version)
+        where slices.Exists(bound => bound.Slice.Name == table.Slice)
+            || (root is not null && root.Use?.Writes.Contains(table.Slice) != false)
+        select new GuardBinding(guard, store.Slices.First(slice => slice.Name == table.Slice));
 
     private static string? InitialOf(StoreModel store, IEnumerable<KindBinding> kinds)
     {

@@ -13,7 +13,7 @@ namespace Scuttlegen.Generators.Binding;
 internal sealed class VersionBinder(
     StoreModel store,
     int latest,
-    Func<ActionFacts, IEnumerable<(VersionRange Versions, bool ReadsVersion)>> methodsOf,
+    Func<ActionFacts, List<(VersionRange Versions, bool ReadsVersion)>> methodsOf,
     Func<ActionFacts, int, KindBinding> bind)
 {
     /// <summary>
@@ -34,37 +34,46 @@ internal sealed class VersionBinder(
     public (EquatableArray<KindBinding> Kinds, EquatableArray<KindBinding> Versioned) Bind(
         IReadOnlyList<ActionFacts> actions, int firstIndex)
     {
-        var (kinds, versioned) = (new List<KindBinding>(), new List<KindBinding>());
-        for (var kind = 0; kind < actions.Count; kind++)
+        var kinds = new List<KindBinding>(actions.Count);
+        var versioned = new List<KindBinding>();
+        foreach (var action in actions)
         {
-            var starts = StartsOf([.. methodsOf(actions[kind])]);
-            var present = starts.FindLastIndex(start => start <= store.Version);
-            var bound = starts.ConvertAll(start => bind(actions[kind], start));
-            var index = firstIndex + versioned.Count;
-            var indices = starts.ConvertAll(start => start == starts[present] ? kind : index++);
-
-            // From the last to the first: an update of one version may have to follow the rules of a later one.
-            for (var i = starts.Count - 1; i >= 0 && starts.Count > 1; i--)
-            {
-                if (i == starts.Count - 1)
-                {
-                    bound[i] = bound[i] with { WrittenBy = new WrittenBy(kind, starts[i], int.MaxValue, null, IsSameAsNext: false) };
-                    continue;
-                }
-
-                var (own, next) = (bound[i], bound[i + 1]);
-                bound[i] = own with
-                {
-                    WrittenBy = new WrittenBy(kind, starts[i], starts[i + 1] - 1, indices[i + 1], HaveSameRules(own, next)),
-                    Facts = store.MinimumVersion is null ? own.Facts : Union(own.Facts, next.Facts),
-                };
-            }
-
-            kinds.Add(bound[present]);
-            versioned.AddRange(bound.Where((_, i) => i != present));
+            var methods = methodsOf(action);
+            var isSameInAll = methods.TrueForAll(static method => method.Versions == VersionRange.All && !method.ReadsVersion);
+            kinds.Add(isSameInAll ? bind(action, 1) : BindVersions(action, kinds.Count, StartsOf(methods), firstIndex, versioned));
         }
 
         return (kinds.ToEquatableArray(), versioned.ToEquatableArray());
+    }
+
+    /// <summary>Returns a kind as the present version writes it, and adds the others to <paramref name="versioned"/>.</summary>
+    private KindBinding BindVersions(ActionFacts action, int kind, List<int> starts, int firstIndex, List<KindBinding> versioned)
+    {
+        var present = starts.FindLastIndex(start => start <= store.Version);
+        var bound = starts.ConvertAll(start => bind(action, start));
+        var index = firstIndex + versioned.Count;
+        var indices = starts.ConvertAll(start => start == starts[present] ? kind : index++);
+
+        // From the last to the first: an update of one version may have to follow the rules of a later one.
+        for (var i = starts.Count - 1; i >= 0 && starts.Count > 1; i--)
+        {
+            if (i == starts.Count - 1)
+            {
+                bound[i] = bound[i] with { WrittenBy = new WrittenBy(kind, starts[i], int.MaxValue, null, IsSameAsNext: false) };
+                continue;
+            }
+
+            var own = bound[i];
+            var next = bound[i + 1];
+            bound[i] = own with
+            {
+                WrittenBy = new WrittenBy(kind, starts[i], starts[i + 1] - 1, indices[i + 1], HaveSameRules(own, next)),
+                Facts = store.MinimumVersion is null ? own.Facts : Union(own.Facts, next.Facts),
+            };
+        }
+
+        versioned.AddRange(bound.Where((_, i) => i != present));
+        return bound[present];
     }
 
     /// <summary>

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis;
+using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
+using Scuttlegen.Generators.Reuse;
 using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Contract;
@@ -26,7 +28,12 @@ internal sealed class DeclaredActions
     public static DeclaredActions Of(Compilation compilation, CancellationToken cancellation)
     {
         var actions = new DeclaredActions(compilation);
-        actions.Visit(compilation.Assembly.GlobalNamespace, compilation, cancellation);
+        foreach (var type in ProjectTypes.In(compilation))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            actions.Visit(type, KeptAnswers.For(compilation));
+        }
+
         return actions;
     }
 
@@ -84,19 +91,15 @@ internal sealed class DeclaredActions
         }
     }
 
-    private void Visit(INamespaceOrTypeSymbol container, Compilation compilation, CancellationToken cancellation)
+    private void Visit(INamedTypeSymbol type, KeptAnswers kept)
     {
-        cancellation.ThrowIfCancellationRequested();
-        foreach (var member in container.GetMembers())
+        if (kept.Has(type, Attributes.Action) || kept.Has(type, Attributes.Presence) || kept.Has(type, Attributes.Reason))
         {
-            if (member is INamedTypeSymbol type && Attributes.FindKind(type) is not null)
-            {
-                if (ActionExtractor.KindOf(type, Problems.Ignored) is { } kind) _kinds.Add(kind);
-                if (ActionExtractor.Extract(type, compilation, Problems.Ignored) is { } model) Add(model, type);
-            }
-
-            if (member is INamedTypeSymbol store) AddEdits(store);
-            if (member is INamespaceOrTypeSymbol inner) Visit(inner, compilation, cancellation);
+            var model = kept.Extract(type, ActionExtractor.Extract, Problems.Ignored);
+            if ((model?.Facts.Kind ?? ActionExtractor.KindOf(type, Problems.Ignored)) is { } kind) _kinds.Add(kind);
+            if (model is not null) Add(model, type);
         }
+
+        if (kept.Has(type, Attributes.Store)) AddEdits(type);
     }
 }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Text;
 
 namespace Scuttlegen.Generators.Contract;
 
@@ -10,6 +12,8 @@ internal sealed record WireContract(ContractFile? Shipped, ContractFile? Unshipp
 {
     public const string ShippedName = "WireContract.Shipped.txt";
     public const string UnshippedName = "WireContract.Unshipped.txt";
+
+    private static readonly ConditionalWeakTable<SourceText, ContractFile> Parsed = new();
 
     /// <summary>Whether new and changed kinds are recorded by hand, before their release. Else a release writes what is declared then.</summary>
     public bool TracksChanges => Unshipped is not null || Shipped is { Format: 1 };
@@ -25,10 +29,17 @@ internal sealed record WireContract(ContractFile? Shipped, ContractFile? Unshipp
         ContractFile? Read(string name)
         {
             var file = files.FirstOrDefault(f => string.Equals(System.IO.Path.GetFileName(f.Path), name, StringComparison.OrdinalIgnoreCase));
-            return file?.GetText(cancellation) is { } text ? new ContractFile(file.Path, text) : null;
+            return file?.GetText(cancellation) is { } text ? Parse(file.Path, text) : null;
         }
 
         var contract = new WireContract(Read(ShippedName), Read(UnshippedName));
         return contract is { Shipped: null, Unshipped: null } ? null : contract;
+    }
+
+    // An editor asks after each key. Two files may share one text, such as the empty one.
+    private static ContractFile Parse(string path, SourceText text)
+    {
+        var file = Parsed.GetValue(text, key => new ContractFile(path, key));
+        return file.Path == path ? file : new ContractFile(path, text);
     }
 }

@@ -47,7 +47,7 @@ internal static class AuthorityEmitter
 
     private static void EmitPlaces(IndentedWriter writer, EquatableArray<KindBinding> kinds)
     {
-        var withEdits = new HashSet<string>(kinds.Select(static kind => kind.Action).Where(MayHoldEdit).Select(static facts => facts.Type));
+        var withEdits = new HashSet<string>(kinds.Where(static kind => kind.Action.MayHoldEdit).Select(static kind => kind.Action.Type));
         if (withEdits.Count == 0) return;
         writer.Line().Open("public override byte[]? GetPlaces(int kind, object action) => kind switch");
         for (var index = 0; index < kinds.Count; index++)
@@ -62,10 +62,4 @@ internal static class AuthorityEmitter
 
         writer.Line("_ => null,").Close(";");
     }
-
-    /// <summary>
-    /// Edits have codecs of their own, and any such codec may write an edit. The layout of another assembly's action may be unknown.
-    /// </summary>
-    private static bool MayHoldEdit(ActionFacts action) =>
-        action.Layout.Contains("codec(") || action.Layout == "?" || action.Layout.Contains(":?");
 }

@@ -11,18 +11,23 @@ namespace Scuttlegen.Generators.Emission;
 /// </summary>
 internal static class HotReloadEmitter
 {
-    private static readonly Regex ReplayedBody = new(@"^(  (slice|root|guard).*) sha256 \w+$", RegexOptions.Multiline);
+    private static readonly Regex ReplayedBody = new(@"^  (slice|root|guard).* sha256 \w+$");
 
-    public static string Constant(StoreBinding binding)
+    public static string Constant(StoreBinding binding, string[] contract)
     {
-        var firstKind = binding.Contract.IndexOf("\nkind ", StringComparison.Ordinal) + 1;
-        var contract = binding.Contract.Substring(0, firstKind) + ReplayedBody.Replace(binding.Contract.Substring(firstKind), "$1");
-        var kinds = binding.AllKinds.SelectMany(static kind => HookEmitter.FlagsOf(kind.Hooks).Append($"{kind.Action.Kind} {kind.Facts}"));
-        var shape = StableHash.Of([contract, binding.Initial, .. kinds]);
+        var firstKind = Array.FindIndex(contract, static line => line.StartsWith("kind ", StringComparison.Ordinal));
+        var lines = contract.Select((line, index) => index < firstKind ? line : WithoutReplayedBody(line));
+        var kinds = binding.AllKinds.SelectMany(static kind => HookEmitter.FlagsOf(kind.Hooks).Append(Describe(kind)));
+        var shape = StableHash.Of(lines.Append(binding.Initial).Concat(kinds));
         return $"private const string RestartAfterChangingActionsOrState = \"{shape}\";";
     }
 
     /// <summary>Hot Reload runs generators, but no analyzers. So a new use of a clock needs a restart, whose build reports it.</summary>
     public static string ConstantOfPeerSpecificUses(int count) =>
         FormattableString.Invariant($"private const int RestartToCheckUsesOfClocksAndRandomValues = {count};");
+
+    private static string Describe(KindBinding kind) =>
+        $"{kind.Action.Kind} {kind.Facts.Reads} {kind.Facts.Writes} {kind.Facts.RootWrites} {kind.Facts.Commutes}";
+
+    private static string WithoutReplayedBody(string line) => ReplayedBody.IsMatch(line) ? line.Substring(0, line.LastIndexOf(' ')) : line;
 }

@@ -31,10 +31,13 @@ internal static class SeenEmitter
         return text.ToString();
     }
 
+    public static SyntaxTree? FileIn(Compilation compilation) =>
+        compilation.SyntaxTrees.FirstOrDefault(static tree => tree.FilePath.EndsWith(FileName, StringComparison.Ordinal));
+
     /// <summary>What the generator recorded in this build, or <see langword="null"/> if it did not run.</summary>
     public static IReadOnlyDictionary<string, SeenDeclaration>? Read(Compilation compilation, CancellationToken cancellationToken)
     {
-        var file = compilation.SyntaxTrees.FirstOrDefault(tree => tree.FilePath.EndsWith(FileName, StringComparison.Ordinal));
+        var file = FileIn(compilation);
         if (file is null) return null;
         var seen = new Dictionary<string, SeenDeclaration>(StringComparer.Ordinal);
         foreach (var line in file.GetText(cancellationToken).Lines)

@@ -4,7 +4,7 @@ using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Emission;
 
-/// <summary>Prints a store's replay table: its kinds, its contract, and their codecs by index.</summary>
+/// <summary>Prints a store's replay table: its kinds, and their codecs by index.</summary>
 internal static class TableEmitter
 {
     private const string Unsafe = "global::System.Runtime.CompilerServices.Unsafe";
@@ -18,7 +18,7 @@ internal static class TableEmitter
             .Line(Boilerplate.GeneratedCode)
             .Line(Boilerplate.Hidden)
             .Line(Boilerplate.Unrestricted)
-            .Open($"private abstract class {store.TableClass}Code : global::Scuttlegen.Runtime.ReplayTable<{store.State.Name}>")
+            .Open($"private abstract partial class {store.TableClass}Code : global::Scuttlegen.Runtime.ReplayTable<{store.State.Name}>")
             .Line($"public override string StoreName => {Literal(store.StoreName)};")
             .Line()
             .Line($"public override {ImmutableArray}<string> Kinds {{ get; }} = {ImmutableArray}.Create<string>({string.Join(", ", kinds.Select(k => Literal(k.Action.Kind)))});")
@@ -31,14 +31,9 @@ internal static class TableEmitter
 
         writer.Line($"public override {ImmutableArray}<global::System.Type> ActionTypes {{ get; }} = {ImmutableArray}.Create<global::System.Type>({string.Join(", ", kinds.Select(k => $"typeof({k.Action.Type})"))});")
             .Line();
-        writer.Line(HotReloadEmitter.Constant(binding)).Line();
         VersionEmitter.EmitTableMembers(writer, binding);
         if (store.OrdersByClock) writer.Line("public override bool OrdersByClock => true;").Line();
-        writer.Line("public override string Contract =>")
-            .Indent();
-        EmitContract(writer, binding.Contract);
-        writer.Unindent()
-            .Line()
+        writer
             .Line($"public override {ImmutableArray}<global::System.Guid> CodeVersions {{ get; }} = {ImmutableArray}.Create<global::System.Guid>(")
             .Indent();
         for (var i = 0; i < binding.CodeTypes.Count; i++)
@@ -113,12 +108,6 @@ internal static class TableEmitter
         }
 
         writer.Line("return null;").Close();
-    }
-
-    private static void EmitContract(IndentedWriter writer, string contract)
-    {
-        var lines = contract.TrimEnd('\n').Split('\n');
-        for (var i = 0; i < lines.Length; i++) writer.Line(Literal(lines[i] + "\n") + (i < lines.Length - 1 ? " +" : ";"));
     }
 
     private static string Exactness(EquatableArray<KindBinding> kinds)

@@ -44,6 +44,13 @@ internal static class Attributes
         return null;
     }
 
+    /// <summary>Whether <see cref="Find"/> finds an attribute for any name.</summary>
+    public static bool IsMarked(ISymbol symbol) => symbol.GetAttributes().Any(IsOurs);
+
+    /// <summary>The names for which <see cref="Find"/> finds an attribute.</summary>
+    public static string[] NamesOn(ISymbol symbol) =>
+        IsMarked(symbol) ? [.. symbol.GetAttributes().Where(IsOurs).Select(static data => data.AttributeClass!.Name)] : [];
+
     /// <summary>The attribute that gives a type a kind and a codec: that of an action, of presence, or of a reason.</summary>
     public static AttributeData? FindKind(ISymbol symbol) => Find(symbol, Action) ?? Find(symbol, Presence) ?? Find(symbol, Reason);
 
@@ -87,6 +94,8 @@ internal static class Attributes
 
     public static Location? LocationOf(AttributeData? attribute) =>
         attribute?.ApplicationSyntaxReference is { } reference ? reference.SyntaxTree.GetLocation(reference.Span) : null;
+
+    private static bool IsOurs(AttributeData data) => data.AttributeClass is { } type && type.Is(NamespaceOf(type.Name), type.Name);
 
     private static string NamespaceOf(string attribute) => attribute switch
     {

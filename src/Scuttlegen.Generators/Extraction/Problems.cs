@@ -10,6 +10,8 @@ internal sealed class Problems(Action<Diagnostic>? report)
 {
     public static readonly Problems Ignored = new(null);
 
+    public void Add(Diagnostic diagnostic) => report?.Invoke(diagnostic);
+
     public void Add(DiagnosticDescriptor rule, Location? location, params object?[] arguments) =>
         report?.Invoke(Diagnostic.Create(rule, location, arguments));
 

@@ -8,6 +8,10 @@ namespace Scuttlegen.Generators.Extraction;
 /// <summary>Hashes that are the same on every machine and in every process.</summary>
 internal static class StableHash
 {
+    private const int BufferSize = 256;
+
+    private static readonly Encoding Utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
+
     public static uint Fnv1A(string text)
     {
         var hash = 2166136261u;
@@ -18,28 +22,27 @@ internal static class StableHash
     /// <summary>The first 64 bits of the SHA-256 of the declarations' tokens: white space and comments change nothing.</summary>
     public static string OfTokens(IEnumerable<SyntaxNode> declarations)
     {
-        var text = new StringBuilder();
-        foreach (var declaration in declarations)
-        {
-            foreach (var token in declaration.DescendantTokens())
-            {
-                // A separator no token contains keeps `a b` and `ab` apart.
-                text.Append(token.Text).Append('\0');
-            }
-        }
+        var tokens = declarations.SelectMany(static declaration => declaration.DescendantTokens());
 
-        return Sha256(text.ToString(), bytes: 8);
+        // A separator no token contains keeps `a b` and `ab` apart.
+        return Sha256(tokens.Select(static token => token.Text), end: "\0", bytes: 8);
     }
 
     /// <summary>The first 128 bits of the SHA-256 of the texts, each with its end.</summary>
-    public static string Of(IEnumerable<string> texts) => Sha256(string.Concat(texts.Select(static text => text + "\uFFFF")), bytes: 16);
+    public static string Of(IEnumerable<string> texts) => Sha256(texts, end: "\uFFFF", bytes: 16);
 
-    private static string Sha256(string text, int bytes)
+    private static string Sha256(IEnumerable<string> texts, string end, int bytes)
     {
         using var sha = SHA256.Create();
-        var hash = sha.ComputeHash(Encoding.UTF8.GetBytes(text));
-        var digits = new StringBuilder(2 * bytes);
-        for (var i = 0; i < bytes; i++) digits.Append(hash[i].ToString("x2", CultureInfo.InvariantCulture));
-        return digits.ToString();
+        using (var writer = new StreamWriter(new CryptoStream(Stream.Null, sha, CryptoStreamMode.Write), Utf8, BufferSize))
+        {
+            foreach (var text in texts)
+            {
+                writer.Write(text);
+                writer.Write(end);
+            }
+        }
+
+        return string.Concat(sha.Hash.Take(bytes).Select(static part => part.ToString("x2", CultureInfo.InvariantCulture)));
     }
 }

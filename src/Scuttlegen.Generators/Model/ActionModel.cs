@@ -18,6 +18,11 @@ internal sealed record ActionFacts(
         "global::Scuttlegen.Genesis", "Genesis", GenesisKind, IsValueType: false, IsPublic: true, RoundTripsExactly: true, Layout: "", new AssemblyFact("Scuttlegen.Runtime", IsPlatform: false));
 
     public bool IsGenesis => Kind == GenesisKind;
+
+    /// <summary>
+    /// Edits have codecs of their own, and any such codec may write an edit. The layout of another assembly's action may be unknown.
+    /// </summary>
+    public bool MayHoldEdit { get; } = Layout.Contains("codec(") || Layout == "?" || Layout.Contains(":?");
 }
 
 /// <summary>An assembly that holds code a store runs.</summary>

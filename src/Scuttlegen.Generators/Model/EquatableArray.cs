@@ -14,6 +14,8 @@ internal readonly struct EquatableArray<T>(IEnumerable<T> items) : IEquatable<Eq
 
     public T this[int index] => _items![index];
 
+    public EquatableArray<T> ConvertAll(Converter<T, T> convert) => Count == 0 ? this : new(Array.ConvertAll(_items, convert));
+
     public bool Equals(EquatableArray<T> other)
     {
         if (ReferenceEquals(_items, other._items)) return true;

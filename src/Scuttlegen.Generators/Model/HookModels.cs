@@ -81,7 +81,10 @@ internal sealed record HookSet(EquatableArray<GuardModel> Guards, EquatableArray
 
 /// <summary>What guards one kind and hangs on it, each in ordinal order.</summary>
 internal sealed record KindHooks(
-    EquatableArray<GuardBinding> Guards, EquatableArray<HookModel> Verifiers, HookModel? Signer, EquatableArray<HookModel> Admissions);
+    EquatableArray<GuardBinding> Guards, EquatableArray<HookModel> Verifiers, HookModel? Signer, EquatableArray<HookModel> Admissions)
+{
+    public static readonly KindHooks None = new(Guards: default, Verifiers: default, Signer: null, Admissions: default);
+}
 
 /// <summary>A guard and the slice it judges; <see langword="null"/> for the root state.</summary>
 internal sealed record GuardBinding(GuardModel Guard, SliceModel? Slice);

@@ -156,7 +156,6 @@ internal sealed record StoreBinding(
     EquatableArray<KindBinding> LocalKinds,
     EquatableArray<KindBinding> VersionedKinds,
     KindBinding? Genesis,
-    string Contract,
     EquatableArray<string> CodeTypes,
     EquatableArray<SliceBit> Bits,
     EquatableArray<IdentityHelper> Identities,

@@ -15,13 +15,13 @@ internal sealed class ReachedCode(Compilation compilation, Dictionary<string, Co
     private readonly CodeSymbols _symbols = new(compilation);
 
     /// <summary>The pieces that the stores so far have reached, by their keys.</summary>
-    public Dictionary<string, CodePiece> Pieces { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, CodePiece> Pieces { get; } = new(kept.Count, StringComparer.Ordinal);
 
     public StoreRules RulesOf(StoreBinding binding)
     {
         var found = new HashSet<string>(StringComparer.Ordinal);
         var steps = new Queue<Step>(CodeRoot.Of(binding).Select(root => new Step(root.Key, root, From: null)).Where(s => found.Add(s.Key)));
-        var parts = new HashSet<string>(StringComparer.Ordinal);
+        var parts = new List<string>();
         var hasUnseen = false;
         while (steps.Count > 0)
         {
@@ -29,7 +29,7 @@ internal sealed class ReachedCode(Compilation compilation, Dictionary<string, Co
             var step = steps.Dequeue();
             if (!Pieces.TryGetValue(step.Key, out var piece))
                 Pieces.Add(step.Key, piece = kept.TryGetValue(step.Key, out var same) ? same : Read(step));
-            parts.UnionWith(piece.Parts);
+            parts.AddRange(piece.Parts);
             hasUnseen |= piece.HasUnseen;
             foreach (var key in piece.Reached)
             {
@@ -38,7 +38,9 @@ internal sealed class ReachedCode(Compilation compilation, Dictionary<string, Co
         }
 
         var arithmetic = compilation.Options is CSharpCompilationOptions { CheckOverflow: true } ? "checked" : "unchecked";
-        var hash = StableHash.Of(parts.OrderBy(static part => part, StringComparer.Ordinal).Prepend(arithmetic));
+        parts.Sort(StringComparer.Ordinal);
+        var distinct = parts.Where((part, i) => i == 0 || part != parts[i - 1]);
+        var hash = StableHash.Of(distinct.Prepend(arithmetic));
         var peerSpecificUses = found.Sum(key => Pieces[key].PeerSpecificUses);
         return new StoreRules(binding.Store.Declaration, binding.Store.Type, binding.Store.TableClass, hash, hasUnseen, peerSpecificUses);
     }

@@ -29,7 +29,8 @@ internal sealed class RulesHashes
             var changes = facts.Since(last.Facts);
             if (last.Pieces.Values.All(piece => piece.Survives(changes)) && last.Stores.Equals(stores))
                 return last with { Facts = facts, Stores = stores };
-            foreach (var piece in last.Pieces.Where(piece => piece.Value.Survives(changes))) kept.Add(piece.Key, piece.Value);
+            kept = new Dictionary<string, CodePiece>(last.Pieces, StringComparer.Ordinal);
+            foreach (var piece in last.Pieces.Where(piece => !piece.Value.Survives(changes))) kept.Remove(piece.Key);
         }
 
         var code = new ReachedCode(compilation, kept, cancellationToken);

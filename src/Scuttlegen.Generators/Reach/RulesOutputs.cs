@@ -12,7 +12,6 @@ namespace Scuttlegen.Generators.Reach;
 /// </summary>
 internal static class RulesOutputs
 {
-    private const string RulesSuffix = ".Rules" + GossipGenerator.StoreSuffix;
     private const string AssemblyHintName = AssemblyCode.Key + ".g.cs";
 
     public static void Register(
@@ -28,7 +27,7 @@ internal static class RulesOutputs
             .Combine(values)
             .Select(static (pair, _) => pair.Left with { Hash = pair.Right.AddLayoutsTo(pair.Left.Hash, pair.Left.Store) });
         context.RegisterImplementationSourceOutput(rules, static (output, rules) =>
-            output.AddSource(rules.Declaration.HintName + RulesSuffix, SourceText.From(Emit(rules), Encoding.UTF8)));
+            output.AddSource(rules.Declaration.HintName + GossipGenerator.RulesSuffix, SourceText.From(Emit(rules), Encoding.UTF8)));
 
         var code = declared.Combine(context.CompilationProvider)
             .Select(static (pair, cancellationToken) =>

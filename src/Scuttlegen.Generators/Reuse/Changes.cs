@@ -132,7 +132,7 @@ internal sealed class Changes
             {
                 foreach (var declaration in tree.Declarations)
                 {
-                    if (declaration.Keys.All(_names.Contains) || !Meet(declaration.Mentions, found)) continue;
+                    if (!Meet(declaration.Mentions, found)) continue;
                     foreach (var key in declaration.Keys)
                     {
                         if (_names.Add(key)) next.Add(key);

@@ -15,7 +15,7 @@ internal sealed class CompilationFacts
     private readonly ParseOptions? _parseOptions;
     private readonly ImmutableArray<MetadataReference> _references;
 
-    private CompilationFacts(Compilation compilation, CancellationToken cancellationToken)
+    private CompilationFacts(Compilation compilation, Func<SyntaxTree, TreeFacts> factsOf)
     {
         _assembly = compilation.AssemblyName;
         _options = compilation.Options;
@@ -24,7 +24,7 @@ internal sealed class CompilationFacts
         foreach (var tree in compilation.SyntaxTrees)
         {
             _parseOptions ??= tree.Options;
-            trees.Add(TreeFacts.Of(tree, cancellationToken));
+            trees.Add(factsOf(tree));
         }
 
         Trees = trees;
@@ -39,9 +39,13 @@ internal sealed class CompilationFacts
     public static CompilationFacts Of(Compilation compilation, CancellationToken cancellationToken)
     {
         if (Known.TryGetValue(compilation, out var known)) return known;
-        var facts = new CompilationFacts(compilation, cancellationToken);
+        var facts = new CompilationFacts(compilation, tree => TreeFacts.Of(tree, cancellationToken));
         return Known.GetValue(compilation, _ => facts);
     }
+
+    /// <summary>The facts of a compilation that analyzers see.</summary>
+    public static CompilationFacts WithOwnOutput(Compilation compilation) =>
+        new(compilation, static tree => OwnOutput.Includes(tree) ? OwnOutput.FactsOf(tree) : TreeFacts.Of(tree, CancellationToken.None));
 
     /// <summary>What has changed since an earlier compilation. It is worked out once, for all steps of a run ask the same.</summary>
     public Changes Since(CompilationFacts? before) =>

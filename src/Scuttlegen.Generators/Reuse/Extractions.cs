@@ -53,8 +53,8 @@ internal sealed class Extractions<TSymbol, TModel>(string attribute, Func<TSymbo
         SyntaxTree syntax, Compilation compilation, CancellationToken cancellationToken)
     {
         var items = tree.Items;
-        if (items.Count == 0) return [];
-        var results = new TModel?[items.Count];
+        if (!HasCandidates(tree, facts)) return [];
+        var results = new TModel?[items.Length];
         SemanticModel? semantics = null;
         for (var i = 0; i < results.Length; i++)
         {
@@ -78,7 +78,7 @@ internal sealed class Extractions<TSymbol, TModel>(string attribute, Func<TSymbo
 
             semantics ??= compilation.GetSemanticModel(syntax);
             var model = Extract(item, semantics, cancellationToken);
-            results[i] = same?[i] is { } old && old.Equals(model!) ? old : model;
+            results[i] = same is { Length: > 0 } && same[i] is { } old && old.Equals(model!) ? old : model;
         }
 
         return results;
@@ -91,6 +91,16 @@ internal sealed class Extractions<TSymbol, TModel>(string attribute, Func<TSymbo
         return semantics.GetDeclaredSymbol(node, cancellationToken) is TSymbol symbol && Attributes.IsPrimaryDeclaration(symbol, attribute, node)
             ? extract(symbol, semantics.Compilation, Problems.Ignored)
             : null;
+    }
+
+    private bool HasCandidates(TreeFacts tree, CompilationFacts facts)
+    {
+        foreach (var item in tree.Items)
+        {
+            if (IsCandidate(item, tree, facts)) return true;
+        }
+
+        return false;
     }
 
     // Another name may be given to the attribute: whether it is, symbols show.

@@ -25,9 +25,9 @@ internal sealed class TreeFacts(
     // What a tree says never changes; the table lets go of it together with the tree.
     private static readonly ConditionalWeakTable<SyntaxTree, TreeFacts> Known = new();
 
-    public IReadOnlyList<DeclarationFacts> Declarations { get; } = declarations;
+    public DeclarationFacts[] Declarations { get; } = declarations;
 
-    public IReadOnlyList<ItemFacts> Items { get; } = items;
+    public ItemFacts[] Items { get; } = items;
 
     /// <summary>For each member of a type, by its position: a hash of its place and its whole text, bodies included.</summary>
     public IReadOnlyDictionary<int, ulong> Members { get; } = members;

@@ -243,6 +243,7 @@ internal sealed class TreeScanner(SyntaxTree tree, CancellationToken cancellatio
     private sealed class Reader(TreeScanner scanner, ulong start)
     {
         private int _directives;
+        private bool _readsBodies;
 
         public ulong Hash { get; private set; } = start;
 
@@ -251,6 +252,7 @@ internal sealed class TreeScanner(SyntaxTree tree, CancellationToken cancellatio
         /// <param name="isWhole">Whether bodies, and types inside, are part of it.</param>
         public void Read(SyntaxNode node, bool isWhole)
         {
+            _readsBodies = node is TypeDeclarationSyntax type && (MayHoldMore(type) || InitializesWithOwnCode(type));
             foreach (var part in node.DescendantNodesAndTokens(inner => isWhole || inner == node || !IsApart(inner)))
             {
                 if (part.IsToken) Read(part.AsToken());
@@ -283,7 +285,7 @@ internal sealed class TreeScanner(SyntaxTree tree, CancellationToken cancellatio
             Hash = TextHash.Add(Hash, (ulong)(parameters?.Parameters.Count ?? 0));
         }
 
-        private static bool IsApart(SyntaxNode node) => node switch
+        private bool IsApart(SyntaxNode node) => node switch
         {
             BlockSyntax or ArrowExpressionClauseSyntax => node.Parent switch
             {
@@ -292,8 +294,7 @@ internal sealed class TreeScanner(SyntaxTree tree, CancellationToken cancellatio
 
                 // What members use of a primary constructor's parameters is kept in each instance, and what they do with private fields
                 // says whether these are data or caches.
-                MemberDeclarationSyntax or AccessorDeclarationSyntax
-                    when MayHoldMore(node.FirstAncestorOrSelf<TypeDeclarationSyntax>()) => false,
+                MemberDeclarationSyntax or AccessorDeclarationSyntax when _readsBodies => false,
 
                 // A partial method's code may be read together with the declaration that has the attribute.
                 BaseMethodDeclarationSyntax method => !method.Modifiers.Any(SyntaxKind.PartialKeyword),
@@ -305,6 +306,24 @@ internal sealed class TreeScanner(SyntaxTree tree, CancellationToken cancellatio
                 _ => false,
             },
             _ => IsNested(node),
+        };
+
+        // In 'int Size { get; } = Measure();', the body of Measure says whether each peer gets the same value.
+        private static bool InitializesWithOwnCode(TypeDeclarationSyntax type)
+        {
+            var used = type.Members
+                .Where(static member => member is ConstructorDeclarationSyntax or PropertyDeclarationSyntax { Initializer: not null })
+                .Where(static member => !member.Modifiers.Any(SyntaxKind.StaticKeyword))
+                .SelectMany(static member => member.DescendantNodes().OfType<SimpleNameSyntax>())
+                .Select(static name => name.Identifier.ValueText);
+            return type.Members.Select(NameOfCode).Intersect(used).Any();
+        }
+
+        private static string? NameOfCode(MemberDeclarationSyntax member) => member switch
+        {
+            MethodDeclarationSyntax method => method.Identifier.ValueText,
+            PropertyDeclarationSyntax property when property.Modifiers.Any(SyntaxKind.StaticKeyword) => property.Identifier.ValueText,
+            _ => null,
         };
 
         // The parameters and fields may be in another part of the type.

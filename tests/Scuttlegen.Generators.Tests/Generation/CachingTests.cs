@@ -137,6 +137,33 @@ public sealed class CachingTests
         Assert.Single(before.Split('\n').Except(Text(changed).Split('\n')));
     }
 
+    [Theory]
+    [InlineData("+ action.By", "- action.By", "Store1-Contract.GossipStore.g.cs")]
+    [InlineData("< 100", "< 200", "Store1-Contract.GossipStore.g.cs")]
+    [InlineData("int By", "short By", "A.GossipAction.g.cs Store1-Contract.GossipStore.g.cs")]
+    public void A_key_in_a_body_or_a_member_does_not_print_the_store_again(string old, string edited, string expected)
+    {
+        const string App = """
+            using Scuttlegen;
+            [GossipAction] internal sealed partial record A(int By);
+            internal sealed record S(int V = 0)
+            {
+                public static S Initial { get; } = new();
+                [Reducer] public static S Add(S state, A action) => new(state.V + action.By);
+                [Guard] public static bool Fits(S state, A action) => state.V < 100;
+            }
+            [GossipStore(typeof(S), GenericDispatch = true)] internal sealed partial class Store1;
+            """;
+        var cancellation = TestContext.Current.CancellationToken;
+        var compilation = GeneratorRun.Compile(App);
+        var before = GeneratorRun.Driver().RunGenerators(compilation, cancellation);
+        var after = before.RunGenerators(Replace(compilation, 0, App.Replace(old, edited, StringComparison.Ordinal)), cancellation);
+
+        var texts = before.GetRunResult().Results[0].GeneratedSources.Select(static file => file.SourceText);
+        var printed = after.GetRunResult().Results[0].GeneratedSources.ExceptBy(texts, static file => file.SourceText);
+        Assert.Equal(expected, string.Join(' ', printed.Select(static file => file.HintName)));
+    }
+
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static (GeneratorDriver Driver, WeakReference First) RunThreeTimes()
     {

@@ -9,7 +9,7 @@ namespace Scuttlegen.Generators.Tests.Generation;
 public sealed class ReuseTests
 {
     /// <summary><c>SCUTTLEGEN_EDITS</c> is how many edits each seed makes.</summary>
-    private static int Edits => int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EDITS") ?? "60", CultureInfo.InvariantCulture);
+    internal static int Edits => int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EDITS") ?? "60", CultureInfo.InvariantCulture);
 
     [Theory, Slow]
     [InlineData(1)]

@@ -28,7 +28,7 @@ public sealed class TypeGuideTests
     private static async Task<IEnumerable<string>> Find(string source)
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile(Begin + source));
-        var late = CSharpSyntaxTree.ParseText(Begin + "partial struct OrderId(Guid value) { public Guid Value { get; } = value; }", GeneratorRun.ParseOptions, "Late.cs", System.Text.Encoding.UTF8);
+        var late = CSharpSyntaxTree.ParseText(Begin + "partial struct OrderId(Guid value) { public Guid Value { get; } = value; }", GeneratorRun.ParseOptions, GeneratorRun.LatePath, System.Text.Encoding.UTF8);
         var whole = output.AddSyntaxTrees(late);
         GeneratorRun.AssertClean(whole);
         return (await whole.WithAnalyzers([new LateDeclarationAnalyzer()]).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken)).Select(d => d.Id);

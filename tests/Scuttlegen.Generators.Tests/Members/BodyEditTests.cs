@@ -9,7 +9,7 @@ public sealed class BodyEditTests
 {
     private const string Rest = """
         using Scuttlegen;
-        [GossipAction] internal sealed partial record A(P One, Q Two, T Three, V Five);
+        [GossipAction] internal sealed partial record A(P One, Q Two, T Three, V Five, W Six);
         internal sealed record S(Q Two, U Four) { public static S Initial { get; } = new(new Q(1), new U(1)); }
         internal static class R { [Reducer] internal static S M(S state, A action) => state; }
         [GossipStore(typeof(S))] internal sealed partial class TheStore;
@@ -22,6 +22,7 @@ public sealed class BodyEditTests
         internal sealed partial class T { public int Sum() { return X; } }
         internal sealed record U(int X) { private readonly System.Collections.Generic.List<int> _all = []; public int Of(int n) { return n; } }
         internal sealed record V { public Size Size { get; init; } = Size.Large; public System.TimeSpan Wait { get; init; } = Usual.Wait; }
+        internal sealed record W(int X) { public int Made { get; } = Make(); private static int Make() => 7; }
         internal enum Size { Small, Large }
         internal static class Usual { public static readonly System.TimeSpan Wait = System.TimeSpan.FromDays(1); }
         """;
@@ -32,6 +33,7 @@ public sealed class BodyEditTests
     [InlineData("= x; public int Sum() { return X; }", "= x; public int Sum() { return X + x; }")]
     [InlineData("class T { public int Sum() { return X; }", "class T { public int Sum() { return X + x; }")]
     [InlineData("{ return n; }", "{ _all.Add(n); return n; }")]
+    [InlineData("=> 7;", "=> System.DateTime.Now.Second;")]
     [InlineData("= Size.Large;", "= Size.Small;")]
     [InlineData("Small, Large", "Small, Medium, Large")]
     [InlineData("System.TimeSpan.FromDays(1)", "System.DateTime.Now.TimeOfDay")]

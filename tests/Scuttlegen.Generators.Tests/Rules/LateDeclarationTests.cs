@@ -81,7 +81,7 @@ public sealed class LateDeclarationTests
     private static async Task<IReadOnlyList<Diagnostic>> Find(string early, string late)
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile(Usings + early));
-        var whole = output.AddSyntaxTrees(CSharpSyntaxTree.ParseText(Usings + late, GeneratorRun.ParseOptions, "Late.cs", System.Text.Encoding.UTF8));
+        var whole = output.AddSyntaxTrees(CSharpSyntaxTree.ParseText(Usings + late, GeneratorRun.ParseOptions, GeneratorRun.LatePath, System.Text.Encoding.UTF8));
         return await whole.WithAnalyzers([new LateDeclarationAnalyzer()]).GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
     }
 }

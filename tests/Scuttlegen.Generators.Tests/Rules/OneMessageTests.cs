@@ -78,7 +78,7 @@ public sealed class OneMessageTests
     {
         var cancellation = TestContext.Current.CancellationToken;
         var whole = GeneratorRun.Run(compilation).Output.AddSyntaxTrees(
-            CSharpSyntaxTree.ParseText(Usings + late, GeneratorRun.ParseOptions, "Late.g.cs", cancellationToken: cancellation));
+            CSharpSyntaxTree.ParseText(Usings + late, GeneratorRun.ParseOptions, GeneratorRun.LatePath, cancellationToken: cancellation));
         GeneratorRun.AssertClean(whole);
         var found =
             await whole.WithAnalyzers([new GossipAnalyzer(), new LateDeclarationAnalyzer()]).GetAnalyzerDiagnosticsAsync(cancellation);

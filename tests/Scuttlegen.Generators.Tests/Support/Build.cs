@@ -48,7 +48,7 @@ internal sealed class Build
         early = early.WithOptions(early.Options.WithGeneralDiagnosticOption(ReportDiagnostic.Default)
             .WithSpecificDiagnosticOptions(early.Options.SpecificDiagnosticOptions.Add("CS1591", ReportDiagnostic.Suppress)));
         var whole = GeneratorRun.Run(library is null ? early : early.AddReferences(library.Reference)).Output
-            .AddSyntaxTrees(CSharpSyntaxTree.ParseText(late, GeneratorRun.ParseOptions, "Late.cs", Encoding.UTF8));
+            .AddSyntaxTrees(CSharpSyntaxTree.ParseText(late, GeneratorRun.ParseOptions, GeneratorRun.LatePath, Encoding.UTF8));
         var found = await whole.WithAnalyzers([new GossipAnalyzer(), new LateDeclarationAnalyzer(), new CrdtValueAnalyzer()])
             .GetAllDiagnosticsAsync(TestContext.Current.CancellationToken);
         return new(whole, [.. found.Where(static finding => finding.Severity != DiagnosticSeverity.Hidden)], library);

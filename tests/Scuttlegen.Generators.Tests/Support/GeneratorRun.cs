@@ -9,6 +9,9 @@ namespace Scuttlegen.Generators.Tests.Support;
 /// <summary>Compiles sources with the generator and the analyzer, and fails on whatever a test does not expect.</summary>
 internal static class GeneratorRun
 {
+    /// <summary>The path that the compiler gives to a file of another generator.</summary>
+    public const string LatePath = "Other/Other.Generator/Late.g.cs";
+
     private static readonly ImmutableArray<MetadataReference> References =
     [
         .. Basic.Reference.Assemblies.Net100.References.All,
