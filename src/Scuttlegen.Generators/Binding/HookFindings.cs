@@ -111,7 +111,7 @@ internal sealed class HookFindings(Compilation compilation, Action<IMethodSymbol
             var actions = facts.Values.Where(action => HookBinder.IsOf(guard, action));
             if (upcasts.OldActions.Any(old => HookBinder.IsOf(guard, old)) && actions.All(action => upcasts.IsOld(action.Type))) continue;
             if (FaultOf(guard, stores, reducers, facts) is { } reason)
-                yield return new HookFault(guard, guard.DisplayName, Descriptors.InvalidGuard, reason, [guard.State.Name, guard.ActionType]);
+                yield return new(guard, guard.DisplayName, Descriptors.InvalidGuard, reason, [guard.State.Name, guard.ActionType]);
         }
 
         var signed = new Dictionary<string, HookModel>(StringComparer.Ordinal);

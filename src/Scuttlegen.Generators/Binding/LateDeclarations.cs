@@ -37,7 +37,7 @@ internal sealed class LateDeclarations(
         if (Attributes.Find(type, Attributes.Store) is { } store)
         {
             if (!IsSeen(type, store, "nothing is generated for it")) return;
-            if (SeenExtractor.StateOf(type) is { } state) CompareData(state, type, store);
+            if (SeenExtractor.StateOf(type) is { } state && !CompareData(state, type, store)) CompareInitial(state, type, store);
         }
         else if ((Attributes.FindKind(type) ?? Attributes.Find(type, Attributes.CrdtState) ?? Attributes.Find(type, Attributes.Row)) is { } attribute
             && IsSeen(type, attribute, "it has no codec"))
@@ -203,6 +203,14 @@ internal sealed class LateDeclarations(
 
         if (DataTypes.Of(action, compilation).FirstOrDefault(found => CrdtInterfaces.IsDelta(found.Type)) is var (delta, member))
             Report(delta, member?.Locations.FirstOrDefault(), $"'{delta.Name}'", $"'{action.Name}' has no codec", WayToSee(delta));
+    }
+
+    /// <summary>Reports a store that is only an outline, because the generator has missed the initial state that is there now.</summary>
+    private void CompareInitial(ITypeSymbol state, INamedTypeSymbol store, AttributeData attribute)
+    {
+        var wasMissing = Outlines.Reasons.DeclaredIn(store)?.Contains(RuleIds.MissingInitialState) == true;
+        if (wasMissing && InitialStates.Find(state, store, compilation) is not null)
+            Report(state, LocationOf(store, attribute), $"the initial '{state.Name}'", $"'{store.Name}' cannot open", "declare it by hand");
     }
 
     private static string WayToSee(INamedTypeSymbol type) => CrdtInterfaces.IsDelta(type)

@@ -97,7 +97,7 @@ internal static class ActionExtractor
     public static bool IsValid(INamedTypeSymbol action) => TypeNames.IsNamed(action) && HasValidShape(action, Problems.Ignored) && KindOf(action, Problems.Ignored) is not null && !DeclaresCodec(action, Problems.Ignored);
 
     /// <summary>Whether the type implements its codec interface already, as types of other assemblies must.</summary>
-    public static bool HasCodec(INamedTypeSymbol action) => action.AllInterfaces.Any(i =>
+    public static bool HasCodec(INamedTypeSymbol action) => Outlines.Reasons.DeclaredIn(action) is null && action.AllInterfaces.Any(i =>
         i.OriginalDefinition.Is(Attributes.Namespace, "IGossipAction`1") && SymbolEqualityComparer.Default.Equals(i.TypeArguments[0], action));
 
     /// <summary>A name that hides nothing and that nothing hides.</summary>

@@ -64,7 +64,7 @@ internal static class OmissionExtractor
         return Reasons.OfFirstError(found) is { } reason ? new Omission(reason, NamesOf([store])) : null;
     }
 
-    /// <summary>Describes the marked methods among top-level statements. These are local functions, which no other class can call.</summary>
+    /// <summary>Describes the marked methods among top-level statements. No other class can call these local functions.</summary>
     public static IEnumerable<Omission> OfTopLevel(Compilation compilation, CancellationToken cancellationToken) =>
         from tree in compilation.SyntaxTrees.Where(tree => MembersOf(tree, cancellationToken).FirstOrDefault() is GlobalStatementSyntax)
         from statement in MembersOf(tree, cancellationToken).OfType<GlobalStatementSyntax>()

@@ -15,9 +15,11 @@ internal static class OutlineExtractor
         if (!CanGetMembers(store) || !StoreExtractor.CanDeriveFromStore(store, state)) return null;
 
         var parts = StoreExtractor.NamePartsOf(store);
-        var registration = store.IsGenericType ? RegistrationKind.None : StoreExtractor.Registration(store, string.Concat(parts), compilation);
+        var registration =
+            store.IsGenericType ? RegistrationKind.None : StoreExtractor.Registration(store, string.Concat(parts), compilation);
         var declaration = TypeNames.Declaration(store) with { Marks = CompilerMarks.Of(store) };
-        return new StoreOutline(declaration, TypeNames.InCode(store), parts, registration, TypeNames.InCode(state), TypeNames.IsPublic(state))
+        return new StoreOutline(
+            declaration, TypeNames.InCode(store), parts, registration, TypeNames.InCode(state), TypeNames.IsPublic(state))
         {
             FailsBuild = !IsPartial(store) || StoreExtractor.DeclaresConstructor(store) || StoreExtractor.HidesState(store, state),
             TakenNames = StoreMembers.Where(name => store.Name == name || store.GetMembers(name).Any(ClashesInStore)).ToEquatableArray(),
@@ -47,7 +49,7 @@ internal static class OutlineExtractor
         var members = CrdtStateExtractor.OutlineMembers(state, compilation, out var refused);
         return new CrdtOutline(TypeNames.Declaration(state), TypeNames.InCode(state), members)
         {
-            Reason = reason ?? $"'{state.Name}.{refused}' cannot be part of a [CrdtState]. Build with the analyzers switched on to see why.",
+            Reason = reason ?? $"'{state.Name}.{refused}' cannot be part of a [CrdtState]. Build with the analyzers to see why.",
             FailsBuild = !IsPartial(state),
             TakenNames = taken,
         };

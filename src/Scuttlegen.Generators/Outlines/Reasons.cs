@@ -8,6 +8,7 @@ namespace Scuttlegen.Generators.Outlines;
 internal static class Reasons
 {
     private const int MostShown = 5;
+    private const string Constant = "ScuttlegenOutlineReason";
 
     public static string? OfFirstError(List<Diagnostic> found) =>
         found.Find(static diagnostic => diagnostic.Severity == DiagnosticSeverity.Error) is { } error ? Of(error) : null;
@@ -23,6 +24,14 @@ internal static class Reasons
 
     /// <summary>The expression that throws a reason, with its semicolon.</summary>
     public static string Throw(string reason) => $"throw new global::System.NotSupportedException({TableEmitter.Literal(reason)});";
+
+    /// <summary>The member by which analyzers and other projects tell an outline from working code.</summary>
+    public static string Declare(string reason) =>
+        $"{Boilerplate.Hidden} public const string {Constant} = {TableEmitter.Literal(reason)};";
+
+    /// <summary>The reason why an action or store is only an outline; <see langword="null"/> if it is none.</summary>
+    public static string? DeclaredIn(INamedTypeSymbol type) =>
+        (type.GetMembers(Constant).FirstOrDefault() as IFieldSymbol)?.ConstantValue as string;
 
     private static string Of(Diagnostic error) => $"{error.Id}: {error.GetMessage(CultureInfo.InvariantCulture)}.";
 }

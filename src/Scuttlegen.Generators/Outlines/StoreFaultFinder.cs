@@ -52,7 +52,8 @@ internal sealed class StoreFaultFinder
             .ToList();
         var byCause = problems.Where(problem => !BelongsToAnotherStore(problem))
             .ToLookup(static problem => problem.RuleId == RuleIds.StoreWithoutReducers, Describe);
-        List<Omission> omissions = [.. bareStates, .. byCause[false], .. reducers.SelectMany(reducer => MissingActionsOf(reducer, binding))];
+        var missingActions = reducers.SelectMany(reducer => MissingActionsOf(reducer, binding));
+        List<Omission> omissions = [.. bareStates, .. byCause[false], .. missingActions];
         return new Candidate(model.Type, states, reducers, bareStates.Count == 0 ? binding : null, omissions, [.. byCause[true]]);
     }
 

@@ -16,6 +16,8 @@ internal static class StoreOutlineEmitter
         var source = $"{Runtime}.ITableSource<{store.State}>";
         var name = TypeNames.Escape(store.NameParts[store.NameParts.Count - 1]);
         var writer = Boilerplate.Begin(store.Declaration, $"global::Scuttlegen.Store<{store.State}>, {source}")
+            .Line(Reasons.Declare(store.Reason))
+            .Line()
             .Line($"private {name}({Runtime}.OpenStore<{store.State}> open) : base(open) {{ }}")
             .Line()
             .Line($"static {Runtime}.ReplayTable<{store.State}> {source}.CreateTable() => {refusal}");

@@ -15,6 +15,7 @@ internal static class TypeOutlineEmitter
         var refusal = Reasons.Throw(action.Reason);
         var contract = $"global::Scuttlegen.IGossipAction<{action.Type}>";
         var writer = Boilerplate.Begin(action.Declaration, action.IsReason ? $"{contract}, {Reason}" : contract)
+            .Line(Reasons.Declare(action.Reason))
             .Line($"static string {contract}.Kind => {TableEmitter.Literal(action.Kind)};");
         EmitCodec(writer, contract, action.Type, refusal);
         if (action.IsReason) writer.Line($"string {Reason}.Kind => {refusal}").Line($"void {Reason}.Write({Writer}) => {refusal}");

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Generators.Tests.Support;
 using Scuttlegen.Tests;
 
 namespace Scuttlegen.Generators.Tests.Outlines;
@@ -124,6 +125,20 @@ public sealed class OutlineTests
 
         Assert.NotEmpty(errors);
         Assert.All(errors, error => Assert.Equal(project.EditedFile, error.Location.SourceTree?.FilePath));
+    }
+
+    [Fact]
+    public async Task An_outline_does_not_hide_that_another_generator_has_added_the_initial_state()
+    {
+        var build = await Build.Of(
+            """
+            [GossipAction] public sealed partial record A;
+            public sealed partial record S(string Name);
+            [GossipStore(typeof(S))] public sealed partial class Store1 { [Reducer] public static S Keep(S s, A a) => s; }
+            """,
+            late: "partial record S { public static S Initial => new(\"\"); }");
+
+        Assert.StartsWith("SCUT3019", Assert.Single(build.Messages), StringComparison.Ordinal);
     }
 
     [Fact]
