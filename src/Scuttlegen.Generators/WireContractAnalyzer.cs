@@ -55,9 +55,11 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             {
                 var states = new Lazy<ReleasedStates>(() =>
                     ReleasedStates.Compare(contract, released, Findings.For(start.Compilation), actions.Value));
+                var owners = new Lazy<HashSet<string>>(() => ReleasedStates.PossibleOwners(start.Compilation));
                 start.RegisterSymbolAction(
                     symbol =>
                     {
+                        if (!owners.Value.Contains(symbol.Symbol.Name)) return;
                         foreach (var found in states.Value.At(symbol.Symbol)) symbol.ReportDiagnostic(found);
                     },
                     SymbolKind.NamedType);

@@ -34,6 +34,14 @@ internal sealed class ReleasedStates
         return states;
     }
 
+    /// <summary>The names of the types that can have such findings. For other types, an editor need not compare anything.</summary>
+    public static HashSet<string> PossibleOwners(Compilation compilation)
+    {
+        var kept = Reuse.KeptAnswers.For(compilation);
+        var stores = ProjectTypes.In(compilation).Where(type => kept.Has(type, Attributes.Store));
+        return [.. stores.SelectMany(store => kept.Ask(store, PossibleOwnersOf))];
+    }
+
     /// <summary>The findings about a type: a store, its state, or what that was in an earlier version.</summary>
     public IEnumerable<Diagnostic> At(ISymbol type) =>
         _found.Where(found => SymbolEqualityComparer.Default.Equals(found.Owner, type)).Select(found => found.Found);
@@ -44,6 +52,12 @@ internal sealed class ReleasedStates
 
     public static ITypeSymbol StateOf(INamedTypeSymbol store) =>
         (ITypeSymbol)Attributes.Find(store, Attributes.Store)!.ConstructorArguments[0].Value!;
+
+    private static string[] PossibleOwnersOf(INamedTypeSymbol store)
+    {
+        var earlier = MigrationExtractor.Declared(store).SelectMany(static migration => migration.Method.Parameters);
+        return [store.Name, SeenExtractor.StateOf(store)?.Name ?? "", .. earlier.Select(static state => state.Type.Name)];
+    }
 
     private void Compare(StateLine line, StoreModel model, INamedTypeSymbol store)
     {

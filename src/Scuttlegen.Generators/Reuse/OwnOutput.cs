@@ -17,7 +17,8 @@ internal static class OwnOutput
     public static bool Includes(SyntaxTree tree) => tree.FilePath.Contains(Folder);
 
     /// <summary>Whether the user has written no part of the type. Such a type has none of our attributes.</summary>
-    public static bool Includes(INamedTypeSymbol type) => type.Locations.All(static place => place.SourceTree is { } tree && Includes(tree));
+    public static bool Includes(INamedTypeSymbol type) =>
+        type.Locations.All(static place => place.SourceTree is { } tree && Includes(tree));
 
     /// <summary>A changed file changes the types that it adds to. It mentions nothing: the user's parts of these types do.</summary>
     public static TreeFacts FactsOf(SyntaxTree tree) => Known.GetValue(tree, static key =>
@@ -38,5 +39,6 @@ internal static class OwnOutput
         path.EndsWith(GossipGenerator.ContractSuffix, StringComparison.Ordinal)
         || path.EndsWith(GossipGenerator.RulesSuffix, StringComparison.Ordinal);
 
-    private static bool IsVisibleType(SyntaxNode node) => node is TypeDeclarationSyntax type && !type.Modifiers.Any(SyntaxKind.PrivateKeyword);
+    private static bool IsVisibleType(SyntaxNode node) =>
+        node is TypeDeclarationSyntax type && !type.Modifiers.Any(SyntaxKind.PrivateKeyword);
 }

@@ -48,7 +48,7 @@ public sealed class BroughtTests
             var references = GeneratorRun.ReferencesAnd(library).SkipLast(1).Append(reference);
             var (files, output) = GeneratorRun.Run(GeneratorRun.Compile([("A.cs", Consumer)], references: references));
             await GeneratorRun.AssertNothingFound(output);
-            generated.Add(files["Store1.GossipStore.g.cs"]);
+            generated.Add(files["Store1.GossipStore.g.cs"] + files["Store1-Contract.GossipStore.g.cs"]);
         }
 
         Assert.Equal(generated[0], generated[1]);

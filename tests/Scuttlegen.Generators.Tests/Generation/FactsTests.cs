@@ -126,8 +126,8 @@ public sealed class FactsTests
         GeneratorRun.AssertClean(output);
         Assert.Contains($"KindFacts({reads}, 0x1UL), // \"K\"", files["TheStore.GossipStore.g.cs"], StringComparison.Ordinal);
         Assert.Contains("KindFacts(0x4UL, 0x6UL)); // \"Other\"", files["TheStore.GossipStore.g.cs"], StringComparison.Ordinal);
-        Assert.Contains("guard root: \\\"guard R.May(K)\\\" sha256", files["TheStore.GossipStore.g.cs"], StringComparison.Ordinal);
-        Assert.Contains("guard slice C: \\\"guard R.MayToo(Other)C\\\" sha256", files["TheStore.GossipStore.g.cs"], StringComparison.Ordinal);
+        Assert.Contains("guard root: \\\"guard R.May(K)\\\" sha256", files["TheStore-Contract.GossipStore.g.cs"], StringComparison.Ordinal);
+        Assert.Contains("guard slice C: \\\"guard R.MayToo(Other)C\\\" sha256", files["TheStore-Contract.GossipStore.g.cs"], StringComparison.Ordinal);
     }
 
     /// <summary>No reducer changes the slice, and yet its value changes.</summary>

@@ -12,7 +12,7 @@ public sealed class GuideTests
     {
         var example = (await ExamplesOf("how-to/protect.md")).Single(text => text.Contains("[GossipStore(", StringComparison.Ordinal));
         var files = await GeneratorRun.Generate(GeneratorRun.Compile(Undocumented + example));
-        var store = files["NotebookStore.GossipStore.g.cs"];
+        var store = files["NotebookStore.GossipStore.g.cs"] + files["NotebookStore-Contract.GossipStore.g.cs"];
         Assert.Contains("global::Scuttlegen.AccessControl.Begin(current.Access, action)", store, StringComparison.Ordinal);
         foreach (var kind in new[] { "Noted", "Cleared", "Knocked", "access.granted", "access.revoked", "access.transferred" })
             Assert.Contains($"guard slice Access: \\\"guard Scuttlegen.AccessControl.IsAllowed({kind})Access\\\"", store, StringComparison.Ordinal);

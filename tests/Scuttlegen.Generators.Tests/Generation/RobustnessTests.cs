@@ -95,7 +95,7 @@ public sealed class RobustnessTests
         var (files, _) = GeneratorRun.Run(GeneratorRun.Compile(
             Sources.Counter,
             "namespace Shop; [Scuttlegen.GossipAction] partial record Incremented; [Scuttlegen.GossipStore(typeof(Counter))] partial class CounterStore;"));
-        Assert.Equal(4, files.Count);
+        Assert.Equal(5, files.Count);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class RobustnessTests
     {
         var files = await GeneratorRun.Generate(GeneratorRun.Compile(
             "namespace Shop; public sealed partial record Incremented { internal int Twice => By * 2; } public sealed partial class CounterStore { internal int Extra { get; set; } }", Sources.Counter));
-        Assert.Equal(4, files.Count);
+        Assert.Equal(5, files.Count);
     }
 
     [Fact]
@@ -285,7 +285,7 @@ public sealed class RobustnessTests
                 """)],
             references: references));
         GeneratorRun.AssertClean(output);
-        var store = files["App.TheStore.GossipStore.g.cs"];
+        var store = files["App.TheStore.GossipStore.g.cs"] + files["App.TheStore-Contract.GossipStore.g.cs"];
         Assert.Contains("kind \\\"lib.moved\\\" [To:Lib.Where[X:int32, Note:text?], By:int32]", store, StringComparison.Ordinal);
         Assert.Contains("RoundTripsExactly(int kind) => kind is 1;", store, StringComparison.Ordinal);
         Assert.Contains("typeof(global::Lib.Moved).Module.ModuleVersionId", store, StringComparison.Ordinal);
@@ -296,7 +296,7 @@ public sealed class RobustnessTests
     {
         var references = GeneratorRun.Compile("").References.Where(r => r.Display?.Contains("DependencyInjection", StringComparison.Ordinal) != true);
         var (files, _) = GeneratorRun.Run(GeneratorRun.Compile([("Counter.cs", Sources.Counter)], references: references));
-        Assert.Equal(["Shop.CounterStore.GossipStore.g.cs", "Shop.CounterStore.State.GossipStore.g.cs", "Shop.Incremented.GossipAction.g.cs"], files.Keys);
+        Assert.Equal(["Shop.CounterStore-Contract.GossipStore.g.cs", "Shop.CounterStore.GossipStore.g.cs", "Shop.CounterStore.State.GossipStore.g.cs", "Shop.Incremented.GossipAction.g.cs"], files.Keys);
     }
 
     [Theory]

@@ -89,7 +89,7 @@ public sealed class TableDiagnosticTests
         Assert.Equal(Contract(together), Contract(apart));
 
         static IEnumerable<string> Contract(SortedDictionary<string, string> files) =>
-            files["Shop.TheStore.GossipStore.g.cs"].Split('\n').Where(static line => line.TrimStart().StartsWith('"'));
+            files["Shop.TheStore-Contract.GossipStore.g.cs"].Split('\n').Where(static line => line.TrimStart().StartsWith('"'));
     }
 
     [Theory]

@@ -390,7 +390,7 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Notes>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Notes>
     {
         public override string StoreName => "NotesStore";
 
@@ -399,51 +399,6 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
         public override global::System.Collections.Immutable.ImmutableArray<string> LocalKinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Shop.Turned");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Knocked), typeof(global::Shop.Noted), typeof(global::Shop.Wiped), typeof(global::Scuttlegen.People.DeviceAdded), typeof(global::Scuttlegen.People.DeviceRemoved), typeof(global::Scuttlegen.AccessGranted), typeof(global::Scuttlegen.People.PersonSet), typeof(global::Scuttlegen.AccessRevoked), typeof(global::Scuttlegen.OwnershipTransferred));
-
-        private const string RestartAfterChangingActionsOrState = "5cb4616587a1e4d3307c49fb6c19e847";
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"NotesStore\"\n" +
-            "state Shop.Notes\n" +
-            "  canonical Shop.Notes[Access:codec(Scuttlegen.AccessControl), Text:text, Knock:text?]\n" +
-            "genesis\n" +
-            "  slice Access: \"Scuttlegen.AccessControl.Begin($genesis)Access\" of its assembly\n" +
-            "  root: \"Shop.Reducers.Name($genesis)\" sha256 2376aa02fb4ff41e\n" +
-            "kind \"Knocked\" [Name:text]\n" +
-            "  slice Knock: \"Shop.Reducers.Knock(Knocked)Knock\" sha256 69841bd1f73fcd34\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(Knocked)Access\" with context of its assembly\n" +
-            "kind \"Noted\" [Text:text]\n" +
-            "  slice Text: \"Shop.Reducers.Note(Noted)Text\" sha256 64d25c299042bf98\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(Noted)Access\" with context of its assembly\n" +
-            "kind \"Wiped\" []\n" +
-            "  slice Text: \"Shop.Reducers.Wipe(Wiped)Text\" sha256 780504a0d047f97a\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(Wiped)Access\" with context of its assembly\n" +
-            "  guard root: \"guard Shop.Reducers.IsForOwners(Wiped)\" with context sha256 cc150140b7249d02\n" +
-            "kind \"access.deviceAdded\" [Key:peer, Person:peer]\n" +
-            "  slice Access: \"Scuttlegen.AccessControl.AddDevice(access.deviceAdded)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(access.deviceAdded)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.MayAddDevice(access.deviceAdded)Access\" with context of its assembly\n" +
-            "kind \"access.deviceRemoved\" [Key:peer]\n" +
-            "  slice Access: \"Scuttlegen.AccessControl.RemoveDevice(access.deviceRemoved)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(access.deviceRemoved)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.MayRemoveDevice(access.deviceRemoved)Access\" with context of its assembly\n" +
-            "kind \"access.granted\" [Peer:peer, Role:int32]\n" +
-            "  slice Access: \"Scuttlegen.AccessControl.Grant(access.granted)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(access.granted)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.MayGrant(access.granted)Access\" with context of its assembly\n" +
-            "kind \"access.personSet\" [Person:codec(Scuttlegen.People.Person)]\n" +
-            "  slice Access: \"Scuttlegen.AccessControl.SetPerson(access.personSet)Access\" of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(access.personSet)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.MaySetPerson(access.personSet)Access\" with context of its assembly\n" +
-            "kind \"access.revoked\" [Peer:peer, KeepGrants:bool]\n" +
-            "  slice Access: \"Scuttlegen.AccessControl.Revoke(access.revoked)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(access.revoked)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.MayRevoke(access.revoked)Access\" with context of its assembly\n" +
-            "kind \"access.transferred\" [To:peer]\n" +
-            "  slice Access: \"Scuttlegen.AccessControl.Transfer(access.transferred)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.IsAllowed(access.transferred)Access\" with context of its assembly\n" +
-            "  guard slice Access: \"guard Scuttlegen.AccessControl.MayTransfer(access.transferred)Access\" with context of its assembly\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Knocked).Module.ModuleVersionId,

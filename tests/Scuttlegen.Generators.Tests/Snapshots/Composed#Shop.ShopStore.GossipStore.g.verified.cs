@@ -145,29 +145,13 @@ partial class ShopStore : global::Scuttlegen.Store<global::Shop.Shop>, global::S
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Shop>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Shop>
     {
         public override string StoreName => "the shop";
 
         public override global::System.Collections.Immutable.ImmutableArray<string> Kinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("cart.added", "cart.cleared", "drawn");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Added), typeof(global::Shop.Cleared), typeof(global::Shop.Drawn));
-
-        private const string RestartAfterChangingActionsOrState = "b9c7e419b16cbbe6639834244ff94575";
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"the shop\"\n" +
-            "state Shop.Shop\n" +
-            "  canonical Shop.Shop[Cart:Shop.Cart[Lines:[Shop.Line[Id:uuid, Name:text]]], Saved:Shop.Cart[Lines:[Shop.Line[Id:uuid, Name:text]]]?, Total:int32, Winner:text?]\n" +
-            "kind \"cart.added\" [Id:uuid, Name:text, Price:decimal]\n" +
-            "  slice Cart: \"Shop.Reducers.Add(cart.added)Cart\" sha256 4f13283f5c21cf8c\n" +
-            "  slice Total: \"Shop.Reducers.Sum(cart.added)Total\" sha256 e11406a2e377a3a5\n" +
-            "kind \"cart.cleared\" []\n" +
-            "  slice Cart: \"Shop.Reducers.Clear(cart.cleared)Cart\" sha256 7fe74a31109c152c\n" +
-            "  slice Saved: \"Shop.Reducers.Drop(cart.cleared)Saved\" sha256 805f6cf69fc15821\n" +
-            "kind \"drawn\" [From:int32]\n" +
-            "  root: \"Shop.Reducers.Draw(drawn)\" with context sha256 4ee0f54bfe26570b\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Added).Module.ModuleVersionId);

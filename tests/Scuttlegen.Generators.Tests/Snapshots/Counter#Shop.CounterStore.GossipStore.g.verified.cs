@@ -71,23 +71,13 @@ partial class CounterStore : global::Scuttlegen.Store<global::Shop.Counter>, glo
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Counter>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Counter>
     {
         public override string StoreName => "CounterStore";
 
         public override global::System.Collections.Immutable.ImmutableArray<string> Kinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Incremented");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Incremented));
-
-        private const string RestartAfterChangingActionsOrState = "1861ae2487e694db1a7c1e872d249b06";
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"CounterStore\"\n" +
-            "state Shop.Counter\n" +
-            "  canonical Shop.Counter[Value:int32]\n" +
-            "kind \"Incremented\" [By:int32]\n" +
-            "  root: \"Shop.CounterReducer.Apply(Incremented)\" sha256 ad6421c9f28c912a\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Counter).Module.ModuleVersionId);

@@ -108,25 +108,13 @@ partial class EveryStore : global::Scuttlegen.Store<global::Shop.State>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.State>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.State>
     {
         public override string StoreName => "EveryStore";
 
         public override global::System.Collections.Immutable.ImmutableArray<string> Kinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Every", "Inner");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Every), typeof(global::Shop.Inner));
-
-        private const string RestartAfterChangingActionsOrState = "5cdcc81f70c8558cbeb1fd5a7d32ef11";
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"EveryStore\"\n" +
-            "state Shop.State\n" +
-            "  canonical Shop.State[Count:int32]\n" +
-            "kind \"Every\" [A:bool, B:int8, C:uint8, D:int16, E:uint16, F:int32, G:uint32, H:int64, I:uint64, J:char, K:float32, L:float64, M:decimal, N:float16, O:int128, P:uint128, Q:uuid, R:datetime, S:datetimeoffset, T:date, U:time, V:duration, W:text, X:int16, AA:int32?, AB:text?, AC:int16?, AD:uuid?, AE:bytes, AF:bytes?, AG:bytes, AH:block[int32], AI:[text?], AJ:[Shop.Point[X:int32, Y:int32]]?, AK:[uuid], AL:[int32], AM:[block[int32]], AN:map{text:int32}, AO:map{int32:Shop.Point[X:int32, Y:int32]}, AP:set[text], AQ:set[int32], AR:Shop.Person[Name:text, Parent:^Shop.Person?], AS:Shop.Point[X:int32, Y:int32]?, AT:codec(Shop.Money), AU:Shop.Inner[Flag:bool], AV:Shop.Inner[Flag:bool]?, AW:peer, AX:source, AY:stamp, CA:[X:int32, Name:text?], CB:[[Item1:int32, Item2:Shop.Point[X:int32, Y:int32]]?], CC:Shop.Pair<int, string?>[First:int32, Second:text?], CD:uri, CE:version?, CF:integer, CG:complex?, CH:rune, CI:block[float64]?, CJ:block[float32], CK:[text], CL:union Shop.Shape(Shop.Shape.Circle[Radius:float64] | Shop.Shape.Group[Parts:[^Shop.Shape]?]), CM:union Shop.Shape(Shop.Shape.Circle[Radius:float64] | Shop.Shape.Group[Parts:[^Shop.Shape]?])?, CN:[union Shop.IMove(Shop.Inner[Flag:bool] | Shop.Jump[Height:int32])], AZ:int32, BA:text, BB:int16, BC:int32]\n" +
-            "  root: \"Shop.Reducers.A(Every)\" sha256 0e6d349c2cadfcf4\n" +
-            "kind \"Inner\" [Flag:bool]\n" +
-            "  root: \"Shop.Reducers.B(Inner)\" sha256 d85fe0ac5d469cf8\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Every).Module.ModuleVersionId);

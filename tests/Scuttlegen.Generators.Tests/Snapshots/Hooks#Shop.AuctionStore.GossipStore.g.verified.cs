@@ -139,7 +139,7 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Auction>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Auction>
     {
         public override string StoreName => "AuctionStore";
 
@@ -148,26 +148,6 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
         public override global::System.Collections.Immutable.ImmutableArray<string> LocalKinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Shop.Watched");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Bid), typeof(global::Shop.Closed), typeof(global::Shop.Opened));
-
-        private const string RestartAfterChangingActionsOrState = "97311074d312a563a7b034ce3f05b387";
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"AuctionStore\"\n" +
-            "state Shop.Auction\n" +
-            "  canonical Shop.Auction[Highest:int32, Winner:text?, IsOpen:bool]\n" +
-            "kind \"Bid\" [Amount:int32, By:text]\n" +
-            "  slice Highest: \"Shop.Reducers.Raise(Bid)Highest\" sha256 ac3c748d83853362\n" +
-            "  slice Winner: \"Shop.Reducers.Lead(Bid)Winner\" sha256 d14cad3e0a1aaed2\n" +
-            "  guard slice Highest: \"guard Shop.Rules.IsHigher(Bid)Highest\" with context sha256 85ebe9aaf46a21e0\n" +
-            "  guard root: \"guard Shop.Rules.IsOpen(Bid)\" sha256 1cdeb8755a516f9b\n" +
-            "  verifier: \"Shop.Rules.IsOwn\" sha256 221f18be6656a8db\n" +
-            "kind \"Closed\" [Seal:text]\n" +
-            "  slice IsOpen: \"Shop.Reducers.Close(Closed)IsOpen\" sha256 067c9d7aa8ae483e\n" +
-            "  guard slice Winner: \"guard Shop.Rules.HasWinner(Closed)Winner\" sha256 2662dab8700e2082\n" +
-            "  verifier: \"Shop.Rules.IsFirst\" sha256 e9dd5875cc0895e5\n" +
-            "kind \"Opened\" []\n" +
-            "  slice IsOpen: \"Shop.Reducers.Open(Opened)IsOpen\" sha256 89ea31a7fa0190ec\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Auction).Module.ModuleVersionId);

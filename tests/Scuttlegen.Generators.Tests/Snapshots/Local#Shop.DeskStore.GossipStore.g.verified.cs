@@ -154,7 +154,7 @@ partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::S
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Desk>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Desk>
     {
         public override string StoreName => "DeskStore";
 
@@ -163,18 +163,6 @@ partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::S
         public override global::System.Collections.Immutable.ImmutableArray<string> LocalKinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Shop.Marked", "Shop.Typed");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Cleared), typeof(global::Shop.Said));
-
-        private const string RestartAfterChangingActionsOrState = "57b92a3762c3f62381d2aec78387f728";
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"DeskStore\"\n" +
-            "state Shop.Desk\n" +
-            "kind \"Cleared\" []\n" +
-            "  slice Page: \"Shop.Reducers.Clear(Cleared)Page\" sha256 7b09a12efed14815\n" +
-            "  root: \"Shop.Reducers.Count(Cleared)\" sha256 8b039065b083498a\n" +
-            "kind \"Said\" [Text:text]\n" +
-            "  slice Page: \"Shop.Reducers.Say(Said)Page\" sha256 6df7bc89c1d1ec75\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Cleared).Module.ModuleVersionId);

@@ -71,25 +71,13 @@ partial class BoardStore : global::Scuttlegen.Store<global::Shop.Board>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Board>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Board>
     {
         public override string StoreName => "BoardStore";
 
         public override global::System.Collections.Immutable.ImmutableArray<string> Kinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Added");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Added));
-
-        private const string RestartAfterChangingActionsOrState = "15be52f7403ca9fbbc7d4ee39c39db97";
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"BoardStore\"\n" +
-            "state Shop.Board\n" +
-            "  canonical Shop.Board[Cards:[Shop.Card[Text:text, Stars:int32]]]\n" +
-            "  migration 1: \"Shop.BoardStore.Number\" sha256 86d8d993f7cbd976\n" +
-            "  migration 2: \"Shop.BoardStore.List\" sha256 79a1a4bf84ad3042\n" +
-            "kind \"Added\" [Text:text]\n" +
-            "  root: \"Shop.Reducers.Add(Added)\" sha256 3ac01f0c9cf55d2e\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Added).Module.ModuleVersionId);

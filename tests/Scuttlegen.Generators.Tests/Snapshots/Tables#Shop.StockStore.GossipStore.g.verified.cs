@@ -77,7 +77,7 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
     [global::System.Obsolete("For generated code.", DiagnosticId = "ScuttlegenGenerated")]
-    private abstract class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Stock>
+    private abstract partial class GossipTableCode : global::Scuttlegen.Runtime.ReplayTable<global::Shop.Stock>
     {
         public override string StoreName => "StockStore";
 
@@ -85,47 +85,12 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Scuttlegen.Tables.RowAdded<global::Shop.Product>), typeof(global::Scuttlegen.Tables.RowPatched<int, global::Shop.Product>), typeof(global::Scuttlegen.Tables.RowRemoved<int, global::Shop.Product>));
 
-        private const string RestartAfterChangingActionsOrState = "88c090144d1102907d25d90184407892";
-
         public override int ApplicationVersion => 2;
 
         public override global::System.Collections.Immutable.ImmutableArray<global::Scuttlegen.Runtime.VersionedKind> VersionedKinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::Scuttlegen.Runtime.VersionedKind>(
             new global::Scuttlegen.Runtime.VersionedKind(0, 1, 1), // "product.added" as version 1 writes it
             new global::Scuttlegen.Runtime.VersionedKind(1, 1, 1), // "product.patched" as version 1 writes it
             new global::Scuttlegen.Runtime.VersionedKind(2, 1, 1)); // "product.removed" as version 1 writes it
-
-        public override string Contract =>
-            "scuttlegen contract 1\n" +
-            "store \"StockStore\"\n" +
-            "state Shop.Stock\n" +
-            "  canonical Shop.Stock[Products:table[Shop.Product[Id:int32, Name:text, Group:int32, Price:decimal, Code:text?, IsApproved:bool]]]\n" +
-            "version 2\n" +
-            "kind \"product.added\" [Row:Shop.Product[Id:int32, Name:text, Group:int32, Price:decimal, Code:text?, IsApproved:bool]] as version 2 and later ones write it\n" +
-            "  slice Products: \"Scuttlegen.Tables.TableCode.Apply(product.added)Products\" of its assembly\n" +
-            "  guard slice Products: \"check exists(product.added)Products\" of its assembly\n" +
-            "  guard slice Products: \"check locks(product.added)Products\" of its assembly\n" +
-            "  guard slice Products: \"check @1 Required(); @1 StringLength(80); @3 Range(5E-324D, 9999D); @4 RegularExpression(\\\"[0-9]+\\\"); Unique(@4); @3 Range(5E-324D, 9999D); @5 Editable(false)(product.added)Products\" of its assembly\n" +
-            "kind \"product.patched\" [Key:int32, Patch:Scuttlegen.Tables.Patch<Shop.Product>[Id:[], Name:[text], Group:[int32], Price:[decimal], Code:[text?], IsApproved:[bool]]] as version 2 and later ones write it\n" +
-            "  slice Products: \"Scuttlegen.Tables.TableCode.Apply(product.patched)Products\" of its assembly\n" +
-            "  guard slice Products: \"check exists(product.patched)Products\" of its assembly\n" +
-            "  guard slice Products: \"check locks(product.patched)Products\" of its assembly\n" +
-            "  guard slice Products: \"check @1 Required(); @1 StringLength(80); @3 Range(5E-324D, 9999D); @4 RegularExpression(\\\"[0-9]+\\\"); Unique(@4); @3 Range(5E-324D, 9999D); @5 Editable(false)(product.patched)Products\" of its assembly\n" +
-            "kind \"product.removed\" [Key:int32] as version 2 and later ones write it\n" +
-            "  slice Products: \"Scuttlegen.Tables.TableCode.Apply(product.removed)Products\" of its assembly\n" +
-            "  guard slice Products: \"check exists(product.removed)Products\" of its assembly\n" +
-            "  guard slice Products: \"check @1 Required(); @1 StringLength(80); @3 Range(5E-324D, 9999D); @4 RegularExpression(\\\"[0-9]+\\\"); Unique(@4); @3 Range(5E-324D, 9999D); @5 Editable(false)(product.removed)Products\" of its assembly\n" +
-            "kind \"product.added\" [Row:Shop.Product[Id:int32, Name:text, Group:int32, Price:decimal, Code:text?, IsApproved:bool]] as version 1 writes it\n" +
-            "  slice Products: \"Scuttlegen.Tables.TableCode.Apply(product.added)Products\" of its assembly\n" +
-            "  guard slice Products: \"check exists(product.added)Products\" of its assembly\n" +
-            "  guard slice Products: \"check @1 Required(); @1 StringLength(80); @3 Range(5E-324D, 9999D); @4 RegularExpression(\\\"[0-9]+\\\"); Unique(@4)(product.added)Products\" of its assembly\n" +
-            "kind \"product.patched\" [Key:int32, Patch:Scuttlegen.Tables.Patch<Shop.Product>[Id:[], Name:[text], Group:[int32], Price:[decimal], Code:[text?], IsApproved:[bool]]] as version 1 writes it\n" +
-            "  slice Products: \"Scuttlegen.Tables.TableCode.Apply(product.patched)Products\" of its assembly\n" +
-            "  guard slice Products: \"check exists(product.patched)Products\" of its assembly\n" +
-            "  guard slice Products: \"check @1 Required(); @1 StringLength(80); @3 Range(5E-324D, 9999D); @4 RegularExpression(\\\"[0-9]+\\\"); Unique(@4)(product.patched)Products\" of its assembly\n" +
-            "kind \"product.removed\" [Key:int32] as version 1 writes it\n" +
-            "  slice Products: \"Scuttlegen.Tables.TableCode.Apply(product.removed)Products\" of its assembly\n" +
-            "  guard slice Products: \"check exists(product.removed)Products\" of its assembly\n" +
-            "  guard slice Products: \"check @1 Required(); @1 StringLength(80); @3 Range(5E-324D, 9999D); @4 RegularExpression(\\\"[0-9]+\\\"); Unique(@4)(product.removed)Products\" of its assembly\n";
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Stock).Module.ModuleVersionId,
