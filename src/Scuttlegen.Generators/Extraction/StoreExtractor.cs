@@ -114,16 +114,14 @@ internal static class StoreExtractor
     public static EquatableArray<string> NamePartsOf(INamedTypeSymbol store) => Chain(store).Select(t => t.Name).ToEquatableArray();
 
     public static bool CanDeriveFromStore(INamedTypeSymbol store, ITypeSymbol state) =>
-        store is { TypeKind: TypeKind.Class, IsRecord: false, BaseType: { } parent }
-        && (parent.SpecialType == SpecialType.System_Object || IsStoreOf(parent, state))
-        && CanBeState(state)
-        && TypeNames.IsInternal(state);
+        store is { IsStatic: false, IsRecord: false, BaseType: { } parent }
+        && (parent.SpecialType == SpecialType.System_Object || IsStoreOf(parent, state));
 
     /// <summary>Whether the state is less accessible than its store.</summary>
     public static bool HidesState(INamedTypeSymbol store, ITypeSymbol state) =>
         !TypeNames.IsInternal(state) || (TypeNames.IsPublic(store) && !TypeNames.IsPublic(state));
 
-    private static bool CanBeState(ITypeSymbol state) =>
+    public static bool CanBeState(ITypeSymbol state) =>
         state is { IsStatic: false, IsRefLikeType: false, TypeKind: not TypeKind.Error, SpecialType: not SpecialType.System_Void }
             and not INamedTypeSymbol { IsUnboundGenericType: true };
 

@@ -12,15 +12,19 @@ internal static class OutlineExtractor
     public static StoreOutline? OfStore(INamedTypeSymbol store, Compilation compilation, Problems problems)
     {
         if (Attributes.Find(store, Attributes.Store) is not { ConstructorArguments: [{ Value: ITypeSymbol state }] }) return null;
-        if (!CanGetMembers(store) || !StoreExtractor.CanDeriveFromStore(store, state)) return null;
+        if (store.TypeKind != TypeKind.Class || !IsSeenByOtherFiles(store)) return null;
+        if (!StoreExtractor.CanBeState(state) || !TypeNames.IsInternal(state)) return null;
 
         var parts = StoreExtractor.NamePartsOf(store);
-        var registration =
-            store.IsGenericType ? RegistrationKind.None : StoreExtractor.Registration(store, string.Concat(parts), compilation);
+        var canDerive = StoreExtractor.CanDeriveFromStore(store, state);
+        var registration = canDerive && !store.IsGenericType
+            ? StoreExtractor.Registration(store, string.Concat(parts), compilation)
+            : RegistrationKind.None;
         var declaration = TypeNames.Declaration(store) with { Marks = CompilerMarks.Of(store) };
         return new StoreOutline(
             declaration, TypeNames.InCode(store), parts, registration, TypeNames.InCode(state), TypeNames.IsPublic(state))
         {
+            CanDerive = canDerive,
             FailsBuild = !IsPartial(store) || StoreExtractor.DeclaresConstructor(store) || StoreExtractor.HidesState(store, state),
             TakenNames = StoreMembers.Where(name => store.Name == name || store.GetMembers(name).Any(ClashesInStore)).ToEquatableArray(),
         };

@@ -47,7 +47,11 @@ internal sealed record StoreOutline(
     EquatableArray<string> NameParts,
     RegistrationKind Registration,
     string State,
-    bool IsStatePublic) : Outline(Declaration, Type);
+    bool IsStatePublic) : Outline(Declaration, Type)
+{
+    /// <summary>Whether the class can derive from <c>Store</c>. If not, as when it is static, a nested class stands in for it.</summary>
+    public bool CanDerive { get; init; }
+}
 
 /// <summary>A store that is generated, although an error has left out some of its methods.</summary>
 /// <param name="Missing">The actions that it would dispatch without the error.</param>

@@ -8,31 +8,24 @@ internal static class StoreOutlineEmitter
 {
     private const string Runtime = "global::Scuttlegen.Runtime";
     private const string Options = "global::Scuttlegen.StoreOptions";
+    private const string StandIn = "ScuttlegenOutline";
 
-    /// <summary>It is not known which actions the store will have, so its methods take any.</summary>
     public static string Emit(StoreOutline store)
     {
-        var refusal = Reasons.Throw(store.Reason);
-        var source = $"{Runtime}.ITableSource<{store.State}>";
-        var name = TypeNames.Escape(store.NameParts[store.NameParts.Count - 1]);
-        var writer = Boilerplate.Begin(store.Declaration, $"global::Scuttlegen.Store<{store.State}>, {source}")
-            .Line(Reasons.Declare(store.Reason))
-            .Line()
-            .Line($"private {name}({Runtime}.OpenStore<{store.State}> open) : base(open) {{ }}")
-            .Line()
-            .Line($"static {Runtime}.ReplayTable<{store.State}> {source}.CreateTable() => {refusal}");
-        if (!store.TakenNames.Contains("OpenAsync"))
+        var bases = $"global::Scuttlegen.Store<{store.State}>, {Runtime}.ITableSource<{store.State}>";
+        var writer = Boilerplate.Begin(store.Declaration, store.CanDerive ? bases : null).Line(Reasons.Declare(store.Reason)).Line();
+        if (store.CanDerive)
         {
-            writer.Line()
-                .Line("/// <summary>Opens the store, once the error in its declaration is corrected.</summary>")
-                .Line($"public static global::System.Threading.Tasks.ValueTask<{store.Type}> OpenAsync(")
-                .Line($"    global::System.Func<{Options}, {Options}>? configure = null,")
-                .Line($"    global::System.Threading.CancellationToken cancellationToken = default) => {refusal}");
+            EmitOpening(writer, store, store.Type);
+            EmitMembers(writer, store, TypeNames.Escape(store.NameParts[store.NameParts.Count - 1]));
+        }
+        else
+        {
+            EmitOpening(writer, store, StandIn);
+            EmitMembers(writer.Open($"public sealed class {StandIn} : {bases}"), store, StandIn);
+            writer.Close();
         }
 
-        var methods = new DispatchMethods(store.State, declaresCanDispatch: false, "TAction", "an action").Of(DispatchMode.Gossiped, "");
-        foreach (var method in methods.Where(method => !store.TakenNames.Contains(method.Name)))
-            Emit(writer, method with { Name = method.Name + "<TAction>" }, store.IsStatePublic, refusal);
         return Boilerplate.End(writer, store.Declaration);
     }
 
@@ -53,6 +46,30 @@ internal static class StoreOutlineEmitter
         }
 
         return Boilerplate.End(writer, store.Declaration);
+    }
+
+    private static void EmitOpening(IndentedWriter writer, StoreOutline store, string result)
+    {
+        if (store.TakenNames.Contains("OpenAsync")) return;
+
+        writer.Line("/// <summary>Opens the store, once the error in its declaration is corrected.</summary>")
+            .Line($"public static global::System.Threading.Tasks.ValueTask<{result}> OpenAsync(")
+            .Line($"    global::System.Func<{Options}, {Options}>? configure = null,")
+            .Line($"    global::System.Threading.CancellationToken cancellationToken = default) => {Reasons.Throw(store.Reason)}")
+            .Line();
+    }
+
+    // It is not known which actions the store will have, so its methods take any.
+    private static void EmitMembers(IndentedWriter writer, StoreOutline store, string className)
+    {
+        var refusal = Reasons.Throw(store.Reason);
+        writer.Line($"private {className}({Runtime}.OpenStore<{store.State}> open) : base(open) {{ }}")
+            .Line()
+            .Line($"static {Runtime}.ReplayTable<{store.State}> {Runtime}.ITableSource<{store.State}>.CreateTable() => {refusal}");
+
+        var methods = new DispatchMethods(store.State, declaresCanDispatch: false, "TAction", "an action").Of(DispatchMode.Gossiped, "");
+        foreach (var method in methods.Where(method => !store.TakenNames.Contains(method.Name)))
+            Emit(writer, method with { Name = method.Name + "<TAction>" }, store.IsStatePublic, refusal);
     }
 
     private static void Emit(IndentedWriter writer, DispatchMethod method, bool isPublic, string refusal) => writer
