@@ -25,6 +25,7 @@ internal static class OutlineExtractor
             declaration, TypeNames.InCode(store), parts, registration, TypeNames.InCode(state), TypeNames.IsPublic(state))
         {
             CanDerive = canDerive,
+            LibraryErrors = LibraryErrors.Of(state, store, compilation),
             FailsBuild = !IsPartial(store) || StoreExtractor.DeclaresConstructor(store) || StoreExtractor.HidesState(store, state),
             TakenNames = StoreMembers.Where(name => store.Name == name || store.GetMembers(name).Any(ClashesInStore)).ToEquatableArray(),
         };

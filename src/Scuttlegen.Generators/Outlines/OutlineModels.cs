@@ -4,7 +4,7 @@ namespace Scuttlegen.Generators.Outlines;
 
 /// <summary>A marked type or method that the generator leaves out because of an error.</summary>
 /// <param name="Reason">The error, as the analyzer would report it.</param>
-/// <param name="Types">The type and its supertypes, or the method's class and the types in its signature.</param>
+/// <param name="Types">The type and its supertypes, or the types in the method's signature and then its class.</param>
 internal sealed record Omission(string Reason, EquatableArray<string> Types)
 {
     /// <summary>The actions that other code may try to dispatch.</summary>
@@ -51,6 +51,9 @@ internal sealed record StoreOutline(
 {
     /// <summary>Whether the class can derive from <c>Store</c>. If not, as when it is static, a nested class stands in for it.</summary>
     public bool CanDerive { get; init; }
+
+    /// <summary>The invalid methods of those of its states that other projects declare.</summary>
+    public EquatableArray<Omission> LibraryErrors { get; init; }
 }
 
 /// <summary>A store that is generated, although an error has left out some of its methods.</summary>

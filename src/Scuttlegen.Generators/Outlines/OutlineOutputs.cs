@@ -17,6 +17,8 @@ internal static class OutlineOutputs
         var options = context.AnalyzerConfigOptionsProvider;
         context.RegisterSourceOutput(declared.Select(static (all, _) => all.Omitted).Combine(options), static (output, pair) =>
         {
+            if (pair.Left.Methods.Count > 0) GossipGenerator.Add(output, LibraryErrors.FileName, LibraryErrors.Emit(pair.Left.Methods));
+
             var outlines = pair.Left.Actions.Concat(pair.Left.CrdtStates).Select(static omission => omission.Outline).ToList();
             foreach (var action in outlines.OfType<ActionOutline>())
                 Add(output, action.Declaration, GossipGenerator.ActionSuffix, TypeOutlineEmitter.Emit(action));

@@ -53,7 +53,7 @@ internal sealed class StoreFaultFinder
         var byCause = problems.Where(problem => !BelongsToAnotherStore(problem))
             .ToLookup(static problem => problem.RuleId == RuleIds.StoreWithoutReducers, Describe);
         var missingActions = reducers.SelectMany(reducer => MissingActionsOf(reducer, binding));
-        List<Omission> omissions = [.. bareStates, .. byCause[false], .. missingActions];
+        List<Omission> omissions = [.. bareStates, .. byCause[false], .. missingActions, .. OutlineOf(model.Type)?.LibraryErrors ?? []];
         return new Candidate(model.Type, states, reducers, bareStates.Count == 0 ? binding : null, omissions, [.. byCause[true]]);
     }
 

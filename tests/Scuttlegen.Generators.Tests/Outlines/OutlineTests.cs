@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Generators.Tests.Projects;
 using Scuttlegen.Generators.Tests.Support;
 using Scuttlegen.Tests;
 
@@ -142,6 +143,25 @@ public sealed class OutlineTests
             late: "partial record S { public static S Initial => new(\"\"); }");
 
         Assert.StartsWith("SCUT3019", Assert.Single(build.Messages), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_store_does_not_open_without_the_private_guard_of_a_state_in_another_project()
+    {
+        var projects = await TwoProjects.Build(
+            """
+            [GossipAction] public sealed partial record A;
+            public sealed record S { [Reducer] public static S Keep(S s, A a) => s; [Guard] static bool Never(S s, A a) => false; }
+            """,
+            """
+            [GossipStore(typeof(S))] public sealed partial class Store1;
+            public static class Program { public static async Task Run() => await Store1.OpenAsync(); }
+            """,
+            level: "0.7");
+
+        var thrown = await Assert.ThrowsAsync<NotSupportedException>(() => projects.Call<Task>("Run"));
+
+        Assert.Contains("SCUT0017: 'Never'", thrown.Message, StringComparison.Ordinal);
     }
 
     [Fact]
