@@ -54,7 +54,7 @@ public sealed class LateDataTests
     public async Task A_late_update_is_reduced_and_hashes_differ_where_states_do()
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile(Usings + Program));
-        var whole = output.AddSyntaxTrees(CSharpSyntaxTree.ParseText("#pragma warning disable CS1591\npartial struct Part(int x) { internal int Get() => x; }", GeneratorRun.ParseOptions, "Late.cs", System.Text.Encoding.UTF8));
+        var whole = output.AddSyntaxTrees(CSharpSyntaxTree.ParseText("#pragma warning disable CS1591\npartial struct Part(int x) { internal int Get() => x; }", GeneratorRun.ParseOptions, GeneratorRun.LatePath, System.Text.Encoding.UTF8));
         GeneratorRun.AssertClean(whole);
         using var image = new MemoryStream();
         Assert.True(whole.Emit(image, cancellationToken: TestContext.Current.CancellationToken).Success);

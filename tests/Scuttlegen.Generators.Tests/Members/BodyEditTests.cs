@@ -22,7 +22,7 @@ public sealed class BodyEditTests
         internal sealed partial class T { public int Sum() { return X; } }
         internal sealed record U(int X) { private readonly System.Collections.Generic.List<int> _all = []; public int Of(int n) { return n; } }
         internal sealed record V { public Size Size { get; init; } = Size.Large; public System.TimeSpan Wait { get; init; } = Usual.Wait; }
-        internal sealed record W(int X) { public int Made { get; } = Make(); private static int Make() => 7; }
+        internal sealed record W(int X) { private int Made { get; } = Make(); private static int Make() => 7; }
         internal enum Size { Small, Large }
         internal static class Usual { public static readonly System.TimeSpan Wait = System.TimeSpan.FromDays(1); }
         """;

@@ -82,9 +82,10 @@ public sealed class DeclaredRuleTests
         var build = await Build.Of(files, late, library: null, "Consumer");
 
         var reported = Reported(
-            build.Findings.Where(static found => found.Location.SourceTree?.FilePath != "Late.cs"), "SCUT0033", "SCUT0034", "SCUT0035");
+            build.Findings.Where(static found => found.Location.SourceTree?.FilePath != GeneratorRun.LatePath),
+            "SCUT0033", "SCUT0034", "SCUT0035");
         var addedLate = build.Findings.Count(
-            static found => found.Location.SourceTree?.FilePath == "Late.cs" && found.Id is "SCUT0034" or "SCUT0035");
+            static found => found.Location.SourceTree?.FilePath == GeneratorRun.LatePath && found.Id is "SCUT0034" or "SCUT0035");
         Assert.Equal(shapes.Count(static shape => shape.Place == 4), addedLate);
         foreach (var shape in shapes.Where(static shape => shape.Place != 4))
         {
