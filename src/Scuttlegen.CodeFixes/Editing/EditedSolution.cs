@@ -35,11 +35,24 @@ internal static class EditedSolution
     /// error that it had not before. Generated code cannot be edited.
     /// </summary>
     public static async Task<bool> StillCompilesAsync(
-        Project project, IReadOnlyCollection<NodeEdit> edits, IReadOnlyCollection<string> names, CancellationToken cancellation)
+        Project project, IReadOnlyCollection<NodeEdit> edits, IReadOnlyCollection<string> names, CancellationToken cancellation) =>
+        await ApplyCheckedAsync(project, edits, names, [model => ErrorsIn(model, cancellation)], cancellation)
+            .ConfigureAwait(false) is not null;
+
+    /// <summary>The solution after the edits, or null if they cause an error or turn a change into nothing.</summary>
+    public static Task<Solution?> TryApplyAsync(
+        Project project, IReadOnlyCollection<NodeEdit> edits, IReadOnlyCollection<string> names, CancellationToken cancellation) =>
+        ApplyCheckedAsync(
+            project, edits, names, [model => ErrorsIn(model, cancellation), model => LostChanges.In(model, names, cancellation)],
+            cancellation);
+
+    private static async Task<Solution?> ApplyCheckedAsync(
+        Project project, IReadOnlyCollection<NodeEdit> edits, IReadOnlyCollection<string> names, Func<SemanticModel, int>[] faults,
+        CancellationToken cancellation)
     {
         var solution = project.Solution;
         if (edits.Any(edit => solution.GetDocument(edit.Node.SyntaxTree) is null or SourceGeneratedDocument))
-            return false;
+            return null;
         var edited = Apply(solution, edits);
         var trees = new HashSet<SyntaxTree>(edits.Select(static edit => edit.Node.SyntaxTree));
         var projects = trees.Select(tree => solution.GetDocument(tree)!.Project.Id).Prepend(project.Id)
@@ -50,16 +63,15 @@ internal static class EditedSolution
             var tree = (await document.GetSyntaxTreeAsync(cancellation).ConfigureAwait(false))!;
             if (!trees.Contains(tree) && !names.Any((await tree.GetTextAsync(cancellation).ConfigureAwait(false)).ToString().Contains))
                 continue;
-            if (await ErrorsInAsync(edited.GetDocument(document.Id)!, cancellation).ConfigureAwait(false) > await ErrorsInAsync(document, cancellation).ConfigureAwait(false))
-                return false;
+            var before = (await document.GetSemanticModelAsync(cancellation).ConfigureAwait(false))!;
+            var after = (await edited.GetDocument(document.Id)!.GetSemanticModelAsync(cancellation).ConfigureAwait(false))!;
+            if (faults.Any(count => count(after) is > 0 and var found && found > count(before)))
+                return null;
         }
 
-        return true;
+        return edited;
     }
 
-    private static async Task<int> ErrorsInAsync(Document document, CancellationToken cancellation)
-    {
-        var model = await document.GetSemanticModelAsync(cancellation).ConfigureAwait(false);
-        return model!.GetDiagnostics(cancellationToken: cancellation).Count(static diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);
-    }
+    private static int ErrorsIn(SemanticModel model, CancellationToken cancellation) =>
+        model.GetDiagnostics(cancellationToken: cancellation).Count(static diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);
 }

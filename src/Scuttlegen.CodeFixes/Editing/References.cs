@@ -9,9 +9,11 @@ internal static class References
     /// <summary>The models of the files whose text has one of the words.</summary>
     public static IEnumerable<SemanticModel> FilesWith(Compilation compilation, CancellationToken cancellation, params string[] words) =>
         compilation.SyntaxTrees
-            .Where(tree => !tree.FilePath.Contains("Scuttlegen.Generators.GossipGenerator"))
+            .Where(static tree => !IsGenerated(tree))
             .Where(tree => words.Any(tree.GetText(cancellation).ToString().Contains))
             .Select(tree => compilation.GetSemanticModel(tree));
+
+    public static bool IsGenerated(SyntaxTree tree) => tree.FilePath.Contains("Scuttlegen.Generators.GossipGenerator");
 
     /// <summary>The expressions that name the member, with what stands before the dot. Those in <c>nameof</c> do not count.</summary>
     public static IEnumerable<(ExpressionSyntax Use, SemanticModel Model)> To(

@@ -31,6 +31,10 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
             InvocationExpressionSyntax call when Conversion(call) is { } name => NodeEdit.Of(call, old => Converted(old, name, comparer)),
             MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Empty" } => NodeEdit.Of(value, old => Empty(written, comparer, old, model).WithTriviaFrom(old)),
             CollectionExpressionSyntax { Elements.Count: 0 } when NeedsComparer => NodeEdit.Of(value, old => Empty(written, comparer, old, model).WithTriviaFrom(old)),
+            CollectionExpressionSyntax all when NeedsComparer && IsImmutable =>
+                NodeEdit.Of(all, old => Filled(old, old.Elements.Select(static one => one.ToString()), written, comparer, model)),
+            InitializerExpressionSyntax all when IsImmutable && Arguments.Length == 1 =>
+                NodeEdit.Of(all, old => Filled(old, old.Expressions.Select(Element), written, comparer, model)),
             BaseObjectCreationExpressionSyntax creation when !IsImmutable => NodeEdit.Of(creation, old => Created(old, written, comparer)),
             BaseObjectCreationExpressionSyntax creation when IsImmutable && ElementsOf(creation, model, cancellation) is { } elements => NodeEdit.Of(creation, old => Filled(old, elements(old), written, comparer, model)),
             ArrayCreationExpressionSyntax { Initializer: { } initializer } => NodeEdit.Of(value, old => Filled(old, ((ArrayCreationExpressionSyntax)old).Initializer!.Expressions.Select(Element), written, comparer, model)),
@@ -45,9 +49,19 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
     {
         var comparer = TypeReference.StringComparer(value.SpanStart, model);
         ExpressionSyntax[] arguments = NeedsComparer ? [comparer.Dot("Ordinal")] : [];
-        var edit = NodeEdit.Of(value, old => old.Operand().Call("To" + TypeName, arguments).WithTriviaFrom(old))
+        var edit = NodeEdit.Of(value, old => Receiver(old).Call("To" + TypeName, arguments).WithTriviaFrom(old))
             .With(CollectionTypes.ReferenceTo(TypeName, value.SpanStart, model));
         return NeedsComparer ? edit.With(comparer) : edit;
+    }
+
+    /// <summary>The same for <c>new(…)</c>, which must then name its type.</summary>
+    public NodeEdit FrozenNew(ImplicitObjectCreationExpressionSyntax value, SemanticModel model)
+    {
+        var frozen = Frozen(value, model);
+        var type = $"{Before.Name}<{Map.ArgumentsOf(Before, value.SpanStart, model)}>";
+        SyntaxNode Named(SyntaxNode old) =>
+            SyntaxFactory.ParseExpression(old.ToString().Insert("new".Length, " " + type)).WithTriviaFrom(old);
+        return frozen with { Change = old => frozen.Change(Named(old)) };
     }
 
     private string? Conversion(InvocationExpressionSyntax call) => (Casing.NameOf(call)?.Identifier.ValueText, IsImmutable) switch
@@ -89,10 +103,11 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
         var isDictionary = Arguments.Length == 2;
         if (creation.Initializer is { } initializer && (isDictionary || !initializer.IsKind(SyntaxKind.CollectionInitializerExpression)))
             return null;
-        var isCopy = arguments is [{ Expression: var source }]
-            && model.GetTypeInfo(source, cancellation).Type is { SpecialType: not SpecialType.System_Int32 } type
+        var isCopy = arguments is [{ Expression: var source }, ..]
+            && model.GetTypeInfo(source, cancellation).ConvertedType is { SpecialType: not SpecialType.System_Int32 } type
             && (type is IArrayTypeSymbol || type.AllInterfaces.Append(type).Any(static slot => slot.OriginalDefinition.SpecialType == SpecialType.System_Collections_Generic_IEnumerable_T));
-        if (isDictionary && isCopy)
+        // A stack reverses the elements that it is made of.
+        if (isCopy && (isDictionary || Before.Name == "Stack" || arguments[0].Expression is CollectionExpressionSyntax))
             return null;
         return current =>
         {
@@ -111,6 +126,9 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
         var text = NeedsComparer ? $"{TypeName}.CreateRange({comparer.Name}.Ordinal, [{all}])" : $"[{all}]";
         return SyntaxFactory.ParseExpression(text).WithTriviaFrom(old);
     }
+
+    private static ExpressionSyntax Receiver(ExpressionSyntax value) =>
+        value is ArrayCreationExpressionSyntax ? value.WithoutTrivia() : value.Operand();
 
     private static string Element(ExpressionSyntax expression) => expression.ToString();
 

@@ -32,12 +32,16 @@ internal sealed record CollectionTypeChange(string TypeName, ImmutableArray<Node
         var files = declared is ILocalSymbol
             ? [there]
             : References.FilesWith(model.Compilation, cancellation, declared.Name, declared.ContainingType.Name);
-        foreach (var (value, at) in files.SelectMany(file => ValuesOf(declared, file, cancellation).Select(value => (value, file))))
+        foreach (var file in files)
         {
-            if (map == CollectionTypes.Immutable && FilledCopy.HasOwnComparer(value, at, cancellation))
+            var values = ValuesOf(declared, file, cancellation);
+            var ofFile = map == CollectionTypes.Immutable
+                ? new ImmutableUses(declared, file, cancellation).Edits(values)
+                : values.Select(value => creation.EditOf(value, file, cancellation)
+                    ?? FilledCopy.EditOf(value, declared, creation, file, cancellation)).OfType<NodeEdit>();
+            if (ofFile is null)
                 return null;
-            if ((creation.EditOf(value, at, cancellation) ?? FilledCopy.EditOf(value, declared, creation, at, cancellation)) is { } edit)
-                edits.Add(edit);
+            edits.AddRange(ofFile);
         }
 
         return edits.Count == 0 ? null : new CollectionTypeChange(name, edits.ToImmutable());

@@ -46,8 +46,9 @@ internal sealed class CollectionTypes
         ["IReadOnlySet"] = "ImmutableSortedSet",
         ["SortedSet"] = "ImmutableSortedSet",
         ["ImmutableHashSet"] = "ImmutableSortedSet",
-        ["Queue"] = "ImmutableQueue",
-        ["Stack"] = "ImmutableStack",
+        // ImmutableQueue and ImmutableStack have no codec. The list begins with the element that is taken next.
+        ["Queue"] = "ImmutableList",
+        ["Stack"] = "ImmutableList",
     });
 
     /// <summary>For new collections that are put behind a read-only interface: compact, and never changed again.</summary>

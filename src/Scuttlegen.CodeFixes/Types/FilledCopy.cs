@@ -1,6 +1,8 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Usage;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -22,11 +24,50 @@ internal static class FilledCopy
             return NodeEdit.Of((BaseObjectCreationExpressionSyntax)value, WithEntries);
         }
 
-        // A local that is returned is not changed afterwards.
-        var isFinished = value is ObjectCreationExpressionSyntax
-            || (value.FirstAncestorOrSelf<StatementSyntax>() is ReturnStatementSyntax && MakerOf(value, model, cancellation) != value);
-        return isFinished ? creation.Frozen(value, model) : null;
+        if (value is ImplicitObjectCreationExpressionSyntax created)
+            return creation.FrozenNew(created, model);
+        return IsFinished(value, model, cancellation) ? creation.Frozen(value, model) : null;
     }
+
+    /// <summary>Whether the code around a value is done with changing the collection, so that a frozen copy misses nothing.</summary>
+    public static bool IsFinished(ExpressionSyntax value, SemanticModel model, CancellationToken cancellation)
+    {
+        if (value is CollectionExpressionSyntax || model.GetOperation(value, cancellation) is not { } operation)
+            return false;
+        if (Variables.NamedBy(operation) is not { } variable || value.FirstAncestorOrSelf<StatementSyntax>() is ReturnStatementSyntax)
+            return operation is not IFieldReferenceOperation;
+        var loop = Variables.LoopsAround(operation).LastOrDefault(outer => !outer.Span.Contains(variable.Locations[0].SourceSpan));
+        return !References.To(variable, model.Compilation, cancellation)
+            .Where(found => found.Use != value && found.Use.SpanStart >= (loop ?? value).SpanStart)
+            .Any(found => !CollectionCalls.IsRead(found.Use, found.Model, cancellation));
+    }
+
+    /// <summary>In a copy that <see cref="CollectionCalls.Copy"/> wrote, the call <c>items.ToImmutableList().Add(item)</c>.</summary>
+    public static InvocationExpressionSyntax? ChangeIn(ExpressionSyntax copy, bool isStack)
+    {
+        var source = copy switch
+        {
+            CollectionExpressionSyntax { Elements: [SpreadElementSyntax spread] } => spread.Expression,
+            ImplicitObjectCreationExpressionSyntax { ArgumentList.Arguments: [var only], Initializer: null } => only.Expression,
+            _ => null,
+        };
+        if (isStack)
+            source = AccessOf(source) is { Name.Identifier.Text: "Reverse" } reverse ? reverse.Expression : null;
+        return source is InvocationExpressionSyntax call && OriginalOf(call) is not null ? call : null;
+    }
+
+    public static ExpressionSyntax? OriginalOf(InvocationExpressionSyntax change) => AccessOf(AccessOf(change)?.Expression)
+        is { Name.Identifier.Text: "ToImmutableList" or "ToImmutableDictionary" or "ToImmutableHashSet" } access ? access.Expression : null;
+
+    /// <summary>That copy without its conversions: <c>items.Add(item)</c>.</summary>
+    public static ExpressionSyntax Shorten(ExpressionSyntax copy, bool isStack)
+    {
+        var change = ChangeIn(copy, isStack)!;
+        return change.ReplaceNode(AccessOf(change)!.Expression, OriginalOf(change)!).WithTriviaFrom(copy);
+    }
+
+    private static MemberAccessExpressionSyntax? AccessOf(ExpressionSyntax? call) =>
+        (call as InvocationExpressionSyntax)?.Expression as MemberAccessExpressionSyntax;
 
     /// <summary>Whether the collection is made with a comparer that the new type would not have.</summary>
     public static bool HasOwnComparer(ExpressionSyntax value, SemanticModel model, CancellationToken cancellation)

@@ -28,6 +28,11 @@ public sealed class FreezeFix() : SinkFix(MutableEscapes)
             yield break;
         }
 
+        if (value is IdentifierNameSyntax && !FilledCopy.IsFinished(value, model, cancellation))
+            yield break;
+        if (FilledCopy.HasOwnComparer(value, model, cancellation))
+            yield break;
+
         var creation = new CollectionCreation(name, type, CollectionTypes.Frozen);
         yield return new Offer($"Freeze it as an '{name}'", "Scuttlegen.Freeze",
             [creation.EditOf(value, model, cancellation) ?? creation.Frozen(value, model)])

@@ -3,92 +3,80 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.CodeFixes;
 
 /// <summary>
-/// A member of a state or an action becomes one that cannot change: its collection type the immutable one, its setter <c>init</c>, its field
-/// <c>readonly</c>. Only where everything that uses it compiles afterwards.
+/// A member of a state or an action becomes init-only, and gets an immutable collection type. The methods that change it make copies
+/// first. The fix is offered only if all uses compile afterwards, and no change is lost.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(ImmutableMemberFix))]
 [Shared]
-public sealed class ImmutableMemberFix() : SinkFix(MutableActionMember, MutableStateMember)
+public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmutable", MutableActionMember, MutableStateMember)
 {
     private const string MutableActionMember = "SCUT3006";
     private const string MutableStateMember = "SCUT4002";
-    private const string Key = "Scuttlegen.MakeImmutable";
 
-    private protected override Location PlaceOf(Diagnostic diagnostic) => diagnostic.Location;
-
-    private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
+    private protected override SyntaxToken? NameOf(SyntaxNode finding) => finding switch
     {
-        var member = sink.AncestorsAndSelf().FirstOrDefault(static node => node is PropertyDeclarationSyntax or FieldDeclarationSyntax or ParameterSyntax);
-        var declared = member switch
-        {
-            PropertyDeclarationSyntax property => model.GetDeclaredSymbol(property, cancellation),
-            FieldDeclarationSyntax { Declaration.Variables: [var variable] } => model.GetDeclaredSymbol(variable, cancellation),
-            ParameterSyntax { Parent.Parent: RecordDeclarationSyntax record } parameter =>
-                model.GetDeclaredSymbol(record, cancellation)?.GetMembers(parameter.Identifier.ValueText).OfType<IPropertySymbol>().FirstOrDefault(),
-            _ => null,
-        };
+        PropertyDeclarationSyntax property => property.Identifier,
+        VariableDeclaratorSyntax { Parent.Parent: FieldDeclarationSyntax } field => field.Identifier,
+        ParameterSyntax { Parent.Parent: RecordDeclarationSyntax } parameter => parameter.Identifier,
+        _ => finding.Parent is { } parent ? NameOf(parent) : null,
+    };
+
+    private protected override async Task<Fixed?> FixAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation)
+    {
+        var (declaration, model) = await FindAsync(document, mark, cancellation).ConfigureAwait(false);
+        if (MemberOf(declaration, model, cancellation) is not { IsStatic: false } member)
+            return null;
+
+        var plan = new CopyPlan(model.Compilation, cancellation);
+        if (!plan.IncludeWritersOf(member) || plan.Edits() is not { } copies)
+            return null;
+        var copied = await EditedSolution.TryApplyAsync(document.Project, copies, [.. plan.Names], cancellation).ConfigureAwait(false);
+        if (copied is null)
+            return null;
+        var frozen = await FreezeAsync(copied.GetDocument(document.Id)!, mark, cancellation).ConfigureAwait(false);
+        return frozen is null ? null : frozen with { Title = frozen.Title + plan.Note };
+    }
+
+    private static async Task<Fixed?> FreezeAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation)
+    {
+        var (declaration, model) = await FindAsync(document, mark, cancellation).ConfigureAwait(false);
+        var member = MemberOf(declaration, model, cancellation)!;
+        var type = Sharing.TypeOf(member);
+        List<NodeEdit> edits = InitOnly.Close(declaration) is { } closing ? [closing] : [];
+        var title = $"Make '{member.Name}' init-only";
+
         // An action may hold a mutable collection, so its setter is mended alone.
-        if (declared is not null && IsOfAction(declared) && Freeze(member) is var (word, edit))
+        var keepsType = edits.Count > 0 && Marks.Has(member.ContainingType, "GossipActionAttribute");
+        if (!keepsType && !CollectionTypes.Immutable.Freezes(type))
+            return null;
+        if (!keepsType && CollectionTypes.Immutable.NewNameOf(type) is not null)
         {
-            yield return new Offer($"Make '{declared.Name}' {word}", Key, [edit]) { MustCompile = [declared.Name] };
-            yield break;
-        }
-
-        if (declared is null || declared.IsStatic || CollectionTypeChange.TypeOf(declared) is not { } type || !CollectionTypes.Immutable.Freezes(type))
-            yield break;
-
-        var edits = new List<NodeEdit>();
-        var title = "";
-        if (CollectionTypeChange.To(CollectionTypes.Immutable, declared, model, cancellation) is { } change)
-        {
-            title = $"Make '{declared.Name}' an '{change.TypeName}'";
+            if (CollectionTypeChange.To(CollectionTypes.Immutable, member, model, cancellation) is not { } change)
+                return null;
+            title = $"Make '{member.Name}' an '{change.TypeName}'";
             edits.AddRange(change.Edits);
-            if (change.TypeName == "ImmutableArray" && member is PropertyDeclarationSyntax property && NeedsEmpty(property))
+            if (change.TypeName == "ImmutableArray" && declaration is PropertyDeclarationSyntax property && NeedsEmpty(property))
                 edits.Add(NodeEdit.Of(property, StartEmpty));
         }
 
-        else if (CollectionTypes.Immutable.NewNameOf(type) is not null)
-        {
-            yield break;
-        }
-
-        if (Freeze(member) is var (frozen, freezing))
-        {
-            title = title.Length == 0 ? $"Make '{declared.Name}' {frozen}" : title;
-            edits.Add(freezing);
-        }
-
-        if (edits.Count > 0)
-            yield return new Offer(title, Key, [.. edits]) { MustCompile = [declared.Name] };
+        if (edits.Count == 0)
+            return null;
+        string[] names = [member.Name, member.ContainingType.Name];
+        var solution = await EditedSolution.TryApplyAsync(document.Project, edits, names, cancellation).ConfigureAwait(false);
+        return solution is null ? null : new Fixed(title, solution);
     }
 
-    private static bool IsOfAction(ISymbol member) =>
-        member.ContainingType.GetAttributes().Any(static data => data.AttributeClass?.Name == "GossipActionAttribute");
-
-    private static (string Word, NodeEdit Edit)? Freeze(SyntaxNode? member)
-    {
-        switch (member)
+    private static ISymbol? MemberOf(SyntaxNode declaration, SemanticModel model, CancellationToken cancellation) =>
+        model.GetDeclaredSymbol(declaration, cancellation) switch
         {
-            case PropertyDeclarationSyntax { AccessorList: { } accessors } when accessors.Accessors.FirstOrDefault(static accessor => accessor.IsKind(SyntaxKind.SetAccessorDeclaration)) is { } setter:
-                return ("init-only", NodeEdit.Of(setter, static old => SyntaxFactory.AccessorDeclaration(
-                    SyntaxKind.InitAccessorDeclaration, old.AttributeLists, old.Modifiers, SyntaxFactory.Token(SyntaxKind.InitKeyword).WithTriviaFrom(old.Keyword), old.Body, old.ExpressionBody, old.SemicolonToken)));
-
-            case FieldDeclarationSyntax field when !field.Modifiers.Any(static modifier => modifier.RawKind is (int)SyntaxKind.ReadOnlyKeyword or (int)SyntaxKind.ConstKeyword or (int)SyntaxKind.VolatileKeyword):
-                return ("read-only", NodeEdit.Of(field, static old =>
-                {
-                    var first = old.Declaration.GetFirstToken();
-                    var keyword = SyntaxFactory.Token(SyntaxKind.ReadOnlyKeyword).WithLeadingTrivia(first.LeadingTrivia).WithTrailingTrivia(SyntaxFactory.Space);
-                    return old.WithDeclaration(old.Declaration.ReplaceToken(first, first.WithLeadingTrivia())).AddModifiers(keyword);
-                }));
-
-            default:
-                return null;
-        }
-    }
+            IParameterSymbol parameter => parameter.ContainingType.GetMembers(parameter.Name).OfType<IPropertySymbol>().FirstOrDefault(),
+            var member => member,
+        };
 
     /// <summary>Where an array was <see langword="null"/>, an immutable one would be neither null nor empty.</summary>
     private static bool NeedsEmpty(PropertyDeclarationSyntax property) =>

@@ -1,7 +1,6 @@
 using System.Composition;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Scuttlegen.CodeFixes;
@@ -15,19 +14,13 @@ public sealed class InitAccessorFix() : SinkFix("SCUT3001")
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
-        if (sink is not PropertyDeclarationSyntax { AccessorList: { Accessors: [{ Body: null, ExpressionBody: null }] } list } property)
+        if (sink is not PropertyDeclarationSyntax { AccessorList.Accessors.Count: 1 } property || InitOnly.Open(property) is not { } edit)
             yield break;
 
         var name = property.Identifier.ValueText;
-        yield return new Offer($"Give '{name}' an init accessor", "Scuttlegen.InitAccessor", [NodeEdit.Of(list, AddInit)])
+        yield return new Offer($"Give '{name}' an init accessor", "Scuttlegen.InitAccessor", [edit])
         {
             MustCompile = [name],
         };
     }
-
-    private static AccessorListSyntax AddInit(AccessorListSyntax list) => list.AddAccessors(
-        SyntaxFactory.AccessorDeclaration(SyntaxKind.InitAccessorDeclaration)
-            .WithKeyword(SyntaxFactory.Token(default, SyntaxKind.InitKeyword, default))
-            .WithSemicolonToken(list.Accessors[0].SemicolonToken)
-            .WithTriviaFrom(list.Accessors[0]));
 }

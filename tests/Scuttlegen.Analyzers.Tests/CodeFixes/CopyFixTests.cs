@@ -37,19 +37,9 @@ public sealed class CopyFixTests
     public Task A_dropped_result(string before, string after) => Fixing.BecomesAsync(new CopyFix(), Body(before), Body(after));
 
     [Theory]
-    [InlineData("var old = state; {|SCUT2002:state.Value = 1|}; return old;")]
-    [InlineData("{|SCUT2002:state.Other.Number = 1|}; return state;")]
-    [InlineData("{|SCUT2002:state.Array[0] = 1|}; return state;")]
-    [InlineData("{|SCUT2002:state.Value = {|SCUT2002:state.Small = 1|}|}; return state;")]
     [InlineData("Action change = () => {|SCUT2002:state.Value = 1|}; change(); return state;")]
     [InlineData("Set(state); return state; static void Set(State changed) { {|SCUT2002:changed.Value = 1|}; }")]
-    [InlineData("{|SCUT2002:state.Small++|}; return state;")]
-    [InlineData("if (action.By > 0) {|SCUT2002:state.Value = 1|}; return state;")]
-    [InlineData("Keep(state); {|SCUT2002:state.Value = 1|}; return state; static void Keep(State kept) { }")]
     public Task Nothing_where_a_copy_would_be_something_else(string body) => Fixing.IsNotOfferedAsync(new CopyFix(), Body(body));
-
-    [Fact]
-    public Task Nothing_in_a_helper() => Fixing.IsNotOfferedAsync(new CopyFix(), Body("{|SCUT2002:Helper.Set(state)|}; return state;") + "\npublic static class Helper\n{\n    public static void Set(State changed) { changed.Value = 1; }\n}\n");
 
     private static string Body(string statements) =>
         "using System;\nusing System.Collections.Immutable;\nusing Scuttlegen;\n\npublic sealed record Inner { public int {|SCUT4002:Rank|} { get; set; } }\n\npublic sealed class Other { public int {|SCUT4002:Number|} { get; set; } }\n\n"

@@ -45,15 +45,15 @@ public sealed class TypeFixTests
         "public sealed record State\n{\n    public HashSet<string> {|SCUT4002:Items|} { get; init; } = [];\n    public Dictionary<string, List<int>> {|SCUT4002:Map|} { get; init; } = new();\n}",
         "public sealed record State\n{\n    public ImmutableSortedSet<string> Items { get; init; } = ImmutableSortedSet<string>.Empty.WithComparer(StringComparer.Ordinal);\n    public ImmutableSortedDictionary<string, ImmutableList<int>> Map { get; init; } = ImmutableSortedDictionary<string, ImmutableList<int>>.Empty.WithComparers(StringComparer.Ordinal);\n}")]
     [InlineData("public sealed record State\n{\n    public string {|SCUT4002:Text|} { get; set; } = \"\";\n}", "public sealed record State\n{\n    public string Text { get; init; } = \"\";\n}")]
-    [InlineData("public sealed class State\n{\n    /* a */ public int {|SCUT4002:Number|};\n    // b\n    internal List<int> {|SCUT4002:Items|} = new();\n}", "public sealed class State\n{\n    /* a */ public readonly int Number;\n    // b\n    internal readonly ImmutableList<int> Items = [];\n}")]
+    [InlineData("public sealed class State\n{\n    /* a */ public int {|SCUT4002:Number|};\n    // b\n    internal List<int> {|SCUT4002:Items|} = new();\n}", "public sealed class State\n{\n    /* a */ public int Number { get; init; }\n    // b\n    internal ImmutableList<int> Items { get; init; } = [];\n}")]
     [InlineData(
         "public sealed record State(List<int> {|SCUT4002:Items|});\n\npublic static class R\n{\n    public static State Start() => new(new List<int>());\n    public static State Apply(State state, int by) => state with { Items = new List<int>(state.Items) { by } };\n    public static State Sort(State state) => state with { Items = state.Items.Order().ToList() };\n}",
         "public sealed record State(ImmutableList<int> Items);\n\npublic static class R\n{\n    public static State Start() => new([]);\n    public static State Apply(State state, int by) => state with { Items = [.. state.Items, by] };\n    public static State Sort(State state) => state with { Items = state.Items.Order().ToImmutableList() };\n}")]
     public Task Immutable(string before, string after) => Fixing.BecomesAsync(new ImmutableMemberFix(), Head + before + Reducer, Head + after + Reducer);
 
     [Theory]
-    [InlineData("public sealed record State(List<int> {|SCUT4002:Items|});\npublic static class R { public static void Apply(State state) => state.Items[0] = 1; }")]
-    [InlineData("public sealed record State { public int {|SCUT4002:Number|} { get; set; } }\npublic static class R { public static void Apply(State state) => state.Number = 1; }")]
+    [InlineData("public sealed record State(List<int> {|SCUT4002:Items|});\npublic static class R { public static Action Apply(State state) => () => state.Items[0] = 1; }")]
+    [InlineData("public sealed record State { public int {|SCUT4002:Number|} { get; set; } }\npublic static class R { public static Action Apply(State state) => () => state.Number = 1; }")]
     [InlineData("public sealed record State(List<int> {|SCUT4002:Items|});\npublic static class R { public static List<int> Apply(State state) => state.Items; }")]
     [InlineData("public sealed record State { public System.Text.StringBuilder {|SCUT4002:Text|} { get; set; } = new(); }")]
     [InlineData("public sealed record State(List<Queue<System.Text.StringBuilder>> {|SCUT4002:Items|});")]

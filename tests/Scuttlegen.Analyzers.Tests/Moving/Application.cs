@@ -14,7 +14,7 @@ using Xunit;
 namespace Scuttlegen.Analyzers.Tests.Moving;
 
 /// <summary>An application as an editor has it open: its files, the generator, all analyzers, and "Fix all".</summary>
-internal sealed class Application
+internal sealed partial class Application
 {
     private static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =
         [.. Analysis.Analyzers.Concat(Create<DiagnosticAnalyzer>(typeof(GossipGenerator))).DistinctBy(analyzer => analyzer.GetType())];

@@ -1,0 +1,88 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.State;
+
+namespace Scuttlegen.CodeFixes;
+
+internal enum CollectionShape
+{
+    None,
+    List,
+    Map,
+    Set,
+    Queue,
+    Stack,
+}
+
+/// <summary>The methods that change .NET's collections, and the calls that make a changed copy instead.</summary>
+internal static class CollectionCalls
+{
+    public static CollectionShape ShapeOf(ITypeSymbol? type)
+    {
+        if (type is IArrayTypeSymbol { Rank: 1 })
+            return CollectionShape.List;
+        if (!IsImmutable(type) && !MutableTypes.IsIn(type?.ContainingNamespace, "Generic", "Collections"))
+            return CollectionShape.None;
+        return type!.Name switch
+        {
+            "List" or "IList" or "IReadOnlyList" or "ImmutableList" or "IImmutableList" or "ImmutableArray" => CollectionShape.List,
+            "Dictionary" or "SortedDictionary" or "ImmutableDictionary" or "ImmutableSortedDictionary" => CollectionShape.Map,
+            "HashSet" or "SortedSet" or "ImmutableHashSet" or "ImmutableSortedSet" => CollectionShape.Set,
+            "Queue" => CollectionShape.Queue,
+            "Stack" => CollectionShape.Stack,
+            _ => CollectionShape.None,
+        };
+    }
+
+    public static bool IsImmutable(ITypeSymbol? type) =>
+        type is { ContainingType: null } && MutableTypes.IsIn(type.ContainingNamespace, "Immutable", "Collections");
+
+    /// <summary>The immutable collection's call for a method that changes a mutable one; null for other methods.</summary>
+    public static string? CounterpartOf(string method, string arguments) => method switch
+    {
+        "Add" or "AddRange" or "Insert" or "InsertRange" or "Clear" or "Sort" or "Reverse" => $"{method}({arguments})",
+        "Remove" or "RemoveAt" or "RemoveAll" or "RemoveRange" => $"{method}({arguments})",
+        "UnionWith" or "ExceptWith" or "IntersectWith" or "SymmetricExceptWith" => $"{method.Replace("With", "")}({arguments})",
+        "Enqueue" or "TryAdd" => $"Add({arguments})",
+        "Push" => $"Insert(0, {arguments})",
+        "Pop" or "Dequeue" or "TryPop" or "TryDequeue" => "RemoveAt(0)",
+        _ => null,
+    };
+
+    public static bool Changes(IMethodSymbol method) =>
+        MutableTypes.IsMutable(method.ContainingType) && (method.Name == "RemoveWhere" || CounterpartOf(method.Name, "") is not null);
+
+    /// <summary>A changed copy of the same type. <see cref="FilledCopy"/> shortens it when the member becomes immutable.</summary>
+    public static string Copy(Place collection, string call)
+    {
+        if (IsImmutable(collection.Type))
+            return $"{collection.Text}.{call}";
+        return ShapeOf(collection.Type) switch
+        {
+            CollectionShape.Map => $"new({collection.Text}.ToImmutableDictionary().{call})",
+            CollectionShape.Set => $"new({collection.Text}.ToImmutableHashSet().{call})",
+            CollectionShape.Queue => $"new({collection.Text}.ToImmutableList().{call})",
+            CollectionShape.Stack => $"new({collection.Text}.ToImmutableList().{call}.Reverse())",
+            _ => $"[.. {collection.Text}.ToImmutableList().{call}]",
+        };
+    }
+
+    /// <summary>Whether the method's source shows that it neither changes nor keeps the collection.</summary>
+    public static bool OnlyReads(IParameterSymbol parameter, Compilation compilation, CancellationToken cancellation) =>
+        parameter.ContainingSymbol is IMethodSymbol { MethodKind: not MethodKind.Constructor, IsAbstract: false, IsVirtual: false }
+        && SymbolEqualityComparer.Default.Equals(parameter.ContainingAssembly, compilation.Assembly)
+        && References.To(parameter.OriginalDefinition, compilation, cancellation)
+            .All(found => IsRead(found.Use, found.Model, cancellation));
+
+    public static bool IsRead(ExpressionSyntax use, SemanticModel model, CancellationToken cancellation) => use.Parent switch
+    {
+        CommonForEachStatementSyntax or SpreadElementSyntax => true,
+        ElementAccessExpressionSyntax element => !Sharing.IsAssigned(element),
+        MemberAccessExpressionSyntax access =>
+            model.GetSymbolInfo(access, cancellation).Symbol is not IMethodSymbol method || IsQuery(method),
+        _ => model.GetTypeInfo(use, cancellation).ConvertedType is { Name: "IEnumerable" },
+    };
+
+    private static bool IsQuery(IMethodSymbol method) =>
+        method.IsExtensionMethod ? method.ContainingType.Name == nameof(Enumerable) : !Changes(method);
+}

@@ -1,0 +1,166 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.State;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>
+/// Turns changes in place into changed copies. A method is rewritten whole or not at all, together with the helpers that change its state
+/// and their other callers. The classes that are copied become records.
+/// </summary>
+internal sealed class CopyPlan(Compilation compilation, CancellationToken cancellation)
+{
+    private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
+    private readonly Dictionary<ISymbol, MethodCopy> _copies = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, bool> _heldTwice = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, bool> _comparers = new(SymbolEqualityComparer.Default);
+    private readonly List<(IMethodSymbol Caller, IMethodSymbol Helper)> _calls = [];
+    private readonly List<MethodCopy> _included = [];
+    private readonly List<MethodCopy> _unfinished = [];
+    private readonly HashSet<MethodCopy> _recursive = [];
+
+    public CancellationToken Cancellation => cancellation;
+
+    /// <summary>The end of the fix's title: the consequences that the user may not expect.</summary>
+    public string Note =>
+        (Classes.Any() ? " (copied classes become records, which compare by value)" : "")
+        + (_included.Exists(static copy => copy.Scope.ChangesReplay) ? " " + ReplayNote.OfReducer : "");
+
+    /// <summary>The names whose uses could break.</summary>
+    public IEnumerable<string> Names =>
+        _included.Select(static copy => copy.Scope.Method.Name).Concat(Classes.Select(static type => type.Name));
+
+    private IEnumerable<ISymbol> Members => _included.SelectMany(static copy => copy.Scope.CopiedMembers);
+
+    private IEnumerable<INamedTypeSymbol> Classes =>
+        Members.Select(static member => member.ContainingType).Where(static type => type is { IsRecord: false, IsValueType: false });
+
+    public SemanticModel ModelOf(SyntaxTree tree) => Cached(_models, tree, () => compilation.GetSemanticModel(tree));
+
+    public bool IsState(ITypeSymbol? type) => StateTypes.For(compilation).Contains(type);
+
+    public bool IsHeldTwice(ITypeSymbol type) =>
+        IsState(type) && Cached(_heldTwice, type, () => new SecondHomes(this, compilation).ExistFor(type));
+
+    /// <summary>Whether the project gives a mutable collection of this type a comparer, which a copy would not have.</summary>
+    public bool LosesComparer(ITypeSymbol type)
+    {
+        if (CollectionCalls.IsImmutable(type) || CollectionCalls.ShapeOf(type) is not (CollectionShape.Map or CollectionShape.Set))
+            return false;
+        return Cached(_comparers, type, () => References.FilesWith(compilation, cancellation, "Comparer").Any(model =>
+            model.SyntaxTree.GetRoot(cancellation).DescendantNodes().OfType<ArgumentListSyntax>()
+                .Select(static arguments => arguments.Parent).OfType<ExpressionSyntax>()
+                .Where(value => Sharing.Same(model.GetTypeInfo(value, cancellation).Type, type))
+                .Any(value => FilledCopy.HasOwnComparer(value, model, cancellation))));
+    }
+
+    public SyntaxNode? DeclarationOf(ISymbol symbol) =>
+        symbol.DeclaringSyntaxReferences is [var reference, ..] && compilation.ContainsSyntaxTree(reference.SyntaxTree)
+            ? reference.GetSyntax(cancellation)
+            : null;
+
+    public void AddCall(IMethodSymbol caller, IMethodSymbol helper) => _calls.Add((caller, helper));
+
+    public MethodCopy? CopyAround(SyntaxNode node) => node.FirstAncestorOrSelf<BaseMethodDeclarationSyntax>() is { } method
+        ? CopyOf(ModelOf(node.SyntaxTree).GetDeclaredSymbol(method, cancellation)!)
+        : null;
+
+    public MethodCopy? CopyOf(IMethodSymbol method)
+    {
+        if (_copies.TryGetValue(method.OriginalDefinition, out var copy))
+        {
+            if (!_unfinished.Contains(copy))
+                return copy;
+            _recursive.Add(copy);
+            return null;
+        }
+
+        if (DeclarationOf(method) is not BaseMethodDeclarationSyntax declaration || declaration is { Body: null, ExpressionBody: null })
+            return null;
+        var model = ModelOf(declaration.SyntaxTree);
+        copy = new MethodCopy(new CopyScope(declaration, model, this));
+        var found = model.GetDiagnostics(declaration.Span, cancellation);
+        copy.Scope.Require(!found.Any(static one => one.DefaultSeverity == DiagnosticSeverity.Error));
+        if (copy.Scope.IsRefused)
+            return copy;
+
+        Rewrite(copy);
+        return copy.Scope.IsRefused && copy.WithIndexes() is { } second ? Rewrite(second) : copy;
+    }
+
+    private MethodCopy Rewrite(MethodCopy copy)
+    {
+        _copies[copy.Scope.Method] = copy;
+        _unfinished.Add(copy);
+        copy.Rewrite();
+        _unfinished.Remove(copy);
+        copy.Scope.Require(!_recursive.Contains(copy) || copy.Scope.ChangedInput is null);
+        return copy;
+    }
+
+    /// <summary>Adds a method, and those that must change with it. False if one of them cannot be rewritten.</summary>
+    public bool Include(MethodCopy? copy)
+    {
+        if (copy is not { Scope: { IsRefused: false, HasChanges: true } scope })
+            return false;
+        if (_included.Contains(copy))
+            return true;
+        _included.Add(copy);
+        var helpers = _calls.Where(call => Sharing.Same(call.Caller, scope.Method)).ToList();
+        if (!helpers.TrueForAll(call => Include(CopyOf(call.Helper))))
+            return false;
+        if (scope.ChangedInput is null)
+            return true;
+
+        // Callers that use a reducer's result get the same result as before.
+        return References.To(scope.Method, compilation, cancellation)
+            .Where(found => !scope.IsReducer || found.Use.Parent?.Parent is ExpressionStatementSyntax)
+            .All(found => found.Use.Parent is InvocationExpressionSyntax && IncludeCaller(CopyAround(found.Use), scope.Method));
+    }
+
+    /// <summary>Adds the methods that change a member or something below it, as far as they can be rewritten.</summary>
+    public bool IncludeWritersOf(ISymbol member) => References.To(member, compilation, cancellation)
+        .Select(found => CopyAround(found.Use))
+        .Where(copy => copy is { Scope.IsRefused: false } && copy.Scope.CopiedMembers.Contains(member))
+        .All(Include);
+
+    /// <summary>The edits, or null if a class cannot become a record.</summary>
+    public List<NodeEdit>? Edits()
+    {
+        var parts = Classes.SelectMany(static type => type.DeclaringSyntaxReferences)
+            .Where(static part => !References.IsGenerated(part.SyntaxTree))
+            .Select(part => part.GetSyntax(cancellation)).OfType<ClassDeclarationSyntax>().ToList();
+
+        // A record would make properties of a primary constructor's parameters.
+        if (parts.Exists(static part => part.ParameterList is not null))
+            return null;
+        var readOnly = _included.SelectMany(copy => copy.Scope.CopiedMembers.Where(member => !CanSet(member, copy.Scope.Method)));
+        return
+        [
+            .. _included.Select(static copy => copy.Edit()),
+            .. parts.Select(static part => NodeEdit.Of(part, AsRecord)),
+            .. readOnly.Select(member => InitOnly.Open(DeclarationOf(member))).OfType<NodeEdit>(),
+        ];
+    }
+
+    private bool CanSet(ISymbol member, IMethodSymbol method) => member is IPropertySymbol { SetMethod: { } setter }
+        ? compilation.IsSymbolAccessibleWithin(setter, method.ContainingType)
+        : member is IFieldSymbol { IsReadOnly: false };
+
+    private bool IncludeCaller(MethodCopy? caller, IMethodSymbol helper) =>
+        _calls.Exists(call => Sharing.Same(call.Caller, caller?.Scope.Method) && Sharing.Same(call.Helper.OriginalDefinition, helper))
+        && Include(caller);
+
+    private static RecordDeclarationSyntax AsRecord(ClassDeclarationSyntax type) => SyntaxFactory.RecordDeclaration(
+        SyntaxKind.RecordDeclaration, type.AttributeLists, type.Modifiers,
+        SyntaxFactory.Token(SyntaxKind.RecordKeyword).WithTriviaFrom(type.Keyword), default, type.Identifier, type.TypeParameterList,
+        null, type.BaseList, type.ConstraintClauses, type.OpenBraceToken, type.Members, type.CloseBraceToken, type.SemicolonToken);
+
+    private static TValue Cached<TKey, TValue>(Dictionary<TKey, TValue> known, TKey key, Func<TValue> compute)
+    {
+        if (!known.ContainsKey(key))
+            known.Add(key, compute());
+        return known[key];
+    }
+}

@@ -1,0 +1,100 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>A <c>foreach</c> over a list or dictionary. To write its elements back, it must run over indexes or keys.</summary>
+/// <param name="Variable">The loop's variable.</param>
+/// <param name="Home">The place of the current element.</param>
+/// <param name="Filter">The condition of a <c>Where</c>, in terms of the variable.</param>
+internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
+{
+    public string Header => CollectionCalls.ShapeOf(Home.Parent!.Type) == CollectionShape.Map
+        ? $"foreach (var {Home.Key} in {Home.Parent.Text}.Keys)"
+        : $"for (var {Home.Key} = 0; {Home.Key} < {Home.Parent.Count}; {Home.Key}++)";
+
+    public IEnumerable<string> FirstLines()
+    {
+        yield return $"var {CopyScope.NameOf(Variable)} = {Home.Text};";
+        if (Filter is not null)
+            yield return $"if (!({Filter})) continue;";
+    }
+
+    public static ElementLoop? Of(CommonForEachStatementSyntax loop, CopyScope scope)
+    {
+        var cancellation = scope.Plan.Cancellation;
+        if (loop is ForEachStatementSyntax each)
+            return Over(loop.Expression, scope.Model.GetDeclaredSymbol(each, cancellation)!, scope);
+
+        // foreach (var (key, value) in map)
+        var declared = (((ForEachVariableStatementSyntax)loop).Variable as DeclarationExpressionSyntax)?.Designation;
+        if (declared is not ParenthesizedVariableDesignationSyntax { Variables: [var key, SingleVariableDesignationSyntax value] })
+            return null;
+        var variable = scope.Model.GetDeclaredSymbol(value, cancellation)!;
+        var map = new PlaceReader(scope, loop.Expression, variable).Read(scope.OperationOf(loop.Expression));
+        if (CollectionCalls.ShapeOf(map?.Type) != CollectionShape.Map || Sharing.TypeOf(variable).IsValueType)
+            return null;
+        return new(variable, map!.At(key is DiscardDesignationSyntax ? scope.NewName(loop, "key") : key.ToString()), null);
+    }
+
+    /// <summary>The loop of <c>list.ForEach(item => …)</c>.</summary>
+    public static ElementLoop? Of(InvocationExpressionSyntax call, CopyScope scope)
+    {
+        if (call.Expression is not MemberAccessExpressionSyntax { Name.Identifier.Text: "ForEach" } access)
+            return null;
+        if (call.ArgumentList.Arguments is not [{ Expression: SimpleLambdaExpressionSyntax lambda }])
+            return null;
+        if (lambda.DescendantNodes().OfType<ReturnStatementSyntax>().Any())
+            return null;
+        return Over(access.Expression, scope.Model.GetDeclaredSymbol(lambda.Parameter, scope.Plan.Cancellation)!, scope);
+    }
+
+    private static ElementLoop? Over(ExpressionSyntax elements, ISymbol variable, CopyScope scope)
+    {
+        var source = scope.OperationOf(elements);
+        var isSnapshot = source is IInvocationOperation { TargetMethod.Name: "ToList" or "ToArray" };
+        if (isSnapshot)
+            source = PlaceReader.ReceiverOf((IInvocationOperation)source!);
+
+        string? filter = null;
+        if (source is IInvocationOperation { TargetMethod.Name: "Where", Arguments: [_, var test] } where)
+        {
+            filter = FilterOf(test.Value.Syntax, variable, isSnapshot, scope);
+            source = filter is null ? null : PlaceReader.ReceiverOf(where);
+        }
+
+        var map = source is IPropertyReferenceOperation { Property.Name: "Values" } values && !Sharing.IsStored(values.Property)
+            ? values.Instance
+            : null;
+        if (new PlaceReader(scope, elements, variable).Read(map ?? source) is not { } collection)
+            return null;
+        if (CollectionCalls.ShapeOf(collection.Type) != (map is null ? CollectionShape.List : CollectionShape.Map))
+            return null;
+        var home = collection.At(scope.NewName(elements, variable.Name + (map is null ? "Index" : "Key")));
+        return home.Type.IsReferenceType && Sharing.Same(home.Type, Sharing.TypeOf(variable)) ? new(variable, home, filter) : null;
+    }
+
+    private static string? FilterOf(SyntaxNode test, ISymbol variable, bool isSnapshot, CopyScope scope)
+    {
+        if (test is not SimpleLambdaExpressionSyntax { ExpressionBody: { } condition } lambda)
+            return null;
+
+        // ToList tested all elements before the body ran. So the test must not depend on what the body changes elsewhere.
+        var parameter = scope.Model.GetDeclaredSymbol(lambda.Parameter, scope.Plan.Cancellation)!;
+        var places = new PlaceReader(scope, test, variable);
+        var inputs = scope.OperationOf(condition)!.DescendantsAndSelf()
+            .Where(static part => part is ILocalReferenceOperation or IParameterReferenceOperation or IInstanceReferenceOperation)
+            .Where(part => part.Syntax.ToString() != parameter.Name)
+            .Select(static part => part.Parent as IMemberReferenceOperation ?? part);
+        if (isSnapshot && !inputs.All(input => places.IsConstant(input)))
+            return null;
+
+        var uses = scope.UsesOf(parameter).ToList();
+        uses.ForEach(use => scope.Replace(use, CopyScope.NameOf(variable)));
+        var text = scope.TextOf(condition);
+        uses.ForEach(use => scope.Replacements.Remove(use));
+        return text;
+    }
+}

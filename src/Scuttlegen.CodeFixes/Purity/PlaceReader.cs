@@ -1,0 +1,200 @@
+using System.Collections.Immutable;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>Finds the place that an expression reads. Indexes that could change, or that need a search, get a local.</summary>
+/// <param name="scope">The method.</param>
+/// <param name="site">The node whose statement evaluates the expression.</param>
+/// <param name="alias">The local that keeps the object, if the place must stay valid after the statement.</param>
+internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? alias = null)
+{
+    private int _keys;
+
+    public Place? Read(IOperation? value, Inlining? inlining = null) => value switch
+    {
+        IConversionOperation { IsImplicit: true, OperatorMethod: null } conversion => Read(conversion.Operand, inlining),
+        ICoalesceOperation { WhenNull.Syntax: ThrowExpressionSyntax } found => Read(found.Value, inlining),
+        IConditionalAccessInstanceOperation when scope.SplitConditions.Contains(site) => Read(scope.OperationOf(value.Syntax)),
+        ILocalReferenceOperation { Local.IsRef: false } local => scope.PlaceOf(local.Local),
+        IParameterReferenceOperation input when inlining is not null => Read(inlining.ArgumentFor(input.Parameter), inlining.Outer),
+        IParameterReferenceOperation input => scope.PlaceOf(input.Parameter),
+        IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance } =>
+            inlining is null ? scope.This : inlining.This,
+        IArrayElementReferenceOperation { Indices: [var index] } element => Element(element.ArrayReference, index, inlining),
+        IImplicitIndexerReferenceOperation element => Element(element.Instance, element.Argument, inlining),
+        IPropertyReferenceOperation { Arguments: [var key] } element => Element(element.Instance, key.Value, inlining),
+        IMemberReferenceOperation member when Sharing.IsStored(member.Member) => Read(member.Instance, inlining)?.Dot(member.Member),
+        IPropertyReferenceOperation computed => Lookup(computed.Property, computed.Instance, [], inlining),
+        IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } call => Search(call, inlining),
+        IInvocationOperation call => Lookup(call.TargetMethod, call.Instance, call.Arguments, inlining),
+        _ => null,
+    };
+
+    public static IOperation? ReceiverOf(IInvocationOperation call)
+    {
+        var receiver = call.TargetMethod.IsExtensionMethod ? call.Arguments[0].Value : call.Instance;
+        return receiver is IConversionOperation { IsImplicit: true } conversion ? conversion.Operand : receiver;
+    }
+
+    /// <summary>Whether a second evaluation gives the same value, which is not so for a random number.</summary>
+    public static bool IsRepeatable(IOperation value) => value.DescendantsAndSelf().All(static part => part switch
+    {
+        IInvocationOperation { TargetMethod.ContainingType.Name: "String" or "Enumerable" or "Math" } => true,
+        IInvocationOperation call => call.TargetMethod.Name is "Equals" or "Contains" or "ContainsKey" or "Find" or "FindLast",
+        _ => part is not (IAssignmentOperation or IIncrementOrDecrementOperation),
+    });
+
+    /// <summary>Whether the node is evaluated exactly once when its statement begins, so that it can move before the statement.</summary>
+    public bool RunsOnce(SyntaxNode node) => node.Parent switch
+    {
+        _ when scope.BeginsLine(node) => true,
+        AnonymousFunctionExpressionSyntax or QueryBodySyntax or SwitchExpressionArmSyntax or SwitchLabelSyntax => false,
+        WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax or LocalFunctionStatementSyntax or null => false,
+        StatementSyntax or BaseMethodDeclarationSyntax => true,
+        ConditionalExpressionSyntax choice when choice.Condition != node => false,
+        ConditionalAccessExpressionSyntax access when access.Expression != node => false,
+        BinaryExpressionSyntax { OperatorToken.Text: "&&" or "||" or "??" } both when both.Left != node => false,
+        AssignmentExpressionSyntax { OperatorToken.Text: "??=" } assignment when assignment.Left != node => false,
+        var parent => RunsOnce(parent),
+    };
+
+    public Place? Element(IOperation? collection, IOperation key, Inlining? inlining = null)
+    {
+        if (Read(collection, inlining) is not { } owner || key.Type?.Name == "Range")
+            return null;
+        var shape = CollectionCalls.ShapeOf(owner.Type);
+        if (shape is not (CollectionShape.List or CollectionShape.Map))
+            return null;
+
+        var fromEnd = key.Syntax is PrefixUnaryExpressionSyntax { OperatorToken.Text: "^" } hat ? hat.Operand : null;
+        var text = fromEnd is null ? scope.TextOf(key.Syntax, inlining) : $"{owner.Count} - {scope.TextOf(fromEnd, inlining)}";
+        if (alias is null ? IsRepeatable(key) : IsConstant(key, inlining))
+            return owner.At(text);
+        if (inlining is not null && !IsRepeatable(key))
+            return null;
+
+        var element = Keep(owner, text, shape == CollectionShape.Map ? "Key" : "Index");
+        if (inlining is null && scope.UsedNames.Contains(element.Key!))
+            scope.Replace(key.Syntax, element.Key!);
+        return element;
+    }
+
+    /// <summary>The element whose index is kept in a new local.</summary>
+    public Place Keep(Place collection, string index, string noun = "Index")
+    {
+        _keys++;
+        var name = scope.NewName(site, alias?.Name + noun + (_keys > 1 ? $"{_keys}" : ""));
+        if (scope.UsedNames.Contains(name))
+        {
+            scope.Require(RunsOnce(site));
+            scope.Emit($"var {name} = {index};");
+        }
+
+        return collection.At(name);
+    }
+
+    public bool IsConstant(IOperation? value, Inlining? inlining = null) => value switch
+    {
+        { ConstantValue.HasValue: true } => true,
+        IConversionOperation conversion => IsConstant(conversion.Operand, inlining),
+        IParameterReferenceOperation input when inlining is not null => IsConstant(inlining.ArgumentFor(input.Parameter), inlining.Outer),
+        IParameterReferenceOperation input => KeepsValue(input.Parameter),
+        ILocalReferenceOperation local => KeepsValue(local.Local),
+        IMemberReferenceOperation member => !scope.Plan.IsState(member.Member.ContainingType)
+            && CollectionCalls.ShapeOf(member.Instance?.Type) == CollectionShape.None
+            && member is not IPropertyReferenceOperation { Property.IsIndexer: true }
+            && KeepsValue(member.Member)
+            && IsConstant(member.Instance, inlining),
+        _ => false,
+    };
+
+    // A loop's counter does not change while a local of the loop's body exists.
+    private bool KeepsValue(ISymbol variable) => scope.UsesOf(variable)
+        .Select(static use => use.Parent is MemberAccessExpressionSyntax access && access.Name == use ? access : (SyntaxNode)use)
+        .Where(Sharing.IsAssigned)
+        .All(use => use.Parent!.Parent is ForStatementSyntax loop && loop.Statement.Span.Contains(alias!.Locations[0].SourceSpan));
+
+    private Place? Lookup(ISymbol lookup, IOperation? instance, ImmutableArray<IArgumentOperation> arguments, Inlining? outer)
+    {
+        if (lookup.IsVirtual || lookup.IsOverride || outer?.Contains(lookup) == true)
+            return null;
+        if (!arguments.All(static argument => argument.ArgumentKind == ArgumentKind.Explicit && IsRepeatable(argument)))
+            return null;
+        var body = scope.Plan.DeclarationOf(lookup) switch
+        {
+            PropertyDeclarationSyntax property => property.ExpressionBody?.Expression,
+            MethodDeclarationSyntax { Body.Statements: [ReturnStatementSyntax only] } => only.Expression,
+            MethodDeclarationSyntax method => method.ExpressionBody?.Expression,
+            _ => null,
+        };
+        var owner = Read(instance, outer);
+        if (body is null || (owner is null && !lookup.IsStatic))
+            return null;
+        return Read(scope.OperationOf(body), new Inlining(lookup, owner, arguments, outer));
+    }
+
+    private Place? Search(IInvocationOperation call, Inlining? inlining)
+    {
+        var name = call.TargetMethod.Name;
+        var found = name switch
+        {
+            "GetValueOrDefault" when call.Arguments is [_, var key] => Element(ReceiverOf(call), key.Value, inlining),
+            "First" or "FirstOrDefault" or "Single" or "SingleOrDefault" or "Find" or "MinBy" or "MaxBy" => Find(call, "IndexOf", inlining),
+            "Last" or "LastOrDefault" or "FindLast" => Find(call, "LastIndexOf", inlining),
+            _ => null,
+        };
+        return found is null ? null : found with { MayBeMissing = name is not ("First" or "Single" or "Last") };
+    }
+
+    // Filters and stable sorts keep equal elements in order, so the first match is also the first element that equals it.
+    private Place? Find(IInvocationOperation call, string indexOf, Inlining? inlining)
+    {
+        var source = ReceiverOf(call);
+        while (source is IInvocationOperation query && KeepsEqualElementsInOrder(query.TargetMethod))
+            source = ReceiverOf(query);
+        if (source is IInvocationOperation { TargetMethod.Name: "SelectMany" } nested && source == ReceiverOf(call))
+            return FindNested(call, nested, inlining);
+        if (CollectionCalls.ShapeOf(source?.Type) != CollectionShape.List || !IsRepeatable(call))
+            return null;
+        if (Read(source, inlining) is not { } list)
+            return null;
+
+        var searched = Searchable(list);
+
+        // The declaration of an alias stays, so Single still throws if there are two matches.
+        var isOnlyMatch = alias is not null && call.TargetMethod.Name is "Single" or "SingleOrDefault";
+        var isFirstMatch = source == ReceiverOf(call) && (isOnlyMatch || call.TargetMethod.Name is "First" or "FirstOrDefault" or "Find");
+        return isFirstMatch && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [var test] }
+            ? Keep(list, $"{searched}.FindIndex({scope.TextOf(test, inlining)})")
+            : Keep(list, $"{searched}.{indexOf}({scope.TextOf(call.Syntax, inlining)}!)");
+    }
+
+    // state.Columns.SelectMany(column => column.Cards).First(test)
+    private Place? FindNested(IInvocationOperation call, IInvocationOperation nested, Inlining? inlining)
+    {
+        if (call is not { TargetMethod.Name: "First" or "FirstOrDefault", Arguments: [_, var match] } || !IsRepeatable(call))
+            return null;
+        if (nested.Arguments is not [_, { Value.Syntax: SimpleLambdaExpressionSyntax { Body: MemberAccessExpressionSyntax body } lambda }])
+            return null;
+        if (body.Expression.ToString() != lambda.Parameter.ToString() || !Sharing.IsStored(scope.SymbolOf(body)))
+            return null;
+        if (Read(ReceiverOf(nested), inlining) is not { } owners)
+            return null;
+        if (new[] { owners.Type, scope.TypeOf(body) }.Any(static type => CollectionCalls.ShapeOf(type) != CollectionShape.List))
+            return null;
+
+        var test = scope.TextOf(match.Syntax, inlining);
+        var name = scope.NewName(site, "owner");
+        var owner = Keep(owners, $"{Searchable(owners)}.FindIndex({name} => {name}.{body.Name}.Any({test}))");
+        var list = owner.Dot(scope.SymbolOf(body)!);
+        return Keep(list, $"{owner.Key} < 0 ? -1 : {Searchable(list)}.FindIndex({test})");
+    }
+
+    private static string Searchable(Place list) => list.Type.GetMembers("FindIndex").IsEmpty ? $"{list.Text}.ToList()" : list.Text;
+
+    private static bool KeepsEqualElementsInOrder(IMethodSymbol query) =>
+        query.Name is "Where" or "OrderBy" or "OrderByDescending" or "ThenBy" or "ThenByDescending";
+}

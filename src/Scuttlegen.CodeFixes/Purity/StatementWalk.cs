@@ -1,0 +1,242 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>Rewrites the statements of a method in the order in which they run, and joins the aliases of branches and loops.</summary>
+internal sealed class StatementWalk(CopyScope scope)
+{
+    private readonly CopyLines _lines = new(Layout.NewLineOf(scope.Declaration.SyntaxTree.GetRoot()));
+    private Aliases _jumps = Aliases.None;
+
+    private bool ReturnsCopy => scope is { Method.ReturnsVoid: true, ChangedInput: not null };
+
+    private string Return => $"return {scope.PlaceOf(scope.ChangedInput!).Text};";
+
+    /// <summary>The new body, or null if an expression body stays.</summary>
+    public BlockSyntax? RewriteBody(bool hasOutput)
+    {
+        var body = scope.Declaration.Body;
+        var statements = body is null
+            ? RewriteArrow(scope.Declaration.ExpressionBody!.Expression, scope.Method.ReturnsVoid)
+            : [.. body.Statements.SelectMany(Rewrite)];
+        if (statements.Count == 0)
+            return body;
+        foreach (var element in scope.ElementInputs)
+            statements.Insert(0, _lines.Parse($"var {CopyScope.NameOf(element.Key)} = {element.Value.Text};", statements[0]));
+        if (scope.ChangedInput is IMethodSymbol)
+            statements.Insert(0, _lines.Parse($"{(hasOutput ? "" : "var ")}{scope.This.Text} = this;", statements[0]));
+        if (ReturnsCopy && (body is null || scope.Model.AnalyzeControlFlow(body)!.EndPointIsReachable))
+            statements.Add(_lines.Parse(Return, statements[0]));
+        return body?.WithStatements(_lines.Shorten(statements)) ?? _lines.Block(statements);
+    }
+
+    private List<StatementSyntax> RewriteArrow(ExpressionSyntax value, bool isVoid)
+    {
+        Begin(value);
+        var isConverted = Evaluate(value);
+        if (scope.Lines.Count == 0 && value.Parent is ArrowExpressionClauseSyntax)
+            return [];
+        if (!isVoid)
+            scope.Emit($"return {scope.TextOf(value)};");
+        else if (!isConverted)
+            scope.Emit($"{scope.TextOf(value)};");
+        return [.. scope.Lines.Select(line => _lines.Parse(line, value))];
+    }
+
+    private List<StatementSyntax> Rewrite(StatementSyntax statement)
+    {
+        Begin(statement);
+        var expression = (statement as ExpressionStatementSyntax)?.Expression;
+        if (expression is InvocationExpressionSyntax call && ElementLoop.Of(call, scope) is { } all)
+            return RewriteForEachCall(statement, all);
+        if (expression is ConditionalAccessExpressionSyntax access && ChangesCollection(access))
+            return Split(statement, access);
+        if (expression is not null)
+            return _lines.InPlaceOf(statement, scope.Lines, Evaluate(expression) ? null : scope.Rewrite(statement));
+
+        if (statement is IfStatementSyntax { Else: null, Condition: BinaryExpressionSyntax both } test && MustBeSplit(test, both))
+            return Split(test, both);
+
+        EvaluateHead(statement);
+        var elements = statement is CommonForEachStatementSyntax each ? ElementLoop.Of(each, scope) : null;
+        var before = scope.Lines.ToList();
+        switch (statement)
+        {
+            case BlockSyntax block:
+                return [block.WithStatements(_lines.Shorten(block.Statements.SelectMany(Rewrite)))];
+            case IfStatementSyntax choice:
+                WalkIf(choice);
+                break;
+            case SwitchStatementSyntax choice:
+                WalkSwitch(choice);
+                break;
+            case ReturnStatementSyntax when ReturnsCopy:
+                scope.Aliases = Aliases.None;
+                return _lines.InPlaceOf(statement, [Return], null);
+            case ReturnStatementSyntax or ThrowStatementSyntax:
+                scope.Aliases = Aliases.None;
+                break;
+            case BreakStatementSyntax or ContinueStatementSyntax:
+                _jumps = _jumps.Or(scope.Aliases);
+                scope.Aliases = Aliases.None;
+                break;
+            case GotoStatementSyntax or YieldStatementSyntax:
+                scope.Require(!scope.HasChanges);
+                break;
+            case var _ when CopyScope.BodyOfLoop(statement) is { } body:
+                WalkLoop(statement, body, elements);
+                break;
+        }
+
+        return _lines.InPlaceOf(statement, before, scope.Rewrite(statement));
+    }
+
+    // A loop's body is walked twice.
+    private void Begin(SyntaxNode statement)
+    {
+        foreach (var node in statement.DescendantNodesAndSelf())
+            scope.Replacements.Remove(node);
+        scope.Lines.Clear();
+    }
+
+    private List<StatementSyntax> RewriteForEachCall(StatementSyntax statement, ElementLoop elements)
+    {
+        var before = scope.Lines.ToList();
+        var declared = elements.Variable.Locations[0].SourceSpan;
+        var body = statement.DescendantNodes().OfType<LambdaExpressionSyntax>().Last(lambda => lambda.Span.Contains(declared)).Body;
+        scope.Use(elements.Header);
+        scope.LoopBodies.Add(body);
+        WalkLoop(statement, body, elements);
+        return _lines.InPlaceOf(statement, before, scope.Rewrite(statement));
+    }
+
+    // The walk does not enter other statements, such as try. So these must change nothing.
+    private void EvaluateHead(StatementSyntax statement)
+    {
+        var isWalked = statement is BlockSyntax or IfStatementSyntax or SwitchStatementSyntax
+            || CopyScope.BodyOfLoop(statement) is not null;
+        foreach (var child in statement.ChildNodes())
+        {
+            if (!isWalked || child is not (StatementSyntax or ElseClauseSyntax or SwitchSectionSyntax))
+                Evaluate(child);
+        }
+    }
+
+    private bool Evaluate(SyntaxNode node)
+    {
+        var count = scope.Lines.Count;
+        foreach (var child in node.ChildNodes())
+            Evaluate(child);
+        scope.Require(node is not StatementSyntax || scope.Lines.Count == count);
+        new AliasReader(scope).Read(node);
+        return node is ExpressionSyntax expression && new ChangeReader(scope, expression).Convert();
+    }
+
+    // As in `if (player is null || !player.Hand.Remove(card)) return state;`.
+    private bool MustBeSplit(IfStatementSyntax test, BinaryExpressionSyntax both)
+    {
+        var body = test.Statement is BlockSyntax { Statements: [var only] } ? only : test.Statement;
+        var isExit = body is ReturnStatementSyntax { Expression: null or IdentifierNameSyntax or LiteralExpressionSyntax };
+        var canBeSplit = both.IsKind(SyntaxKind.LogicalAndExpression) || (both.IsKind(SyntaxKind.LogicalOrExpression) && isExit);
+        return canBeSplit && ChangesCollection(both.Right);
+    }
+
+    private bool ChangesCollection(ExpressionSyntax code) => code.DescendantNodesAndSelf().OfType<InvocationExpressionSyntax>()
+        .Any(call => scope.SymbolOf(call) is IMethodSymbol method && CollectionCalls.Changes(method));
+
+    // card?.Tags.Add(tag);
+    private List<StatementSyntax> Split(StatementSyntax statement, ConditionalAccessExpressionSyntax access)
+    {
+        var before = scope.Aliases;
+        scope.SplitConditions.Add(access.WhenNotNull);
+        scope.Require(!Evaluate(access.Expression) && Evaluate(access.WhenNotNull));
+        scope.Aliases = scope.Aliases.Or(before);
+        var test = (IfStatementSyntax)_lines.Parse($"if ({scope.TextOf(access.Expression)} is not null) ;", statement);
+        var body = _lines.Block(scope.Lines.Select(line => _lines.Parse(line, statement)));
+        return [test.WithStatement(body).WithTriviaFrom(statement)];
+    }
+
+    private List<StatementSyntax> Split(IfStatementSyntax test, BinaryExpressionSyntax both)
+    {
+        scope.SplitConditions.Add(both.Right);
+        Evaluate(both.Left);
+        var beforeLeft = scope.Lines.ToList();
+        var afterLeft = scope.Aliases;
+        scope.Lines.Clear();
+        Evaluate(both.Right);
+        var beforeRight = scope.Lines.ToList();
+        WalkIf(test);
+
+        var bare = ((IfStatementSyntax)scope.Rewrite(test)).WithLeadingTrivia(Layout.IndentationOf(test));
+        var first = bare.WithCondition(SyntaxFactory.ParseExpression(scope.TextOf(both.Left)));
+        var second = _lines.InPlaceOf(bare, beforeRight, bare.WithCondition(SyntaxFactory.ParseExpression(scope.TextOf(both.Right))));
+        if (both.IsKind(SyntaxKind.LogicalOrExpression))
+            return [.. _lines.InPlaceOf(test, beforeLeft, first), .. second];
+        scope.Aliases = scope.Aliases.Or(afterLeft);
+        return _lines.InPlaceOf(test, beforeLeft, first.WithStatement(_lines.Block(second)));
+    }
+
+    private void WalkIf(IfStatementSyntax choice)
+    {
+        var before = scope.Aliases;
+        WalkEmbedded(choice.Statement);
+        var afterFirst = scope.Aliases;
+        scope.Aliases = before;
+        if (choice.Else is not null)
+            WalkEmbedded(choice.Else.Statement);
+        scope.Aliases = scope.Aliases.Or(afterFirst);
+    }
+
+    private void WalkSwitch(SwitchStatementSyntax choice)
+    {
+        var before = scope.Aliases;
+        foreach (var section in choice.Sections)
+        {
+            scope.Aliases = before;
+            foreach (var label in section.Labels)
+                Evaluate(label);
+            var labelled = (SwitchSectionSyntax)scope.Rewrite(section);
+            scope.Replacements[section] = labelled.WithStatements(_lines.Shorten(section.Statements.SelectMany(Rewrite)));
+        }
+
+        scope.Aliases = before.Or(_jumps);
+    }
+
+    private void WalkLoop(StatementSyntax loop, SyntaxNode body, ElementLoop? elements)
+    {
+        var outerJumps = _jumps;
+        _jumps = Aliases.None;
+        for (var round = 0; round < 2; round++)
+        {
+            if (loop is ForEachStatementSyntax each && VariableOf(each) is var variable)
+                scope.Aliases = scope.Aliases.With(variable, Origin.Unknown(variable));
+            if (elements is not null)
+                scope.Aliases = scope.Aliases.With(elements.Variable, new Origin(elements.Home, []));
+            var before = scope.Aliases;
+            WalkEmbedded(body);
+            scope.Aliases = before.Or(scope.Aliases).Or(_jumps);
+        }
+
+        _jumps = outerJumps;
+        if (elements is null || !scope.UsedNames.Contains(elements.Home.Key!))
+            return;
+
+        // The indexes are right only if the body neither adds nor moves elements.
+        scope.Require(scope.Aliases[elements.Variable].Home is not null);
+        scope.Require(!body.ToString().Contains($"{elements.Home.Parent!.Text}.Add"));
+        scope.Use(elements.Header);
+        scope.Replacements[loop] = _lines.Loop(elements, (StatementSyntax)scope.Replacements[body])
+            .WithLeadingTrivia(loop.GetLeadingTrivia());
+    }
+
+    private void WalkEmbedded(SyntaxNode statement)
+    {
+        var statements = statement is ExpressionSyntax value ? RewriteArrow(value, isVoid: true) : Rewrite((StatementSyntax)statement);
+        var takesElse = statements is [IfStatementSyntax] && statement is not IfStatementSyntax;
+        scope.Replacements[statement] = statements is [var only] && !takesElse ? only : _lines.Block(statements);
+    }
+
+    private ILocalSymbol VariableOf(ForEachStatementSyntax loop) => scope.Model.GetDeclaredSymbol(loop, scope.Plan.Cancellation)!;
+}
