@@ -57,8 +57,13 @@ internal static class CollectionCalls
     {
         if (IsImmutable(collection.Type))
             return $"{collection.Text}.{call}";
+
+        // The hash order of strings differs in every process.
+        var hasTextKeys = CollectionTypes.ArgumentsOf(collection.Type) is [{ SpecialType: SpecialType.System_String }, ..];
         return ShapeOf(collection.Type) switch
         {
+            CollectionShape.Map when hasTextKeys => $"new({collection.Text}.ToImmutableSortedDictionary(StringComparer.Ordinal).{call})",
+            CollectionShape.Set when hasTextKeys => $"new({collection.Text}.ToImmutableSortedSet(StringComparer.Ordinal).{call})",
             CollectionShape.Map => $"new({collection.Text}.ToImmutableDictionary().{call})",
             CollectionShape.Set => $"new({collection.Text}.ToImmutableHashSet().{call})",
             CollectionShape.Queue => $"new({collection.Text}.ToImmutableList().{call})",
@@ -66,6 +71,10 @@ internal static class CollectionCalls
             _ => $"[.. {collection.Text}.ToImmutableList().{call}]",
         };
     }
+
+    /// <summary>Whether <see cref="Copy"/> converts a mutable collection with this method.</summary>
+    public static bool IsConversion(string? method) => method
+        is "ToImmutableList" or "ToImmutableDictionary" or "ToImmutableHashSet" or "ToImmutableSortedDictionary" or "ToImmutableSortedSet";
 
     /// <summary>Whether the method's source shows that it neither changes nor keeps the collection.</summary>
     public static bool OnlyReads(IParameterSymbol parameter, Compilation compilation, CancellationToken cancellation) =>

@@ -71,7 +71,7 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
             return false;
         var alias = AssignmentOf(all[index + 1])?.Left.ToString();
         var calls = first.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(static call => Casing.NameOf(call)?.ToString());
-        var onlySets = calls.All(static name => name is "SetItem" or "ToImmutableList" or "ToImmutableDictionary");
+        var onlySets = calls.All(static name => name == "SetItem" || CollectionCalls.IsConversion(name));
         if (!onlySets || !first.ToString().Contains($", {alias})"))
             return false;
         var next = all.Skip(index + 1)
@@ -95,11 +95,12 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
         var readsOthers = UsesOf(earlier.Left, entry).Any(use => use.Parent!.ToString() != $"{variable}.{entry.Left}");
         if (readsOthers || Sharing.MembersSetBy(copy).Contains(entry.Left.ToString()))
             return null;
-        return second.ReplaceNode(next, SyntaxFactory.ParseExpression($"{variable} with {{ {copy.Initializer.Expressions}, {entry} }}"));
+        var both = $"{copy.Expression} with {{ {copy.Initializer.Expressions}, {entry} }}";
+        return second.ReplaceNode(next, SyntaxFactory.ParseExpression(both));
     }
 
     private static IEnumerable<SyntaxNode> UsesOf(ExpressionSyntax variable, SyntaxNode code) =>
-        code.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.ToString() == variable.ToString());
+        code.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == variable.GetFirstToken().ValueText);
 
     private static AssignmentExpressionSyntax? AssignmentOf(StatementSyntax statement) =>
         statement.HasAnnotation(IsNew)

@@ -56,6 +56,9 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
     /// <summary>The parameters that are replaced by their index in a list of another input.</summary>
     public Dictionary<IParameterSymbol, Place> ElementInputs { get; } = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The uses of query results that a loop over the query's source replaces.</summary>
+    public HashSet<SyntaxNode> InlinedUses { get; } = [];
+
     public bool HasChanges { get; set; }
 
     public bool ChangesReplay { get; set; }
@@ -93,7 +96,9 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
             .LastOrDefault(outer => (LoopBodies.Contains(outer) ? outer : BodyOfLoop(outer))?.Span.Contains(declared) == false);
         var end = node.Parent is ExpressionStatementSyntax ? node.Span.End : node.FirstAncestorOrSelf<StatementSyntax>()?.SpanStart;
         var start = loop?.SpanStart ?? end;
-        return UsesOf(variable).Where(use => use.SpanStart >= start || use.Ancestors().Any(IsStoredFunction));
+        return UsesOf(variable)
+            .Where(use => !InlinedUses.Contains(use))
+            .Where(use => use.SpanStart >= start || use.Ancestors().Any(IsStoredFunction));
     }
 
     /// <summary>A free name, which is the same whenever it is asked for this node.</summary>

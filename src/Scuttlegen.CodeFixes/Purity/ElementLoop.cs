@@ -26,7 +26,7 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
     {
         var cancellation = scope.Plan.Cancellation;
         if (loop is ForEachStatementSyntax each)
-            return Over(loop.Expression, scope.Model.GetDeclaredSymbol(each, cancellation)!, scope);
+            return Of(each, scope.Model.GetDeclaredSymbol(each, cancellation)!, scope);
 
         // foreach (var (key, value) in map)
         var declared = (((ForEachVariableStatementSyntax)loop).Variable as DeclarationExpressionSyntax)?.Designation;
@@ -49,6 +49,18 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
         if (lambda.DescendantNodes().OfType<ReturnStatementSyntax>().Any())
             return null;
         return Over(access.Expression, scope.Model.GetDeclaredSymbol(lambda.Parameter, scope.Plan.Cancellation)!, scope);
+    }
+
+    // var winners = state.Players.Where(…).ToList(); foreach (var winner in winners) …
+    private static ElementLoop? Of(ForEachStatementSyntax loop, ISymbol variable, CopyScope scope)
+    {
+        var previous = loop.Parent!.ChildNodes().TakeWhile(other => other != loop).LastOrDefault() as LocalDeclarationStatementSyntax;
+        var query = previous?.Declaration.Variables.Last();
+        var isQuery = query is { Initializer.Value: InvocationExpressionSyntax } && query.Identifier.Text == loop.Expression.ToString();
+        if (!isQuery || Over(query!.Initializer!.Value, variable, scope) is not { Filter: not null } filtered)
+            return Over(loop.Expression, variable, scope);
+        scope.InlinedUses.Add(loop.Expression);
+        return filtered;
     }
 
     private static ElementLoop? Over(ExpressionSyntax elements, ISymbol variable, CopyScope scope)

@@ -70,10 +70,12 @@ internal sealed class MethodCopy(CopyScope scope)
     {
         var edit = NodeEdit.Of(scope.Declaration, old => WithSignature(WithBody(scope.ElementInputs.Aggregate(old, TakeIndex))));
         var position = scope.Declaration.SpanStart;
-        if (scope.UsedNames.Overlaps(["ToImmutableList", "ToImmutableDictionary", "ToImmutableHashSet"]))
+        if (scope.UsedNames.Any(CollectionCalls.IsConversion))
             edit = edit.With(CollectionTypes.ReferenceTo("ImmutableList", position, scope.Model));
         if (scope.UsedNames.Overlaps(["ToList", "ToArray", "Where", "FirstOrDefault"]))
             edit = edit.With(TypeReference.At(position, "System.Linq", nameof(Enumerable), scope.Model));
+        if (scope.UsedNames.Contains(nameof(StringComparer)))
+            edit = edit.With(TypeReference.StringComparer(position, scope.Model));
         return edit;
     }
 

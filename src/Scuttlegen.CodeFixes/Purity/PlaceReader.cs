@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
@@ -43,6 +44,7 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
     public static bool IsRepeatable(IOperation value) => value.DescendantsAndSelf().All(static part => part switch
     {
         IInvocationOperation { TargetMethod.ContainingType.Name: "String" or "Enumerable" or "Math" } => true,
+        IInvocationOperation { TargetMethod.Name: "ToString" or "Exists" or "IndexOf" or "FindIndex" or "GetValueOrDefault" } => true,
         IInvocationOperation call => call.TargetMethod.Name is "Equals" or "Contains" or "ContainsKey" or "Find" or "FindLast",
         _ => part is not (IAssignmentOperation or IIncrementOrDecrementOperation),
     });
@@ -123,17 +125,57 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
             return null;
         if (!arguments.All(static argument => argument.ArgumentKind == ArgumentKind.Explicit && IsRepeatable(argument)))
             return null;
-        var body = scope.Plan.DeclarationOf(lookup) switch
-        {
-            PropertyDeclarationSyntax property => property.ExpressionBody?.Expression,
-            MethodDeclarationSyntax { Body.Statements: [ReturnStatementSyntax only] } => only.Expression,
-            MethodDeclarationSyntax method => method.ExpressionBody?.Expression,
-            _ => null,
-        };
         var owner = Read(instance, outer);
-        if (body is null || (owner is null && !lookup.IsStatic))
+        if (owner is null && !lookup.IsStatic)
             return null;
-        return Read(scope.OperationOf(body), new Inlining(lookup, owner, arguments, outer));
+
+        var inlining = new Inlining(lookup, owner, arguments, outer);
+        var declaration = scope.Plan.DeclarationOf(lookup);
+        if (declaration is null || HidesArgument(declaration, inlining))
+            return null;
+        if (declaration is MethodDeclarationSyntax { Body.Statements: [ForEachStatementSyntax loop, var last] } && FindsNothing(last))
+            return FindByLoop(loop, inlining);
+        return ResultOf(declaration) is { } result ? Read(scope.OperationOf(result), inlining) : null;
+    }
+
+    // With `Find(p.Friend)`, the test `p => p.Id == id` must not become `p => p.Id == p.Friend`.
+    private bool HidesArgument(SyntaxNode lookup, Inlining inlining)
+    {
+        var passed = inlining.Arguments.Select(argument => scope.TextOf(argument.Value.Syntax, inlining.Outer)).Append(inlining.This?.Text);
+        var names = SyntaxFactory.ParseTokens(string.Join(" ", passed)).Select(static token => token.Text).ToList();
+        return lookup.DescendantNodes().Any(node => node switch
+        {
+            ParameterSyntax parameter => parameter.Parent?.Parent != lookup && names.Contains(parameter.Identifier.Text),
+            ForEachStatementSyntax loop => names.Contains(loop.Identifier.Text),
+            _ => false,
+        });
+    }
+
+    private static ExpressionSyntax? ResultOf(SyntaxNode? lookup) => lookup switch
+    {
+        PropertyDeclarationSyntax property => property.ExpressionBody?.Expression,
+        MethodDeclarationSyntax { Body.Statements: [ReturnStatementSyntax only] } => only.Expression,
+        MethodDeclarationSyntax method => method.ExpressionBody?.Expression,
+        _ => null,
+    };
+
+    private static bool FindsNothing(StatementSyntax last) =>
+        last is ThrowStatementSyntax or ReturnStatementSyntax { Expression: LiteralExpressionSyntax };
+
+    private static StatementSyntax WithoutBraces(StatementSyntax body) => body is BlockSyntax { Statements: [var only] } ? only : body;
+
+    // foreach (var player in Players) if (player.Id == id) return player;
+    private Place? FindByLoop(ForEachStatementSyntax loop, Inlining inlining)
+    {
+        var name = loop.Identifier.Text;
+        if (WithoutBraces(loop.Statement) is not IfStatementSyntax { Else: null } test || !IsRepeatable(scope.OperationOf(test.Condition)!))
+            return null;
+        if (WithoutBraces(test.Statement) is not ReturnStatementSyntax found || found.Expression?.ToString() != name)
+            return null;
+        var list = Read(scope.OperationOf(loop.Expression), inlining);
+        if (list is null || CollectionCalls.ShapeOf(list.Type) != CollectionShape.List)
+            return null;
+        return Keep(list, $"{Searchable(list)}.FindIndex({name} => {scope.TextOf(test.Condition, inlining)})") with { MayBeMissing = true };
     }
 
     private Place? Search(IInvocationOperation call, Inlining? inlining)

@@ -30,7 +30,7 @@ internal sealed class SecondHomes(CopyPlan plan, Compilation compilation)
         MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax call } access => access.Name.Identifier.Text switch
         {
             "Add" or "TryAdd" or "Insert" or "Enqueue" or "Push" or "SetItem" => call.ArgumentList.Arguments.LastOrDefault()?.Expression,
-            "ToImmutableList" or "ToImmutableDictionary" => StoredIn(call),
+            var name when CollectionCalls.IsConversion(name) => StoredIn(call),
             _ => null,
         },
         _ => null,

@@ -51,9 +51,12 @@ internal sealed class WriteBack(CopyScope scope, ExpressionSyntax node)
             return $"{place.Text} = {value};";
 
         scope.Require(!scope.Plan.IsHeldTwice(owner.Type));
+
+        // `from with` would begin a query.
+        var original = owner.Text == "from" ? "@from" : owner.Text;
         return Assignment(owner, place.Member is null
             ? Copy(owner, $"SetItem({place.Key}, {value})", scope)
-            : $"{owner.Text} with {{ {CopyScope.NameOf(place.Member)} = {value} }}");
+            : $"{original} with {{ {CopyScope.NameOf(place.Member)} = {value} }}");
     }
 
     private bool IsChangedInPlace(Place owner) => owner switch

@@ -57,7 +57,7 @@ internal static class FilledCopy
     }
 
     public static ExpressionSyntax? OriginalOf(InvocationExpressionSyntax change) => AccessOf(AccessOf(change)?.Expression)
-        is { Name.Identifier.Text: "ToImmutableList" or "ToImmutableDictionary" or "ToImmutableHashSet" } access ? access.Expression : null;
+        is { } access && CollectionCalls.IsConversion(access.Name.Identifier.Text) ? access.Expression : null;
 
     /// <summary>That copy without its conversions: <c>items.Add(item)</c>.</summary>
     public static ExpressionSyntax Shorten(ExpressionSyntax copy, bool isStack)

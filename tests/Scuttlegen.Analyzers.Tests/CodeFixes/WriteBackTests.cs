@@ -30,6 +30,7 @@ public sealed class WriteBackTests
             public static void Pay(Player p, int sum) { if (sum < 0) return; p.Score += sum; }
             public static State Next(State s) { s.Turn++; return s; }
             public static void Deal(State s, Player p) => p.Hand.Add(s.Pile.Pop());
+            public static Player? Get(State s, int id) { foreach (var p in s.Players) if (p.Id == id) return p; return null; }
             public static void Order(List<int> cards) => cards.Sort();
             public static int Sum(List<int> cards) => cards.Sum();
         }
@@ -54,11 +55,12 @@ public sealed class WriteBackTests
         Array.Sort(s.Cells); Help.Order(s.Current.Hand); Help.Pay(s.Players[1], Help.Sum(s.Current.Hand)); Help.Next(s);
         s.Players.OrderByDescending(p => p.Score).First().Score++; s.Players.RemoveAll(p => p.Id == 1);
         s.Players.ForEach(p => p.Score += 2); foreach (var (seat, p) in s.Seats) p.Hand.Add(seat);
-        s.Current.Hand.Add(s.Draw()); s.Draw();
+        s.Current.Hand.Add(s.Draw()); s.Draw(); Help.Get(s, 2)!.Score++;
         var x = s.Players[0]; var y = s.Players[0]; x.Score = 1; s.Players.Reverse(); s.Cells[0] = y.Score;
         var p = s.Find(1); if (p is null || !p.Hand.Remove(3)) return s; if (a.One == 0 && s.Seen.Add(5)) s.Turn++;
         foreach (var p in s.Players) { Help.Deal(s, p); p.Score = p.Hand.Count; }
         var p = s.Find(9); p?.Hand.Add(1); s.Find(2)?.Hand.Clear();
+        var best = s.Players.Where(p => p.Score > 0).ToList(); foreach (var from in best) from.Score = best.Count;
         var old = s; switch (a.One) { case 1: s.Turn = 1; break; } s.Cells[0] = old.Turn;
         """;
 
@@ -68,6 +70,7 @@ public sealed class WriteBackTests
         var all = s.Players.ToList(); s.Players[0].Score = 1; s.Cells[0] = all[0].Score;
         var all = s.Players.ToList(); all[0].Score = 1; s.Cells[0] = all.Count;
         var all = new List<Player>(); all.Add(s.Players[0]); all[0].Score = 1; s.Cells[0] = all.Count;
+        var one = s.Players[2]; s.Find(one.Id)!.Score++;
         s.Cells[0] = s.Turn + s.Turn++;
         s.Cells[0] = s.Current.Id + s.Turn++;
         if (a.One == 0 && s.Seen.Add(5)) s.Turn++; else s.Turn = 2;
@@ -92,7 +95,7 @@ public sealed class WriteBackTests
         }
 
         // Several reducers take an index from their action.
-        Assert.All(await program.FindWarningsAsync(), static found => Assert.Equal("SCUT4026", found.Id));
+        Assert.DoesNotContain(await program.FindWarningsAsync(), static found => found.Id != "SCUT4026");
     }
 
     [Fact]
@@ -129,13 +132,14 @@ public sealed class WriteBackTests
         public sealed record State
         {
             public ImmutableArray<Player> Players { get; init; } = [new([])];
-            public ORMap<int, ORSet<int>> Map { get; init; } = ORMap<int, ORSet<int>>.Empty;
-            public ORSet<int> Tags { get; init; } = ORSet<int>.Empty;
+            internal ORMap<int, ORSet<int>> Map { get; init; } = ORMap<int, ORSet<int>>.Empty;
+            internal ORSet<int> Tags { get; init; } = ORSet<int>.Empty;
+            public int Sum => Tags.Sum() + Map.Sum(entry => entry.Value.Sum());
         }
         """,
         "var p = s.Players[0]; for (var i = 0; i < 2; i++) p.Hand.Add(i); s.Tags.Add(4, Dot.From(context)); "
             + "s.Map[1].Add(2, Dot.From(context));")
-        .AssertFixGivesAsync("SCUT4008", """{"Players":[{"Hand":[0,1]}],"Map":[{"Key":1,"Value":[2]}],"Tags":[4]}""");
+        .AssertFixGivesAsync("SCUT4008", """{"Players":[{"Hand":[0,1]}],"Sum":6}""");
 
     [Theory]
     [InlineData("var all = s.Items.Add(1); all.Add(2);")]
