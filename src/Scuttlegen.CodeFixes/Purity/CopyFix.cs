@@ -14,7 +14,8 @@ namespace Scuttlegen.CodeFixes;
 [Shared]
 public sealed class CopyFix() : DeclarationFix("Scuttlegen.MakeCopy", RuleIds.InputMutated, RuleIds.DroppedResult)
 {
-    private protected override SyntaxToken? NameOf(SyntaxNode finding) => finding.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier;
+    private protected override SyntaxToken? NameOf(SyntaxNode finding) =>
+        finding.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier;
 
     private protected override async Task<Fixed?> FixAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation)
     {

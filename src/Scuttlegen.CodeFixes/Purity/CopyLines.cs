@@ -100,7 +100,8 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
     }
 
     private static IEnumerable<SyntaxNode> UsesOf(ExpressionSyntax variable, SyntaxNode code) =>
-        code.DescendantNodes().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == variable.GetFirstToken().ValueText);
+        code.DescendantNodes().OfType<IdentifierNameSyntax>()
+            .Where(name => name.Identifier.ValueText == variable.GetFirstToken().ValueText);
 
     private static AssignmentExpressionSyntax? AssignmentOf(StatementSyntax statement) =>
         statement.HasAnnotation(IsNew)

@@ -13,7 +13,7 @@ internal static class FilledCopy
     public static NodeEdit? EditOf(
         ExpressionSyntax value, ISymbol member, CollectionCreation creation, SemanticModel model, CancellationToken cancellation)
     {
-        if (!creation.IsImmutable)
+        if (!creation.IsImmutable || CollectionCalls.IsImmutable(creation.Before))
             return null;
 
         // new(state.Counts) { [key] = count }
