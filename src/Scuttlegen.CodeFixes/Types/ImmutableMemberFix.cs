@@ -66,6 +66,10 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
 
         if (edits.Count == 0)
             return null;
+
+        // In these cases, codecs write fields before properties.
+        if (member is IFieldSymbol && Sharing.MembersOf(member.ContainingType).Skip(1).Any())
+            title += " (as a property, it may move in the bytes if 'AllMembers' is set or another project serializes it)";
         string[] names = [member.Name, member.ContainingType.Name];
         var solution = await EditedSolution.TryApplyAsync(document.Project, edits, names, cancellation).ConfigureAwait(false);
         return solution is null ? null : new Fixed(title, solution);
