@@ -15,6 +15,8 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
     {
         ArgumentPolicy.NoCall => $"{context}.{Member}",
         ArgumentPolicy.None => $"{context}.{Member}()",
+        ArgumentPolicy.SortKey => $"OrderBy({(context == "_" ? "item" : "_")} => {context}.{Member}())",
+        ArgumentPolicy.Version7 => $"{context}.{Member}() as version 7",
         _ => $"{context}.{Member}(…)",
     };
 
@@ -24,6 +26,12 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
         if (model.GetSymbolInfo(use, cancellation).Symbol is not { ContainingType: { } type } symbol)
             return null;
         var name = type.ToDisplayString() + "." + symbol.Name;
+        if (type.Name == nameof(Random) && use is InvocationExpressionSyntax draw
+            && new RandomSeed(model.Compilation, cancellation).IsSetFor(draw.Expression))
+        {
+            return null;
+        }
+
         return symbol switch
         {
             IPropertySymbol => ForProperty(use, name),
@@ -45,9 +53,35 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
             ArgumentPolicy.Keep => SyntaxFactory.InvocationExpression(replaced, arguments),
             ArgumentPolicy.Unname => SyntaxFactory.InvocationExpression(replaced, arguments.ReplaceNodes(list, static (_, argument) => argument.WithNameColon(null))),
             ArgumentPolicy.FromZero => SyntaxFactory.ParseExpression($"{context}.{Member}(0, {(list.Count == 0 ? "long.MaxValue" : list[0].Expression.ToString())})"),
+            ArgumentPolicy.SortKey => Shuffled((InvocationExpressionSyntax)rewritten, context),
+            ArgumentPolicy.Version7 => Version7((InvocationExpressionSyntax)rewritten, context),
             _ => replaced,
         };
         return replaced.WithTriviaFrom(rewritten);
+    }
+
+    private ExpressionSyntax Shuffled(InvocationExpressionSyntax call, string context)
+    {
+        var access = (MemberAccessExpressionSyntax)call.Expression;
+        var sorted = $"{access.Expression.ToFullString()}{access.OperatorToken.ToFullString()}{Preview(context)}";
+
+        // A 'var' must keep its type.
+        var isReadAtOnce = Node.Parent is MemberAccessExpressionSyntax or SpreadElementSyntax or CommonForEachStatementSyntax;
+        return SyntaxFactory.ParseExpression(isReadAtOnce ? sorted : sorted + ".AsEnumerable()");
+    }
+
+    // RFC 9562, section 5.7: 12 hex digits of time, the version, and the rest as in version 4.
+    private ExpressionSyntax Version7(InvocationExpressionSyntax call, string context)
+    {
+        var type = (call.Expression as MemberAccessExpressionSyntax)?.Expression.ToString() ?? "System.Guid";
+        var time = call.ArgumentList.Arguments.FirstOrDefault()?.Expression switch
+        {
+            null => $"{context}.Timestamp",
+            var given when given is IdentifierNameSyntax or MemberAccessExpressionSyntax => given.ToString(),
+            var given => $"({given})",
+        };
+        return SyntaxFactory.ParseExpression(
+            $"new {type}($\"{{{time}.ToUnixTimeMilliseconds():x12}}7\" + {context}.{Member}().ToString(\"N\")[13..])");
     }
 
     private static Replacement? ForProperty(ExpressionSyntax use, string name) => name switch
@@ -60,13 +94,25 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
 
     private static Replacement? ForCall(InvocationExpressionSyntax call, IMethodSymbol method, string name, SemanticModel model)
     {
+        if (name == "System.Linq.Enumerable.Shuffle")
+        {
+            var isPlain = method.ReducedFrom is not null && call.Expression is MemberAccessExpressionSyntax { Name: IdentifierNameSyntax };
+            var isUsed = call.Parent is not ExpressionStatementSyntax;
+            return isPlain && isUsed && !call.GetFirstToken().GetPreviousToken().Parent.IsKind(SyntaxKind.ConditionalAccessExpression)
+                ? new(call, "NextUInt64", ArgumentPolicy.SortKey)
+                : null;
+        }
+
         // Going, the receiver must not take anything with it but a generator.
         if (!method.IsStatic && !IsDisposable(call.Expression))
             return null;
         return (name, method.Parameters.Length, method.IsGenericMethod) switch
         {
             ("System.TimeProvider.GetUtcNow" or "System.TimeProvider.GetLocalNow", 0, false) => new(call, "Timestamp", ArgumentPolicy.NoCall),
-            ("System.Guid.NewGuid" or "System.Guid.CreateVersion7", _, false) => new(call, "NewGuid", ArgumentPolicy.None),
+            ("System.Guid.NewGuid", _, false) => new(call, "NewGuid", ArgumentPolicy.None),
+            ("System.Guid.CreateVersion7", _, false)
+                when call.ArgumentList.Arguments.All(time => model.GetTypeInfo(time.Expression).Type?.Name == nameof(DateTimeOffset))
+                => new(call, "NewGuid", ArgumentPolicy.Version7),
             ("System.Random.Next", _, false) => new(call, "Next", ArgumentPolicy.Keep),
             ("System.Random.NextDouble", 0, false) => new(call, "NextDouble", ArgumentPolicy.Keep),
             ("System.Random.NextInt64", 2, false) => new(call, "NextInt64", ArgumentPolicy.Keep),
@@ -117,4 +163,10 @@ internal enum ArgumentPolicy
 
     /// <summary>The replacement wants the lower bound spelled out.</summary>
     FromZero,
+
+    /// <summary>The receiver stays, and is sorted by drawn keys.</summary>
+    SortKey,
+
+    /// <summary>The given time, or else that of the update, becomes the start of the drawn id.</summary>
+    Version7,
 }

@@ -68,7 +68,7 @@ internal sealed record DrawnMember(string Name, ExpressionSyntax Value, Replacem
         var model = compilation.GetSemanticModel(reference.SyntaxTree);
         for (var part = value; part is not null; part = ReceiverOf(part))
         {
-            if (Replacement.For(part, model, cancellation) is { } way)
+            if (Replacement.For(part, model, cancellation) is { Arguments: not ArgumentPolicy.SortKey } way)
                 return new DrawnMember(declaration.Identifier.Text, value, way);
         }
 

@@ -16,7 +16,7 @@ internal static class ActionMark
         if (type is not INamedTypeSymbol { Arity: 0, IsAbstract: false, IsStatic: false, DeclaringSyntaxReferences: [var reference, ..] } action
             || action.TypeKind is not (TypeKind.Class or TypeKind.Struct)
             || !SymbolEqualityComparer.Default.Equals(action.ContainingAssembly, model.Compilation.Assembly)
-            || action.GetAttributes().Any(IsActionAttribute)
+            || IsAction(action)
             || reference.GetSyntax(cancellation) is not TypeDeclarationSyntax declaration)
         {
             yield break;
@@ -56,6 +56,8 @@ internal static class ActionMark
         var kept = parts.Where((_, index) => differing.Contains(index) || index == parts.Length - 1);
         return others.Count == 0 ? null : string.Join(".", kept);
     }
+
+    public static bool IsAction(ITypeSymbol type) => type.GetAttributes().Any(IsActionAttribute);
 
     private static bool IsActionAttribute(AttributeData data) =>
         data.AttributeClass is { Name: "GossipActionAttribute" or "LocalActionAttribute", ContainingNamespace.Name: "Scuttlegen" };

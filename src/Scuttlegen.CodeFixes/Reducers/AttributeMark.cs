@@ -11,10 +11,15 @@ internal static class AttributeMark
 
     /// <summary>The declaration with the attribute before its others. A text becomes its argument.</summary>
     public static T Add<T>(T declaration, string attribute, string? text = null)
+        where T : MemberDeclarationSyntax =>
+        AddWithArguments(declaration, attribute, text is null ? null : $"({SyntaxFactory.Literal(text)})");
+
+    /// <summary>The declaration with the attribute before its others. The code of the arguments includes their parentheses.</summary>
+    public static T AddWithArguments<T>(T declaration, string attribute, string? code)
         where T : MemberDeclarationSyntax
     {
         var leading = declaration.GetLeadingTrivia();
-        var arguments = text is null ? null : SyntaxFactory.ParseAttributeArgumentList($"({SyntaxFactory.Literal(text)})");
+        var arguments = code is null ? null : SyntaxFactory.ParseAttributeArgumentList(code);
         var list = SyntaxFactory.AttributeList([SyntaxFactory.Attribute(SyntaxFactory.ParseName(Short(attribute)), arguments)])
             .WithLeadingTrivia(leading)
             .WithTrailingTrivia(Layout.NewLineOf(declaration), Layout.IndentationOf(declaration));

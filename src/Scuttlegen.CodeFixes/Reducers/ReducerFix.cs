@@ -6,35 +6,57 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>Mends what keeps a marked method from being a reducer: it is not static, or its action is not marked.</summary>
+/// <summary>Corrects the signature of a reducer, guard or hook: its modifiers, the order of its parameters, an unmarked action.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(ReducerFix))]
 [Shared]
-public sealed class ReducerFix() : SinkFix(InvalidReducer)
+public sealed class ReducerFix() : SinkFix("SCUT0005", "SCUT0017", "SCUT0018", "SCUT0019", "SCUT0022", "SCUT0026", "SCUT0029")
 {
-    private const string InvalidReducer = "SCUT0005";
-
     private protected override Location PlaceOf(Diagnostic diagnostic) => diagnostic.Location;
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
-        if (sink.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method
-            || model.GetDeclaredSymbol(method, cancellation) is not { } symbol)
-        {
+        if (sink is LocalFunctionStatementSyntax || sink.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method)
             yield break;
-        }
+        if (model.GetDeclaredSymbol(method, cancellation) is not { } symbol)
+            yield break;
 
-        if (!symbol.IsStatic && !ReducerForm.UsesInstance(method, model, cancellation))
+        if (CorrectModifiers(method, symbol, model, cancellation) is { } modifiers)
+            yield return modifiers with { MustCompile = [symbol.Name] };
+        if (!ContextRoute.GetsContext(symbol))
+            yield break;
+
+        if (ParameterOrder.Correct(method, symbol, model.Compilation, cancellation) is { } order)
         {
-            var edit = ReducerForm.MakeStatic(method);
-            yield return new Offer($"Make '{symbol.Name}' static", "Scuttlegen.MakeStatic", [edit]) { MustCompile = [symbol.Name] };
+            yield return order;
         }
-
-        if (sink.FirstAncestorOrSelf<ParameterSyntax>() is { } parameter
-            && model.GetDeclaredSymbol(parameter, cancellation) is { Ordinal: 1, Type: var action })
+        else if (sink is ParameterSyntax parameter
+            && model.GetDeclaredSymbol(parameter, cancellation) is { Ordinal: 1, Type: var action }
+            && !ParameterOrder.IsState(action, symbol, model.Compilation))
         {
             var edits = ActionMark.EditsFor(action, model, cancellation).ToList();
             if (edits.Count > 0)
                 yield return new Offer($"Make '{action.Name}' a gossiped action", "Scuttlegen.MarkAction", [.. edits]);
         }
+    }
+
+    private static Offer? CorrectModifiers(
+        MethodDeclarationSyntax method, IMethodSymbol symbol, SemanticModel model, CancellationToken cancellation)
+    {
+        const string Key = "Scuttlegen.MethodModifiers";
+
+        // The store calls a migration from its own class.
+        var isMigration = symbol.GetAttributes().Any(static data => data.AttributeClass?.Name == "StateMigrationAttribute");
+        List<NodeEdit> widened = isMigration ? [] : [.. Visibility.MakeInternal(symbol, cancellation)];
+        if (symbol.IsStatic)
+            return widened.Count == 0 ? null : new Offer($"Make '{symbol.Name}' accessible", Key, [.. widened]);
+        if (ReducerForm.UsesInstance(method, model, cancellation))
+            return null;
+
+        var makeStatic = ReducerForm.MakeStatic(method);
+        if (widened.Count == 0)
+            return new Offer($"Make '{symbol.Name}' static", Key, [makeStatic]);
+
+        var both = NodeEdit.Of(method, old => makeStatic.Change(Visibility.AtLeastInternal(old, symbol)));
+        return new Offer($"Make '{symbol.Name}' static and accessible", Key, [both, .. widened]);
     }
 }

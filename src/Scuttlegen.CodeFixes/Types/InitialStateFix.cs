@@ -18,8 +18,21 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
         if (sink.FirstAncestorOrSelf<TypeDeclarationSyntax>() is not { } store
-            || StateOf(model.GetDeclaredSymbol(store, cancellation)) is not { } state)
+            || StoreSymbols.StateOf(model.GetDeclaredSymbol(store, cancellation)) is not INamedTypeSymbol state)
         {
+            yield break;
+        }
+
+        var unusable = PartsOf(state).Prepend(state)
+            .SelectMany(static part => part.GetMembers("Initial"))
+            .Where(static member => HasOwnType(member) && (!member.IsStatic || Visibility.IsHidden(member)))
+            .SelectMany(member => Declarations.Of(member, cancellation))
+            .Select(static member => NodeEdit.Of(member, AsPublicStatic))
+            .ToList();
+        if (unusable.Count > 0)
+        {
+            yield return new Offer("Make 'Initial' public and static", "Scuttlegen.AddInitial", [.. unusable])
+                { MustCompile = ["Initial"] };
             yield break;
         }
 
@@ -64,9 +77,14 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
         && !type.InstanceConstructors.Any(static constructor =>
             constructor is { Parameters.IsEmpty: true, DeclaredAccessibility: Accessibility.Public or Accessibility.Internal });
 
-    private static INamedTypeSymbol? StateOf(INamedTypeSymbol? store) => store?.GetAttributes()
-        .FirstOrDefault(static data => data.AttributeClass is { Name: "GossipStoreAttribute", ContainingNamespace.Name: "Scuttlegen" })?
-        .ConstructorArguments.FirstOrDefault().Value as INamedTypeSymbol;
+    private static bool HasOwnType(ISymbol member) =>
+        SymbolEqualityComparer.Default.Equals((member as IPropertySymbol)?.Type ?? (member as IFieldSymbol)?.Type, member.ContainingType);
+
+    private static MemberDeclarationSyntax AsPublicStatic(MemberDeclarationSyntax member)
+    {
+        var modifiers = Modifiers.Of(member).Prepend(SyntaxKind.StaticKeyword).Distinct();
+        return Visibility.Set(Modifiers.Replaced(member, modifiers), SyntaxKind.PublicKeyword);
+    }
 
     internal static TypeDeclarationSyntax WithFirstMember(TypeDeclarationSyntax type, string declaration)
     {

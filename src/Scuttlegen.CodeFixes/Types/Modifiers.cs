@@ -4,9 +4,26 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>Adds modifiers to types; comments and attributes stay where they are.</summary>
+/// <summary>Changes the modifiers of declarations; comments and attributes stay where they are.</summary>
 internal static class Modifiers
 {
+    public static IEnumerable<SyntaxKind> Of(MemberDeclarationSyntax declaration) =>
+        declaration.Modifiers.Select(static modifier => modifier.Kind());
+
+    /// <summary>The declaration with these modifiers in place of its own.</summary>
+    public static T Replaced<T>(T old, IEnumerable<SyntaxKind> modifiers)
+        where T : MemberDeclarationSyntax
+    {
+        var first = AfterAttributes(old);
+        var tokens = modifiers.Select(static kind => SyntaxFactory.Token(default, kind, [SyntaxFactory.Space]));
+        var changed = (T)old.ReplaceToken(first, first.WithLeadingTrivia()).WithModifiers([.. tokens]);
+        var start = AfterAttributes(changed);
+        return changed.ReplaceToken(start, start.WithLeadingTrivia(first.LeadingTrivia));
+
+        static SyntaxToken AfterAttributes(T member) =>
+            member.AttributeLists.LastOrDefault()?.GetLastToken().GetNextToken() ?? member.GetFirstToken();
+    }
+
     /// <summary>The change that adds <paramref name="modifier"/> to a type.</summary>
     public static NodeEdit Add(TypeDeclarationSyntax type, SyntaxKind modifier) => NodeEdit.Of(type, old => Added(old, modifier));
 

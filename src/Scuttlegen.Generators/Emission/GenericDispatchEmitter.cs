@@ -10,6 +10,7 @@ internal static class GenericDispatchEmitter
 {
     private const string Action = "TAction";
     private const string Calls = "GossipCalls";
+    private const string Unmet = "SupportedAction";
     private const string Compiler = "global::System.Runtime.CompilerServices";
 
     // In the caller, the action's type is known, so its index becomes a constant.
@@ -80,7 +81,36 @@ internal static class GenericDispatchEmitter
                     + $"{method.Arguments.Replace(", out _", "")});");
         }
 
+        EmitSignatures(writer, binding);
         return writer.Close().ToString();
+    }
+
+    /// <summary>
+    /// An editor hides an extension method of an interface that the store implements more than once. It shows these twins instead.
+    /// No action meets their constraint, so they take no call from another method.
+    /// </summary>
+    private static void EmitSignatures(IndentedWriter writer, StoreBinding binding)
+    {
+        var kinds = KindsOf(binding).ToLookup(DispatchMethods.ModeOf);
+        var hidden = MethodsOf(binding)
+            .Where(pair => kinds[pair.Mode].Count() > 1)
+            .GroupBy(static pair => pair.Method.Name + pair.Method.Parameters, static (_, same) => same.First().Method)
+            .ToList();
+        if (hidden.Count == 0) return;
+
+        foreach (var method in hidden)
+        {
+            writer.Line()
+                .Line(method.Documentation)
+                .Line("/// <param name=\"store\">The store.</param>")
+                .Line($"public static {method.Result} {method.Name}<{Action}>(this {binding.Store.Type} store, {method.Parameters})")
+                .Line($"    where {Action} : {Unmet} => throw new global::System.Diagnostics.UnreachableException();");
+        }
+
+        writer.Line()
+            .Line("/// <summary>No action derives from this class. Methods that require it only show their signature in editors.</summary>")
+            .Line(Boilerplate.Hidden)
+            .Line($"public abstract class {Unmet} {{ private {Unmet}() {{ }} }}");
     }
 
     private static IEnumerable<KindBinding> KindsOf(StoreBinding binding) =>

@@ -43,7 +43,7 @@ internal static class GuardExtractor
         };
     }
 
-    private static bool IsReason(ITypeSymbol type) => type.IsReferenceType
+    public static bool IsReason(ITypeSymbol type) => type.IsReferenceType
         && (Attributes.Find(type, Attributes.Reason) is not null
             || type.AllInterfaces.Append(type).Any(static contract => contract.Is(Attributes.Namespace + ".Sync", "IReason")));
 

@@ -41,4 +41,6 @@ internal static partial class RuleIds
     public const string StateWithoutCanonicalForm = "SCUT4001";
     public const string UnsupportedCrdtState = "SCUT4011";
     public const string UnsupportedCrdtMember = "SCUT4012";
+    public const string UnreducedDispatch = "SCUT0047";
+    public const string UnmarkedMethod = "SCUT0049";
 }

@@ -37,8 +37,9 @@ public sealed class AllFixesTests
     private static readonly string[] NeedMore =
     [
         nameof(DeclareCodecFix), nameof(DrawsAsFix), nameof(EnumNumbersFix), nameof(GenericDispatchFix), nameof(FluxorReducerFix),
-        nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(JsonUnionFix), nameof(InitAccessorFix),
-        nameof(ChainedChangeFix),
+        nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(UnionFix), nameof(InitAccessorFix),
+        nameof(ChainedChangeFix), nameof(CreateDeclarationFix), nameof(UnmarkedMethodFix), nameof(TypeFormFix), nameof(StateRecordFix),
+        nameof(ListShuffleFix),
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

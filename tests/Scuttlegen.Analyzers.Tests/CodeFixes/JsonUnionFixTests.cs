@@ -28,7 +28,7 @@ public sealed class JsonUnionFixTests
 
     [Fact]
     public Task The_union_is_written_once_beside_the_attributes_for_json() => Fixing.BecomesAsync(
-        new JsonUnionFix(),
+        new UnionFix(),
         """
         using System.Text.Json.Serialization;
         using Scuttlegen;
@@ -105,7 +105,7 @@ public sealed class JsonUnionFixTests
         var library = Add(workspace.CurrentSolution, "Domain", domain, hasRuntime ? Programs.References : Net100.References.All);
         var project = Add(library.Solution, "Application", application, Programs.References).AddProjectReference(new(library.Id));
 
-        var (fix, offers) = (new JsonUnionFix(), new List<CodeAction>());
+        var (fix, offers) = (new UnionFix(), new List<CodeAction>());
         var refusal = (await BuildAsync(project)).First(found => fix.FixableDiagnosticIds.Contains(found.Id));
         await fix.RegisterCodeFixesAsync(new(project.Documents.Single(), refusal, (offer, _) => offers.Add(offer), Cancellation));
         if (offers.Count == 0) return null;

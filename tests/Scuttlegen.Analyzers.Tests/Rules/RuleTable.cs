@@ -186,7 +186,7 @@ public sealed class RuleTable
         private static readonly HashSet<string> Reminders =
         [
             "SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared,
-            RuleIds.CheckedMethod, "SCUT3030",
+            RuleIds.CheckedMethod, "SCUT3030", "SCUT0049",
         ];
 
         public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)

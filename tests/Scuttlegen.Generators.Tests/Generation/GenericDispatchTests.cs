@@ -1,3 +1,6 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Generators.Tests.Support;
 
 namespace Scuttlegen.Generators.Tests.Generation;
@@ -66,6 +69,7 @@ public sealed class GenericDispatchTests
             store.Dispatch([new App.Added(1)]);
             store.Dispatch(state => [new App.Added(1), new App.Added(1)]);
             store.Dispatch(Make);
+            store.Dispatch<App.Pointed>(new App.Pointed(0));
             _ = new[] { new App.Added(2) }.Select(store.Dispatch).ToList();
             store.Dispatch(new App.Pointed(3));
             store.Dispatch(state => new App.Pointed(state.Cursor.At + 1));
@@ -91,6 +95,34 @@ public sealed class GenericDispatchTests
         var build = await BuildWith(string.Join('\n', calls));
         Assert.All(build.Findings, static found => Assert.Equal("Source.cs", found.Location.SourceTree!.FilePath));
         Assert.Equal(calls.Length, build.Findings.DistinctBy(static found => found.Location.GetLineSpan().StartLinePosition.Line).Count());
+    }
+
+    [Theory]
+    [InlineData("store.Dispatch", 1)]
+    [InlineData("store.DispatchAsync", 1)]
+    [InlineData("store.CanDispatch", 2)]
+    public void Signature_help_has_the_methods_for_one_action(string method, int count)
+    {
+        var source = "using System; using System.Threading.Tasks; using Scuttlegen;" + Program.Replace("CALLS", method + "();");
+        var compilation = GeneratorRun.Run(GeneratorRun.Compile(source)).Output;
+        var cancellation = TestContext.Current.CancellationToken;
+        var called = compilation.SyntaxTrees.SelectMany(tree => tree.GetRoot(cancellation).DescendantNodes())
+            .OfType<MemberAccessExpressionSyntax>()
+            .First(access => access.ToString() == method);
+
+        // Editors list the member group.
+        var shown = compilation.GetSemanticModel(called.SyntaxTree).GetMemberGroup(called, cancellation).Cast<IMethodSymbol>();
+        Assert.Equal(count, shown.Count(static one => one.Parameters[0] is { Name: "action", Type: ITypeParameterSymbol }));
+    }
+
+    [Fact]
+    public async Task An_extension_method_of_the_user_keeps_its_calls()
+    {
+        var build = await Build.Of(Program.Replace("CALLS", "store.Dispatch(new App.Foreign());") + """
+            static class Own { public static void Dispatch(this Store<App.S> store, App.Foreign _) => ((App.TheStore)store).AddOne(); }
+            """);
+        Assert.True(build.Findings.IsEmpty, string.Join('\n', build.Findings));
+        Assert.Equal("1 0 0 0", await build.Run());
     }
 
     [Theory]

@@ -1,9 +1,10 @@
 using Microsoft.CodeAnalysis;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>Finds the base types whose cases are listed for System.Text.Json, and which have no wire form yet.</summary>
-internal static class JsonHierarchies
+/// <summary>Finds the base types that have no wire form yet, and their cases.</summary>
+internal static class Hierarchies
 {
     private const string Derived = "System.Text.Json.Serialization.JsonDerivedTypeAttribute";
     private const string Union = "Scuttlegen.GossipUnionAttribute";
@@ -37,26 +38,32 @@ internal static class JsonHierarchies
 
             // A concrete base type has a wire form already, which released actions may use. The fields include those of properties.
             if (!type.IsAbstract) return WithBases(type).SelectMany(static part => part.GetMembers()).Where(IsInstanceField);
-            if (Find(type, Union).FirstOrDefault() is { } union) return TypesIn(union).Concat(ClosedCases(type));
 
             var cases = CasesOf(type);
-            var isUnionHere = ClosedCases(type).Count > 0 && cases.TrueForAll(static @case => @case.IsSealed)
-                && SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly);
-            if (ListOf(type).Any() && cases.Count > 0 && !isUnionHere) found.Add(type);
+            var isUnion = HasFixedCases(type, compilation) && cases.TrueForAll(static @case => @case.IsSealed);
+            if (cases.Count > 0 && !isUnion) found.Add(type);
             return cases;
         }
     }
 
-    public static IEnumerable<AttributeData> ListOf(INamedTypeSymbol type) => Find(type, Derived);
+    private static IEnumerable<AttributeData> ListOf(INamedTypeSymbol type) => Find(type, Derived);
+
+    public static AttributeData? MarkOf(INamedTypeSymbol type) => Find(type, Union).FirstOrDefault();
+
+    /// <summary>Whether the generator knows the cases: <c>[GossipUnion]</c> lists them, or a closed type of the project has them.</summary>
+    public static bool HasFixedCases(INamedTypeSymbol type, Compilation compilation) => Find(type, Union).SelectMany(TypesIn).Any()
+        || (ClosedCases(type).Count > 0 && SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly));
 
     /// <summary>The concrete cases in the listed order. An abstract one stands for those that it lists itself.</summary>
     public static List<INamedTypeSymbol> CasesOf(INamedTypeSymbol union)
     {
+        if (Find(union, Union).SelectMany(TypesIn).ToList() is { Count: > 0 } listed) return listed;
+
         // A closed type is a union in its own project, and must keep the indices that it has there.
         var cases = ClosedCases(union);
         var seen = new HashSet<INamedTypeSymbol>(cases, SymbolEqualityComparer.Default);
         Collect(union);
-        return cases;
+        return cases.Count > 0 ? cases : [.. DerivedFrom(union)];
 
         void Collect(INamedTypeSymbol parent)
         {
@@ -67,6 +74,12 @@ internal static class JsonHierarchies
             }
         }
     }
+
+    private static IEnumerable<INamedTypeSymbol> DerivedFrom(INamedTypeSymbol union) => StateTypes
+        .TypesIn(union.ContainingAssembly.GlobalNamespace)
+        .Where(type => !type.IsAbstract && WithBases(type).Concat(type.AllInterfaces).Contains(union, SymbolEqualityComparer.Default))
+        .OrderBy(static type => type.Locations[0].SourceTree?.FilePath, StringComparer.Ordinal)
+        .ThenBy(static type => type.Locations[0].SourceSpan.Start);
 
     private static List<INamedTypeSymbol> ClosedCases(INamedTypeSymbol union)
     {

@@ -6,26 +6,28 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>Writes <c>[GossipUnion]</c> with the cases that <c>[JsonDerivedType]</c> lists, and seals them.</summary>
-[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(JsonUnionFix))]
+/// <summary>Lists the cases of a union and seals them: those of <c>[JsonDerivedType]</c>, or else all derived types.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(UnionFix))]
 [Shared]
-public sealed class JsonUnionFix() : SinkFix("SCUT3001", "SCUT3005", "SCUT4001")
+public sealed class UnionFix() : SinkFix("SCUT3001", "SCUT3005", "SCUT4001")
 {
     private protected override Location PlaceOf(Diagnostic diagnostic) => diagnostic.Location;
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
         var reported = sink.AncestorsAndSelf().Select(node => model.GetDeclaredSymbol(node, cancellation)).OfType<ISymbol>();
-        var unions = JsonHierarchies.Below(reported.FirstOrDefault(), model.Compilation);
-        var cases = unions.SelectMany(JsonHierarchies.CasesOf).ToList();
+        var unions = Hierarchies.Below(reported.FirstOrDefault(), model.Compilation);
+        var cases = unions.SelectMany(Hierarchies.CasesOf).ToList();
         if (unions.Count == 0 || unions.Concat(cases).Any(static type => type.IsGenericType)) yield break;
 
-        var edits = unions.Select(union => Mark(union, model.Compilation, cancellation))
+        var unlisted = unions.FindAll(union => !Hierarchies.HasFixedCases(union, model.Compilation));
+        var edits = unlisted.Select(union => Mark(union, model.Compilation, cancellation))
             .Concat(cases.Where(static type => !type.IsSealed).SelectMany(type => Seal(type, cancellation))).ToList();
         if (edits.Contains(null)) yield break;
 
         var names = string.Join(", ", unions.Select(static union => $"'{union.Name}'"));
-        yield return new Offer($"Add [GossipUnion] with the JSON cases to {names}", "Scuttlegen.JsonUnion", [.. edits.OfType<NodeEdit>()])
+        var title = unlisted.Count > 0 ? $"List the cases of {names} in [GossipUnion]" : $"Seal the cases of {names}";
+        yield return new Offer(title, "Scuttlegen.Union", [.. edits.OfType<NodeEdit>()])
         {
             MustCompile = [.. cases.Select(static type => type.Name)],
         };
@@ -34,22 +36,18 @@ public sealed class JsonUnionFix() : SinkFix("SCUT3001", "SCUT3005", "SCUT4001")
     /// <returns><see langword="null"/> if the solution does not have the type's source.</returns>
     private static NodeEdit? Mark(INamedTypeSymbol union, Compilation compilation, CancellationToken cancellation)
     {
-        var last = JsonHierarchies.ListOf(union).Last().ApplicationSyntaxReference?.GetSyntax(cancellation);
-        var owner = compilation.References.OfType<CompilationReference>().Select(static project => project.Compilation).Prepend(compilation)
-            .FirstOrDefault(project => last is not null && project.ContainsSyntaxTree(last.SyntaxTree));
-        if (last?.Parent is not AttributeListSyntax { Parent: TypeDeclarationSyntax declaration } || owner is null) return null;
+        if (Declarations.Of(union, cancellation).FirstOrDefault() is not TypeDeclarationSyntax declaration) return null;
+        if (Declarations.ModelOf(declaration, compilation) is not { } model) return null;
 
-        var model = owner.GetSemanticModel(declaration.SyntaxTree);
-        var attribute = TypeReference.At(declaration.SpanStart, "Scuttlegen", "GossipUnionAttribute", model);
-        var cases = JsonHierarchies.CasesOf(model.GetDeclaredSymbol(declaration, cancellation)!)
-            .Select(type => $"typeof({type.ToMinimalDisplayString(model, last.SpanStart)})");
-        var arguments = SyntaxFactory.ParseAttributeArgumentList($"({string.Join(", ", cases)})");
-        return NodeEdit.Of(declaration, old =>
-        {
-            var marked = AttributeMark.Add(old, attribute.Name);
-            var bare = marked.AttributeLists[0].Attributes[0];
-            return marked.ReplaceNode(bare, bare.WithArgumentList(arguments));
-        }).With(attribute);
+        var position = declaration.SpanStart;
+        var cases = Hierarchies.CasesOf(model.GetDeclaredSymbol(declaration, cancellation)!)
+            .Select(type => $"typeof({type.ToMinimalDisplayString(model, position)})");
+        var arguments = $"({string.Join(", ", cases)})";
+        if (Hierarchies.MarkOf(union)?.ApplicationSyntaxReference?.GetSyntax(cancellation) is AttributeSyntax empty)
+            return NodeEdit.Of(empty, old => old.WithArgumentList(SyntaxFactory.ParseAttributeArgumentList(arguments)));
+
+        var attribute = TypeReference.At(position, "Scuttlegen", "GossipUnionAttribute", model);
+        return NodeEdit.Of(declaration, old => AttributeMark.AddWithArguments(old, attribute.Name, arguments)).With(attribute);
     }
 
     /// <summary>A sealed type may declare neither virtual nor protected members.</summary>
