@@ -56,4 +56,51 @@ public static class StockStoreDispatch2A0CDF1E
     [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
     public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(this global::Shop.StockStore.IDispatchesGossiped<TAction> store, global::System.Func<global::Shop.Stock, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
         where TAction : notnull => global::Shop.StockStore.GossipCalls.DispatchAsyncGossiped<TAction>((global::Shop.StockStore)(object)store, prepare, cancellationToken);
+
+    /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
+    /// <param name="action">The action.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <param name="store">The store.</param>
+    public static global::Scuttlegen.Stamp Dispatch<TAction>(this global::Shop.StockStore store, TAction action)
+        where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
+
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="store">The store.</param>
+    public static bool CanDispatch<TAction>(this global::Shop.StockStore store, TAction action)
+        where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
+
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
+    /// <param name="store">The store.</param>
+    public static bool CanDispatch<TAction>(this global::Shop.StockStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+        where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
+
+    /// <summary>Applies an action to the state at once. Completes when it is stored, before any other peer can see it.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <param name="store">The store.</param>
+    public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(this global::Shop.StockStore store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
+
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
+    /// <param name="prepare">Makes the action from the current state.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <param name="store">The store.</param>
+    public static global::Scuttlegen.Stamp Dispatch<TAction>(this global::Shop.StockStore store, global::System.Func<global::Shop.Stock, TAction> prepare)
+        where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
+
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
+    /// <param name="prepare">Makes the action from the current state.</param>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <param name="store">The store.</param>
+    public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(this global::Shop.StockStore store, global::System.Func<global::Shop.Stock, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
+
+    /// <summary>No action derives from this class. Methods that require it only show their signature in editors.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public abstract class SupportedAction { private SupportedAction() { } }
 }
