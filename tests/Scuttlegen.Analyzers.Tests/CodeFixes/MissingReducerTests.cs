@@ -1,5 +1,8 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Diagnostics;
 using Scuttlegen.Analyzers.Tests.Testing;
+using Scuttlegen.Generators.Usage;
 using Xunit;
 
 namespace Scuttlegen.Analyzers.Tests.CodeFixes;
@@ -86,6 +89,17 @@ public sealed class MissingReducerTests
         await program.EditAsync(text => text.Replace("throw new NotImplementedException()", $"state with {{ {member} = 7 }}"));
         Assert.DoesNotContain(await program.FindAsync(), static one => one.Severity == DiagnosticSeverity.Error);
         Assert.Equal("7", await program.RunAsync());
+    }
+
+    [Fact]
+    public async Task A_reducer_that_the_generator_has_not_seen_is_not_reported_as_missing()
+    {
+        const string Source = Types + "partial class GameStore { void Call() { Dispatch(new Up()); Dispatch(new Reset()); } }";
+        var cancel = TestContext.Current.CancellationToken;
+        var tree = CSharpSyntaxTree.ParseText(Source, Programs.ParseOptions, cancellationToken: cancel);
+        var analysis = Programs.Compile().AddSyntaxTrees(tree).WithAnalyzers([new UnreducedDispatchAnalyzer()]);
+        var found = Assert.Single(await analysis.GetAnalyzerDiagnosticsAsync(cancel));
+        Assert.Contains("'Reset'", found.GetMessage(null), StringComparison.Ordinal);
     }
 
     [Fact]
