@@ -36,7 +36,7 @@ public sealed class LateDeclarationAnalyzer : DiagnosticAnalyzer
         if (SeenEmitter.Read(context.Compilation, context.CancellationToken) is not { } seen) return;
 
         // Only a project with findings pays for reading its declarations again.
-        var recorded = new GeneratorView(seen, ValidActions: []);
+        var recorded = new GeneratorView(seen, ValidTypes: []);
         if (Find(context, recorded).Count == 0) return;
         Find(context, recorded.WithUnsavedEdits(context.Compilation, context.CancellationToken)).ForEach(context.ReportDiagnostic);
     }

@@ -6,8 +6,8 @@ namespace Scuttlegen.Generators.Binding;
 
 /// <summary>What the generator sees of a compilation.</summary>
 /// <param name="Seen">The declarations, by their names.</param>
-/// <param name="ValidActions">Actions that get a codec when the generator runs again.</param>
-internal sealed record GeneratorView(IReadOnlyDictionary<string, SeenDeclaration> Seen, HashSet<string> ValidActions)
+/// <param name="ValidTypes">Actions that get a codec, and stores that get an initial state, when the generator runs again.</param>
+internal sealed record GeneratorView(IReadOnlyDictionary<string, SeenDeclaration> Seen, HashSet<string> ValidTypes)
 {
     // The compiler gives a generated file the path root/assembly/generator/name.
     private const int PartsBelowRoot = 3;
@@ -28,7 +28,8 @@ internal sealed record GeneratorView(IReadOnlyDictionary<string, SeenDeclaration
         var seen = Seen.Values.Concat(SeenModel.Join(declared.Seen).Declarations)
             .GroupBy(static declaration => declaration.Name, StringComparer.Ordinal)
             .ToDictionary(static same => same.Key, static same => same.Aggregate(Unite), StringComparer.Ordinal);
-        return new GeneratorView(seen, [.. declared.Actions.Select(static action => action.Facts.Type)]);
+        var stores = declared.Stores.Where(static store => store.Initial is not null).Select(static store => store.Type);
+        return new GeneratorView(seen, [.. stores, .. declared.Actions.Select(static action => action.Facts.Type)]);
     }
 
     private static bool IsGenerated(string path, List<string> root)

@@ -183,7 +183,7 @@ internal sealed class LateDeclarations(Compilation compilation, GeneratorView vi
     private void CompareParts(INamedTypeSymbol action, AttributeData attribute)
     {
         if (Attributes.Find(action, Attributes.Action) is null || ActionExtractor.HasCodec(action)
-            || view.ValidActions.Contains(TypeNames.InCode(action))
+            || view.ValidTypes.Contains(TypeNames.InCode(action))
             || ActionExtractor.Extract(action, compilation, Problems.Ignored) is null) return;
         foreach (var (type, holder) in DataTypes.Of(action, compilation))
         {
@@ -209,7 +209,8 @@ internal sealed class LateDeclarations(Compilation compilation, GeneratorView vi
     private void CompareInitial(ITypeSymbol state, INamedTypeSymbol store, AttributeData attribute)
     {
         var wasMissing = Outlines.Reasons.DeclaredIn(store)?.Contains(RuleIds.MissingInitialState) == true;
-        if (wasMissing && InitialStates.Find(state, store, compilation) is not null)
+        if (!wasMissing || view.ValidTypes.Contains(TypeNames.InCode(store))) return;
+        if (InitialStates.Find(state, store, compilation) is not null)
             Report(state, LocationOf(store, attribute), $"the initial '{state.Name}'", $"'{store.Name}' cannot open", "declare it by hand");
     }
 

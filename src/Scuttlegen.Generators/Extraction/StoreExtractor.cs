@@ -104,6 +104,7 @@ internal static class StoreExtractor
             return $"it derives from '{TypeNames.Short(parent)}', and its base class is Store<{TypeNames.Short(state)}>; remove the base class";
         if (store.Name is "OpenAsync" or "Dispatch" or "DispatchAsync") return "a method of that name is generated into it; give it another name";
         if (DeclaresConstructor(store)) return "it declares a constructor, and only OpenAsync may create it; remove the constructor";
+        if (SymbolEqualityComparer.Default.Equals(state, store)) return "its typeof names the store itself; name its state there";
         if (!CanBeState(state))
             return $"'{TypeNames.Short(state)}' cannot be a state; name a concrete record, class or struct";
         if (HidesState(store, state))

@@ -13,6 +13,7 @@ internal static class OutlineExtractor
     {
         if (Attributes.Find(store, Attributes.Store) is not { ConstructorArguments: [{ Value: ITypeSymbol state }] }) return null;
         if (store.TypeKind != TypeKind.Class || !IsSeenByOtherFiles(store)) return null;
+        if (SymbolEqualityComparer.Default.Equals(state, store)) return null;
         if (!StoreExtractor.CanBeState(state) || !TypeNames.IsInternal(state)) return null;
 
         var parts = StoreExtractor.NamePartsOf(store);

@@ -165,6 +165,14 @@ public sealed class OutlineTests
     }
 
     [Fact]
+    public async Task A_store_that_names_itself_as_its_state_is_told_so()
+    {
+        var build = await Build.Of("[GossipStore(typeof(Store1))] public sealed partial class Store1;");
+
+        Assert.EndsWith("name its state there", Assert.Single(build.Messages), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Below_level_7_an_unused_store_without_partial_still_builds_without_analyzers()
     {
         var project = new GameProject("public class Guards", "[GossipStore(typeof(Game))] class Unused; public class Guards");

@@ -18,6 +18,8 @@ public sealed class StaleCodeTests
         sealed partial record S(int V) { public static S Initial { get; } = new(0); }
         static class R { [Reducer] public static S Add(S state, A action) => state; }
         [GossipStore(typeof(S))] sealed partial class Store1;
+        sealed record Draft(string Text) { [Reducer] public static Draft Keep(Draft draft, A action) => draft; /* initial */ }
+        [GossipStore(typeof(Draft))] sealed partial class OutlinedStore;
         // more
         """;
 
@@ -26,6 +28,7 @@ public sealed class StaleCodeTests
     [Theory]
     [InlineData("int By", "int By, int More")]
     [InlineData("int V", "int V, int W = 0")]
+    [InlineData("/* initial */", "public static Draft Initial => new(\"\");")]
     [InlineData("S Add", "S Renamed")]
     [InlineData("[GossipAction]", "[GossipAction(\"a\"), DispatchedBy(AccessRole.Owner)]")]
     [InlineData("// more", "[GossipAction] sealed partial record B(Note.Delta Change);")]
