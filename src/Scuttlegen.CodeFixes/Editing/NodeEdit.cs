@@ -14,6 +14,9 @@ internal sealed record NodeEdit(SyntaxNode Node, Func<SyntaxNode, SyntaxNode> Ch
     /// <summary>A change that needs what <paramref name="type"/> needs to be named.</summary>
     public NodeEdit With(in TypeReference type) => type.Using is { } name ? this with { Usings = Usings.Add(name) } : this;
 
+    /// <summary>Removes a node from its list.</summary>
+    public static NodeEdit Removing(SyntaxNode node) => new(node, static _ => null!);
+
     /// <summary>A change of an expression.</summary>
     public static NodeEdit Of<T>(T node, Func<T, SyntaxNode> change)
         where T : SyntaxNode =>

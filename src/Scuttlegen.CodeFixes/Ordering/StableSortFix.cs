@@ -9,7 +9,7 @@ namespace Scuttlegen.CodeFixes;
 
 /// <summary>
 /// <c>list.Sort(comparison)</c> and <c>Array.Sort(array, comparison)</c> become <c>OrderBy</c>, which leaves equal elements in their order. Only for
-/// locals that nobody else can hold when they are sorted: they get another object.
+/// locals that nobody else can hold when they are sorted: they get another object. Immutable lists need no such care.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(StableSortFix))]
 [Shared]
@@ -17,7 +17,7 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
 {
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
-        if (sink is not InvocationExpressionSyntax { Parent: ExpressionStatementSyntax, Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Sort" } access } call
+        if (sink is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Sort" } access } call
             || model.GetSymbolInfo(call, cancellation).Symbol is not IMethodSymbol method)
         {
             yield break;
@@ -27,15 +27,13 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
         var arguments = call.ArgumentList.Arguments;
         var sorted = isArray ? arguments.FirstOrDefault()?.Expression : access.Expression;
         var order = arguments.Skip(isArray ? 1 : 0).ToList();
-        if (sorted is not IdentifierNameSyntax name || order.Count > 1 || arguments.Any(static argument => argument.NameColon is not null)
-            || model.GetSymbolInfo(name, cancellation).Symbol is not ILocalSymbol local
-            || ElementOf(local.Type) is not { } element
-            || (isArray ? method.ContainingType.ToDisplayString() != "System.Array" || method.Arity > 1 : method.ContainingType.Name != "List")
-            || !IsUnshared(local, call, model, cancellation))
-        {
+        if (sorted is null || order.Count > 1 || arguments.Any(static argument => argument.NameColon is not null))
             yield break;
-        }
+        var isImmutable = CollectionCalls.IsImmutable(method.ContainingType);
+        if (isImmutable ? call.Parent is ExpressionStatementSyntax : !SortsOwnLocal(call, sorted, method, model, cancellation))
+            yield break;
 
+        var element = CollectionTypes.ArgumentsOf(model.GetTypeInfo(sorted, cancellation).Type!)[0];
         var by = KindOf(method, isArray ? 1 : 0);
         if (by == SortedBy.SomethingElse || (by == SortedBy.Nothing && element.SpecialType == SpecialType.System_String))
             yield break;
@@ -48,15 +46,29 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
             if (by == SortedBy.Comparison)
                 comparison = SyntaxFactory.ParseExpression($"{comparers.Name}<{elementName}>").Call("Create", comparison!);
             var key = SyntaxFactory.ParseExpression("item => item");
-            var ordered = comparison is null ? name.WithoutTrivia().Call("OrderBy", key) : name.WithoutTrivia().Call("OrderBy", key, comparison);
+            var source = (isArray ? sorted : ((MemberAccessExpressionSyntax)old.Expression).Expression).WithoutTrivia();
+            var ordered = comparison is null ? source.Call("OrderBy", key) : source.Call("OrderBy", key, comparison);
+            if (isImmutable)
+                return ordered.Call("To" + method.ContainingType.Name).WithTriviaFrom(old);
             return SyntaxFactory.AssignmentExpression(
                     SyntaxKind.SimpleAssignmentExpression,
-                    name.WithoutTrivia().WithTrailingTrivia(SyntaxFactory.Space),
+                    source.WithTrailingTrivia(SyntaxFactory.Space),
                     SyntaxFactory.Token(SyntaxKind.EqualsToken).WithTrailingTrivia(SyntaxFactory.Space),
                     ordered.Call(isArray ? "ToArray" : "ToList"))
                 .WithTriviaFrom(old);
         });
+        if (isImmutable)
+            edit = edit.With(CollectionTypes.ReferenceTo(method.ContainingType.Name, call.SpanStart, model));
         yield return new Offer("Sort with 'OrderBy', which is stable", "Scuttlegen.SortStably", [by == SortedBy.Comparison ? edit.With(linq).With(comparers) : edit.With(linq)]);
+    }
+
+    private static bool SortsOwnLocal(
+        InvocationExpressionSyntax call, ExpressionSyntax sorted, IMethodSymbol method, SemanticModel model, CancellationToken cancellation)
+    {
+        if (call.Parent is not ExpressionStatementSyntax || model.GetSymbolInfo(sorted, cancellation).Symbol is not ILocalSymbol local)
+            return false;
+        var isKnown = method is { ContainingType.SpecialType: SpecialType.System_Array, Arity: <= 1 } or { ContainingType.Name: "List" };
+        return isKnown && ElementOf(local.Type) is not null && IsUnshared(local, call, model, cancellation);
     }
 
     private static SortedBy KindOf(IMethodSymbol method, int first) => (method.Parameters.Length - first) switch

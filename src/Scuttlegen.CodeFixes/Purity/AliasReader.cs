@@ -117,6 +117,7 @@ internal sealed class AliasReader(CopyScope scope)
         }
 
         var isNew = value is BaseObjectCreationExpressionSyntax or CollectionExpressionSyntax or WithExpressionSyntax
+            || operation is IConversionOperation { Operand: IInvocationOperation { TargetMethod.Name: "Clone" }, Type: IArrayTypeSymbol }
             || operation is IInvocationOperation { TargetMethod.Name: "ToList" or "ToArray" or "ToDictionary" or "ToHashSet" };
         ImmutableArray<ITypeSymbol> shared = [.. Sharing.SourcesOf(operation)];
         scope.Aliases = scope.Aliases.With(variable, new Origin(null, shared, isNew || shared.IsEmpty));

@@ -75,7 +75,8 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
         var counterpart = CollectionCalls.CounterpartOf(name, string.Join(", ", texts)) ?? $"Except({place.Text}.Where({texts[0]}))";
         if (name == "Remove" && IndexOf(arguments[0].Expression, place) is { } index)
             counterpart = $"RemoveAt({index})";
-        var change = ChangeOf(place, call, WriteBack.Copy(place, counterpart, scope));
+        var copy = new CollectionCopy(scope, node, place).After(counterpart, $".{name}({string.Join(", ", texts)})");
+        var change = ChangeOf(place, call, copy);
         var isConditional = name.StartsWith("Try", StringComparison.Ordinal);
         if (IsStatement && !isConditional)
             return Apply(change);
@@ -328,6 +329,7 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
     private bool Apply(Change change)
     {
         scope.Require(_places.RunsOnce(node) && !IsReadEarlier(change));
+        scope.Require(change.IsDroppedResult || !TryBlocks.Surround(node) || TryBlocks.FailsAlike(node, scope));
         new WriteBack(scope, node).Apply(change);
         return true;
     }
@@ -340,11 +342,14 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
         var names = change.Writes
             .Select(write => $"{change.Target.Variable.Name}/{write.Path}{write.Slot}".TrimEnd('/', '[', ']').Split('/').Last());
         return statement.DescendantNodes(outer => !scope.Replacements.ContainsKey(outer)).OfType<IdentifierNameSyntax>()
-            .Where(name => name.Span.End <= node.SpanStart)
+            .Where(name => name.Span.End <= node.SpanStart && !IsInOtherPartOfChoice(name))
             .Where(name => name.Parent?.Parent is not MemberAccessExpressionSyntax { Name.Identifier.Text: "Enqueue" or "Push" })
             .Where(name => name.Parent?.Parent is not AssignmentExpressionSyntax { OperatorToken.Text: "=" } set || set.Left != name.Parent)
             .Any(name => Mentions(name, names, []));
     }
+
+    // A conditional expression becomes an if statement, so its parts keep their order.
+    private bool IsInOtherPartOfChoice(SyntaxNode name) => name.Ancestors().First(node.Ancestors().Contains) is ConditionalExpressionSyntax;
 
     private bool Mentions(IdentifierNameSyntax name, IEnumerable<string> members, HashSet<SyntaxNode> seen)
     {

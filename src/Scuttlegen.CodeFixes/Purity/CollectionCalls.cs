@@ -34,6 +34,8 @@ internal static class CollectionCalls
         };
     }
 
+    public static bool HasKeys(ITypeSymbol type) => ShapeOf(type) is CollectionShape.Map or CollectionShape.Set;
+
     public static bool IsImmutable(ITypeSymbol? type) =>
         type is { ContainingType: null } && MutableTypes.IsIn(type.ContainingNamespace, "Immutable", "Collections");
 
@@ -53,17 +55,18 @@ internal static class CollectionCalls
         MutableTypes.IsMutable(method.ContainingType) && (method.Name == "RemoveWhere" || CounterpartOf(method.Name, "") is not null);
 
     /// <summary>A changed copy of the same type. <see cref="FilledCopy"/> shortens it when the member becomes immutable.</summary>
-    public static string Copy(Place collection, string call)
+    public static string Copy(Place collection, string call, string comparer)
     {
         if (IsImmutable(collection.Type))
             return $"{collection.Text}.{call}";
 
         // The hash order of strings differs in every process.
         var hasTextKeys = CollectionTypes.ArgumentsOf(collection.Type) is [{ SpecialType: SpecialType.System_String }, ..];
+        var change = $"(StringComparer.{comparer}).{call}" + (comparer == KeyComparer.Ordinal ? "" : $", StringComparer.{comparer}");
         return ShapeOf(collection.Type) switch
         {
-            CollectionShape.Map when hasTextKeys => $"new({collection.Text}.ToImmutableSortedDictionary(StringComparer.Ordinal).{call})",
-            CollectionShape.Set when hasTextKeys => $"new({collection.Text}.ToImmutableSortedSet(StringComparer.Ordinal).{call})",
+            CollectionShape.Map when hasTextKeys => $"new({collection.Text}.ToImmutableSortedDictionary{change})",
+            CollectionShape.Set when hasTextKeys => $"new({collection.Text}.ToImmutableSortedSet{change})",
             CollectionShape.Map => $"new({collection.Text}.ToImmutableDictionary().{call})",
             CollectionShape.Set => $"new({collection.Text}.ToImmutableHashSet().{call})",
             CollectionShape.Queue => $"new({collection.Text}.ToImmutableList().{call})",

@@ -10,10 +10,36 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
 {
     private static readonly SyntaxAnnotation IsNew = new();
 
-    public StatementSyntax Parse(string line, SyntaxNode beside) => SyntaxFactory.ParseStatement(line)
-        .WithLeadingTrivia(Layout.IndentationOf(beside))
-        .WithTrailingTrivia(newLine)
-        .WithAdditionalAnnotations(IsNew);
+    /// <summary>Whether statements stay apart. Inside <c>try</c>, a change must be stored before the next one can throw.</summary>
+    public bool KeepsApart { get; set; }
+
+    public StatementSyntax Parse(string line, SyntaxNode beside)
+    {
+        var statement = SyntaxFactory.ParseStatement(line)
+            .WithLeadingTrivia(Layout.IndentationOf(beside))
+            .WithTrailingTrivia(newLine)
+            .WithAdditionalAnnotations(IsNew);
+        return statement is IfStatementSyntax { Else: not null } ? statement.WithAdditionalAnnotations(Formatter.Annotation) : statement;
+    }
+
+    public string IfElse(string condition, List<string> first, List<string> second) =>
+        string.Join(newLine.ToString(), [$"if ({condition})", "{", .. first, "}", "else", "{", .. second, "}"]);
+
+    /// <summary>Gives a block new statements. If lines were added between statements that shared a line, each gets its own.</summary>
+    public BlockSyntax Fill(BlockSyntax block, IEnumerable<StatementSyntax> statements)
+    {
+        var filled = block.WithStatements(Shorten(statements));
+        var isRagged = filled.Statements.Any(static line => !line.HasLeadingTrivia && line.DescendantTrivia().Any(IsLineEnd))
+            || filled.Statements.Any(static line => !line.HasLeadingTrivia && EndsLine(line.GetFirstToken().GetPreviousToken()));
+        if (!isRagged || filled.IsEquivalentTo(block))
+            return filled;
+        var ends = filled.Statements.Select(static line => line.GetLastToken()).Append(filled.OpenBraceToken);
+        return filled.ReplaceTokens(ends, (end, _) => WithLineEnd(end)).WithAdditionalAnnotations(Formatter.Annotation);
+    }
+
+    /// <summary>Keeps the comments of a later statement that is merged into this one.</summary>
+    public StatementSyntax WithCommentsOf(StatementSyntax kept, StatementSyntax merged) =>
+        kept.WithLeadingTrivia(CommentsOf(kept, merged)).WithTrailingTrivia(merged.GetTrailingTrivia());
 
     /// <summary>New lines, followed by what remains of the old statement. Its comments stay around them.</summary>
     public List<StatementSyntax> InPlaceOf(StatementSyntax old, List<string> lines, SyntaxNode? rest)
@@ -39,13 +65,15 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
         var block = body as BlockSyntax ?? Block([body]);
         var statements = block.Statements.InsertRange(0, elements.FirstLines().Select(line => Parse(line, body)));
         var loop = SyntaxFactory.ParseStatement($"{elements.Header}{newLine};");
-        return loop.ReplaceNode(CopyScope.BodyOfLoop(loop)!, block.WithStatements(statements))
+        return loop.ReplaceNode(CopyScope.BodyOfLoop(loop)!, Fill(block, statements))
             .WithAdditionalAnnotations(Formatter.Annotation);
     }
 
     public SyntaxList<StatementSyntax> Shorten(IEnumerable<StatementSyntax> statements)
     {
         var all = statements.ToList();
+        if (KeepsApart)
+            return [.. all];
         for (var index = all.Count - 3; index >= 0; index--)
         {
             if (index + 2 < all.Count && IsWrittenAgain(all, index))
@@ -112,6 +140,13 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
     private IEnumerable<SyntaxTrivia> CommentsOf(StatementSyntax first, StatementSyntax second) => first.GetLeadingTrivia().Concat(
         first.GetTrailingTrivia().Concat(second.GetLeadingTrivia()).Where(IsComment)
             .SelectMany(comment => new[] { comment, newLine, Layout.IndentationOf(first) }));
+
+    private SyntaxToken WithLineEnd(SyntaxToken token) =>
+        EndsLine(token) ? token : token.WithTrailingTrivia(token.TrailingTrivia.Where(IsComment).Append(newLine));
+
+    private static bool EndsLine(SyntaxToken token) => token.TrailingTrivia.Any(IsLineEnd);
+
+    private static bool IsLineEnd(SyntaxTrivia trivia) => trivia.IsKind(SyntaxKind.EndOfLineTrivia);
 
     private static bool IsComment(SyntaxTrivia trivia) =>
         trivia.Kind() is SyntaxKind.SingleLineCommentTrivia or SyntaxKind.MultiLineCommentTrivia;

@@ -15,6 +15,7 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
     private readonly Dictionary<ISymbol, MethodCopy> _copies = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, bool> _heldTwice = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, bool> _comparers = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, string?> _memberComparers = new(SymbolEqualityComparer.Default);
     private readonly List<(IMethodSymbol Caller, IMethodSymbol Helper)> _calls = [];
     private readonly List<MethodCopy> _included = [];
     private readonly List<MethodCopy> _unfinished = [];
@@ -25,6 +26,7 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
     /// <summary>The end of the fix's title: the consequences that the user may not expect.</summary>
     public string Note =>
         (Classes.Any() ? " (copied classes become records, which compare by value)" : "")
+        + (ReadOnlyMembers.Any(InitOnly.MayChangeFormat) ? " " + ReplayNote.OfField : "")
         + (_included.Exists(static copy => copy.Scope.ChangesReplay) ? " " + ReplayNote.OfReducer : "");
 
     /// <summary>The names whose uses could break.</summary>
@@ -32,6 +34,9 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
         _included.Select(static copy => copy.Scope.Method.Name).Concat(Classes.Select(static type => type.Name));
 
     private IEnumerable<ISymbol> Members => _included.SelectMany(static copy => copy.Scope.CopiedMembers);
+
+    private IEnumerable<ISymbol> ReadOnlyMembers =>
+        _included.SelectMany(copy => copy.Scope.CopiedMembers.Where(member => !CanSet(member, copy.Scope.Method)));
 
     private IEnumerable<INamedTypeSymbol> Classes =>
         Members.Select(static member => member.ContainingType).Where(static type => type is { IsRecord: false, IsValueType: false });
@@ -43,10 +48,19 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
     public bool IsHeldTwice(ITypeSymbol type) =>
         IsState(type) && Cached(_heldTwice, type, () => new SecondHomes(this, compilation).ExistFor(type));
 
-    /// <summary>Whether the project gives a mutable collection of this type a comparer, which a copy would not have.</summary>
-    public bool LosesComparer(ITypeSymbol type)
+    /// <summary>The <see cref="KeyComparer"/> that a copy of the collection needs, or null if that is not known.</summary>
+    public string? ComparerOf(Place collection)
     {
-        if (CollectionCalls.IsImmutable(type) || CollectionCalls.ShapeOf(type) is not (CollectionShape.Map or CollectionShape.Set))
+        if (!MayHaveComparer(collection.Type))
+            return KeyComparer.Ordinal;
+        return collection.Member is { } member
+            ? Cached(_memberComparers, member, () => KeyComparer.Of(member, compilation, cancellation))
+            : null;
+    }
+
+    private bool MayHaveComparer(ITypeSymbol type)
+    {
+        if (CollectionCalls.IsImmutable(type) || !CollectionCalls.HasKeys(type))
             return false;
         return Cached(_comparers, type, () => References.FilesWith(compilation, cancellation, "Comparer").Any(model =>
             model.SyntaxTree.GetRoot(cancellation).DescendantNodes().OfType<ArgumentListSyntax>()
@@ -135,12 +149,11 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
         // A record would make properties of a primary constructor's parameters.
         if (parts.Exists(static part => part.ParameterList is not null))
             return null;
-        var readOnly = _included.SelectMany(copy => copy.Scope.CopiedMembers.Where(member => !CanSet(member, copy.Scope.Method)));
         return
         [
             .. _included.Select(static copy => copy.Edit()),
             .. parts.Select(static part => NodeEdit.Of(part, AsRecord)),
-            .. readOnly.Select(member => InitOnly.Open(DeclarationOf(member))).OfType<NodeEdit>(),
+            .. ReadOnlyMembers.Select(member => InitOnly.Open(DeclarationOf(member))).OfType<NodeEdit>(),
         ];
     }
 

@@ -10,7 +10,7 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>The working data for rewriting one method: its aliases, new locals, new lines and replaced nodes.</summary>
 internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, SemanticModel model, CopyPlan plan)
 {
-    private readonly Dictionary<(SyntaxNode, string), string> _names = [];
+    private readonly Dictionary<(SyntaxNode, string, string), string> _names = [];
 
     public BaseMethodDeclarationSyntax Declaration => declaration;
 
@@ -59,6 +59,12 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
     /// <summary>The uses of query results that a loop over the query's source replaces.</summary>
     public HashSet<SyntaxNode> InlinedUses { get; } = [];
 
+    /// <summary>The expressions that became copies.</summary>
+    public HashSet<ExpressionSyntax> Changes { get; } = [];
+
+    /// <summary>Whether an index replaces a search, so that a missing element gives another exception.</summary>
+    public bool HasInlineSearch { get; set; }
+
     public bool HasChanges { get; set; }
 
     public bool ChangesReplay { get; set; }
@@ -102,16 +108,16 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
     }
 
     /// <summary>A free name, which is the same whenever it is asked for this node.</summary>
-    public string NewName(SyntaxNode owner, string wish)
+    public string NewName(SyntaxNode owner, string wish, string purpose = "")
     {
-        if (_names.TryGetValue((owner, wish), out var name))
+        if (_names.TryGetValue((owner, wish, purpose), out var name))
             return name;
         var taken = declaration.DescendantTokens().Select(static token => token.ValueText).Concat(_names.Values).ToList();
         var stem = char.ToLowerInvariant(wish[0]) + wish.Substring(1);
         name = stem;
         for (var number = 2; taken.Contains(name) || IsKeyword(name); number++)
             name = stem + number;
-        _names.Add((owner, wish), name);
+        _names.Add((owner, wish, purpose), name);
         return name;
     }
 

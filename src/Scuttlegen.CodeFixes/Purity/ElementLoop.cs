@@ -17,9 +17,23 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
 
     public IEnumerable<string> FirstLines()
     {
-        yield return $"var {CopyScope.NameOf(Variable)} = {Home.Text};";
+        if (!IsPair(Variable))
+            yield return $"var {CopyScope.NameOf(Variable)} = {Home.Text};";
         if (Filter is not null)
             yield return $"if (!({Filter})) continue;";
+    }
+
+    /// <summary>Whether this is the variable of <c>foreach (var pair in map)</c>. Its home is the place of <c>pair.Value</c>.</summary>
+    public static bool IsPair(ISymbol? variable) => variable is ILocalSymbol { IsForEach: true, Type.Name: "KeyValuePair" };
+
+    /// <summary>In a loop that now runs over keys, <c>pair.Value</c> becomes <c>map[key]</c>.</summary>
+    public static void ReplacePair(IdentifierNameSyntax name, CopyScope scope)
+    {
+        var variable = scope.SymbolOf(name);
+        if (!IsPair(variable) || scope.Aliases[variable!].Home is not { } home)
+            return;
+        if (scope.UsedNames.Contains(home.Key!))
+            ReplacePart(name, home, scope);
     }
 
     public static ElementLoop? Of(CommonForEachStatementSyntax loop, CopyScope scope)
@@ -70,25 +84,34 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
         if (isSnapshot)
             source = PlaceReader.ReceiverOf((IInvocationOperation)source!);
 
-        string? filter = null;
-        if (source is IInvocationOperation { TargetMethod.Name: "Where", Arguments: [_, var test] } where)
+        SyntaxNode? test = null;
+        if (source is IInvocationOperation { TargetMethod.Name: "Where", Arguments: [_, var argument] } where)
         {
-            filter = FilterOf(test.Value.Syntax, variable, isSnapshot, scope);
-            source = filter is null ? null : PlaceReader.ReceiverOf(where);
+            test = argument.Value.Syntax;
+            source = PlaceReader.ReceiverOf(where);
         }
 
-        var map = source is IPropertyReferenceOperation { Property.Name: "Values" } values && !Sharing.IsStored(values.Property)
-            ? values.Instance
-            : null;
+        var map = IsPair(variable) ? source : PlaceReader.MapOfValues(source);
         if (new PlaceReader(scope, elements, variable).Read(map ?? source) is not { } collection)
             return null;
         if (CollectionCalls.ShapeOf(collection.Type) != (map is null ? CollectionShape.List : CollectionShape.Map))
             return null;
         var home = collection.At(scope.NewName(elements, variable.Name + (map is null ? "Index" : "Key")));
-        return home.Type.IsReferenceType && Sharing.Same(home.Type, Sharing.TypeOf(variable)) ? new(variable, home, filter) : null;
+        var holdsElement = IsPair(variable) || Sharing.Same(home.Type, Sharing.TypeOf(variable));
+        if (!home.Type.IsReferenceType || !holdsElement)
+            return null;
+        if (test is null)
+            return new(variable, home, null);
+        return FilterOf(test, variable, home, isSnapshot, scope) is { } filter ? new(variable, home, filter) : null;
     }
 
-    private static string? FilterOf(SyntaxNode test, ISymbol variable, bool isSnapshot, CopyScope scope)
+    private static void ReplacePart(SyntaxNode pair, Place home, CopyScope scope)
+    {
+        if (pair.Parent is MemberAccessExpressionSyntax { Name.Identifier.Text: "Key" or "Value" } part)
+            scope.Replace(part, part.Name.Identifier.Text == "Key" ? home.Key! : home.Text);
+    }
+
+    private static string? FilterOf(SyntaxNode test, ISymbol variable, Place home, bool isSnapshot, CopyScope scope)
     {
         if (test is not SimpleLambdaExpressionSyntax { ExpressionBody: { } condition } lambda)
             return null;
@@ -105,7 +128,10 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
 
         var uses = scope.UsesOf(parameter).ToList();
         uses.ForEach(use => scope.Replace(use, CopyScope.NameOf(variable)));
+        if (IsPair(variable))
+            uses.ForEach(use => ReplacePart(use, home, scope));
         var text = scope.TextOf(condition);
+        uses.ForEach(use => scope.Replacements.Remove(use.Parent!));
         uses.ForEach(use => scope.Replacements.Remove(use));
         return text;
     }

@@ -113,7 +113,7 @@ internal sealed class MethodCopy(CopyScope scope)
 
     private BaseMethodDeclarationSyntax WithSignature(BaseMethodDeclarationSyntax declaration)
     {
-        if (scope.ChangedInput is not { } input || ReturnsInput)
+        if (scope.ChangedInput is not { } input || (ReturnsInput && !scope.Method.ReturnsVoid))
             return declaration;
         var method = (MethodDeclarationSyntax)declaration;
         var type = Sharing.TypeOf(input).ToMinimalDisplayString(scope.Model, scope.Declaration.SpanStart);

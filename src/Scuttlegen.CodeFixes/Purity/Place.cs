@@ -19,6 +19,9 @@ internal sealed record Place(ISymbol Variable, string Text, ITypeSymbol Type)
     /// <summary>Whether the element comes from a search that may find nothing.</summary>
     public bool MayBeMissing { get; init; }
 
+    /// <summary>Whether the key comes from a search of a dictionary's values. It means nothing if the search fails.</summary>
+    public bool IsFoundByValue { get; init; }
+
     /// <summary>The steps from the variable, without keys: <c>Players/[]/Hand/</c>.</summary>
     public string Path => Parent is null ? "" : $"{Parent.Path}{Member?.Name ?? AnyElement}/";
 

@@ -25,6 +25,10 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
         IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance } =>
             inlining is null ? scope.This : inlining.This,
         IArrayElementReferenceOperation { Indices: [var index] } element => Element(element.ArrayReference, index, inlining),
+        IArrayElementReferenceOperation cell when alias is null && cell.Indices.All(IsRepeatable) =>
+            Read(cell.ArrayReference, inlining)?.At(string.Join(", ", cell.Indices.Select(index => scope.TextOf(index.Syntax, inlining)))),
+        IPropertyReferenceOperation { Property.Name: "Value", Instance: ILocalReferenceOperation pair }
+            when ElementLoop.IsPair(pair.Local) => scope.Aliases[pair.Local].Home,
         IImplicitIndexerReferenceOperation element => Element(element.Instance, element.Argument, inlining),
         IPropertyReferenceOperation { Arguments: [var key] } element => Element(element.Instance, key.Value, inlining),
         IMemberReferenceOperation member when Sharing.IsStored(member.Member) => Read(member.Instance, inlining)?.Dot(member.Member),
@@ -39,6 +43,11 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
         var receiver = call.TargetMethod.IsExtensionMethod ? call.Arguments[0].Value : call.Instance;
         return receiver is IConversionOperation { IsImplicit: true } conversion ? conversion.Operand : receiver;
     }
+
+    /// <summary>The dictionary in <c>map.Values</c>.</summary>
+    public static IOperation? MapOfValues(IOperation? values) =>
+        values is IPropertyReferenceOperation { Property.Name: "Values", Instance: { } map }
+        && CollectionCalls.ShapeOf(map.Type) == CollectionShape.Map ? map : null;
 
     /// <summary>Whether a second evaluation gives the same value, which is not so for a random number.</summary>
     public static bool IsRepeatable(IOperation value) => value.DescendantsAndSelf().All(static part => part switch
@@ -56,7 +65,6 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
         AnonymousFunctionExpressionSyntax or QueryBodySyntax or SwitchExpressionArmSyntax or SwitchLabelSyntax => false,
         WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax or LocalFunctionStatementSyntax or null => false,
         StatementSyntax or BaseMethodDeclarationSyntax => true,
-        ConditionalExpressionSyntax choice when choice.Condition != node => false,
         ConditionalAccessExpressionSyntax access when access.Expression != node => false,
         BinaryExpressionSyntax { OperatorToken.Text: "&&" or "||" or "??" } both when both.Left != node => false,
         AssignmentExpressionSyntax { OperatorToken.Text: "??=" } assignment when assignment.Left != node => false,
@@ -92,6 +100,8 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
         if (scope.UsedNames.Contains(name))
         {
             scope.Require(RunsOnce(site));
+            scope.Require(alias is not null || !TryBlocks.Surround(site));
+            scope.HasInlineSearch |= alias is null;
             scope.Emit($"var {name} = {index};");
         }
 
@@ -199,19 +209,26 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
             source = ReceiverOf(query);
         if (source is IInvocationOperation { TargetMethod.Name: "SelectMany" } nested && source == ReceiverOf(call))
             return FindNested(call, nested, inlining);
-        if (CollectionCalls.ShapeOf(source?.Type) != CollectionShape.List || !IsRepeatable(call))
+        var map = MapOfValues(source);
+        if (map is null && CollectionCalls.ShapeOf(source?.Type) != CollectionShape.List)
             return null;
-        if (Read(source, inlining) is not { } list)
+        if (!IsRepeatable(call) || Read(map ?? source, inlining) is not { } list)
             return null;
 
-        var searched = Searchable(list);
+        var searched = map is null ? Searchable(list) : $"{list.Text}.Values.ToList()";
 
         // The declaration of an alias stays, so Single still throws if there are two matches.
         var isOnlyMatch = alias is not null && call.TargetMethod.Name is "Single" or "SingleOrDefault";
         var isFirstMatch = source == ReceiverOf(call) && (isOnlyMatch || call.TargetMethod.Name is "First" or "FirstOrDefault" or "Find");
-        return isFirstMatch && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [var test] }
-            ? Keep(list, $"{searched}.FindIndex({scope.TextOf(test, inlining)})")
-            : Keep(list, $"{searched}.{indexOf}({scope.TextOf(call.Syntax, inlining)}!)");
+        var index = isFirstMatch && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [var test] }
+            ? $"{searched}.FindIndex({scope.TextOf(test, inlining)})"
+            : $"{searched}.{indexOf}({scope.TextOf(call.Syntax, inlining)}!)";
+        if (map is null)
+            return Keep(list, index);
+
+        // If the search finds nothing, the change must throw. An alias is null then, and otherwise ElementAt throws.
+        var key = alias is null ? $"ElementAt({index})" : $"ElementAtOrDefault({index})!";
+        return Keep(list, $"{list.Text}.Keys.{key}", "Key") with { IsFoundByValue = true };
     }
 
     // state.Columns.SelectMany(column => column.Cards).First(test)

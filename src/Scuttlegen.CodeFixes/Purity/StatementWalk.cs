@@ -10,6 +10,9 @@ internal sealed class StatementWalk(CopyScope scope)
     private readonly CopyLines _lines = new(Layout.NewLineOf(scope.Declaration.SyntaxTree.GetRoot()));
     private Aliases _jumps = Aliases.None;
 
+    // What is true wherever the current try block may throw.
+    private Aliases? _throws;
+
     private bool ReturnsCopy => scope is { Method.ReturnsVoid: true, ChangedInput: not null };
 
     private string Return => $"return {scope.PlaceOf(scope.ChangedInput!).Text};";
@@ -25,12 +28,29 @@ internal sealed class StatementWalk(CopyScope scope)
             return body;
         foreach (var element in scope.ElementInputs)
             statements.Insert(0, _lines.Parse($"var {CopyScope.NameOf(element.Key)} = {element.Value.Text};", statements[0]));
-        if (scope.ChangedInput is IMethodSymbol)
-            statements.Insert(0, _lines.Parse($"{(hasOutput ? "" : "var ")}{scope.This.Text} = this;", statements[0]));
         if (ReturnsCopy && (body is null || scope.Model.AnalyzeControlFlow(body)!.EndPointIsReachable))
             statements.Add(_lines.Parse(Return, statements[0]));
-        return body?.WithStatements(_lines.Shorten(statements)) ?? _lines.Block(statements);
+        if (scope.ChangedInput is IMethodSymbol)
+            statements = DeclareThis([.. _lines.Shorten(statements)], hasOutput);
+        return body is null ? _lines.Block(statements) : _lines.Fill(body, statements);
     }
+
+    // The local for the copy of `this` is needed only if it is assigned.
+    private List<StatementSyntax> DeclareThis(List<StatementSyntax> statements, bool hasOutput)
+    {
+        var uses = statements.SelectMany(static line => line.DescendantNodes()).OfType<IdentifierNameSyntax>()
+            .Where(name => name.Identifier.Text == scope.This.Text)
+            .ToList<SyntaxNode>();
+        if (hasOutput || uses.Exists(Sharing.IsAssigned))
+            return [_lines.Parse($"{(hasOutput ? "" : "var ")}{scope.This.Text} = this;", statements[0]), .. statements];
+
+        var writesThis = scope.Declaration.DescendantNodes().Any(static node => node is ThisExpressionSyntax);
+        var replaced = uses.Select(use => !writesThis && use.Parent is MemberAccessExpressionSyntax access ? access : use);
+        return statements.ConvertAll(line => line.ReplaceNodes(replaced, static (old, _) => WithoutLocal(old).WithTriviaFrom(old)));
+    }
+
+    private static ExpressionSyntax WithoutLocal(SyntaxNode use) =>
+        use is MemberAccessExpressionSyntax access ? access.Name : SyntaxFactory.ThisExpression();
 
     private List<StatementSyntax> RewriteArrow(ExpressionSyntax value, bool isVoid)
     {
@@ -48,6 +68,9 @@ internal sealed class StatementWalk(CopyScope scope)
     private List<StatementSyntax> Rewrite(StatementSyntax statement)
     {
         Begin(statement);
+        _throws = _throws?.Or(scope.Aliases);
+        if (statement is TryStatementSyntax attempt)
+            return [RewriteTry(attempt)];
         var expression = (statement as ExpressionStatementSyntax)?.Expression;
         if (expression is InvocationExpressionSyntax call && ElementLoop.Of(call, scope) is { } all)
             return RewriteForEachCall(statement, all);
@@ -65,7 +88,7 @@ internal sealed class StatementWalk(CopyScope scope)
         switch (statement)
         {
             case BlockSyntax block:
-                return [block.WithStatements(_lines.Shorten(block.Statements.SelectMany(Rewrite)))];
+                return [_lines.Fill(block, block.Statements.SelectMany(Rewrite))];
             case IfStatementSyntax choice:
                 WalkIf(choice);
                 break;
@@ -112,7 +135,7 @@ internal sealed class StatementWalk(CopyScope scope)
         return _lines.InPlaceOf(statement, before, scope.Rewrite(statement));
     }
 
-    // The walk does not enter other statements, such as try. So these must change nothing.
+    // The walk does not enter other statements, such as using. So these must change nothing.
     private void EvaluateHead(StatementSyntax statement)
     {
         var isWalked = statement is BlockSyntax or IfStatementSyntax or SwitchStatementSyntax
@@ -127,11 +150,83 @@ internal sealed class StatementWalk(CopyScope scope)
     private bool Evaluate(SyntaxNode node)
     {
         var count = scope.Lines.Count;
-        foreach (var child in node.ChildNodes())
-            Evaluate(child);
+        EvaluateParts(node);
         scope.Require(node is not StatementSyntax || scope.Lines.Count == count);
         new AliasReader(scope).Read(node);
         return node is ExpressionSyntax expression && new ChangeReader(scope, expression).Convert();
+    }
+
+    private void EvaluateParts(SyntaxNode node)
+    {
+        switch (node)
+        {
+            case IdentifierNameSyntax name:
+                ElementLoop.ReplacePair(name, scope);
+                break;
+            case ConditionalExpressionSyntax choice:
+                EvaluateChoice(choice);
+                break;
+            default:
+                foreach (var child in node.ChildNodes())
+                    Evaluate(child);
+                break;
+        }
+    }
+
+    // `queue.Count > 0 ? queue.Dequeue() : null` becomes an if statement that assigns a local.
+    private void EvaluateChoice(ConditionalExpressionSyntax choice)
+    {
+        Evaluate(choice.Condition);
+        var before = scope.Aliases;
+        var first = LinesOf(choice.WhenTrue);
+        var afterFirst = scope.Aliases;
+        scope.Aliases = before;
+        var second = LinesOf(choice.WhenFalse);
+        scope.Aliases = scope.Aliases.Or(afterFirst);
+        if (first.Count + second.Count == 0)
+            return;
+
+        var name = scope.NewName(choice, "chosen");
+        var value = scope.Model.GetTypeInfo(choice, scope.Plan.Cancellation);
+        var type = (value.Type ?? value.ConvertedType)?.ToMinimalDisplayString(scope.Model, value.Nullability.FlowState, choice.SpanStart);
+        scope.Emit($"{type} {name};");
+        scope.Emit(_lines.IfElse(scope.TextOf(choice.Condition), [.. first, End(choice.WhenTrue)], [.. second, End(choice.WhenFalse)]));
+        scope.Replace(choice, name);
+
+        string End(ExpressionSyntax branch) => (branch is ThrowExpressionSyntax ? "" : $"{name} = ") + $"{scope.TextOf(branch)};";
+    }
+
+    private List<string> LinesOf(SyntaxNode part)
+    {
+        var count = scope.Lines.Count;
+        Evaluate(part);
+        var lines = scope.Lines.Skip(count).ToList();
+        scope.Lines.RemoveRange(count, lines.Count);
+        return lines;
+    }
+
+    private StatementSyntax RewriteTry(TryStatementSyntax attempt)
+    {
+        var outer = _throws;
+        _throws = scope.Aliases;
+        _lines.KeepsApart = true;
+        WalkEmbedded(attempt.Block);
+        var after = scope.Aliases;
+        var failed = _throws.Or(after);
+        foreach (var handler in attempt.Catches)
+        {
+            scope.Aliases = failed;
+            scope.Require(handler.Filter is null || LinesOf(handler.Filter).Count == 0);
+            WalkEmbedded(handler.Block);
+            after = after.Or(scope.Aliases);
+        }
+
+        // A copy in a finally block would come too late for a return statement.
+        scope.Aliases = attempt.Finally is null ? after : after.Or(_throws);
+        scope.Require(attempt.Finally is null || LinesOf(attempt.Finally).Count == 0);
+        _throws = outer?.Or(_throws);
+        _lines.KeepsApart = outer is not null;
+        return (StatementSyntax)scope.Rewrite(attempt);
     }
 
     // As in `if (player is null || !player.Hand.Remove(card)) return state;`.

@@ -9,15 +9,10 @@ internal sealed class WriteBack(CopyScope scope, ExpressionSyntax node)
 {
     private Aliases Aliases => scope.Aliases;
 
-    public static string Copy(Place collection, string call, CopyScope scope)
-    {
-        scope.Require(CollectionCalls.ShapeOf(collection.Type) != CollectionShape.None && !scope.Plan.LosesComparer(collection.Type));
-        return CollectionCalls.Copy(collection, call);
-    }
-
     public void Apply(Change change)
     {
         scope.HasChanges = true;
+        scope.Changes.Add(node);
         var variable = change.Target.Variable;
         if (IsWorkingCopy(change))
             scope.Aliases = Aliases.With(variable, Origin.Unshared);
@@ -55,7 +50,7 @@ internal sealed class WriteBack(CopyScope scope, ExpressionSyntax node)
         // `from with` would begin a query.
         var original = owner.Text == "from" ? "@from" : owner.Text;
         return Assignment(owner, place.Member is null
-            ? Copy(owner, $"SetItem({place.Key}, {value})", scope)
+            ? new CollectionCopy(scope, node, owner).WithElement(place.Key!, value)
             : $"{original} with {{ {CopyScope.NameOf(place.Member)} = {value} }}");
     }
 
@@ -73,7 +68,8 @@ internal sealed class WriteBack(CopyScope scope, ExpressionSyntax node)
         if (root is ILocalSymbol || scope.IsReducer)
         {
             // Otherwise the change would end in a variable that nothing reads.
-            scope.Require(scope.UsesAfter(root, node).Any(use => !isDroppedResult || !BeginsStatement(use)));
+            var isReturned = scope.Method.ReturnsVoid && root is IParameterSymbol { Ordinal: 0 };
+            scope.Require(isReturned || scope.UsesAfter(root, node).Any(use => !isDroppedResult || !BeginsStatement(use)));
             var isShared = writes.Exists(write => MayShare(root, write));
             scope.Require(!isShared || scope.IsReducer || scope.Plan.IsState(scope.Method.ReturnType));
         }
@@ -117,7 +113,10 @@ internal sealed class WriteBack(CopyScope scope, ExpressionSyntax node)
         }
         else if (writes.Exists(write => write.IsInside(path) && IsObserved(other, write)))
         {
-            scope.Emit($"{GuardOf(home)}{CopyScope.NameOf(other)} = {home.Text};");
+            if (ElementLoop.IsPair(other))
+                scope.Use(home.Text);
+            else
+                scope.Emit($"{GuardOf(home, other)}{CopyScope.NameOf(other)} = {home.Text};");
         }
     }
 
@@ -147,9 +146,10 @@ internal sealed class WriteBack(CopyScope scope, ExpressionSyntax node)
             || Aliases.Variables.Any(below => Sharing.Same(Aliases[below].Home?.Variable, variable) && IsObserved(below, write));
     }
 
-    private static string GuardOf(Place home) => home switch
+    private static string GuardOf(Place home, ISymbol variable) => home switch
     {
         { MayBeMissing: false } => "",
+        { IsFoundByValue: true } => $"if ({CopyScope.NameOf(variable)} is not null) ",
         _ when CollectionCalls.ShapeOf(home.Parent!.Type) == CollectionShape.Map => $"if ({home.Parent.Text}.ContainsKey({home.Key})) ",
         _ => $"if ({home.Key} >= 0) ",
     };

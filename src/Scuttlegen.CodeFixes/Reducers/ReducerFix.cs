@@ -29,6 +29,10 @@ public sealed class ReducerFix() : SinkFix("SCUT0005", "SCUT0017", "SCUT0018", "
         {
             yield return order;
         }
+        else if (sink is not ParameterSyntax && VoidReducer.Correct(method, symbol, model, cancellation) is { } result)
+        {
+            yield return result;
+        }
         else if (sink is ParameterSyntax parameter
             && model.GetDeclaredSymbol(parameter, cancellation) is { Ordinal: 1, Type: var action }
             && !ParameterOrder.IsState(action, symbol, model.Compilation))

@@ -13,6 +13,9 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
 {
     private ImmutableArray<ITypeSymbol> Arguments { get; } = CollectionTypes.ArgumentsOf(Before);
 
+    /// <summary>The <see cref="KeyComparer"/> for text keys.</summary>
+    public string Comparer { get; init; } = KeyComparer.Ordinal;
+
     public bool IsImmutable => TypeName.StartsWith("Immutable", StringComparison.Ordinal);
 
     // Sorted by text, the default is the culture's order.
@@ -48,7 +51,7 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
     public NodeEdit Frozen(ExpressionSyntax value, SemanticModel model)
     {
         var comparer = TypeReference.StringComparer(value.SpanStart, model);
-        ExpressionSyntax[] arguments = NeedsComparer ? [comparer.Dot("Ordinal")] : [];
+        ExpressionSyntax[] arguments = NeedsComparer ? [comparer.Dot(Comparer)] : [];
         var edit = NodeEdit.Of(value, old => Receiver(old).Call("To" + TypeName, arguments).WithTriviaFrom(old))
             .With(CollectionTypes.ReferenceTo(TypeName, value.SpanStart, model));
         return NeedsComparer ? edit.With(comparer) : edit;
@@ -73,16 +76,16 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
     private InvocationExpressionSyntax Converted(InvocationExpressionSyntax call, string name, TypeReference comparer)
     {
         var renamed = call.ReplaceNode(Casing.NameOf(call)!, SyntaxFactory.IdentifierName(name));
-        if (!NeedsComparer)
+        if (!NeedsComparer || Comparer != KeyComparer.Ordinal)
             return renamed;
-        return renamed.WithArgumentList(renamed.ArgumentList.Insert(renamed.ArgumentList.Arguments.Count, SyntaxFactory.Argument(comparer.Dot("Ordinal"))));
+        return renamed.WithArgumentList(renamed.ArgumentList.Insert(renamed.ArgumentList.Arguments.Count, SyntaxFactory.Argument(comparer.Dot(Comparer))));
     }
 
     private ExpressionSyntax Created(BaseObjectCreationExpressionSyntax old, string written, TypeReference comparer)
     {
         var created = old is ObjectCreationExpressionSyntax explicitly ? explicitly.WithType(SyntaxFactory.ParseTypeName(written).WithTriviaFrom(explicitly.Type)) : (ExpressionSyntax)old;
         return NeedsComparer && (old.ArgumentList is null || old.ArgumentList.Arguments.Count == 0)
-            ? ArgumentLists.WithArguments(created, list => list.Insert(0, SyntaxFactory.Argument(comparer.Dot("Ordinal"))))
+            ? ArgumentLists.WithArguments(created, list => list.Insert(0, SyntaxFactory.Argument(comparer.Dot(Comparer))))
             : created;
     }
 
@@ -93,7 +96,7 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
         var empty = SyntaxFactory.ParseExpression(written + ".Empty");
         if (!NeedsComparer)
             return empty;
-        return empty.Call(TypeName == "ImmutableSortedSet" ? "WithComparer" : "WithComparers", comparer.Dot("Ordinal"));
+        return empty.Call(TypeName == "ImmutableSortedSet" ? "WithComparer" : "WithComparers", comparer.Dot(Comparer));
     }
 
     /// <summary>What a creation puts into the collection, as elements of a collection expression; <see langword="null"/> where it cannot be said so.</summary>
@@ -123,7 +126,7 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
         if (all.Length == 0)
             return Empty(written, comparer, old, model).WithTriviaFrom(old);
         // What needs a comparer has none in a collection expression: the compiler is asked afterwards whether this will do.
-        var text = NeedsComparer ? $"{TypeName}.CreateRange({comparer.Name}.Ordinal, [{all}])" : $"[{all}]";
+        var text = NeedsComparer ? $"{TypeName}.CreateRange({comparer.Name}.{Comparer}, [{all}])" : $"[{all}]";
         return SyntaxFactory.ParseExpression(text).WithTriviaFrom(old);
     }
 

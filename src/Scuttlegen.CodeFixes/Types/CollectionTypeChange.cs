@@ -32,11 +32,12 @@ internal sealed record CollectionTypeChange(string TypeName, ImmutableArray<Node
         var files = declared is ILocalSymbol
             ? [there]
             : References.FilesWith(model.Compilation, cancellation, declared.Name, declared.ContainingType.Name);
+        var comparer = KeyComparer.Of(declared, model.Compilation, cancellation) ?? KeyComparer.Ordinal;
         foreach (var file in files)
         {
             var values = ValuesOf(declared, file, cancellation);
             var ofFile = map == CollectionTypes.Immutable
-                ? new ImmutableUses(declared, file, cancellation).Edits(values)
+                ? new ImmutableUses(declared, comparer, file, cancellation).Edits(values)
                 : values.Select(value => creation.EditOf(value, file, cancellation)
                     ?? FilledCopy.EditOf(value, declared, creation, file, cancellation)).OfType<NodeEdit>();
             if (ofFile is null)
@@ -76,7 +77,7 @@ internal sealed record CollectionTypeChange(string TypeName, ImmutableArray<Node
     }
 
     /// <summary>What it is set to, as far as the file says: initialisers, assignments, arguments for a record's parameter.</summary>
-    private static IEnumerable<ExpressionSyntax> ValuesOf(ISymbol declared, SemanticModel model, CancellationToken cancellation)
+    public static IEnumerable<ExpressionSyntax> ValuesOf(ISymbol declared, SemanticModel model, CancellationToken cancellation)
     {
         var declaration = declared.DeclaringSyntaxReferences[0].GetSyntax(cancellation);
         foreach (var node in model.SyntaxTree.GetRoot(cancellation).DescendantNodes())

@@ -48,7 +48,7 @@ internal static class FilledCopy
         var source = copy switch
         {
             CollectionExpressionSyntax { Elements: [SpreadElementSyntax spread] } => spread.Expression,
-            ImplicitObjectCreationExpressionSyntax { ArgumentList.Arguments: [var only], Initializer: null } => only.Expression,
+            ImplicitObjectCreationExpressionSyntax { ArgumentList.Arguments: [var first, ..], Initializer: null } => first.Expression,
             _ => null,
         };
         if (isStack)
@@ -84,7 +84,7 @@ internal static class FilledCopy
     }
 
     /// <summary>The expression that made the collection: for a local that begins with a new one, its initializer.</summary>
-    private static ExpressionSyntax MakerOf(ExpressionSyntax value, SemanticModel model, CancellationToken cancellation) =>
+    public static ExpressionSyntax MakerOf(ExpressionSyntax value, SemanticModel model, CancellationToken cancellation) =>
         model.GetSymbolInfo(value, cancellation).Symbol is ILocalSymbol { DeclaringSyntaxReferences: [var reference] }
         && reference.GetSyntax(cancellation) is VariableDeclaratorSyntax { Initializer.Value: var first }
         && (first is BaseObjectCreationExpressionSyntax or CollectionExpressionSyntax

@@ -35,11 +35,15 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
         var plan = new CopyPlan(model.Compilation, cancellation);
         if (!plan.IncludeWritersOf(member) || plan.Edits() is not { } copies)
             return null;
+        copies.AddRange(LateAssignments.EditsFor(member, model.Compilation, cancellation));
         var copied = await EditedSolution.TryApplyAsync(document.Project, copies, [.. plan.Names], cancellation).ConfigureAwait(false);
         if (copied is null)
             return null;
         var frozen = await FreezeAsync(copied.GetDocument(document.Id)!, mark, cancellation).ConfigureAwait(false);
-        return frozen is null ? null : frozen with { Title = frozen.Title + plan.Note };
+        var note = plan.Note;
+        if (InitOnly.MayChangeFormat(member) && !note.Contains(ReplayNote.OfField))
+            note += " " + ReplayNote.OfField;
+        return frozen is null ? null : frozen with { Title = frozen.Title + note };
     }
 
     private static async Task<Fixed?> FreezeAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation)
@@ -60,6 +64,8 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
                 return null;
             title = $"Make '{member.Name}' an '{change.TypeName}'";
             edits.AddRange(change.Edits);
+            if (IsOnlyInitialized(declaration) && InitOnly.Open(declaration) is { } opening)
+                edits.Add(opening);
             if (change.TypeName == "ImmutableArray" && declaration is PropertyDeclarationSyntax property && NeedsEmpty(property))
                 edits.Add(NodeEdit.Of(property, StartEmpty));
         }
@@ -67,13 +73,14 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
         if (edits.Count == 0)
             return null;
 
-        // In these cases, codecs write fields before properties.
-        if (member is IFieldSymbol && Sharing.MembersOf(member.ContainingType).Skip(1).Any())
-            title += " (as a property, it may move in the bytes if 'AllMembers' is set or another project serializes it)";
         string[] names = [member.Name, member.ContainingType.Name];
         var solution = await EditedSolution.TryApplyAsync(document.Project, edits, names, cancellation).ConfigureAwait(false);
         return solution is null ? null : new Fixed(title, solution);
     }
+
+    // A codec could not set such a property.
+    private static bool IsOnlyInitialized(SyntaxNode declaration) =>
+        declaration is PropertyDeclarationSyntax { AccessorList.Accessors.Count: 1, Initializer: not null };
 
     private static ISymbol? MemberOf(SyntaxNode declaration, SemanticModel model, CancellationToken cancellation) =>
         model.GetDeclaredSymbol(declaration, cancellation) switch

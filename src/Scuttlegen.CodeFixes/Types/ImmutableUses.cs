@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis.Operations;
 namespace Scuttlegen.CodeFixes;
 
 /// <summary>Adapts the code around a member whose collection becomes immutable: its new values, and its readers.</summary>
-internal sealed class ImmutableUses(ISymbol member, SemanticModel model, CancellationToken cancellation)
+internal sealed class ImmutableUses(ISymbol member, string comparer, SemanticModel model, CancellationToken cancellation)
 {
     private readonly HashSet<ISymbol> _holders = new(SymbolEqualityComparer.Default) { member };
     private readonly HashSet<SyntaxNode> _values = [];
@@ -69,7 +69,10 @@ internal sealed class ImmutableUses(ISymbol member, SemanticModel model, Cancell
             return;
         if (value is LiteralExpressionSyntax or AssignmentExpressionSyntax)
             return;
-        _isRefused |= FilledCopy.HasOwnComparer(value, model, cancellation);
+        var keys = Sharing.Same(type, Sharing.TypeOf(member)) ? comparer : KeyComparer.Ordinal;
+        _isRefused |= keys == KeyComparer.Ordinal
+            ? FilledCopy.HasOwnComparer(value, model, cancellation)
+            : KeyComparer.Of(value, model, cancellation) != keys;
 
         var isStack = type!.Name == "Stack";
         var call = FilledCopy.ChangeIn(value, isStack);
@@ -81,7 +84,7 @@ internal sealed class ImmutableUses(ISymbol member, SemanticModel model, Cancell
             return;
         }
 
-        var creation = new CollectionCreation(name, type, CollectionTypes.Immutable);
+        var creation = new CollectionCreation(name, type, CollectionTypes.Immutable) { Comparer = keys };
         if ((creation.EditOf(value, model, cancellation) ?? FilledCopy.EditOf(value, member, creation, model, cancellation)) is { } edit)
             _edits.Add(edit);
     }
@@ -117,6 +120,8 @@ internal sealed class ImmutableUses(ISymbol member, SemanticModel model, Cancell
             _isRefused |= CollectionCalls.Changes(method);
             if (method.Name == "Peek")
                 _edits.Add(NodeEdit.Of(call, FirstElement));
+            if (IsConversionForKey(call, method))
+                _edits.Add(NodeEdit.Of(call, static old => ((MemberAccessExpressionSyntax)old.Expression).Expression));
         }
         else if (!_values.Contains(use) && NeedsCopy(model.GetOperation(use, cancellation)))
         {
@@ -125,6 +130,11 @@ internal sealed class ImmutableUses(ISymbol member, SemanticModel model, Cancell
             _edits.Add(NodeEdit.Of(use, old => SyntaxFactory.ParseExpression(copy).WithTriviaFrom(old)));
         }
     }
+
+    // CollectionCopy wrote this conversion, because a Dictionary has no TryGetKey.
+    private bool IsConversionForKey(InvocationExpressionSyntax call, IMethodSymbol method) => CollectionCalls.IsConversion(method.Name)
+        && call.Parent is MemberAccessExpressionSyntax { Name.Identifier.Text: "TryGetKey" }
+        && call.ArgumentList.Arguments.ToString() == $"StringComparer.{comparer}";
 
     // The receiver keeps its mutable type: a method that only reads, or another member of a changed copy.
     private bool NeedsCopy(IOperation? use) => use?.Parent switch

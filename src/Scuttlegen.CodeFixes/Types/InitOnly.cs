@@ -29,6 +29,9 @@ internal static class InitOnly
         _ => null,
     };
 
+    /// <summary>Whether the member could change places with another one in the bytes when it becomes a property.</summary>
+    public static bool MayChangeFormat(ISymbol member) => member is IFieldSymbol && Sharing.MembersOf(member.ContainingType).Skip(1).Any();
+
     private static FieldDeclarationSyntax? FieldOf(SyntaxNode? variable) =>
         variable?.Parent?.Parent is FieldDeclarationSyntax { Declaration.Variables.Count: 1 } field ? field : null;
 

@@ -22,6 +22,56 @@ public sealed class DraftTests
         Assert.Equal(output, await draft.RunDraftAsync());
     }
 
+    [Theory, Slow]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Void_reducers_late_assignments_and_sorts_become_clean(bool fromBottom)
+    {
+        var draft = Application.OfDraft("""
+            using Scuttlegen;
+
+            var first = new Add();
+            first.Rank = 5; // the highest
+            var board = new Board();
+            foreach (var action in new[] { first, new Add { Rank = -1 }, new Add { Rank = 2 } })
+                Rules.On(board, action);
+            Console.WriteLine($"{string.Join(",", board.Items.Select(item => item.Rank))} {board.Turn}");
+
+            sealed record Item(int Rank, int Turn);
+            sealed record Board
+            {
+                public List<Item> Items { get; } = new();
+                public int Turn { get; set; }
+                public void Next() { Turn++; }
+            }
+            [GossipAction] sealed partial class Add { public int Rank { get; set; } }
+            [GossipStore(typeof(Board))] sealed partial class BoardStore;
+            static class Rules
+            {
+                [Reducer] public static void On(Board board, Add action)
+                {
+                    if (action.Rank < 0) return;
+                    board.Items.Add(new(action.Rank, board.Turn)); board.Next();
+                    board.Items.Sort((x, y) => x.Rank.CompareTo(y.Rank));
+                }
+            }
+            """);
+        Assert.Equal("2,5 2", await draft.RunDraftAsync());
+
+        // A store does not open with a void reducer, so the first run called it directly.
+        await draft.EditAsync(static text => text
+            .Replace("var board = new Board();", "await using var store = await BoardStore.OpenAsync();", StringComparison.Ordinal)
+            .Replace("Rules.On(board, action);", "store.Dispatch(action);\nvar board = store.State;", StringComparison.Ordinal));
+        if (fromBottom)
+            await draft.FixAsync("SCUT0005", "Return the state from 'On'");
+        await draft.AcceptEveryFixAsync(fromBottom);
+        await draft.AssertCleanAsync();
+        Assert.Equal("2,5 2", await draft.RunDraftAsync());
+        var source = await draft.ReadAsync(Application.DraftFile);
+        Assert.Contains("var first = new Add { Rank = 5 }; // the highest\n", source, StringComparison.Ordinal);
+        Assert.Contains("\n        return this with { Turn = Turn + 1 };\n    }", source, StringComparison.Ordinal);
+    }
+
     /// <summary>Reads the folder <c>SCUTTLEGEN_DRAFTS</c>. <c>SCUTTLEGEN_DRAFTS_FROM_BOTTOM=1</c> reverses the fixes.</summary>
     [Fact, Trait("Run", "ByHand")]
     public async Task Report_on_a_folder_of_drafts()

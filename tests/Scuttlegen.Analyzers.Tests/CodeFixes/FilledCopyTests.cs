@@ -24,7 +24,7 @@ public sealed class FilledCopyTests
         beside: (Reducer(before), Reducer(after)));
 
     [Theory]
-    [InlineData("string", "var copy = new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase); return new(copy);")]
+    [InlineData("string", "var copy = new Dictionary<string, int>(state.Counts.Comparer); return new(copy);")]
     [InlineData("Bumped", "return new(new(state.Counts) { [action] = 1 });")]
     public Task Nothing_for_keys_that_a_sorted_dictionary_would_treat_differently(string key, string body) => Fixing.IsNotOfferedAsync(
         new ImmutableMemberFix(), Reducer(body) + $"public sealed record State(Dictionary<{key}, int> {{|SCUT4002:Counts|}});");

@@ -61,6 +61,13 @@ public sealed class WriteBackTests
         foreach (var p in s.Players) { Help.Deal(s, p); p.Score = p.Hand.Count; }
         var p = s.Find(9); p?.Hand.Add(1); s.Find(2)?.Hand.Clear();
         var best = s.Players.Where(p => p.Score > 0).ToList(); foreach (var from in best) from.Score = best.Count;
+        s.Current.Score = s.Pile.Count > 2 ? s.Pile.Pop() : -1; s.Cells[0] = s.Pile.Count > 2 ? s.Draw() : a.One > 0 ? s.Turn++ : 7;
+        foreach (var pair in s.Seats.Where(x => x.Key > 1)) { pair.Value.Score += pair.Key; pair.Value.Hand.Add(pair.Value.Score); }
+        foreach (var pair in s.Seats) { s.Seats[2].Score++; s.Cells[0] += pair.Value.Score; }
+        s.Seats[2].Score = 1; var p = s.Seats.Values.First(x => x.Score == 1); p.Hand.Clear(); s.Seats.Values.Last().Score++;
+        var p = s.Seats.Values.FirstOrDefault(x => x.Id == 9); s.Seats[1].Score++; if (p != null) p.Score++;
+        var p = s.Players[0]; try { p.Score++; p.Hand.RemoveAt(9); s.Turn = 2; } catch (ArgumentException) { s.Turn++; }
+        try { Help.Pay(s.Players[0], 2); Help.Pay(s.Seats[9], 2); } catch (KeyNotFoundException) { return s; }
         var old = s; switch (a.One) { case 1: s.Turn = 1; break; } s.Cells[0] = old.Turn;
         """;
 
@@ -72,6 +79,12 @@ public sealed class WriteBackTests
         var all = new List<Player>(); all.Add(s.Players[0]); all[0].Score = 1; s.Cells[0] = all.Count;
         var one = s.Players[2]; s.Find(one.Id)!.Score++;
         s.Cells[0] = s.Turn + s.Turn++;
+        s.Cells[0] = s.Turn + (a.One > 0 ? s.Turn++ : 0);
+        try { if (a.One > 0) return s; } finally { s.Turn++; }
+        try { s.Pile.Pop(); } catch (InvalidOperationException) { s.Turn++; }
+        try { s.Players.First(p => p.Id == 9).Score++; } catch (InvalidOperationException) { s.Turn++; }
+        var p = s.Players[0]; try { p = s.Players[1]; s.Turn++; p = s.Players[0]; } catch { p.Score++; }
+        foreach (var pair in s.Seats) { pair.Value.Score++; s.Seats.Remove(2); }
         s.Cells[0] = s.Current.Id + s.Turn++;
         if (a.One == 0 && s.Seen.Add(5)) s.Turn++; else s.Turn = 2;
         var good = s.Players.Where(p => p.Score > 0); s.Players[0].Score = 1; s.Cells[0] = good.Count();
@@ -123,6 +136,47 @@ public sealed class WriteBackTests
         var program = Of("public sealed record State { public List<int> Deck { get; init; } = [0]; }", "");
         program.Add("Other.cs", $"using System; using System.Collections.Generic; using System.Linq; static class Other {{ {member} }}");
         Assert.Empty(await program.OffersAsync("SCUT4002"));
+    }
+
+    [Theory]
+    [InlineData("s.Deck.Add(1);", 0)]
+    [InlineData("var deck = s.Deck; deck.AddRange([1, 2]);", 0)]
+    [InlineData("_ = s.Deck.Count;", 1)]
+    public async Task A_list_stays_only_if_another_project_fills_it(string body, int offers)
+    {
+        var program = Of("public sealed record State { public List<int> Deck { get; init; } = []; }", "");
+        program.AddDependentProject($"static class Other {{ static void Use(State s) {{ {body} }} }}");
+        Assert.Equal(offers, (await program.OffersAsync("SCUT4002")).Count);
+    }
+
+    [Fact, Slow]
+    public async Task Copies_keep_comparers_and_the_first_spelling_of_a_key()
+    {
+        var program = Of(
+            """
+            public sealed record State
+            {
+                private static readonly StringComparer Own = StringComparer.OrdinalIgnoreCase;
+                public Dictionary<string, int> Stock { get; } = new(StringComparer.OrdinalIgnoreCase);
+                public Dictionary<string, int> Exact { get; } = new();
+                public HashSet<string> Tags { get; } = new(StringComparer.OrdinalIgnoreCase) { "A" };
+                public Dictionary<string, int> Custom { get; } = new(Own);
+                internal int[,] Grid { get; } = new int[2, 2];
+                public int Cell => Grid[1, 0];
+            }
+            """,
+            """
+            s.Stock["Tea"] = 1; s.Stock["tea"]++; s.Exact["A"] = 1; s.Exact["a"] = 2; s.Tags.Add("a"); s.Tags.Add("b");
+            s.Custom["A"] = 1; s.Custom["a"]++; s.Custom.Add("B", 1); s.Custom.Remove("b"); s.Grid[1, 0] += 3; s.Tags.Remove("a");
+            """);
+        var before = await program.RunAsync();
+        await program.FixAllAsync("SCUT4002");
+        Assert.Equal(before, await program.RunAsync());
+        var left = await program.FindWarningsAsync();
+        Assert.DoesNotContain(left, static found => found.Id == "SCUT2002");
+
+        // Custom and Grid have no immutable type.
+        Assert.Equal(2, left.Count(static found => found.Id == "SCUT4002"));
     }
 
     [Fact]

@@ -41,6 +41,14 @@ internal sealed partial class Application
     public void Add(string name, string text) =>
         _solution = _solution.AddDocument(DocumentId.CreateNewId(_id), name, text.ReplaceLineEndings("\n"));
 
+    /// <summary>Adds a project of one file that references the application.</summary>
+    public void AddDependentProject(string text) => _solution = _solution.AddProject("Other", "Other", LanguageNames.CSharp)
+        .WithCompilationOptions(Project.CompilationOptions!)
+        .WithParseOptions(Programs.ParseOptions)
+        .WithMetadataReferences(Project.MetadataReferences)
+        .AddProjectReference(new ProjectReference(_id))
+        .AddDocument("Other.cs", text).Project.Solution;
+
     public void AddAdditionalFile(string name, string text) =>
         _solution = _solution.AddAdditionalDocument(DocumentId.CreateNewId(_id), name, text);
 

@@ -1,0 +1,47 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace Scuttlegen.CodeFixes;
+
+/// <summary>Writes the changed copy of a collection. The copy has the original's type and comparer.</summary>
+internal sealed class CollectionCopy(CopyScope scope, ExpressionSyntax node, Place collection)
+{
+    private readonly string? _comparer =
+        scope.Plan.ComparerOf(collection.Parent is null ? scope.Aliases[collection.Variable].Home ?? collection : collection);
+
+    public string WithElement(string key, string value)
+    {
+        var inPlace = $"[{key}] = {value}";
+        if (_comparer is null or KeyComparer.Ordinal)
+            return After($"SetItem({key}, {value})", inPlace);
+
+        // A Dictionary that ignores case keeps the first spelling of a key. SetItem would keep the last.
+        var known = NewName("knownKey");
+        var map = $"{collection.Text}.ToImmutableSortedDictionary(StringComparer.{_comparer})";
+        return After($"SetItem({map}.TryGetKey({key}, out var {known}) ? {known} : {key}, {value})", inPlace);
+    }
+
+    /// <param name="call">The change as a call of an immutable collection.</param>
+    /// <param name="inPlace">The same change for a mutable clone, if no immutable collection can make it.</param>
+    public string After(string call, string inPlace)
+    {
+        var type = collection.Type.ToMinimalDisplayString(scope.Model, NullableFlowState.NotNull, node.SpanStart);
+        if (collection.Type is IArrayTypeSymbol { Rank: > 1 })
+            return ChangeClone($"({type}){collection.Text}.Clone()", inPlace);
+        if (_comparer is null)
+            return ChangeClone($"new {type}({collection.Text}, {collection.Text}.Comparer)", inPlace);
+        scope.Require(CollectionCalls.ShapeOf(collection.Type) != CollectionShape.None);
+        return CollectionCalls.Copy(collection, call, _comparer);
+    }
+
+    private string ChangeClone(string clone, string change)
+    {
+        var name = NewName(collection.Member?.Name ?? "copy");
+        scope.Emit($"var {name} = {clone};");
+        scope.Emit($"{name}{change};");
+        return name;
+    }
+
+    // One expression may make several copies, as a swap does.
+    private string NewName(string wish) => scope.NewName(node, wish, collection.Text + scope.Lines.Count);
+}
