@@ -30,7 +30,7 @@ public abstract class DeclarationFix : CodeFixProvider
         var solution = context.Document.Project.Solution;
         foreach (var diagnostic in context.Diagnostics)
         {
-            if (await FixEachAsync(solution, [diagnostic], context.CancellationToken).ConfigureAwait(false) is { } done)
+            if (await FixOneAsync(solution, diagnostic.Location, context.CancellationToken).ConfigureAwait(false) is { } done)
                 context.RegisterCodeFix(CodeAction.Create(done.Title, _ => Task.FromResult(done.Solution), _key), diagnostic);
         }
     }
@@ -38,7 +38,8 @@ public abstract class DeclarationFix : CodeFixProvider
     /// <summary>The name of the declaration to fix. Every edit must keep this token.</summary>
     private protected abstract SyntaxToken? NameOf(SyntaxNode finding);
 
-    private protected abstract Task<Fixed?> FixAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation);
+    private protected abstract Task<Fixed?> FixAsync(
+        Document document, SyntaxNode declaration, SemanticModel model, CancellationToken cancellation);
 
     private protected static async Task<(SyntaxNode Declaration, SemanticModel Model)> FindAsync(
         Document document, SyntaxAnnotation mark, CancellationToken cancellation)
@@ -46,6 +47,18 @@ public abstract class DeclarationFix : CodeFixProvider
         var model = (await document.GetSemanticModelAsync(cancellation).ConfigureAwait(false))!;
         var root = await model.SyntaxTree.GetRootAsync(cancellation).ConfigureAwait(false);
         return (root.GetAnnotatedTokens(mark).Single().Parent!, model);
+    }
+
+    // Marking the declaration would cost a new compilation, with another run of the generators.
+    private async Task<Fixed?> FixOneAsync(Solution solution, Location place, CancellationToken cancellation)
+    {
+        if (DocumentOf(place, solution) is not { } document || document is SourceGeneratedDocument)
+            return null;
+        var model = (await document.GetSemanticModelAsync(cancellation).ConfigureAwait(false))!;
+        var root = await model.SyntaxTree.GetRootAsync(cancellation).ConfigureAwait(false);
+        if (!root.FullSpan.Contains(place.SourceSpan) || NameOf(root.FindNode(place.SourceSpan)) is not { } name)
+            return null;
+        return await FixAsync(document, name.Parent!, model, cancellation).ConfigureAwait(false);
     }
 
     private async Task<Fixed?> FixEachAsync(Solution solution, IEnumerable<Diagnostic> findings, CancellationToken cancellation)
@@ -66,7 +79,12 @@ public abstract class DeclarationFix : CodeFixProvider
 
         Fixed? last = null;
         foreach (var (id, mark) in marks)
-            last = await FixAsync((last?.Solution ?? solution).GetDocument(id)!, mark, cancellation).ConfigureAwait(false) ?? last;
+        {
+            var document = (last?.Solution ?? solution).GetDocument(id)!;
+            var (declaration, model) = await FindAsync(document, mark, cancellation).ConfigureAwait(false);
+            last = await FixAsync(document, declaration, model, cancellation).ConfigureAwait(false) ?? last;
+        }
+
         return last;
     }
 

@@ -51,8 +51,6 @@ internal static class EditedSolution
         CancellationToken cancellation)
     {
         var solution = project.Solution;
-        if (edits.Count == 0)
-            return solution;
         if (edits.Any(edit => solution.GetDocument(edit.Node.SyntaxTree) is null or SourceGeneratedDocument))
             return null;
         var edited = Apply(solution, edits);

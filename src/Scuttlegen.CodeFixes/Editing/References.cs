@@ -1,17 +1,18 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.Effects;
 
 namespace Scuttlegen.CodeFixes;
 
 /// <summary>Finds the uses of a member in a project. The code of Scuttlegen's generator is left out: it follows every change.</summary>
 internal static class References
 {
-    /// <summary>The models of the files whose text has one of the words.</summary>
+    /// <summary>The models of the files whose text has one of the words. They are shared, so no method is bound twice.</summary>
     public static IEnumerable<SemanticModel> FilesWith(Compilation compilation, CancellationToken cancellation, params string[] words) =>
         compilation.SyntaxTrees
             .Where(static tree => !IsGenerated(tree))
             .Where(tree => words.Any(tree.GetText(cancellation).ToString().Contains))
-            .Select(tree => compilation.GetSemanticModel(tree));
+            .Select(Bodies.For(compilation).ModelOf);
 
     public static bool IsGenerated(SyntaxTree tree) => tree.FilePath.Contains("Scuttlegen.Generators.GossipGenerator");
 

@@ -80,7 +80,7 @@ internal sealed class AliasReader(CopyScope scope)
         }
 
         var call = scope.OperationOf(outer)?.Parent as IInvocationOperation;
-        if (call is { TargetMethod.Name: "TryPop" or "TryDequeue" })
+        if (call is not null && CollectionCalls.Changes(call.TargetMethod))
         {
             scope.Aliases = scope.Aliases.With(variable, Origin.Unshared);
             return;

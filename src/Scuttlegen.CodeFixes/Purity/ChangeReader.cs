@@ -72,6 +72,13 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
         var name = call.TargetMethod.Name;
         var arguments = ((InvocationExpressionSyntax)node).ArgumentList.Arguments;
         var texts = arguments.Select(argument => scope.TextOf(argument)).ToList();
+        if (name == "Remove" && texts.Count == 2)
+        {
+            scope.Require(PlaceReader.IsRepeatable(call.Arguments[0]));
+            scope.Emit($"{scope.TextOf(arguments[1].Expression)} = {place.Text}.GetValueOrDefault({texts[0]})!;");
+            texts.RemoveAt(1);
+        }
+
         var counterpart = CollectionCalls.CounterpartOf(name, string.Join(", ", texts)) ?? $"Except({place.Text}.Where({texts[0]}))";
         if (name == "Remove" && IndexOf(arguments[0].Expression, place) is { } index)
             counterpart = $"RemoveAt({index})";

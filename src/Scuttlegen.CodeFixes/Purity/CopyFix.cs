@@ -17,11 +17,11 @@ public sealed class CopyFix() : DeclarationFix("Scuttlegen.MakeCopy", RuleIds.In
     private protected override SyntaxToken? NameOf(SyntaxNode finding) =>
         finding.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier;
 
-    private protected override async Task<Fixed?> FixAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation)
+    private protected override async Task<Fixed?> FixAsync(
+        Document document, SyntaxNode declaration, SemanticModel model, CancellationToken cancellation)
     {
-        var (method, model) = await FindAsync(document, mark, cancellation).ConfigureAwait(false);
         var plan = new CopyPlan(model.Compilation, cancellation);
-        if (!plan.Include(plan.CopyAround(method)) || plan.Edits() is not { } edits)
+        if (!plan.Include(plan.CopyAround(declaration)) || plan.Edits() is not { } edits)
             return null;
         var solution = await EditedSolution.TryApplyAsync(document.Project, edits, [.. plan.Names], cancellation).ConfigureAwait(false);
         return solution is null ? null : new Fixed("Make a changed copy" + plan.Note, solution);

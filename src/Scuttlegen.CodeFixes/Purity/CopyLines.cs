@@ -60,11 +60,11 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
             SyntaxFactory.Token(default, SyntaxKind.CloseBraceToken, [newLine]))
         .WithAdditionalAnnotations(Formatter.Annotation);
 
-    public StatementSyntax Loop(ElementLoop elements, StatementSyntax body)
+    public StatementSyntax Loop(string header, IEnumerable<string> firstLines, StatementSyntax body)
     {
         var block = body as BlockSyntax ?? Block([body]);
-        var statements = block.Statements.InsertRange(0, elements.FirstLines().Select(line => Parse(line, body)));
-        var loop = SyntaxFactory.ParseStatement($"{elements.Header}{newLine};");
+        var statements = block.Statements.InsertRange(0, firstLines.Select(line => Parse(line, body)));
+        var loop = SyntaxFactory.ParseStatement($"{header}{newLine};");
         return loop.ReplaceNode(CopyScope.BodyOfLoop(loop)!, Fill(block, statements))
             .WithAdditionalAnnotations(Formatter.Annotation);
     }

@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.CodeFixes;
@@ -11,7 +12,6 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 internal sealed class CopyPlan(Compilation compilation, CancellationToken cancellation)
 {
-    private readonly Dictionary<SyntaxTree, SemanticModel> _models = [];
     private readonly Dictionary<ISymbol, MethodCopy> _copies = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, bool> _heldTwice = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, bool> _comparers = new(SymbolEqualityComparer.Default);
@@ -41,7 +41,7 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
     private IEnumerable<INamedTypeSymbol> Classes =>
         Members.Select(static member => member.ContainingType).Where(static type => type is { IsRecord: false, IsValueType: false });
 
-    public SemanticModel ModelOf(SyntaxTree tree) => Cached(_models, tree, () => compilation.GetSemanticModel(tree));
+    public SemanticModel ModelOf(SyntaxTree tree) => Bodies.For(compilation).ModelOf(tree);
 
     public bool IsState(ITypeSymbol? type) => StateTypes.For(compilation).Contains(type);
 

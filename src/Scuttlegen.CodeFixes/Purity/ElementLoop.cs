@@ -11,9 +11,18 @@ namespace Scuttlegen.CodeFixes;
 /// <param name="Filter">The condition of a <c>Where</c>, in terms of the variable.</param>
 internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
 {
-    public string Header => CollectionCalls.ShapeOf(Home.Parent!.Type) == CollectionShape.Map
-        ? $"foreach (var {Home.Key} in {Home.Parent.Text}.Keys)"
-        : $"for (var {Home.Key} = 0; {Home.Key} < {Home.Parent.Count}; {Home.Key}++)";
+    /// <summary>The loop's query, rewritten to give indexes or keys.</summary>
+    public string? Query { get; private init; }
+
+    public string Header => Query is not null || IsOverMap
+        ? $"foreach (var {Home.Key} in {Query ?? AllKeys})"
+        : $"for (var {Home.Key} = 0; {Home.Key} < {Home.Parent!.Count}; {Home.Key}++)";
+
+    private bool TakesAll => Filter is null && Query is null;
+
+    private bool IsOverMap => CollectionCalls.ShapeOf(Home.Parent!.Type) == CollectionShape.Map;
+
+    private string AllKeys => IsOverMap ? $"{Home.Parent!.Text}.Keys" : $"Enumerable.Range(0, {Home.Parent!.Count})";
 
     public IEnumerable<string> FirstLines()
     {
@@ -71,7 +80,7 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
         var previous = loop.Parent!.ChildNodes().TakeWhile(other => other != loop).LastOrDefault() as LocalDeclarationStatementSyntax;
         var query = previous?.Declaration.Variables.Last();
         var isQuery = query is { Initializer.Value: InvocationExpressionSyntax } && query.Identifier.Text == loop.Expression.ToString();
-        if (!isQuery || Over(query!.Initializer!.Value, variable, scope) is not { Filter: not null } filtered)
+        if (!isQuery || Over(query!.Initializer!.Value, variable, scope) is not { } filtered || filtered.TakesAll)
             return Over(loop.Expression, variable, scope);
         scope.InlinedUses.Add(loop.Expression);
         return filtered;
@@ -80,15 +89,11 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
     private static ElementLoop? Over(ExpressionSyntax elements, ISymbol variable, CopyScope scope)
     {
         var source = scope.OperationOf(elements);
-        var isSnapshot = source is IInvocationOperation { TargetMethod.Name: "ToList" or "ToArray" };
-        if (isSnapshot)
-            source = PlaceReader.ReceiverOf((IInvocationOperation)source!);
-
-        SyntaxNode? test = null;
-        if (source is IInvocationOperation { TargetMethod.Name: "Where", Arguments: [_, var argument] } where)
+        var steps = new List<IInvocationOperation>();
+        while (source is IInvocationOperation step && KeepsElements(step.TargetMethod))
         {
-            test = argument.Value.Syntax;
-            source = PlaceReader.ReceiverOf(where);
+            steps.Insert(0, step);
+            source = PlaceReader.ReceiverOf(step);
         }
 
         var map = IsPair(variable) ? source : PlaceReader.MapOfValues(source);
@@ -100,9 +105,41 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
         var holdsElement = IsPair(variable) || Sharing.Same(home.Type, Sharing.TypeOf(variable));
         if (!home.Type.IsReferenceType || !holdsElement)
             return null;
-        if (test is null)
-            return new(variable, home, null);
-        return FilterOf(test, variable, home, isSnapshot, scope) is { } filter ? new(variable, home, filter) : null;
+        return new ElementLoop(variable, home, null).WithSteps(steps, scope);
+    }
+
+    private static bool KeepsElements(IMethodSymbol step) => step.DeclaringSyntaxReferences.IsEmpty
+        && (PlaceReader.KeepsEqualElementsInOrder(step) || step.Name is "Take" or "Skip" or "TakeLast" or "ToList" or "ToArray");
+
+    private ElementLoop? WithSteps(List<IInvocationOperation> steps, CopyScope scope)
+    {
+        var queries = steps.FindAll(static step => step.TargetMethod.Name is not ("ToList" or "ToArray"));
+        if (queries.Count == 0)
+            return this;
+        if (queries is [{ TargetMethod.Name: "Where", Arguments: [_, var test] }]
+            && FilterOf(test.Value.Syntax, isSnapshot: steps.Count > 1, scope) is { } filter)
+        {
+            return this with { Filter = filter };
+        }
+
+        var calls = steps.ConvertAll(step => CallForKeys(step, scope));
+        return calls.Contains(null) ? null : this with { Query = AllKeys + string.Concat(calls) };
+    }
+
+    // OrderBy(player => player.Score) becomes OrderBy(index => state.Players[index].Score).
+    private string? CallForKeys(IInvocationOperation step, CopyScope scope)
+    {
+        if (!step.Arguments.Skip(1).All(PlaceReader.IsRepeatable))
+            return null;
+        var arguments = step.Arguments.Skip(1).Select(argument => scope.TextOf(argument.Value.Syntax)).ToList();
+        if (PlaceReader.KeepsEqualElementsInOrder(step.TargetMethod))
+        {
+            if (step.Arguments[1].Value.Syntax is not SimpleLambdaExpressionSyntax lambda)
+                return null;
+            arguments[0] = $"{Home.Key} => {BodyOf(lambda, Home.Text, scope)}";
+        }
+
+        return $".{step.TargetMethod.Name}({string.Join(", ", arguments)})";
     }
 
     private static void ReplacePart(SyntaxNode pair, Place home, CopyScope scope)
@@ -111,26 +148,31 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
             scope.Replace(part, part.Name.Identifier.Text == "Key" ? home.Key! : home.Text);
     }
 
-    private static string? FilterOf(SyntaxNode test, ISymbol variable, Place home, bool isSnapshot, CopyScope scope)
+    private string? FilterOf(SyntaxNode test, bool isSnapshot, CopyScope scope)
     {
         if (test is not SimpleLambdaExpressionSyntax { ExpressionBody: { } condition } lambda)
             return null;
 
         // ToList tested all elements before the body ran. So the test must not depend on what the body changes elsewhere.
         var parameter = scope.Model.GetDeclaredSymbol(lambda.Parameter, scope.Plan.Cancellation)!;
-        var places = new PlaceReader(scope, test, variable);
+        var places = new PlaceReader(scope, test, Variable);
         var inputs = scope.OperationOf(condition)!.DescendantsAndSelf()
             .Where(static part => part is ILocalReferenceOperation or IParameterReferenceOperation or IInstanceReferenceOperation)
             .Where(part => part.Syntax.ToString() != parameter.Name)
             .Select(static part => part.Parent as IMemberReferenceOperation ?? part);
         if (isSnapshot && !inputs.All(input => places.IsConstant(input)))
             return null;
+        return BodyOf(lambda, CopyScope.NameOf(Variable), scope);
+    }
 
-        var uses = scope.UsesOf(parameter).ToList();
-        uses.ForEach(use => scope.Replace(use, CopyScope.NameOf(variable)));
-        if (IsPair(variable))
-            uses.ForEach(use => ReplacePart(use, home, scope));
-        var text = scope.TextOf(condition);
+    private string BodyOf(SimpleLambdaExpressionSyntax lambda, string element, CopyScope scope)
+    {
+        var uses = scope.UsesOf(scope.Model.GetDeclaredSymbol(lambda.Parameter, scope.Plan.Cancellation)!).ToList();
+        if (IsPair(Variable))
+            uses.ForEach(use => ReplacePart(use, Home, scope));
+        else
+            uses.ForEach(use => scope.Replace(use, element));
+        var text = scope.TextOf(lambda.Body);
         uses.ForEach(use => scope.Replacements.Remove(use.Parent!));
         uses.ForEach(use => scope.Replacements.Remove(use));
         return text;

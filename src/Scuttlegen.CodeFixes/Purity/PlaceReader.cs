@@ -194,11 +194,13 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
         var found = name switch
         {
             "GetValueOrDefault" when call.Arguments is [_, var key] => Element(ReceiverOf(call), key.Value, inlining),
+            "ElementAt" when CollectionCalls.ShapeOf(ReceiverOf(call)?.Type) == CollectionShape.List =>
+                Element(ReceiverOf(call), call.Arguments[1].Value, inlining),
             "First" or "FirstOrDefault" or "Single" or "SingleOrDefault" or "Find" or "MinBy" or "MaxBy" => Find(call, "IndexOf", inlining),
             "Last" or "LastOrDefault" or "FindLast" => Find(call, "LastIndexOf", inlining),
             _ => null,
         };
-        return found is null ? null : found with { MayBeMissing = name is not ("First" or "Single" or "Last") };
+        return found is null ? null : found with { MayBeMissing = name is not ("First" or "Single" or "Last" or "ElementAt") };
     }
 
     // Filters and stable sorts keep equal elements in order, so the first match is also the first element that equals it.
@@ -254,6 +256,6 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
 
     private static string Searchable(Place list) => list.Type.GetMembers("FindIndex").IsEmpty ? $"{list.Text}.ToList()" : list.Text;
 
-    private static bool KeepsEqualElementsInOrder(IMethodSymbol query) =>
+    public static bool KeepsEqualElementsInOrder(IMethodSymbol query) =>
         query.Name is "Where" or "OrderBy" or "OrderByDescending" or "ThenBy" or "ThenByDescending";
 }

@@ -82,7 +82,10 @@ internal sealed class StatementWalk(CopyScope scope)
         if (statement is IfStatementSyntax { Else: null, Condition: BinaryExpressionSyntax both } test && MustBeSplit(test, both))
             return Split(test, both);
 
-        EvaluateHead(statement);
+        if (statement is WhileStatementSyntax repeat && ChangesCollection(repeat.Condition))
+            scope.SplitConditions.Add(repeat.Condition);
+        else
+            EvaluateHead(statement);
         var elements = statement is CommonForEachStatementSyntax each ? ElementLoop.Of(each, scope) : null;
         var before = scope.Lines.ToList();
         switch (statement)
@@ -309,8 +312,11 @@ internal sealed class StatementWalk(CopyScope scope)
                 scope.Aliases = scope.Aliases.With(variable, Origin.Unknown(variable));
             if (elements is not null)
                 scope.Aliases = scope.Aliases.With(elements.Variable, new Origin(elements.Home, []));
+            var test = LinesOfCondition(loop);
             var before = scope.Aliases;
             WalkEmbedded(body);
+            if (test.Count > 0)
+                ReplaceLoop(loop, "while (true)", test, body);
             scope.Aliases = before.Or(scope.Aliases).Or(_jumps);
         }
 
@@ -322,9 +328,22 @@ internal sealed class StatementWalk(CopyScope scope)
         scope.Require(scope.Aliases[elements.Variable].Home is not null);
         scope.Require(!body.ToString().Contains($"{elements.Home.Parent!.Text}.Add"));
         scope.Use(elements.Header);
-        scope.Replacements[loop] = _lines.Loop(elements, (StatementSyntax)scope.Replacements[body])
-            .WithLeadingTrivia(loop.GetLeadingTrivia());
+        ReplaceLoop(loop, elements.Header, elements.FirstLines(), body);
     }
+
+    // The condition of `while (queue.TryDequeue(out var next))` moves into the body.
+    private List<string> LinesOfCondition(StatementSyntax loop)
+    {
+        if (loop is not WhileStatementSyntax { Condition: var condition } || !scope.SplitConditions.Contains(condition))
+            return [];
+        Begin(condition);
+        var lines = LinesOf(condition);
+        return lines.Count == 0 ? [] : [.. lines, $"if (!{((ExpressionSyntax)scope.Rewrite(condition)).Operand()}) break;"];
+    }
+
+    private void ReplaceLoop(StatementSyntax loop, string header, IEnumerable<string> firstLines, SyntaxNode body) =>
+        scope.Replacements[loop] = _lines.Loop(header, firstLines, (StatementSyntax)scope.Replacements[body])
+            .WithLeadingTrivia(loop.GetLeadingTrivia());
 
     private void WalkEmbedded(SyntaxNode statement)
     {

@@ -26,9 +26,9 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
         _ => finding.Parent is { } parent ? NameOf(parent) : null,
     };
 
-    private protected override async Task<Fixed?> FixAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation)
+    private protected override async Task<Fixed?> FixAsync(
+        Document document, SyntaxNode declaration, SemanticModel model, CancellationToken cancellation)
     {
-        var (declaration, model) = await FindAsync(document, mark, cancellation).ConfigureAwait(false);
         if (MemberOf(declaration, model, cancellation) is not { IsStatic: false } member)
             return null;
 
@@ -36,19 +36,33 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
         if (!plan.IncludeWritersOf(member) || plan.Edits() is not { } copies)
             return null;
         copies.AddRange(LateAssignments.EditsFor(member, model.Compilation, cancellation));
-        var copied = await EditedSolution.TryApplyAsync(document.Project, copies, [.. plan.Names], cancellation).ConfigureAwait(false);
-        if (copied is null)
-            return null;
-        var frozen = await FreezeAsync(copied.GetDocument(document.Id)!, mark, cancellation).ConfigureAwait(false);
+        var frozen = copies.Count == 0
+            ? await FreezeAsync(document, declaration, model, cancellation).ConfigureAwait(false)
+            : await CopyAndFreezeAsync(document, declaration, copies, plan, cancellation).ConfigureAwait(false);
         var note = plan.Note;
         if (InitOnly.MayChangeFormat(member) && !note.Contains(ReplayNote.OfField))
             note += " " + ReplayNote.OfField;
         return frozen is null ? null : frozen with { Title = frozen.Title + note };
     }
 
-    private static async Task<Fixed?> FreezeAsync(Document document, SyntaxAnnotation mark, CancellationToken cancellation)
+    private static async Task<Fixed?> CopyAndFreezeAsync(
+        Document document, SyntaxNode declaration, List<NodeEdit> copies, CopyPlan plan, CancellationToken cancellation)
     {
-        var (declaration, model) = await FindAsync(document, mark, cancellation).ConfigureAwait(false);
+        var mark = new SyntaxAnnotation();
+        var marking = NodeEdit.Of(declaration, old => old.ReplaceTokens(
+            old.ChildTokens().Where(static token => token.IsKind(SyntaxKind.IdentifierToken)),
+            (name, _) => name.WithAdditionalAnnotations(mark)));
+        var solution = await EditedSolution.TryApplyAsync(document.Project, [marking, .. copies], [.. plan.Names], cancellation)
+            .ConfigureAwait(false);
+        if (solution?.GetDocument(document.Id) is not { } copied)
+            return null;
+        var (marked, model) = await FindAsync(copied, mark, cancellation).ConfigureAwait(false);
+        return await FreezeAsync(copied, marked, model, cancellation).ConfigureAwait(false);
+    }
+
+    private static async Task<Fixed?> FreezeAsync(
+        Document document, SyntaxNode declaration, SemanticModel model, CancellationToken cancellation)
+    {
         var member = MemberOf(declaration, model, cancellation)!;
         var type = Sharing.TypeOf(member);
         List<NodeEdit> edits = InitOnly.Close(declaration) is { } closing ? [closing] : [];

@@ -68,6 +68,10 @@ public sealed class WriteBackTests
         var p = s.Seats.Values.FirstOrDefault(x => x.Id == 9); s.Seats[1].Score++; if (p != null) p.Score++;
         var p = s.Players[0]; try { p.Score++; p.Hand.RemoveAt(9); s.Turn = 2; } catch (ArgumentException) { s.Turn++; }
         try { Help.Pay(s.Players[0], 2); Help.Pay(s.Seats[9], 2); } catch (KeyNotFoundException) { return s; }
+        while (s.Pile.TryPop(out var top)) { if (top == 2) continue; s.Players.ElementAt(1).Hand.Add(top); }
+        if (s.Seats.Remove(1, out var p)) { p.Score = 3; s.Players.Add(p); } s.Seats.Remove(9, out _);
+        foreach (var p in s.Players.OrderByDescending(x => x.Score).ThenBy(x => -x.Id).Take(2)) p.Score = ++s.Turn;
+        foreach (var p in s.Players.Where(x => x.Id > s.Turn).ToList()) { p.Score++; s.Turn = 2; }
         var old = s; switch (a.One) { case 1: s.Turn = 1; break; } s.Cells[0] = old.Turn;
         """;
 
