@@ -77,6 +77,8 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
             if (CollectionTypeChange.To(CollectionTypes.Immutable, member, model, cancellation) is not { } change)
                 return null;
             title = $"Make '{member.Name}' an '{change.TypeName}'";
+            if (change.TypeName.Contains("Sorted") && !type.Name.Contains("Sorted"))
+                title += " (it does not keep the order of insertion)";
             edits.AddRange(change.Edits);
             if (IsOnlyInitialized(declaration) && InitOnly.Open(declaration) is { } opening)
                 edits.Add(opening);
