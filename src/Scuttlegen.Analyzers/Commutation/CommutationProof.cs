@@ -29,7 +29,8 @@ internal static class CommutationProof
                 yield return new($"'{other.Name}', which reduces the same action, does not commute: {first.Reason}", first.Site);
         }
 
-        var own = reading.Obstacles.OrderBy(obstacle => obstacle.Site.SpanStart).ThenBy(obstacle => obstacle.Reason, StringComparer.Ordinal);
+        var own = reading.Obstacles.OrderBy(obstacle => obstacle.Site.SpanStart)
+            .ThenBy(obstacle => obstacle.Reason, StringComparer.Ordinal);
         var joins = reading.Touches.Where(touch => touch.Kind == TouchKind.Join).ToList();
         foreach (var obstacle in own.Concat(FindMixed(joins)))
             yield return obstacle;

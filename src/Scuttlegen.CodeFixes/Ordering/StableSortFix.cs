@@ -17,7 +17,8 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
 {
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
-        if (sink is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Sort" } access } call
+        if (sink is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } call
+            || access.Name.Identifier.ValueText != "Sort"
             || model.GetSymbolInfo(call, cancellation).Symbol is not IMethodSymbol method)
         {
             yield break;

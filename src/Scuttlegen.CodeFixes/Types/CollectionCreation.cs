@@ -78,7 +78,8 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
         var renamed = call.ReplaceNode(Casing.NameOf(call)!, SyntaxFactory.IdentifierName(name));
         if (!NeedsComparer || Comparer != KeyComparer.Ordinal)
             return renamed;
-        return renamed.WithArgumentList(renamed.ArgumentList.Insert(renamed.ArgumentList.Arguments.Count, SyntaxFactory.Argument(comparer.Dot(Comparer))));
+        return renamed.WithArgumentList(
+            renamed.ArgumentList.Insert(renamed.ArgumentList.Arguments.Count, SyntaxFactory.Argument(comparer.Dot(Comparer))));
     }
 
     private ExpressionSyntax Created(BaseObjectCreationExpressionSyntax old, string written, TypeReference comparer)

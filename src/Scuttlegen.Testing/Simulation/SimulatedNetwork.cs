@@ -186,8 +186,8 @@ public sealed class SimulatedNetwork<TStore, TState>
     public void Upgrade(int peer) => _run.Upgrade(peer);
 
     /// <summary>
-    /// Reconnects and starts all peers, ends all other faults, and lets the peers exchange what they lack. Then checks that peers of the same
-    /// version have equal states, and that each can read its state back from its disk. A restored authority is resumed before.
+    /// Reconnects and starts all peers, ends all other faults, and lets the peers exchange what they lack. Then checks that peers of the
+    /// same version have equal states, and that each can read its state back from its disk. A restored authority is resumed before.
     /// To let time pass while a peer stays offline, call <see cref="Run"/> instead.
     /// </summary>
     /// <exception cref="SimulationException">Some states are different. Or, at check level 0.7, a reducer or guard has thrown.</exception>
