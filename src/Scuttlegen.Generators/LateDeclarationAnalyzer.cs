@@ -44,7 +44,8 @@ public sealed class LateDeclarationAnalyzer : DiagnosticAnalyzer
     private static List<Diagnostic> Find(CompilationAnalysisContext context, GeneratorView view)
     {
         var found = new List<Diagnostic>();
-        new LateDeclarations(context.Compilation, view, found.Add).Find(context.CancellationToken);
+        var level = CheckLevel.Of(context.Options.AnalyzerConfigOptionsProvider);
+        new LateDeclarations(context.Compilation, view, level, found.Add).Find(context.CancellationToken);
         return found;
     }
 }

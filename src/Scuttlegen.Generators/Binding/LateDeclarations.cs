@@ -8,7 +8,7 @@ using Scuttlegen.Generators.Rules;
 namespace Scuttlegen.Generators.Binding;
 
 /// <summary>Finds what the generator did not see: marked types and methods, and data of what they hold.</summary>
-internal sealed class LateDeclarations(Compilation compilation, GeneratorView view, Action<Diagnostic> report)
+internal sealed class LateDeclarations(Compilation compilation, GeneratorView view, int level, Action<Diagnostic> report)
 {
     private const string OwnProject = "in a project of its own, which this one refers to";
 
@@ -208,6 +208,9 @@ internal sealed class LateDeclarations(Compilation compilation, GeneratorView vi
     /// <summary>Reports a store that is only an outline, because the generator has missed the initial state that is there now.</summary>
     private void CompareInitial(ITypeSymbol state, INamedTypeSymbol store, AttributeData attribute)
     {
+        // Below this level, a project that never uses such a store must still build.
+        if (level < 7) return;
+
         var wasMissing = Outlines.Reasons.DeclaredIn(store)?.Contains(RuleIds.MissingInitialState) == true;
         if (!wasMissing || view.ValidTypes.Contains(TypeNames.InCode(store))) return;
         if (InitialStates.Find(state, store, compilation) is not null)

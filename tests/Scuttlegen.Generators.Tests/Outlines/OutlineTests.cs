@@ -132,20 +132,6 @@ public sealed class OutlineTests
     }
 
     [Fact]
-    public async Task An_outline_does_not_hide_that_another_generator_has_added_the_initial_state()
-    {
-        var build = await Build.Of(
-            """
-            [GossipAction] public sealed partial record A;
-            public sealed partial record S(string Name);
-            [GossipStore(typeof(S))] public sealed partial class Store1 { [Reducer] public static S Keep(S s, A a) => s; }
-            """,
-            late: "partial record S { public static S Initial => new(\"\"); }");
-
-        Assert.StartsWith("SCUT3019", Assert.Single(build.Messages), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task A_store_does_not_open_without_the_private_guard_of_a_state_in_another_project()
     {
         var projects = await TwoProjects.Build(

@@ -18,7 +18,7 @@ public sealed class StaleCodeTests
         sealed partial record S(int V) { public static S Initial { get; } = new(0); }
         static class R { [Reducer] public static S Add(S state, A action) => state; }
         [GossipStore(typeof(S))] sealed partial class Store1;
-        sealed record Draft(string Text) { [Reducer] public static Draft Keep(Draft draft, A action) => draft; /* initial */ }
+        sealed partial record Draft(string Text) { [Reducer] public static Draft Keep(Draft draft, A action) => draft; /* initial */ }
         [GossipStore(typeof(Draft))] sealed partial class OutlinedStore;
         // more
         """;
@@ -47,7 +47,16 @@ public sealed class StaleCodeTests
         Assert.Contains("adds 'A.Late'", Assert.Single(found).GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 
-    private static Task<ImmutableArray<Diagnostic>> Find(string? root, string old, string edited, string late)
+    [Theory]
+    [InlineData("0.6", "")]
+    [InlineData("0.7", "SCUT3019")]
+    public async Task An_initial_state_from_another_generator_fails_the_build_only_at_level_7(string level, string expected)
+    {
+        var found = await Find(root: null, "// more", "", "partial record Draft { public static Draft Initial => new(\"\"); }", level);
+        Assert.Equal(expected, string.Concat(found.Select(static diagnostic => diagnostic.Id)));
+    }
+
+    private static Task<ImmutableArray<Diagnostic>> Find(string? root, string old, string edited, string late, string level = "0.7")
     {
         var saved = GeneratorRun.Compile([(Path.Combine(Project, "Features", "Notes", "App.cs"), Saved)]);
         var driver = CSharpGeneratorDriver.Create(
@@ -58,7 +67,9 @@ public sealed class StaleCodeTests
 
         var file = saved.SyntaxTrees[0];
         var typed = file.WithChangedText(SourceText.From(Saved.Replace(old, edited, StringComparison.Ordinal)));
-        return generated.ReplaceSyntaxTree(file, typed).WithAnalyzers([new LateDeclarationAnalyzer()]).GetAnalyzerDiagnosticsAsync();
+        var options = new AnalyzerOptions([], new Projects.TwoProjects.Options(level));
+        return generated.ReplaceSyntaxTree(file, typed).WithAnalyzers([new LateDeclarationAnalyzer()], options)
+            .GetAnalyzerDiagnosticsAsync();
     }
 
     private sealed class OtherGenerator(string source) : IIncrementalGenerator
