@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Scuttlegen;
 
-/// <summary>What the check of a dispatch and its code fixes need to know about a store.</summary>
+/// <summary>Reads a store's symbols for the check of a dispatch and for its code fixes.</summary>
 internal static class StoreSymbols
 {
     /// <summary>The state that <c>[GossipStore]</c> names; <see langword="null"/> if the type is not a store.</summary>

@@ -39,7 +39,7 @@ internal sealed class Aliases(ImmutableDictionary<ISymbol, Origin> origins)
 
     public string PathOf(ISymbol variable) => string.Concat(ChainOf(variable).Reverse().Select(link => this[link].Home?.Path));
 
-    /// <summary>What is true after either of two branches.</summary>
+    /// <summary>The facts that hold after either of two branches.</summary>
     public Aliases Or(Aliases other) => other.Variables.Aggregate(this, (all, one) => all.With(one, Either(one, other[one])));
 
     private Origin Either(ISymbol variable, Origin other)

@@ -7,7 +7,7 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>A change in place, expressed as a new value for the changed object or its member.</summary>
 /// <param name="Target">The place that gets the value.</param>
 /// <param name="Value">The new value.</param>
-/// <param name="Writes">What the original code changed.</param>
+/// <param name="Writes">The members and elements that the original code changed.</param>
 internal sealed record Change(Place Target, string Value, ImmutableArray<Write> Writes)
 {
     /// <summary>The condition under which the change happens, as for <c>TryAdd</c>.</summary>

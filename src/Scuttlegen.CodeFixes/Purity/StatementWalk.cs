@@ -10,7 +10,7 @@ internal sealed class StatementWalk(CopyScope scope)
     private readonly CopyLines _lines = new(Layout.NewLineOf(scope.Declaration.SyntaxTree.GetRoot()));
     private Aliases _jumps = Aliases.None;
 
-    // What is true wherever the current try block may throw.
+    // The facts that hold wherever the current try block may throw.
     private Aliases? _throws;
 
     private bool ReturnsCopy => scope is { Method.ReturnsVoid: true, ChangedInput: not null };

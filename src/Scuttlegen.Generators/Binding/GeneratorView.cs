@@ -4,7 +4,7 @@ using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Binding;
 
-/// <summary>What the generator sees of a compilation.</summary>
+/// <summary>The declarations of a compilation that the generator can see.</summary>
 /// <param name="Seen">The declarations, by their names.</param>
 /// <param name="ValidTypes">Actions that get a codec, and stores that get an initial state, when the generator runs again.</param>
 internal sealed record GeneratorView(IReadOnlyDictionary<string, SeenDeclaration> Seen, HashSet<string> ValidTypes)

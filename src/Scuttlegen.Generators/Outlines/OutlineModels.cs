@@ -10,7 +10,7 @@ internal sealed record Omission(string Reason, EquatableArray<string> Types)
     /// <summary>The actions that other code may try to dispatch.</summary>
     public EquatableArray<ActionName> Actions { get; init; }
 
-    /// <summary>What stands in for the generated members of a type; <see langword="null"/> if nothing can.</summary>
+    /// <summary>The outline of the type; <see langword="null"/> if no outline would compile.</summary>
     public Outline? Outline { get; init; }
 }
 
@@ -60,5 +60,5 @@ internal sealed record StoreOutline(
 /// <param name="Missing">The actions that it would dispatch without the error.</param>
 internal sealed record IncompleteStore(StoreModel Store, string Reason, EquatableArray<ActionName> Missing);
 
-/// <summary>What errors do to the stores of one compilation.</summary>
+/// <summary>The stores of one compilation that have errors.</summary>
 internal sealed record StoreFaults(EquatableArray<StoreOutline> Outlines, EquatableArray<IncompleteStore> Incomplete);

@@ -3,7 +3,7 @@ using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Outlines;
 
-/// <summary>Adds what stands in for the code that errors have left out. A project without errors gets nothing.</summary>
+/// <summary>Adds the outlines of types that have errors. A project without errors gets nothing.</summary>
 internal static class OutlineOutputs
 {
     // No type has a hyphen in its name, so no other file gets such a name.

@@ -29,7 +29,7 @@ internal static class Reasons
     public static string Declare(string reason) =>
         $"{Boilerplate.Hidden} public const string {Constant} = {TableEmitter.Literal(reason)};";
 
-    /// <summary>The reason why an action or store is only an outline; <see langword="null"/> if it is none.</summary>
+    /// <summary>The reason why an action or store is only an outline; <see langword="null"/> if it is complete.</summary>
     public static string? DeclaredIn(INamedTypeSymbol type) =>
         (type.GetMembers(Constant).FirstOrDefault() as IFieldSymbol)?.ConstantValue as string;
 

@@ -153,7 +153,7 @@ internal sealed class StoreFaultFinder
     private StoreOutline? OutlineOf(string store) => _declared.StoreOutlines.FirstOrDefault(outline => outline.Type == store);
 
     /// <param name="States">The types of its state and its slices.</param>
-    /// <param name="Consequences">Errors that usually follow from an omission, and are shown only if there is none.</param>
+    /// <param name="Consequences">Follow-on errors. They are shown only if the store has no omission.</param>
     private sealed record Candidate(
         string Type,
         List<string> States,

@@ -45,7 +45,7 @@ public sealed class DrawFixTests
     [InlineData("SCUT1002", "return s with { Deck = [Roll(new Random(a.Seed))] };")]
     [InlineData("SCUT4007", "foreach (var by in a.All) s = s with { Likes = s.Likes.Increment(by) }; return s;")]
     public async Task A_seed_and_a_list_of_sources_are_not_dropped(string rule, string body) =>
-        Assert.Empty(await Of(body, "true").FixedTextsAsync(rule));
+        Assert.Empty(await Of(body, "true").OffersAsync(rule));
 
     [Theory]
     [InlineData("return s with { Likes = s.Likes.Increment(a.By) };")]

@@ -108,17 +108,20 @@ internal sealed partial class Application
         _solution = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution;
     }
 
+    /// <summary>Applies the first offer for the rule.</summary>
+    public async Task ApplyFirstAsync(string rule) => await FixAsync(rule, (await OffersAsync(rule))[0].Title);
+
     /// <summary>The offers at all findings of the rule. Fails if there is no finding.</summary>
     public async Task<List<CodeAction>> OffersAsync(string rule)
     {
-        var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule));
         var offers = new List<CodeAction>();
         var findings = (await FindAsync()).Where(diagnostic => diagnostic.Id == rule).ToList();
         Assert.NotEmpty(findings);
         foreach (var found in findings)
         {
             var document = _solution.GetDocument(found.Location.SourceTree)!;
-            await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found, (action, _) => offers.Add(action), Cancel));
+            foreach (var fix in Fixes.Where(fix => fix.FixableDiagnosticIds.Contains(rule)))
+                await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found, (action, _) => offers.Add(action), Cancel));
         }
 
         return offers;
