@@ -18,17 +18,18 @@ public sealed class CountedIdFix() : SinkFix(RuleIds.CountedId)
             yield break;
         if (model.GetSymbolInfo(id, cancellation).Symbol is IParameterSymbol || IsRepeated(id, method))
             yield break;
-        var type = model.GetTypeInfo(id, cancellation).ConvertedType?.SpecialType;
+        if (model.GetTypeInfo(id, cancellation).ConvertedType is not { } type || PredictedIds.Exist(type, model.Compilation, cancellation))
+            yield break;
         var route = new ContextRoute(model.Compilation, cancellation);
-        if (CallFor(type) is not { } call || route.NameAt(id, model) is not { } context)
+        if (CallFor(type.SpecialType) is not { } call || route.NameAt(id, model) is not { } context)
             yield break;
 
-        var limit = type == SpecialType.System_Int32 ? "; for more than about 1,000 items, use a Guid" : "";
+        var limit = type.SpecialType == SpecialType.System_Int32 ? "; for more than about 1,000 items, use a Guid" : "";
         var edit = new NodeEdit(id, old => SyntaxFactory.ParseExpression($"{context}.{call}").WithTriviaFrom(old));
         yield return route.OfferOf($"Use a random id{limit} {ReplayNote.OfReducer}", "Scuttlegen.RandomId", [edit], method.Identifier.Text);
     }
 
-    private static string? CallFor(SpecialType? type) => type switch
+    private static string? CallFor(SpecialType type) => type switch
     {
         SpecialType.System_Int32 => "Next()",
         SpecialType.System_Int64 => "NextInt64()",

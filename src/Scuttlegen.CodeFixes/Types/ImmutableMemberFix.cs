@@ -77,7 +77,10 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
             if (CollectionTypeChange.To(CollectionTypes.Immutable, member, model, cancellation) is not { } change)
                 return null;
             title = $"Make '{member.Name}' an '{change.TypeName}'";
-            if (change.TypeName.Contains("Sorted") && !type.Name.Contains("Sorted"))
+            var changesOrder = CollectionTypes.IsSorted(change.TypeName) && !CollectionTypes.IsSorted(type.Name);
+            if (changesOrder && InsertionOrder.IsNeededBy(member, model.Compilation, cancellation))
+                return null;
+            if (changesOrder)
                 title += " (it does not keep the order of insertion)";
             edits.AddRange(change.Edits);
             if (IsOnlyInitialized(declaration) && InitOnly.Open(declaration) is { } opening)

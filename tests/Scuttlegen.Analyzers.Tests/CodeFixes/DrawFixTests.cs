@@ -53,6 +53,28 @@ public sealed class DrawFixTests
     public Task A_counter_gets_the_source_of_the_update(string body) =>
         Of(body, "s.Likes.Merge(other.State.Likes).Value == 2").AssertFixGivesAsync("SCUT4007", "True");
 
+    [Theory]
+    [InlineData("LWWRegister<int>", "Stamp", "Set(a.N, a.Id.GetValueOrDefault())", "Value == 1")]
+    [InlineData("ORSet<int>", "Dot", "Add(a.N, a.Id.GetValueOrDefault())", "Count == 2")]
+    public async Task A_second_write_gets_the_stamp_or_dot_of_its_update(string crdt, string id, string write, string condition)
+    {
+        var program = CrdtProgram.Of(
+            $$"""
+            [GossipAction] public sealed partial record Wrote(int N, {{id}}? Id = null);
+            public sealed record S({{crdt}} Data);
+            [GossipStore(typeof(S), OrdersByClock = true)]
+            public sealed partial class Notes { [Reducer] public static S On(S s, Wrote a) => new(s.Data.{{write}}); }
+            """,
+            $"""
+            await using var store = await Notes.OpenAsync();
+            store.Dispatch(new Wrote(2));
+            store.Dispatch(new Wrote(1));
+            return (store.State.Data.{condition}).ToString();
+            """);
+        await program.ApplyFirstAsync("SCUT4007");
+        await AssertRightAsync(program);
+    }
+
     private static async Task AssertRightAsync(Application program)
     {
         await program.AssertCleanAsync();

@@ -43,6 +43,16 @@ public sealed class MovingItemTests
     public async Task An_id_that_is_computed_twice_gets_no_fix() => Assert.Empty(
         await CrdtProgram.Of(ListWith("int", "s.NextId; var selected = s.NextId")).OffersAsync(RuleIds.CountedId));
 
+    [Theory]
+    [InlineData("store.Dispatch(new Deleted(1));")]
+    [InlineData("var first = 1; store.Dispatch(new Deleted(first));")]
+    [InlineData("_ = store.State.Items.OrderByDescending(item => item.Id);")]
+    public async Task There_is_no_fix_if_code_relies_on_the_counting(string use)
+    {
+        var run = $"await using var store = await Lists.OpenAsync(); {use} return string.Empty;";
+        Assert.Empty(await CrdtProgram.Of(ListWith("int", "s.NextId"), run).OffersAsync(RuleIds.CountedId));
+    }
+
     [Fact]
     public Task Only_numbers_that_a_late_update_changes_are_reported() => CrdtProgram.ReportsAtMarksAsync(
         """
