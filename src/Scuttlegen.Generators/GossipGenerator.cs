@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Emission;
+using Scuttlegen.Generators.Layouts;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Outlines;
 using Scuttlegen.Generators.Reach;
@@ -42,7 +43,9 @@ public sealed class GossipGenerator : IIncrementalGenerator
         var declared = context.CompilationProvider.Select(new DeclarationReader().Read).WithTrackingName(TrackingNames.Declarations);
 
         // 2. Each action and each type of presence, by itself: its codec. One file has the codecs of the types that they hold, each once.
-        var actions = declared.SelectMany(static (all, _) => all.Actions.Concat(all.PresencesAndReasons))
+        var shipped = ShippedKinds.Of(context);
+        var actions = declared.Combine(shipped)
+            .SelectMany(static (pair, _) => pair.Left.Actions.Select(pair.Right.Apply).Concat(pair.Left.PresencesAndReasons))
             .Select(static (action, _) => ActionEmitter.Emit(action))
             .WithTrackingName(TrackingNames.Actions);
         context.RegisterSourceOutput(actions, static (output, action) => Add(output, action.HintName + ActionSuffix, action.Source));
@@ -57,7 +60,9 @@ public sealed class GossipGenerator : IIncrementalGenerator
         var bindings = stores.SelectMany(static (stores, _) => stores.Bindings).WithTrackingName(TrackingNames.Bindings);
         context.RegisterSourceOutput(bindings, static (output, binding) =>
             Add(output, binding.Store.Declaration.HintName + ContractSuffix, ContractEmitter.Emit(binding)));
-        var shapes = bindings.Select(static (binding, _) => StoreShape.Of(binding));
+        var shapes = bindings.Select(static (binding, _) => StoreShape.Of(binding))
+            .Combine(shipped)
+            .Select(static (pair, _) => pair.Right.Apply(pair.Left));
         context.RegisterSourceOutput(shapes, static (output, binding) =>
         {
             Add(output, binding.Store.Declaration.HintName + StoreSuffix, StoreEmitter.Emit(binding));

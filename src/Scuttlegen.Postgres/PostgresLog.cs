@@ -213,7 +213,12 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
             store.ToBytes(),
             Source.NewIncarnation(PeerId.NewRandom()).ToBytes()).ConfigureAwait(false);
         if (logs is not [var log])
-            throw new IOException($"The room '{room}' was opened elsewhere meanwhile, or its log is that of another store.");
+        {
+            throw new IOException(
+                $"The room '{room}' was opened elsewhere meanwhile, or its log is that of another store. "
+                + "If the store's class was renamed, keep its data with Name = \"OldClassName\" in [GossipStore].");
+        }
+
         (_id, _version, var self, _isCopy) = log;
         return self;
     }

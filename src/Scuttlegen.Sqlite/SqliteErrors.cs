@@ -63,12 +63,16 @@ internal static class SqliteErrors
         $"Another program has opened the log '{path}' while the store writes to it, which can lose updates. Close that program, then open "
         + $"the store again. To look into a log, make a copy with {nameof(SqliteFeedStorage)}.{nameof(SqliteFeedStorage.BackupAsync)}.");
 
+    public static string OtherStoreAdvice =>
+        "If the store's class was renamed, keep its data with Name = \"OldClassName\" in [GossipStore]. "
+        + "Genesis.Create returns a new genesis at each call, so save the first one as text, and pass Genesis.Parse of it.";
+
     public static FeedStorageException OtherStore(string path, StoreId? held, StoreId wanted) => new(
         FeedStorageError.OtherStore,
         path,
         $"The log '{path}' holds {(held is { } known && known != wanted ? $"store {known}" : "another store")}, not {wanted}: "
-        + "another store, another room, or one with another genesis wrote it. Genesis.Create returns a new genesis at each call, "
-        + "so save the first one as text, and pass Genesis.Parse of it. Give other stores and rooms a path of their own.");
+        + $"another store, another room, or one with another genesis wrote it. {OtherStoreAdvice} "
+        + "Give other stores and rooms a path of their own.");
 
     public static FeedStorageException NewerFormat(string path, long version) => new(
         FeedStorageError.NewerFormat,

@@ -24,7 +24,7 @@ public sealed class ModuleOrderTests : IDisposable
     public async Task In_memory()
     {
         await using var store = await EarlierStore.OpenAsync(o => _join(o) with { IsAuthority = false }, Cancel);
-        Assert.Equal($"{Common} Conditions Farewell {PlainEnd}", List(store));
+        Assert.Equal($"{Common} Conditions Farewell LayoutWatch {PlainEnd}", List(store));
     }
 
     [Fact]
@@ -39,14 +39,14 @@ public sealed class ModuleOrderTests : IDisposable
     public async Task With_SQLite()
     {
         await using var store = await EarlierStore.OpenAsync(o => _join(o).UseSqlite(File) with { IsAuthority = false }, Cancel);
-        Assert.Equal($"{Common} Conditions Farewell StateSaver {PlainEnd}", List(store));
+        Assert.Equal($"{Common} Conditions Farewell StateSaver LayoutWatch {PlainEnd}", List(store));
     }
 
     [Fact]
     public async Task An_authority()
     {
         await using var store = await TheatreStore.OpenAsync(o => _join(o).UseSqlite(File), Cancel);
-        Assert.Equal($"{OfAuthority} StateSaver Probation WaitSaver {AuthorityEnd}", List(store));
+        Assert.Equal($"{OfAuthority} StateSaver Probation LayoutWatch WaitSaver {AuthorityEnd}", List(store));
     }
 
     [Fact]
@@ -54,7 +54,8 @@ public sealed class ModuleOrderTests : IDisposable
     {
         var hosting = new StoreHosting<Theatre>(static _ => { }) { Checkpoints = new() };
         await using var store = await TheatreStore.OpenAsync(o => _join(o).UseSqlite(File) with { Hosting = hosting }, Cancel);
-        Assert.Equal($"{OfAuthority} CheckpointMaker PageServer StateSaver Probation WaitSaver PatchSaver {AuthorityEnd}", List(store));
+        Assert.Equal(
+            $"{OfAuthority} CheckpointMaker PageServer StateSaver Probation LayoutWatch WaitSaver PatchSaver {AuthorityEnd}", List(store));
     }
 
     private static string List(Store<Theatre> store) => store.Driver.Use(static replica =>

@@ -43,7 +43,8 @@ internal static class IndexedDbErrors
             "DamagedError" => Damaged(database, error),
             "OtherStoreError" => Create(
                 IndexedDbError.OtherStore,
-                "it holds the log of another store under this name. Each store and each room needs a name of its own in UseIndexedDb"),
+                "it holds the log of another store under this name. If the store's class was renamed, keep its data with "
+                + "Name = \"OldClassName\" in [GossipStore]. Otherwise each store and each room needs a name of its own in UseIndexedDb"),
             "QuotaExceededError" => Create(
                 IndexedDbError.Full, "the browser has no room left for this site. Delete data of this site, or free some disk space"),
             "VersionError" => Create(

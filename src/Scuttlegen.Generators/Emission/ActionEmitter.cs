@@ -20,6 +20,8 @@ internal static class ActionEmitter
         var writer = Boilerplate.Begin(action.Declaration, action.IsReason ? $"{contract}, {Reason}" : contract);
 
         writer.Line($"static string {contract}.Kind => {SymbolDisplay.FormatLiteral(action.Facts.Kind, quote: true)};");
+        if (action.RecordedLayout is { } layout)
+            writer.Line().Line($"static string? {contract}.RecordedLayout => {TableEmitter.Literal(layout)};");
         OpenMethod($"static int {contract}.GetMaxSize({self} action)");
         code.SizeOfObject(writer, action.Root, "action");
         writer.Close();

@@ -48,6 +48,7 @@ internal static class TableEmitter
             .Line();
 
         EmitCodecs(writer, kinds);
+        EmitLayouts(writer, kinds);
         HookEmitter.Emit(writer, binding);
         SliceEmitter.EmitFacts(writer, binding);
         ReplayEmitter.Emit(writer, binding);
@@ -116,6 +117,18 @@ internal static class TableEmitter
         if (exact.All(e => e.RoundTripsExactly)) return "true";
         if (!exact.Any(e => e.RoundTripsExactly)) return "false";
         return "kind is " + string.Join(" or ", exact.Where(e => e.RoundTripsExactly).Select(e => e.Index));
+    }
+
+    private static void EmitLayouts(IndentedWriter writer, EquatableArray<KindBinding> kinds)
+    {
+        writer.Open("public override string? RecordedLayoutOf(int kind)");
+        for (var i = 0; i < kinds.Count; i++)
+        {
+            if (kinds[i].Action.LayoutOfEdit is { } layout)
+                writer.Line($"if (kind == {i.ToString(CultureInfo.InvariantCulture)}) return {Literal(layout)};");
+        }
+
+        writer.Line("return CodecOf(kind).RecordedLayout;").Close().Line();
     }
 
     private static void EmitCodecs(IndentedWriter writer, EquatableArray<KindBinding> kinds)

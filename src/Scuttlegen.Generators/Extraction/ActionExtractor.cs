@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Generators.Layouts;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Rules;
 using Scuttlegen.Generators.Tables;
@@ -37,8 +38,13 @@ internal static class ActionExtractor
             layout.Objects.ToEquatableArray(),
             SharesHelpers: !layout.MixesRules && !layout.Types.Any(type => InnerAccess.MayBeNeeded(type, action, compilation)),
             UsesObsolete: CompilerMarks.HasObsoletePart(action),
-            IsReason: Attributes.Find(action, Attributes.Reason) is not null);
+            IsReason: Attributes.Find(action, Attributes.Reason) is not null,
+            RecordedLayout: IsRecorded(action) ? RecordedLayout.Of(action, root.Model, layout, compilation) : null);
     }
+
+    // Presence and reasons are not in the log, and Scuttlegen keeps the bytes of its own actions.
+    private static bool IsRecorded(INamedTypeSymbol type) =>
+        Attributes.Find(type, Attributes.Action) is not null && !TypeNames.IsOfScuttlegen(type);
 
     /// <summary>Reads a <c>[Presence]</c> type, unless it is an action too, and so has its codec already.</summary>
     public static ActionModel? ExtractPresence(INamedTypeSymbol type, Compilation compilation, Problems problems) =>
@@ -56,10 +62,14 @@ internal static class ActionExtractor
 
         // Its own build judged its members; what cannot be seen from here (a get-only property, say) only costs the extra decode.
         var root = layout.ExtractRoot();
+        var edit = TableTypes.IsEdit(action) ? root?.Model : null;
         return new ActionFacts(
             TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
             root is not null && layout.RoundTripsExactly, root?.Layout ?? "?", TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
-            Rights: Rights.Of(action, compilation));
+            Rights: Rights.Of(action, compilation))
+        {
+            LayoutOfEdit = edit is null ? null : RecordedLayout.Of(action, edit, layout, compilation),
+        };
     }
 
     /// <summary>The facts of an action that never leaves its peer, or <see langword="null"/> after what is wrong with it was reported.</summary>

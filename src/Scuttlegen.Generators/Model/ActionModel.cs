@@ -19,6 +19,9 @@ internal sealed record ActionFacts(
 
     public bool IsGenesis => Kind == GenesisKind;
 
+    /// <summary>The layout that storages record, if it is an edit of a table. Other actions have that in their generated code.</summary>
+    public string? LayoutOfEdit { get; init; }
+
     /// <summary>
     /// Edits have codecs of their own, and any such codec may write an edit. The layout of another assembly's action may be unknown.
     /// </summary>
@@ -41,7 +44,8 @@ internal sealed record ActionModel(
     EquatableArray<ObjectModel> Objects,
     bool SharesHelpers,
     bool UsesObsolete,
-    bool IsReason = false);
+    bool IsReason = false,
+    string? RecordedLayout = null);
 
 /// <summary>Where generated members of a type go.</summary>
 /// <param name="HintName">The file name without its feature, unique also where letter case is ignored.</param>

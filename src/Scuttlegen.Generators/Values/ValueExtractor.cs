@@ -35,6 +35,8 @@ internal sealed class ValueExtractor
 
     public static StateCodecModel? LayOut(ITypeSymbol type, Compilation compilation) => new ValueExtractor(type, compilation).LayOut();
 
+    public static LayoutExtractor ExtractorOf(ITypeSymbol type, Compilation compilation) => new ValueExtractor(type, compilation)._layout;
+
     /// <summary>Stands for the generated class: a type of the project that has access to nothing private.</summary>
     public static INamedTypeSymbol Insider(Compilation compilation) => compilation.CreateAnonymousTypeSymbol([], []);
 

@@ -23,6 +23,12 @@ public interface IGossipAction<TSelf> : IGossipAction
     /// <summary>The action's stable name on the wire.</summary>
     static abstract string Kind { get; }
 
+    /// <summary>
+    /// The members and their types, which a storage records so that a later build cannot misread it. <see langword="null"/> if a shipped
+    /// wire contract covers the kind.
+    /// </summary>
+    static virtual string? RecordedLayout => null;
+
     /// <summary>Returns an upper bound for the number of bytes that <see cref="Write"/> writes for <paramref name="action"/>.</summary>
     static abstract int GetMaxSize(TSelf action);
 

@@ -44,5 +44,6 @@ public sealed record PeerRulesDiffer(Source Peer, string? Name, ApplicationBuild
     public override string Message =>
         $"Peer {Peer:S}{(Name is null ? "" : $" ({Name})")}{(Build is null ? "" : $" runs {Build}, which")} "
         + "has other reducers, guards or verifiers than this peer, or another version of Scuttlegen, "
-        + "so the two peers may show different states.";
+        + "so the two peers may show different states. If it is an unrelated program, give your store another Name in [GossipStore], "
+        + "or another Room in its options. Either begins a new log.";
 }

@@ -400,7 +400,15 @@ public sealed record UnknownKind(Stamp Stamp, string Kind) : StoreEvent
     /// <inheritdoc/>
     public override string Message =>
         $"Update {Stamp:S} is of the kind '{Kind}', which this version of the application does not know. "
-        + "The update changes nothing here until the application is upgraded.";
+        + $"The update changes nothing here. {AdviceFor(Kind)}";
+
+    /// <summary>A rename and a rollback leave the same log, so the advice names both.</summary>
+    internal static string AdviceFor(string kind) =>
+        $"If the action was renamed, keep its old kind with [GossipAction(\"{kind}\")]. "
+        + "If a later version wrote it, also before a rollback, upgrade the application.";
+
+    internal static string DescribeWriterOf(string kind) =>
+        $"A writer has used the kind '{kind}', which this version of the application does not know. {AdviceFor(kind)}";
 }
 
 /// <summary>

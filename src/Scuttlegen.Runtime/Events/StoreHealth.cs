@@ -90,6 +90,9 @@ public sealed record StoreHealth
     /// <summary>Why the store's bridge does not work; <see langword="null"/> if it does.</summary>
     internal string? BridgeFailure { get; init; }
 
+    /// <summary>How this build misreads stored updates; <see langword="null"/> if nothing says that it does.</summary>
+    internal string? Misreading { get; init; }
+
     /// <summary>The problems that the sync status has found.</summary>
     internal ProblemList Found { get; init; }
 
@@ -104,6 +107,7 @@ public sealed record StoreHealth
         Add(StoreCondition.LostSnapshot, MissingCut?.Message);
         Add(StoreCondition.AuthorityPaused, AuthorityPause?.Message);
         Add(StoreCondition.NoBeginning, MissingBeginning?.Message);
+        Add(StoreCondition.Misreading, Misreading);
         Add(StoreCondition.UpgradeAdvised, UpgradeNeeded?.Message);
         Add(StoreCondition.Diverged, Divergence?.Message);
         Add(StoreCondition.DirectFramesRefused, DirectRefusal);

@@ -15,6 +15,9 @@ public abstract class KindCodec
     {
     }
 
+    /// <inheritdoc cref="IGossipAction{TSelf}.RecordedLayout"/>
+    public virtual string? RecordedLayout => null;
+
     /// <summary>Returns the codec of the actions of type <typeparamref name="TAction"/>.</summary>
     public static KindCodec Of<TAction>()
         where TAction : IGossipAction<TAction> => new Typed<TAction>();
@@ -31,6 +34,8 @@ public abstract class KindCodec
     private sealed class Typed<TAction> : KindCodec
         where TAction : IGossipAction<TAction>
     {
+        public override string? RecordedLayout => TAction.RecordedLayout;
+
         public override int GetMaxSize(object action) => TAction.GetMaxSize(Cast(action));
 
         public override void Write(ref CborWriter writer, object action) => TAction.Write(ref writer, Cast(action));

@@ -57,7 +57,7 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether an operation that would lose data is refused. Otherwise it is only reported.</summary>
     internal bool RefusesLosses => CheckLevel >= 6;
 
-    /// <summary>Whether <c>Dispatch</c> refuses an action whose reducer throws, or that would be plain text in an encrypted room.</summary>
+    /// <summary>Whether the store refuses an own action whose reducer throws, plain text in an encrypted room, and a misread log.</summary>
     internal bool RefusesMistakes => CheckLevel >= 7;
 
     /// <summary>
@@ -126,6 +126,9 @@ public abstract class ReplayTable<TState>
     /// <see cref="Read"/> make of it. If not, the peer that dispatches an action reduces the copy, as all receivers do.
     /// </summary>
     public abstract bool RoundTripsExactly(int kind);
+
+    /// <summary>The <see cref="IGossipAction{TSelf}.RecordedLayout"/> of one of <see cref="Kinds"/>.</summary>
+    public virtual string? RecordedLayoutOf(int kind) => null;
 
     /// <summary>An upper bound for the number of bytes that <see cref="Write"/> writes for an action.</summary>
     public abstract int GetMaxSize(int kind, object action);

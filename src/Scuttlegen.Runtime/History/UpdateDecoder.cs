@@ -63,6 +63,7 @@ internal sealed class UpdateDecoder<TState>
             raise(happened);
         };
         _halt = halt;
+        Used = new UsedKinds(table.Kinds.Length);
         _hooks = table.Hooks;
         _versions = KindVersions.Of(table);
         if (_hooks.Any(static hooks => hooks.HasFlag(KindHooks.FeedPrefix))) _prefixes = new FeedPrefixes();
@@ -75,6 +76,8 @@ internal sealed class UpdateDecoder<TState>
 
     /// <inheritdoc cref="ReplayTable{TState}.LatestVersion"/>
     public int LatestVersion { get; }
+
+    public UsedKinds Used { get; }
 
     /// <summary>The batches that cannot be decrypted because this peer lacks their keys.</summary>
     public LockedBatches Locked => _locked;
@@ -430,7 +433,12 @@ internal sealed class UpdateDecoder<TState>
         try
         {
             var unknown = kindName;
-            if (kind != LogEntry.NoKind && DecodeAction(kind, payload, out unknown) is { } action) return action;
+            if (kind != LogEntry.NoKind && DecodeAction(kind, payload, out unknown) is { } action)
+            {
+                Used.Note(kind, action);
+                return action;
+            }
+
             if (kindName == UnappliedCause.ConfirmationKind && _table.HasAuthority)
             {
                 cause = UnappliedCause.Confirmation;
@@ -443,6 +451,7 @@ internal sealed class UpdateDecoder<TState>
         }
         catch (Exception exception) when (IsPayloadsFault(exception))
         {
+            Used.Undecodable.Add(kindName);
             ReportVoided(kindName, stamp, exception.Message, verifier: null);
             cause = _causes.Of(UnappliedReason.Undecodable, kindName, detail: exception.Message);
             return null;

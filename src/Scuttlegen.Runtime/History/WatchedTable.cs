@@ -64,6 +64,8 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override int GetMaxSize(int kind, object action) => table.GetMaxSize(kind, action);
 
+    public override string? RecordedLayoutOf(int kind) => table.RecordedLayoutOf(kind);
+
     public override void Write(int kind, object action, ref CborWriter writer) => table.Write(kind, action, ref writer);
 
     public override object Read(int kind, ref CborReader reader) => table.Read(kind, ref reader);

@@ -428,8 +428,12 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     private bool IsUnreadable(Decision decision, in LogEntry entry) =>
         decision.Cause is null && (entry.Cause is not null || decision.Version > _timeline.Decoder.LatestVersion);
 
-    private static string WhyUnreadable(in LogEntry entry, int version) =>
-        entry.Cause?.Message ?? $"Version {version} of the application wrote it.";
+    private static string WhyUnreadable(in LogEntry entry, int version) => entry.Cause switch
+    {
+        null => $"Version {version} of the application wrote it.",
+        { Reason: UnappliedReason.UnknownKind, Kind: { } kind } cause => $"{cause.Message} {UnknownKind.AdviceFor(kind)}",
+        var cause => cause.Message,
+    };
 
     private void NoteReady(PendingUpdate update)
     {

@@ -207,7 +207,7 @@ internal sealed partial class Replica<TState>
         if ((_minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? Order?.Shown.Unreadable) is { } need) return need;
         if (Order is not null || Table.IsKeeper) return null;
         return _intake.UnknownKinds.FirstOrDefault(used => Table.MayWriteIn(State, used.Source.Peer)).Kind is { } kind
-            ? new UpgradeNeeded($"A writer has used the kind '{kind}', which this version of the application does not know.")
+            ? new UpgradeNeeded(UnknownKind.DescribeWriterOf(kind))
             : null;
     }
 

@@ -5,6 +5,7 @@ using Scuttlegen.Gossip;
 using Scuttlegen.Hosting;
 using Scuttlegen.Storage;
 using Scuttlegen.Sync;
+using Scuttlegen.Upgrades;
 
 namespace Scuttlegen.Runtime;
 
@@ -43,6 +44,13 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         }
 
         if (storage is not IKeyValueStorage values) return;
+        if (!replica.Context.Options.HasNoStorage && LayoutWatch<TState>.IsNeededBy(replica.Table))
+        {
+            var layouts = new LayoutWatch<TState>(replica, values, logger);
+            await layouts.CheckAsync(cancellationToken).ConfigureAwait(false);
+            Modules.Add(layouts);
+        }
+
         if (replica.Authority is { } authority)
         {
             Modules.Add(await AuthorityValues

@@ -70,7 +70,7 @@ internal sealed class ConditionFinder<TState>
         var need = _replica.FindNeedOfUpgrade();
         if (need is { MinimumVersion: null }) Add(StoreCondition.UnreadableUpdates, need.Message);
         if (need is null && _replica.Order is null && FindUnknownKind() is { } kind)
-            Add(StoreCondition.LaterWriter, $"A writer has used the kind '{kind}', which this version of the application does not know.");
+            Add(StoreCondition.LaterWriter, UnknownKind.DescribeWriterOf(kind));
         var gaps = _replica.Completeness.FindGaps(ignored: NotFoundHere);
         if (gaps.HasFlag(StateGaps.LockedSnapshot))
             Add(StoreCondition.LockedSnapshot, "The snapshot of the log is encrypted with a room key that this peer does not hold.");

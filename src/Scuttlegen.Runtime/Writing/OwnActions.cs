@@ -66,6 +66,7 @@ internal sealed class OwnActions<TState>(
         }
         else
         {
+            timeline.Decoder.Used.Note(kind, entry.Action);
             plainText.HasWrittenPlainText |= plainText.WouldReveal;
             if (tag.MaxSize == 0) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
             else own.Outbox.AddTagged(table.NameOf(kind), time, entry.WallClock, payload, tag);

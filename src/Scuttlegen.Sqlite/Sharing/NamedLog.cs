@@ -178,7 +178,10 @@ internal sealed partial class NamedLog(string path, string name, string? movedFr
         if (new StoreId(head.AsSpan(2 * Source.Size)) is var held && held != _store)
         {
             throw new FeedStorageException(
-                FeedStorageError.OtherStore, path, $"The log '{name}' in '{path}' holds store {held}, not {_store}. Use another name.");
+                FeedStorageError.OtherStore,
+                path,
+                $"The log '{name}' in '{path}' holds store {held}, not {_store}. {SqliteErrors.OtherStoreAdvice} "
+                + "Give other stores and rooms a log of their own.");
         }
 
         _self = new Source(head.AsSpan(0, Source.Size));

@@ -21,6 +21,7 @@ public sealed class ConditionTests : SyncTest
         [StoreCondition.Throttled] = ("check metric log", "The updates advance at the rate that the server allows."),
         [StoreCondition.PlainText] = ("status", "The updates that this peer cannot decrypt give the phase."),
         [StoreCondition.NoOwner] = ("status", "The state is complete, and equal on all peers."),
+        [StoreCondition.Misreading] = ("status", "No update is missing. Only another build can mend it."),
         [StoreCondition.DeviceOverQuota] = ("status", "The authority's state is right. The device shows that it gets no verdict."),
         [StoreCondition.UpgradeAdvised] = ("status", "A stranger can cause it. The updates of a writer give a condition of their own."),
         [StoreCondition.Diverged] = ("status", "Any peer can claim another state, and the report stays until a restart."),

@@ -82,7 +82,7 @@ internal sealed record TwoProjects(ImmutableArray<Diagnostic> Findings, Assembly
         return compilation.WithOptions(compilation.Options.WithGeneralDiagnosticOption(ReportDiagnostic.Default));
     }
 
-    private static byte[] Emit(Compilation compilation, EmitOptions? options = null)
+    public static byte[] Emit(Compilation compilation, EmitOptions? options = null)
     {
         using var image = new MemoryStream();
         var result = compilation.Emit(image, options: options, cancellationToken: TestContext.Current.CancellationToken);

@@ -99,6 +99,7 @@ public sealed class FolderTests
             "Compaction", "Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire",
         ],
         ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Wire"],
+        ["Layouts"] = ["Events", "Generated", "History", "Jobs", "Modules", "Ports", "Replica", "Wire"],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
         [
@@ -109,8 +110,8 @@ public sealed class FolderTests
         ["Store"] =
         [
             "Actions", "Archives", "Attachments", "Authority", "Binding", "Bridging", "Cuts", "Driver", "Events", "Generated", "History",
-            "Hosting", "HotReload", "Ids", "Logging", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving", "Sync",
-            "Tables", "Telemetry", "Wire", "Writing",
+            "Hosting", "HotReload", "Ids", "Layouts", "Logging", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving",
+            "Sync", "Tables", "Telemetry", "Wire", "Writing",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire", "Writing"],
     };

@@ -1,0 +1,50 @@
+namespace Scuttlegen.Upgrades;
+
+/// <summary>A member, element, case or enum value in a <see cref="KindLayout"/>, such as <c>.1.0 Sku text required</c>.</summary>
+internal sealed class LayoutPart
+{
+    private const string Codec = "codec";
+
+    private readonly string[] _fields;
+
+    /// <exception cref="InvalidDataException">The text is not that of a part.</exception>
+    public LayoutPart(string text)
+    {
+        _fields = text.Split(' ');
+        if (_fields.Length < 3 || !text.StartsWith('.')) throw new InvalidDataException("A recorded layout is damaged.");
+    }
+
+    public string Place => _fields[0];
+
+    /// <summary>The place of the part that holds this one; empty for a member of the action itself.</summary>
+    public string Parent => Place[..Place.LastIndexOf('.')];
+
+    public string Position => Place[(Parent.Length + 1)..];
+
+    public string Name
+    {
+        get => _fields[1];
+        set => _fields[1] = value;
+    }
+
+    public string Type => _fields[2];
+
+    public bool IsRequired => _fields.Length > 3;
+
+    public bool IsEnumValue => Type == "value";
+
+    /// <summary>Types of one family have the same bytes for the values that both can hold.</summary>
+    public string Family => Type.TrimEnd('?') switch
+    {
+        "int8" or "int16" or "int32" or "int64" or "uint8" or "uint16" or "uint32" or "uint64" => "integer",
+        "float16" or "float32" => "float64",
+        "uri" => "text",
+        "set" => "list",
+        var other => other,
+    };
+
+    /// <summary>Whether this part may read what the other one has written. An application's codec may read or write anything.</summary>
+    public bool MayRead(LayoutPart other) => Family == other.Family || Family == Codec || other.Family == Codec;
+
+    public override string ToString() => string.Join(' ', _fields);
+}
