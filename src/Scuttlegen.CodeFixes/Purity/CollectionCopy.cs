@@ -30,8 +30,21 @@ internal sealed class CollectionCopy(CopyScope scope, ExpressionSyntax node, Pla
             return ChangeClone($"({type}){collection.Text}.Clone()", inPlace);
         if (_comparer is null)
             return ChangeClone($"new {type}({collection.Text}, {collection.Text}.Comparer)", inPlace);
-        scope.Require(CollectionCalls.ShapeOf(collection.Type) != CollectionShape.None);
+        scope.Require(CollectionCalls.ShapeOf(collection.Type) != CollectionShape.None || IsAlwaysList());
         return CollectionCalls.Copy(collection, call, _comparer);
+    }
+
+    // An ICollection could also hold a set, which ignores duplicates.
+    private bool IsAlwaysList()
+    {
+        if (collection is not { Type.Name: "ICollection", Member: { DeclaringSyntaxReferences.IsEmpty: false } member })
+            return false;
+        var cancellation = scope.Plan.Cancellation;
+        var areLists =
+            from file in References.FilesWith(scope.Model.Compilation, cancellation, member.Name, member.ContainingType.Name)
+            from value in CollectionTypeChange.ValuesOf(member, file, cancellation)
+            select value is CollectionExpressionSyntax || file.GetTypeInfo(value, cancellation).Type is { Name: "List" };
+        return areLists.Distinct().ToList() is [true];
     }
 
     private string ChangeClone(string clone, string change)

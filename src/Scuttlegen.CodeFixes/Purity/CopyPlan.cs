@@ -12,6 +12,9 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 internal sealed class CopyPlan(Compilation compilation, CancellationToken cancellation)
 {
+    // Each step binds and walks the method again, while the user waits for the list of fixes.
+    private const int MostLowerings = 16;
+
     private readonly Dictionary<ISymbol, MethodCopy> _copies = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, bool> _heldTwice = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ISymbol, bool> _comparers = new(SymbolEqualityComparer.Default);
@@ -99,6 +102,19 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
         if (copy.Scope.IsRefused)
             return copy;
 
+        copy = RewriteWithObjectsOrIndexes(copy);
+        for (var step = 0; step < MostLowerings && copy.Scope.IsRefused; step++)
+        {
+            if (new Lowering(copy.Scope).Next() is not { } lowered)
+                break;
+            copy = RewriteWithObjectsOrIndexes(new MethodCopy(lowered));
+        }
+
+        return copy;
+    }
+
+    private MethodCopy RewriteWithObjectsOrIndexes(MethodCopy copy)
+    {
         Rewrite(copy);
         return copy.Scope.IsRefused && copy.WithIndexes() is { } second ? Rewrite(second) : copy;
     }

@@ -8,17 +8,22 @@ using Scuttlegen.Analyzers.State;
 namespace Scuttlegen.CodeFixes;
 
 /// <summary>The working data for rewriting one method: its aliases, new locals, new lines and replaced nodes.</summary>
-internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, SemanticModel model, CopyPlan plan)
+internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, SemanticModel model, CopyPlan plan, CopyScope? original = null)
 {
     private readonly Dictionary<(SyntaxNode, string, string), string> _names = [];
 
     public BaseMethodDeclarationSyntax Declaration => declaration;
 
+    public SyntaxNode Body => (SyntaxNode?)declaration.Body ?? declaration.ExpressionBody!;
+
+    /// <summary>The method as it stands in its file. After <see cref="Lowering"/>, the model knows only the body.</summary>
+    public CopyScope Original => original ?? this;
+
     public SemanticModel Model => model;
 
     public CopyPlan Plan => plan;
 
-    public IMethodSymbol Method { get; } = model.GetDeclaredSymbol(declaration, plan.Cancellation)!;
+    public IMethodSymbol Method { get; } = original?.Method ?? model.GetDeclaredSymbol(declaration, plan.Cancellation)!;
 
     public bool IsReducer =>
         Method.GetAttributes().Any(static data => data.AttributeClass?.Name is "ReducerAttribute" or "ReducerMethodAttribute");
@@ -91,7 +96,7 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
 
     public Place PlaceOf(ISymbol variable) => variable is IMethodSymbol ? This : new(variable, NameOf(variable), Sharing.TypeOf(variable));
 
-    public IEnumerable<IdentifierNameSyntax> UsesOf(ISymbol variable) => declaration.DescendantNodes().OfType<IdentifierNameSyntax>()
+    public IEnumerable<IdentifierNameSyntax> UsesOf(ISymbol variable) => Body.DescendantNodes().OfType<IdentifierNameSyntax>()
         .Where(name => name.Identifier.ValueText == variable.Name && Sharing.Same(SymbolOf(name), variable));
 
     /// <summary>The uses that may run after a node: later in the text, in the next round of a loop, or in a nested function.</summary>
@@ -163,7 +168,7 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
 
     private static bool IsKeyword(string name) => SyntaxFacts.GetKeywordKind(name) != SyntaxKind.None;
 
-    private SemanticModel ModelOf(SyntaxNode node) => plan.ModelOf(node.SyntaxTree);
+    private SemanticModel ModelOf(SyntaxNode node) => node.SyntaxTree == model.SyntaxTree ? model : plan.ModelOf(node.SyntaxTree);
 
     private sealed class Rewriter(CopyScope scope, Inlining? inlining) : CSharpSyntaxRewriter
     {

@@ -52,7 +52,7 @@ internal sealed class MethodCopy(CopyScope scope)
     /// </summary>
     public MethodCopy? WithIndexes()
     {
-        var other = new CopyScope(scope.Declaration, scope.Model, scope.Plan);
+        var other = new CopyScope(scope.Declaration, scope.Model, scope.Plan, scope.Original);
         foreach (var element in scope.ChangedInputs.OfType<IParameterSymbol>())
         {
             var lists = Inputs().Variables.SelectMany(input => ListsOf(input, element.Type)).ToList();
@@ -68,14 +68,15 @@ internal sealed class MethodCopy(CopyScope scope)
 
     public NodeEdit Edit()
     {
-        var edit = NodeEdit.Of(scope.Declaration, old => WithSignature(WithBody(scope.ElementInputs.Aggregate(old, TakeIndex))));
+        var edit = NodeEdit.Of(scope.Original.Declaration, old => WithSignature(WithBody(scope.ElementInputs.Aggregate(old, TakeIndex))));
         var position = scope.Declaration.SpanStart;
+        var model = scope.Original.Model;
         if (scope.UsedNames.Any(CollectionCalls.IsConversion))
-            edit = edit.With(CollectionTypes.ReferenceTo("ImmutableList", position, scope.Model));
+            edit = edit.With(CollectionTypes.ReferenceTo("ImmutableList", position, model));
         if (scope.UsedNames.Overlaps(["ToList", "ToArray", "Where", "FirstOrDefault"]))
-            edit = edit.With(TypeReference.At(position, "System.Linq", nameof(Enumerable), scope.Model));
+            edit = edit.With(TypeReference.At(position, "System.Linq", nameof(Enumerable), model));
         if (scope.UsedNames.Contains(nameof(StringComparer)))
-            edit = edit.With(TypeReference.StringComparer(position, scope.Model));
+            edit = edit.With(TypeReference.StringComparer(position, model));
         return edit;
     }
 
@@ -116,7 +117,7 @@ internal sealed class MethodCopy(CopyScope scope)
         if (scope.ChangedInput is not { } input || (ReturnsInput && !scope.Method.ReturnsVoid))
             return declaration;
         var method = (MethodDeclarationSyntax)declaration;
-        var type = Sharing.TypeOf(input).ToMinimalDisplayString(scope.Model, scope.Declaration.SpanStart);
+        var type = Sharing.TypeOf(input).ToMinimalDisplayString(scope.Original.Model, scope.Declaration.SpanStart);
         if (!TakesReference)
             return method.WithReturnType(SyntaxFactory.ParseTypeName(type).WithTriviaFrom(method.ReturnType));
 

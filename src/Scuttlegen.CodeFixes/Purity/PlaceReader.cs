@@ -18,7 +18,6 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
     {
         IConversionOperation { IsImplicit: true, OperatorMethod: null } conversion => Read(conversion.Operand, inlining),
         ICoalesceOperation { WhenNull.Syntax: ThrowExpressionSyntax } found => Read(found.Value, inlining),
-        IConditionalAccessInstanceOperation when scope.SplitConditions.Contains(site) => Read(scope.OperationOf(value.Syntax)),
         ILocalReferenceOperation { Local.IsRef: false } local => scope.PlaceOf(local.Local),
         IParameterReferenceOperation input when inlining is not null => Read(inlining.ArgumentFor(input.Parameter), inlining.Outer),
         IParameterReferenceOperation input => scope.PlaceOf(input.Parameter),

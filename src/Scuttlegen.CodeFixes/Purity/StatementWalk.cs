@@ -15,6 +15,9 @@ internal sealed class StatementWalk(CopyScope scope)
 
     private bool ReturnsCopy => scope is { Method.ReturnsVoid: true, ChangedInput: not null };
 
+    private bool ReachesEnd =>
+        scope.Original.Body is not BlockSyntax body || scope.Original.Model.AnalyzeControlFlow(body)!.EndPointIsReachable;
+
     private string Return => $"return {scope.PlaceOf(scope.ChangedInput!).Text};";
 
     /// <summary>The new body, or null if an expression body stays.</summary>
@@ -28,7 +31,7 @@ internal sealed class StatementWalk(CopyScope scope)
             return body;
         foreach (var element in scope.ElementInputs)
             statements.Insert(0, _lines.Parse($"var {CopyScope.NameOf(element.Key)} = {element.Value.Text};", statements[0]));
-        if (ReturnsCopy && (body is null || scope.Model.AnalyzeControlFlow(body)!.EndPointIsReachable))
+        if (ReturnsCopy && ReachesEnd)
             statements.Add(_lines.Parse(Return, statements[0]));
         if (scope.ChangedInput is IMethodSymbol)
             statements = DeclareThis([.. _lines.Shorten(statements)], hasOutput);
@@ -74,8 +77,6 @@ internal sealed class StatementWalk(CopyScope scope)
         var expression = (statement as ExpressionStatementSyntax)?.Expression;
         if (expression is InvocationExpressionSyntax call && ElementLoop.Of(call, scope) is { } all)
             return RewriteForEachCall(statement, all);
-        if (expression is ConditionalAccessExpressionSyntax access && ChangesCollection(access))
-            return Split(statement, access);
         if (expression is not null)
             return _lines.InPlaceOf(statement, scope.Lines, Evaluate(expression) ? null : scope.Rewrite(statement));
 
@@ -243,18 +244,6 @@ internal sealed class StatementWalk(CopyScope scope)
 
     private bool ChangesCollection(ExpressionSyntax code) => code.DescendantNodesAndSelf().OfType<InvocationExpressionSyntax>()
         .Any(call => scope.SymbolOf(call) is IMethodSymbol method && CollectionCalls.Changes(method));
-
-    // card?.Tags.Add(tag);
-    private List<StatementSyntax> Split(StatementSyntax statement, ConditionalAccessExpressionSyntax access)
-    {
-        var before = scope.Aliases;
-        scope.SplitConditions.Add(access.WhenNotNull);
-        scope.Require(!Evaluate(access.Expression) && Evaluate(access.WhenNotNull));
-        scope.Aliases = scope.Aliases.Or(before);
-        var test = (IfStatementSyntax)_lines.Parse($"if ({scope.TextOf(access.Expression)} is not null) ;", statement);
-        var body = _lines.Block(scope.Lines.Select(line => _lines.Parse(line, statement)));
-        return [test.WithStatement(body).WithTriviaFrom(statement)];
-    }
 
     private List<StatementSyntax> Split(IfStatementSyntax test, BinaryExpressionSyntax both)
     {

@@ -77,7 +77,6 @@ public sealed class WriteBackTests
 
     private const string Doubtful = """
         var p = s.Players[1]; s.Players.RemoveAt(0); p.Score = 9;
-        var p = a.One > 0 ? s.Players[1] : s.Players[0]; p.Score = 9;
         var all = s.Players.ToList(); s.Players[0].Score = 1; s.Cells[0] = all[0].Score;
         var all = s.Players.ToList(); all[0].Score = 1; s.Cells[0] = all.Count;
         var all = new List<Player>(); all.Add(s.Players[0]); all[0].Score = 1; s.Cells[0] = all.Count;
@@ -205,7 +204,7 @@ public sealed class WriteBackTests
     public async Task A_dropped_result_is_not_assigned_to_an_unread_local(string body) => Assert.Empty(
         await Of("public sealed record State { public ImmutableList<int> Items { get; init; } = []; }", body).OffersAsync("SCUT4008"));
 
-    private static Application Of(string types, string bodies)
+    internal static Application Of(string types, string bodies)
     {
         var lines = bodies.Split('\n');
         var runs = lines.Select(static (_, index) =>
