@@ -56,8 +56,8 @@ public sealed class UpgradeTests : IAsyncDisposable
         var before = disk.Writes;
         await server.DisposeAsync();
 
-        // The state and the sync status may each have had a write under way.
-        Assert.InRange(disk.Writes - before, 1, 4);
+        // The state, the layouts and the sync status may each have had a write under way.
+        Assert.InRange(disk.Writes - before, 1, 6);
     }
 
     [Fact]

@@ -33,6 +33,9 @@ internal static class Throughput
             case ["history-sync", var which, var path]:
                 await HistoryFigures.SyncAsync(which, path);
                 return 0;
+            case ["openings"]:
+                await OpeningFigures.RunAsync();
+                return 0;
             case ["snapshot", .. var steps]:
                 await SnapshotFigures.RunAsync(steps);
                 return 0;

@@ -102,8 +102,8 @@ public sealed class PendingTests : SyncTest
             first.Dispatch(new SeatTaken(5));
         }
 
-        // Once after the first sync, and once at closing.
-        Assert.Equal(2, storage.Writes);
+        // The layouts, and the status after the first sync and at closing.
+        Assert.Equal(3, storage.Writes);
         await using var second = await OpenAsync(connection, storage);
         await second.Sync.WhenFirstSyncedAsync(Cancel);
         var status = second.Sync.Status;

@@ -81,7 +81,8 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
             for (var i = 0; i < 3; i++) unwatched.Dispatch(new SeatTaken(1));
         }
 
-        Assert.Equal(0, _storage.Writes);
+        // Only the layouts.
+        Assert.Equal(1, _storage.Writes);
         await using (var store = await OpenAsync(null, _storage))
         {
             await (await ShowsAsync(store, static status => status.Rejected.Length == 2)).Rejected[0].DismissAsync(Cancel);
@@ -104,7 +105,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
         store.Dispatch(new SeatTaken(1));
         store.Dispatch(new SeatTaken(1));
         var rejected = (await ShowsAsync(store, static status => !status.Rejected.IsEmpty)).Rejected[0];
-        await Eventually.Holds(() => _storage.Writes == 2 && _storage.ListKeysAsync("sync/", Cancel).AsTask().Result.Count == 2);
+        await Eventually.Holds(() => _storage.Writes == 3 && _storage.ListKeysAsync("sync/", Cancel).AsTask().Result.Count == 2);
 
         _storage.FailsAfter = 0;
         await Assert.ThrowsAsync<IOException>(() => rejected.DismissAsync(Cancel));
