@@ -30,6 +30,12 @@ if (args is ["tables"])
     return 0;
 }
 
+if (args is ["replay-test"])
+{
+    await ReplayTestFigures.RunAsync();
+    return 0;
+}
+
 if (args is ["waits"])
 {
     await WaitFigures.RunAsync();

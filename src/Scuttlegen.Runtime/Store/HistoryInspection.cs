@@ -14,6 +14,22 @@ public abstract class HistoryInspection
     {
     }
 
+    /// <summary>Replays a stored log without opening its store, for tests. Signatures are not checked.</summary>
+    /// <param name="table">The store's replay table.</param>
+    /// <param name="options">The room, genesis, room keys and limits. Storage, transport and signer are ignored.</param>
+    /// <param name="storage">The log. This method opens it, and the caller disposes it.</param>
+    /// <returns>The history, and the hash of the cut with which it begins. The hash is 0 if the log was not cut.</returns>
+    /// <exception cref="InvalidDataException">An update or the snapshot cannot be read.</exception>
+    public static async Task<(HistoryInspection History, ulong CutHash)> ReadAsync<TState>(
+        ReplayTable<TState> table, StoreOptions options, IFeedStorage storage)
+    {
+        ArgumentNullException.ThrowIfNull(table);
+        ArgumentNullException.ThrowIfNull(options);
+        ArgumentNullException.ThrowIfNull(storage);
+        var history = await StoredHistory.ReadAsync(table, options, storage).ConfigureAwait(false);
+        return (new HistoryInspection<TState>(history), history.Cut?.Hash.Prefix ?? 0);
+    }
+
     /// <inheritdoc cref="History{TState}.Count"/>
     public abstract int Count { get; }
 

@@ -15,23 +15,17 @@ internal sealed class MemberPairs
     private MemberPairs(Type oldType, Type newType)
     {
         var (old, present) = (MembersOf(oldType), MembersOf(newType));
-        var free = present.FindAll(member => !old.Exists(other => other.Name == member.Name));
-
-        // The place of a member is behind the partner of the member before it. So an inserted or removed member does not hide a rename.
-        var next = 0;
-        foreach (var (position, member) in old.Index())
+        var free = present.ToList();
+        var places = Match(old.ConvertAll(Describe), present.ConvertAll(Describe));
+        foreach (var (member, place) in old.Zip(places))
         {
-            var partner = present.Find(other => other.Name == member.Name)
-                ?? new[] { next, position }.Select(present.ElementAtOrDefault)
-                    .FirstOrDefault(other => other is not null && free.Contains(other) && SortOf(other.Type) == SortOf(member.Type));
-            if (partner is null)
+            if (present.ElementAtOrDefault(place) is not { } partner)
             {
                 Unpaired.Add($"{Text.NameOf(oldType)}.{member.Name}, which only the old version has");
                 continue;
             }
 
             free.Remove(partner);
-            next = present.IndexOf(partner) + 1;
             Pairs.Add((partner.Name == member.Name ? member.Name : $"{partner.Name} (was {member.Name})", member, partner));
         }
 
@@ -45,6 +39,28 @@ internal sealed class MemberPairs
     public List<string> Unpaired { get; } = [];
 
     public static MemberPairs Of(Type old, Type present) => Known.GetOrAdd((old, present), static types => new(types.Old, types.New));
+
+    /// <summary>The place of each old member among the present ones; -1 if it has none.</summary>
+    public static List<int> Match(List<(string Name, string Sort)> old, List<(string Name, string Sort)> present)
+    {
+        var free = Enumerable.Range(0, present.Count).Where(place => !old.Exists(other => other.Name == present[place].Name)).ToList();
+        List<int> places = [];
+
+        // The place of a member is behind the partner of the member before it. So an inserted or removed member does not hide a rename.
+        var next = 0;
+        foreach (var (position, member) in old.Index())
+        {
+            var place = present.FindIndex(other => other.Name == member.Name);
+            if (place < 0) place = new[] { next, position }.Where(free.Contains).FirstOrDefault(at => present[at].Sort == member.Sort, -1);
+            if (place >= 0) next = place + 1;
+            free.Remove(place);
+            places.Add(place);
+        }
+
+        return places;
+    }
+
+    public static (string Name, string Sort) Describe(Member member) => (member.Name, SortOf(member.Type).ToString());
 
     /// <summary>The properties and public fields that hold data: first those that the constructor takes, as on the wire.</summary>
     private static List<Member> MembersOf(Type type)

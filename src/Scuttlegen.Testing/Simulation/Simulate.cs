@@ -34,11 +34,8 @@ public static class Simulate
         int seeds = 100, Func<Random, object?>? actions = null, SimulationOptions? options = null)
         where TStore : class
     {
-        var source = typeof(TStore).GetInterfaces()
-            .FirstOrDefault(static type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ITableSource<>))
-            ?? throw new ArgumentException($"{Text.NameOf(typeof(TStore))} is not a store. Mark it with [GossipStore].");
         var run = typeof(Simulate).GetMethod(nameof(StoreOf), BindingFlags.Static | BindingFlags.NonPublic)!
-            .MakeGenericMethod(typeof(TStore), source.GenericTypeArguments[0]);
+            .MakeGenericMethod(typeof(TStore), StateTypeOf<TStore>());
         return (SimulationResult)run.Invoke(null, BindingFlags.DoNotWrapExceptions, null, [seeds, actions, options], null)!;
     }
 
@@ -195,6 +192,40 @@ public static class Simulate
         var newest = ApplicationVersion<TState>.Of<TStore>(
             Invariant<TState>.From(invariant, invariantCode), ForAllPeers<TStore, TState>(actions));
         return new Simulation(newest, old, options ?? new SimulationOptions()).Run(seeds).WithNotCompared(skipped.Keys);
+    }
+
+    /// <summary>Checks that this build computes the same states from a real log as the build that recorded them.</summary>
+    /// <remarks>
+    /// The first run writes hashes of the states to <c>LOG.replay.json</c>, and fails because it has compared nothing. Commit that file.
+    /// To accept an intended change, delete it and run the test again. Members that were added since the recording are ignored.
+    /// </remarks>
+    /// <typeparam name="TStore">The store.</typeparam>
+    /// <param name="log">A SQLite log, relative to the test's source file or project. Only a temporary copy of it is opened.</param>
+    /// <param name="configure">Sets the log's room, genesis and room keys, if it has any. Storage, transport and signer are ignored.</param>
+    /// <param name="name">The name that <c>UseSqlite</c> was given, if several stores share the file.</param>
+    /// <param name="testFile">Leave it out: the compiler passes the path of your source file.</param>
+    /// <exception cref="SimulationException">A state differs. The message has the members, and the first range of updates.</exception>
+    /// <exception cref="FileNotFoundException">The log is missing.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// Nothing was compared. For example, there was no recording, or the log is empty, unreadable or not the recorded one.
+    /// </exception>
+    /// <exception cref="ArgumentException"><typeparamref name="TStore"/> is not a store.</exception>
+    public static void Replay<TStore>(
+        string log, Func<StoreOptions, StoreOptions>? configure = null, string? name = null, [CallerFilePath] string testFile = "")
+        where TStore : class
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(log);
+        var options = configure?.Invoke(new StoreOptions()) ?? new StoreOptions();
+        var isBuildServer = ReplayTest.IsBuildServer(Environment.GetEnvironmentVariable);
+        new ReplayTest(LogLocation.Find(log, name, testFile), options, mayRecord: !isBuildServer).Run<TStore>();
+    }
+
+    internal static Type StateTypeOf<TStore>()
+    {
+        var source = typeof(TStore).GetInterfaces()
+            .FirstOrDefault(static type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ITableSource<>))
+            ?? throw new ArgumentException($"{Text.NameOf(typeof(TStore))} is not a store. Mark it with [GossipStore].");
+        return source.GenericTypeArguments[0];
     }
 
     private static Func<Choices, SteppedReplica<TState>, int, object?> ForAllPeers<TStore, TState>(Func<Random, TState, object?>? actions)

@@ -41,6 +41,7 @@ public sealed partial class ExampleTests
     [InlineData("how-to/test.md", "Simulated networks")]
     [InlineData("how-to/undo.md")]
     [InlineData("how-to/test-a-server.md", "With an authority", "how-to/test.md")]
+    [InlineData("reference/testing.md", "Replay a real log", "how-to/test.md")]
     [InlineData("reference/testing.md", "Try an upgrade", "how-to/test.md")]
     [InlineData("reference/protection.md", null, "how-to/protect.md")]
     public async Task It_compiles(string page, string? section = null, string? pageWithTypes = null)

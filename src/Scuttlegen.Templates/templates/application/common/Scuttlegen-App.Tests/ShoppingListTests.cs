@@ -25,6 +25,13 @@ public sealed class ShoppingListTests
         Assert.Equal(["bread"], network[0].Items);
     }
 
+    /// <summary>
+    /// Fails if your code changes what stored updates did. Replace the sample by a copy of a log from the folder "data".
+    /// Delete Logs/shopping.db.replay.json to record again: for a new log, a release, or an intended change.
+    /// </summary>
+    [Fact]
+    public void A_stored_log_gives_the_recorded_states() => Simulate.Replay<ShoppingStore>("Logs/shopping.db");
+
     /// <summary>Tries many small networks with crashes, lost messages and wrong clocks. If one fails, the message tells the story.</summary>
     [Fact]
     public void All_peers_agree_in_the_end() => Simulate.Store<ShoppingStore, ShoppingList>();

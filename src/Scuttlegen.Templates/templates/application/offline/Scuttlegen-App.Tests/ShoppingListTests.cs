@@ -1,3 +1,4 @@
+using Scuttlegen;
 using Scuttlegen.Testing;
 
 namespace Shopping.Tests;
@@ -19,6 +20,18 @@ public sealed class ShoppingListTests
         network.Settle();
         Assert.Equal(["milk"], network.ConfirmedStateOf(1).Items.Keys);
     }
+
+    /// <summary>
+    /// Fails if your code changes what stored updates did. Replace the sample by a room's log, with its name and store.Genesis.
+    /// Delete Logs/shopping.db.replay.json to record again: for a new log, a release, or an intended change.
+    /// </summary>
+    [Fact]
+    public void A_stored_log_gives_the_recorded_states() => Simulate.Replay<ShoppingStore>("Logs/shopping.db", o => o with
+    {
+        Room = "sample",
+        Genesis = Genesis.Parse(
+            "scuttlegen:hXRzY3V0dGxlZ2VuIGdlbmVzaXMgMVggRxPw7Qps_Iew9j3keX3BEOaQpFMoXqguyum4cqyLN-NQdXt_JstpThE1JpYPt2EFgmAAXtiP2g"),
+    });
 
     /// <summary>Tries many small networks with crashes, lost messages and wrong clocks. A failure tells its story.</summary>
     [Fact]
