@@ -10,18 +10,31 @@ namespace Scuttlegen.CodeFixes;
 /// <param name="Arguments">Whether, and how, the arguments go along.</param>
 internal sealed record Replacement(ExpressionSyntax Node, string Member, ArgumentPolicy Arguments)
 {
+    /// <summary>The name of a draw in brackets; empty for a clock.</summary>
+    private string Indexer { get; init; } = "";
+
+    private bool IsDraw => Arguments != ArgumentPolicy.NoCall;
+
     /// <summary>For the fix's title.</summary>
     public string Preview(string context) => Arguments switch
     {
-        ArgumentPolicy.NoCall => $"{context}.{Member}",
-        ArgumentPolicy.None => $"{context}.{Member}()",
-        ArgumentPolicy.SortKey => $"OrderBy({(context == "_" ? "item" : "_")} => {context}.{Member}())",
-        ArgumentPolicy.Version7 => $"{context}.{Member}() as version 7",
-        _ => $"{context}.{Member}(…)",
+        ArgumentPolicy.NoCall => $"{context}{Indexer}.{Member}",
+        ArgumentPolicy.None => $"{context}{Indexer}.{Member}()",
+        ArgumentPolicy.SortKey => $"OrderBy({(context == "_" ? "item" : "_")} => {context}{Indexer}.{Member}())",
+        ArgumentPolicy.Version7 => $"{context}{Indexer}.{Member}() as version 7",
+        _ => $"{context}{Indexer}.{Member}(…)",
     };
 
     /// <summary>The replacement of <paramref name="use"/>, or <see langword="null"/> where none has its type and meaning.</summary>
     public static Replacement? For(ExpressionSyntax use, SemanticModel model, CancellationToken cancellation)
+    {
+        var way = Find(use, model, cancellation);
+        if (way is not { IsDraw: true })
+            return way;
+        return way with { Indexer = DrawName.IndexerFor(use, model, other => Find(other, model, cancellation) is { IsDraw: true }) };
+    }
+
+    private static Replacement? Find(ExpressionSyntax use, SemanticModel model, CancellationToken cancellation)
     {
         if (model.GetSymbolInfo(use, cancellation).Symbol is not { ContainingType: { } type } symbol)
             return null;
@@ -45,14 +58,14 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
     {
         var arguments = rewritten is InvocationExpressionSyntax call ? call.ArgumentList : SyntaxFactory.ArgumentList();
         var list = arguments.Arguments;
-        ExpressionSyntax replaced = SyntaxFactory.ParseExpression($"{context}.{Member}");
+        ExpressionSyntax replaced = SyntaxFactory.ParseExpression($"{context}{Indexer}.{Member}");
         replaced = Arguments switch
         {
             ArgumentPolicy.NoCall => replaced,
             ArgumentPolicy.None => SyntaxFactory.InvocationExpression(replaced),
             ArgumentPolicy.Keep => SyntaxFactory.InvocationExpression(replaced, arguments),
             ArgumentPolicy.Unname => SyntaxFactory.InvocationExpression(replaced, arguments.ReplaceNodes(list, static (_, argument) => argument.WithNameColon(null))),
-            ArgumentPolicy.FromZero => SyntaxFactory.ParseExpression($"{context}.{Member}(0, {(list.Count == 0 ? "long.MaxValue" : list[0].Expression.ToString())})"),
+            ArgumentPolicy.FromZero => SyntaxFactory.ParseExpression($"{context}{Indexer}.{Member}(0, {(list.Count == 0 ? "long.MaxValue" : list[0].Expression.ToString())})"),
             ArgumentPolicy.SortKey => Shuffled((InvocationExpressionSyntax)rewritten, context),
             ArgumentPolicy.Version7 => Version7((InvocationExpressionSyntax)rewritten, context),
             _ => replaced,
@@ -81,7 +94,7 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
             var given => $"({given})",
         };
         return SyntaxFactory.ParseExpression(
-            $"new {type}($\"{{{time}.ToUnixTimeMilliseconds():x12}}7\" + {context}.{Member}().ToString(\"N\")[13..])");
+            $"new {type}($\"{{{time}.ToUnixTimeMilliseconds():x12}}7\" + {context}{Indexer}.{Member}().ToString(\"N\")[13..])");
     }
 
     private static Replacement? ForProperty(ExpressionSyntax use, string name) => name switch

@@ -61,6 +61,7 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
         Descriptors.SharedReasonKind,
         Descriptors.IncompleteLayout,
         Descriptors.UnverifiedLayout,
+        Descriptors.SkippedConstructor,
     ];
 
     /// <inheritdoc/>

@@ -207,6 +207,8 @@ internal sealed partial class BodyReader
         {
             if (arguments is [Value.Independent { Key: var key }] && Entry(instance, key, "") is { } entry && scope.Knows($"{entry.Place} {key}"))
                 return entry;
+            if (IsContext(property.ContainingType) && !MayBeNull(reference.Arguments[0].Value))
+                return arguments[0] is Value.Independent ? instance : DependOnAll(arguments.Append(instance), reference.Syntax);
             if (property.GetMethod is { } indexer && bodies.HasSource(indexer))
                 return CallSource(indexer, arguments, instance, reference.Syntax);
             MayThrow(reference.Syntax, Dictionaries.Is(property.ContainingType) ? "the key may be missing" : "an index may be out of range");

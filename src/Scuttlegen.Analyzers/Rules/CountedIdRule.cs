@@ -15,7 +15,7 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
         RuleIds.CountedId,
         "Id from a count changes after a late update",
         "{0} takes an id from '{1}' ({2}), so a late update renumbers the item, and an action such as '{3}' then hits another "
-            + "one; use a Guid from 'context.NewGuid()' or from the action; if old logs must replay as they did, do that in a new "
+            + "one; use a Guid from 'context[\"id\"].NewGuid()' or from the action; if old logs must replay as they did, do that in a new "
             + "reducer with 'Since'",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,

@@ -16,7 +16,7 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
     private static readonly ImmutableArray<EffectRule> Rules =
     [
         new(DeterminismDescriptors.ClockRead, EffectCategory.Clock, "context.Timestamp"),
-        new(DeterminismDescriptors.Randomness, EffectCategory.Randomness, "context.NextBytes"),
+        new(DeterminismDescriptors.Randomness, EffectCategory.Randomness, "context[\"name\"].NextBytes"),
         new(
             DeterminismDescriptors.InputOutput, EffectCategory.InputOutput,
             "do it before Dispatch and carry the result in the action, or after it in Subscribe"),

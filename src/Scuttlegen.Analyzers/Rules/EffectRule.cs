@@ -141,7 +141,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
         var instead = found.Finding.Effect.Advice.Length == 0 ? AdviceFor(found.Finding.Trace) : found.Finding.Effect.Advice;
         if (found.Kind.IsForeign)
             return ForeignWording.OfAdvice(instead, found.Kind);
-        if (!instead.StartsWith("context.", StringComparison.Ordinal))
+        if (!instead.StartsWith("context", StringComparison.Ordinal))
             return instead;
         // A verifier has no context; the update says when it was made, and everything else has to come in the action.
         return found.Kind == EntryKind.Verifier && instead.StartsWith("context.Timestamp", StringComparison.Ordinal)

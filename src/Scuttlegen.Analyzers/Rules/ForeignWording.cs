@@ -26,7 +26,7 @@ internal static class ForeignWording
 
     public static string OfAdvice(string advice, EntryKind kind)
     {
-        if (advice.Contains("context.") || advice.Contains("Subscribe"))
+        if (advice.Contains("context.") || advice.Contains("context[") || advice.Contains("Subscribe"))
             return kind.Instead!;
         if (advice.Contains("SortOrder<"))
             return "pass a comparer that compares text ordinally";

@@ -182,7 +182,7 @@ internal sealed class Findings
             // The binding lacks one of two reducers that overlap. That is no gap.
             if (!hasDuplicate) versions.ReportGaps(binding);
             var draws = DeclaredDraws.Of(binding, model => SymbolOf(model) ?? _hooks.SymbolOf(model)).ToList();
-            versions.ReportOtherDraws(draws);
+            versions.ReportOtherDraws(draws, new Contract.DrawUses(_compilation).CanDraw);
             _draws.AddRange(draws);
         }
 

@@ -42,7 +42,8 @@ internal sealed class VersionFindings(Func<object, IMethodSymbol?> symbolOf, Act
 
     /// <summary>Reports each reducer that draws under another name than the reducer of the first version does.</summary>
     /// <param name="draws">The draws of one store.</param>
-    public void ReportOtherDraws(IEnumerable<DeclaredDraws> draws)
+    /// <param name="canDraw">Whether a method can draw under its own name.</param>
+    public void ReportOtherDraws(IEnumerable<DeclaredDraws> draws, Func<DeclaredDraws, bool> canDraw)
     {
         foreach (var turns in draws.Where(static draw => !draw.IsGuard).GroupBy(static draw => (draw.Kind, draw.Slice)))
         {
@@ -50,6 +51,7 @@ internal sealed class VersionFindings(Func<object, IMethodSymbol?> symbolOf, Act
             foreach (var later in turns.Where(draw => draw.Name != first.Name && draw.Versions.Since > first.Versions.Until))
             {
                 if (later.Symbol is not { } method) continue;
+                if (!turns.Any(canDraw)) continue;
                 report(method, Diagnostic.Create(
                     Descriptors.DrawsDiffer, LocationOf(method), later.Method, first.Method, ContractText.Quote(first.Name)));
             }

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Generators.Binding;
+using Scuttlegen.Generators.Draws;
 using static Scuttlegen.Generators.Contract.ContractLines;
 
 namespace Scuttlegen.Generators.Contract;
@@ -34,14 +35,19 @@ internal sealed class ContractFile
 {
     private const string HeaderStart = "# wire contract ";
     private const string Header = HeaderStart + "1";
+    private const string Quoted = @"""(?:[^""\\]|\\.)+""";
 
     private static readonly Regex VersionAndPlace =
         new(@"\G (?:(?<version>[0-9]{1,9}) )?@(?:(?<place>[0-9]{1,9})(?:\.(?<place>[0-9]{1,9}))*)? ", RegexOptions.CultureInvariant);
+
+    private static readonly Regex CallsForm = new(
+        $@"^\*CALLS\*({Quoted}) ({Quoted}) ([0-9]{{1,9}}) ({Quoted}) ([^ ""]+(?: [^ ""]+)*)$", RegexOptions.CultureInvariant);
 
     private readonly Dictionary<string, ContractLine> _lines = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Store, int Version), StateLine> _states = [];
     private readonly Dictionary<(string Store, string Table), string> _rules = [];
     private readonly List<DrawLine> _draws = [];
+    private readonly List<CallsLine> _calls = [];
     private readonly List<StoreLine> _stores = [];
     private readonly List<(TextSpan Span, string Message)> _errors = [];
 
@@ -66,6 +72,7 @@ internal sealed class ContractFile
             }
 
             if (content.StartsWith(Drawn, StringComparison.Ordinal)) ReadDraws(content, start);
+            else if (content.StartsWith(ContractLines.Calls, StringComparison.Ordinal)) ReadCalls(content, start);
             else if (content.StartsWith(State, StringComparison.Ordinal)) ReadState(content, start);
             else if (content.StartsWith(Store, StringComparison.Ordinal)) ReadStore(content, start);
             else if (content.StartsWith(Detail, StringComparison.Ordinal)) details.Add((content, start));
@@ -92,6 +99,9 @@ internal sealed class ContractFile
 
     /// <summary>The names under which released stores drew, in the order of the file.</summary>
     public IReadOnlyList<DrawLine> Draws => _draws;
+
+    /// <summary>The draws of released reducers and guards. Files from before 0.7.0 have none.</summary>
+    public IReadOnlyList<CallsLine> Calls => _calls;
 
     /// <summary>The versions of states that were released, in the order of the file.</summary>
     public IReadOnlyList<StateLine> States { get; }
@@ -204,6 +214,21 @@ internal sealed class ContractFile
             _draws.Add(new DrawLine(store, name, span));
         else
             _errors.Add((span, $"a line of draws has the form {Drawn}\"store\" \"Namespace.Type.Method(kind)Slice\""));
+    }
+
+    private void ReadCalls(string line, int start)
+    {
+        var span = new TextSpan(start, line.Length);
+        if (CallsForm.Match(line) is not { Success: true, Groups: var parts })
+        {
+            _errors.Add((span, $"a line of calls has the form {ContractLines.Calls}\"store\" \"kind\" version \"name\" Method:target …"));
+            return;
+        }
+
+        var since = int.Parse(parts[3].Value, CultureInfo.InvariantCulture);
+        _calls.Add(new CallsLine(At(parts[1].Index), At(parts[2].Index), since, At(parts[4].Index), parts[5].Value.Split(' '), span));
+
+        string At(int position) => Unquote(line, ref position)!;
     }
 
     private void ReadState(string line, int start)

@@ -8,6 +8,7 @@ internal static class ContractLines
 {
     public const string Removed = "*REMOVED*";
     public const string Drawn = "*DRAWS*";
+    public const string Calls = "*CALLS*";
     public const string State = "*STATE*";
     public const string Store = "*STORE*";
     public const string Detail = "*TYPE*";

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Binding;
+using Scuttlegen.Generators.Draws;
 using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Contract;
@@ -23,7 +24,7 @@ internal static class ContractListing
         var findings = Findings.For(compilation);
         var stores = findings.DeclaredStores.SelectMany(store => Store(contract, findings, store.Model))
             .Distinct(StringComparer.Ordinal).OrderBy(static line => line, StringComparer.Ordinal);
-        return Kinds(contract, actions).Concat(Draws(contract, findings, actions)).Concat(stores)
+        return Kinds(contract, actions).Concat(Draws(contract, findings, actions, cancellation)).Concat(stores)
             .Concat(States(contract, findings, actions));
     }
 
@@ -74,12 +75,14 @@ internal static class ContractListing
         });
     }
 
-    private static IEnumerable<string> Draws(WireContract contract, Findings findings, DeclaredActions actions)
+    private static IEnumerable<string> Draws(WireContract contract, Findings findings, DeclaredActions actions, CancellationToken cancel)
     {
         var released = contract.Shipped is { } shipped ? ReleasedDraws.Compare(contract, shipped, findings, actions) : new([], [], []);
+        var calls = new ReleasedCalls(new ProjectDraws(actions.Compilation, cancel), contract.Shipped);
         return findings.Draws.Where(new DrawUses(actions.Compilation).CanDraw)
             .Select(draw => (released.Renamed.Any(r => r.Now == draw) ? Broken : "") + ContractLines.PrintDraws(draw.Store, draw.Name))
             .Concat(released.Superfluous.Select(static line => Dropped + ContractLines.PrintDraws(line.Store, line.Name)))
-            .Distinct(StringComparer.Ordinal).OrderBy(line => line, StringComparer.Ordinal);
+            .Distinct(StringComparer.Ordinal).OrderBy(line => line, StringComparer.Ordinal)
+            .Concat(calls.List(released.Renamed.Select(static renamed => renamed.Now)));
     }
 }

@@ -8,7 +8,8 @@ namespace Scuttlegen.Generators.Contract;
 
 /// <summary>
 /// Says whether a reducer or guard can draw from its <c>ReplayContext</c>. It cannot if it only reads properties of the context, and passes
-/// it only to Scuttlegen or to methods of this project that do the same. Everything else counts as a draw.
+/// it only to Scuttlegen or to methods of this project that do the same. Everything else counts as a draw. Named draws do not count,
+/// because they do not depend on the method's name.
 /// </summary>
 internal sealed class DrawUses(Compilation compilation)
 {

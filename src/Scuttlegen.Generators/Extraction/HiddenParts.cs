@@ -74,7 +74,7 @@ internal sealed class HiddenParts
         _shape.Members.Where(member => member is { Parameter: not null, IsAssigned: false, SetsField: false }
             && (IsHidden(member.Symbol.ContainingType, _view) || SourceView.HierarchyOf(_type).Exists(Constructors.ChangeParameters)));
 
-    private static bool IsHidden(INamedTypeSymbol part, SourceView view) =>
+    public static bool IsHidden(INamedTypeSymbol part, SourceView view) =>
         !view.IsOwn(part) && !TypeNames.IsOfScuttlegen(part) && !TypeNames.Assembly(part).IsPlatform;
 
     private static string Names(IEnumerable<ISymbol> members) => string.Join(", ", members.Select(static member => $"'{member.Name}'"));

@@ -7,8 +7,13 @@ namespace Scuttlegen.Generators.Extraction;
 /// <content>Reports the types whose layouts may lose values.</content>
 internal sealed partial class LayoutExtractor
 {
+    // By the name of the type's helper.
+    private readonly Dictionary<string, Diagnostic> _skippedConstructors = new(StringComparer.Ordinal);
+
     private ReadBackModel? NoteHiddenParts(INamedTypeSymbol type, ObjectShape shape, string helper, List<MemberModel> members)
     {
+        if (problems != Problems.Ignored && SkippedConstructor.FindFault(type, shape, _within) is var (reason, wayOut))
+            _skippedConstructors[helper] = Diagnostic.Create(Descriptors.SkippedConstructor, LocationOfMember(), type.Name, reason, wayOut);
         if (HiddenParts.Of(type, shape, _within) is not { } hidden) return null;
         RoundTripsExactly = false;
         var name = TypeNames.Short(type.WithNullableAnnotation(NullableAnnotation.NotAnnotated));
@@ -23,9 +28,10 @@ internal sealed partial class LayoutExtractor
     /// <summary>Reports the types that this codec writes itself. Those in the rows of a table are reported at the row.</summary>
     private void ReportHiddenParts(IEnumerable<WireType> parts)
     {
-        if (_hidden.Count == 0) return;
+        if (_hidden.Count == 0 && _skippedConstructors.Count == 0) return;
         var reached = new List<string> { "" };
         Visit(parts);
+        foreach (var helper in reached.Where(_skippedConstructors.ContainsKey)) problems.Add(_skippedConstructors[helper]);
         foreach (var (name, hidden, location) in reached.Where(_hidden.ContainsKey).Select(helper => _hidden[helper]))
         {
             if (hidden.FindWrongLayout() is { } wrong)

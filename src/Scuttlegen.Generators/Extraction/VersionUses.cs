@@ -43,13 +43,17 @@ internal static class VersionUses
         var context = body.Parameters[2].Name;
         return declaration.DescendantNodes().OfType<IdentifierNameSyntax>().Any(identifier =>
             identifier.Identifier.ValueText == context
-            && !(identifier.Parent is MemberAccessExpressionSyntax { RawKind: (int)SyntaxKind.SimpleMemberAccessExpression } access
-                && access.Expression == identifier
+            && !(WithNames(identifier).Parent is MemberAccessExpressionSyntax { RawKind: (int)SyntaxKind.SimpleMemberAccessExpression } access
+                && access.Name != identifier
                 && access.Name.Identifier.ValueText != "Version"
 
                 // An extension method may read the version.
                 && !body.Parameters[2].Type.GetMembers(access.Name.Identifier.ValueText).IsEmpty));
     }
+
+    /// <summary>Extends <c>context</c> to <c>context["card"]</c>, which is a context too.</summary>
+    private static SyntaxNode WithNames(SyntaxNode context) =>
+        context.Parent is ElementAccessExpressionSyntax named ? WithNames(named) : context;
 
     /// <summary>The same for a method of another assembly, whose code cannot be seen.</summary>
     public static bool MayReadVersionElsewhere(IMethodSymbol method) =>

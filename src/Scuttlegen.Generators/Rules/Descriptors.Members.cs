@@ -22,4 +22,11 @@ internal static partial class Descriptors
         "Build cannot verify that a type is serialized whole",
         "'{0}' may not be read back as it was: the build cannot see {1}",
         "A build sees neither the code nor the private fields of another project. Stores check such actions and states at run time.");
+
+    public static readonly DiagnosticDescriptor SkippedConstructor = Warning(
+        RuleIds.SkippedConstructor, Wire,
+        "Record of another project loses its defaults or its order",
+        "'{0}' of another project is read without its primary constructor, so {1}; {2}",
+        "A record struct, or a record with a parameterless constructor, keeps the layout that released peers know. "
+        + "AllMembers reads it through its primary constructor.");
 }

@@ -27,4 +27,22 @@ internal static partial class Descriptors
         + "give '{0}' a kind of its own with [GossipAction(\"{3}\")], or, if logs hold both already, suppress this finding and keep the layout of '{0}' yourself",
         "Actions of different stores may have one kind. "
         + "The wire contract holds one line for each kind, so it can watch over only one of two layouts.");
+
+    public static readonly DiagnosticDescriptor SharedDrawName = BuildWarning(
+        RuleIds.SharedDrawName,
+        "Two methods draw the same random values",
+        "{0} and {1} both draw from the name {2} for \"{3}\", so they get the same ids and random values; "
+        + "give the newer draw another name",
+        "A named draw depends on the update and the name, and not on the method that makes it.");
+
+    public static readonly DiagnosticDescriptor ChangedDraws = BuildWarning(
+        RuleIds.ChangedDraws,
+        "Released ids or random values change",
+        "Logged updates of \"{1}\" get other ids or random values from the draws {0}: {2}; {3}; "
+        + "or, if no log depends on this, remove line {4} of WireContract.Shipped.txt",
+        "The value of a draw depends on the earlier draws of the same name. If an id changes, the logged edits of its item are lost.");
+
+    private static DiagnosticDescriptor BuildWarning(string id, string title, string message, string description) =>
+        new(id, title, message, Wire, DiagnosticSeverity.Warning, isEnabledByDefault: true, description,
+            $"{SourceLinks.Files}docs/rules/{id}.md", WellKnownDiagnosticTags.CompilationEnd);
 }

@@ -8,4 +8,6 @@ internal static partial class RuleIds
     public const string RenamedDraws = "SCUT3022";
     public const string SharedKind = "SCUT3023";
     public const string RenamedStore = "SCUT3025";
+    public const string SharedDrawName = "SCUT3033";
+    public const string ChangedDraws = "SCUT3034";
 }

@@ -15,5 +15,6 @@ internal static partial class RuleIds
     public const string UnverifiedLayout = "SCUT3030";
     public const string UnsupportedValue = "SCUT3031";
     public const string MutableValue = "SCUT3032";
+    public const string SkippedConstructor = "SCUT3035";
     public const string InvalidMapValue = "SCUT4021";
 }

@@ -13,7 +13,8 @@ namespace Scuttlegen;
 /// <para>
 /// Do not use the context after the reducer has returned, because the next reducer gets the same instance. Each call of a reducer starts a
 /// new stream of draws (random values). The stream's seed is made from the store's id, the update's source and sequence, and the reducer's
-/// stable name (see <see cref="DrawsAsAttribute"/>). So adding a draw to one reducer does not change the draws of others.
+/// stable name (see <see cref="DrawsAsAttribute"/>). So adding a draw to one reducer does not change the draws of others. In new code,
+/// give each draw <see cref="this[string]">a name</see>: <c>context["card"].NewGuid()</c>. Then other draws cannot change it.
 /// </para>
 /// <para>
 /// The algorithm never changes. The random number generator is xoshiro256** (D. Blackman, S. Vigna, "Scrambled Linear Pseudorandom Number
@@ -41,6 +42,10 @@ public sealed class ReplayContext
     private string _reducer = "";
     private bool _seeded;
     private DrawStream _draws;
+    private bool _isNamed;
+
+    // The named contexts of the running reducer. They all share this dictionary.
+    private Dictionary<string, ReplayContext>? _named;
 
     /// <summary>Cannot be called: a store makes the context. The compiler's error says what a test can use.</summary>
     [Obsolete(MadeByStore, error: true)]
@@ -111,6 +116,35 @@ public sealed class ReplayContext
     /// </remarks>
     public int Version => _version;
 
+    /// <summary>
+    /// The same context with a stream of draws of its own: <c>context["card"].NewGuid()</c>. Its values depend only on the store, the
+    /// update, its <see cref="Part"/> and the name. They stay the same if you add other draws, or rename the reducer.
+    /// </summary>
+    /// <remarks>
+    /// Within one call of a reducer or guard, repeated uses of a name continue its stream. Another reducer or guard of the action starts
+    /// that stream again, and so gets the same values. <c>context["a"]["b"]</c> is <c>context["a/b"]</c>.
+    /// </remarks>
+    /// <param name="name">What the values are for. If a released draw gets a name, or another one, its values change in all logs.</param>
+    /// <exception cref="ArgumentNullException"><paramref name="name"/> is null.</exception>
+    public ReplayContext this[string name]
+    {
+        // This is an indexer because a new method would hide an application's extension method of the same name.
+        get
+        {
+            ArgumentNullException.ThrowIfNull(name);
+            var path = _isNamed ? $"{_reducer}/{name}" : $"/{name}";
+            _named ??= [];
+            if (_named.TryGetValue(path, out var named)) return named;
+
+            named = (ReplayContext)MemberwiseClone();
+            named._reducer = path;
+            named._isNamed = true;
+            named._seeded = false;
+            _named.Add(path, named);
+            return named;
+        }
+    }
+
     /// <summary>The highest logical time that the log's snapshot covers; 0 if the log was not cut.</summary>
     internal ulong CutTime { get; set; }
 
@@ -155,7 +189,10 @@ public sealed class ReplayContext
     /// <summary>Finds the places that an update left when it was rejected, if that was before the update that is being folded.</summary>
     internal ImmutableArray<EditPlaces> FindPlaces(Source source, ulong sequence) => Places?.Find(source, sequence, Position) ?? [];
 
-    /// <summary>Draws a version 4 UUID (RFC 9562 §5.4).</summary>
+    /// <summary>
+    /// Draws a version 4 UUID (RFC 9562 §5.4). In new code, write <c>context["card"].NewGuid()</c>. Without a name, all ids in a log change
+    /// if a later version of the reducer draws something else first.
+    /// </summary>
     public Guid NewGuid() => Draws().NextGuid();
 
     /// <summary>Draws an integer, each value equally likely.</summary>
@@ -242,6 +279,7 @@ public sealed class ReplayContext
         _source = entry.Source;
         _reducer = reducer;
         _seeded = false;
+        _named = null;
         _version = WriterVersion.Default;
     }
 

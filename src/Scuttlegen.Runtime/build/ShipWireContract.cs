@@ -26,6 +26,9 @@ public class ShipWireContract : Task
     // seeds these values, by default made of the method's name. If that name changed, old updates would get other values.
     private const string Drawn = "*DRAWS*";
 
+    // Begins a line that lists the draws of one name in their order.
+    private const string Calls = "*CALLS*";
+
     // Begins a line with the layout of a store's state.
     private const string State = "*STATE*";
 
@@ -199,7 +202,8 @@ public class ShipWireContract : Task
     /// <summary>Finds the key of a line. Returns null if the line has no kind or store in quotation marks.</summary>
     private static Entry Parse(string line)
     {
-        var prefix = new[] { Removed, Drawn, State, Store, Detail, "" }.First(word => line.StartsWith(word, StringComparison.Ordinal));
+        var prefix = new[] { Removed, Drawn, Calls, State, Store, Detail, "" }
+            .First(word => line.StartsWith(word, StringComparison.Ordinal));
         var name = QuotedAt(line, prefix.Length);
         if (name == null) return null;
 
@@ -207,6 +211,9 @@ public class ShipWireContract : Task
         var kind = name.Substring(0, name.Length - 1);
         var end = prefix.Length + name.Length;
         var entry = new Entry { Line = line, Key = prefix == Drawn || prefix == Store ? line : kind };
+
+        // The line is: *CALLS*"store" "kind" version "name" calls
+        if (prefix == Calls) entry.Key = line.Substring(0, line.LastIndexOf('"') + 1);
 
         // The line is: *STATE*"store" version layout
         if (prefix == State) entry.Key = UpToSpace(line, end + 1);

@@ -12,24 +12,24 @@ public sealed class ReplayContextFixTests
     [InlineData("state with { Seen = {|SCUT1001:DateTimeOffset.UtcNow|} }", "state with { Seen = context.Timestamp }")]
     [InlineData("state with { Seen = {|SCUT1001:DateTimeOffset.Now|} }", "state with { Seen = context.Timestamp }")]
     [InlineData("state with { Seen = {|SCUT1001:TimeProvider.System.GetUtcNow()|} }", "state with { Seen = context.Timestamp }")]
-    [InlineData("state with { Id = {|SCUT1002:Guid.NewGuid()|} }", "state with { Id = context.NewGuid() }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.Next()|} }", "state with { Value = context.Next() }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.Next(6)|} }", "state with { Value = context.Next(6) }")]
-    [InlineData("state with { Value = {|SCUT1002:new Random().Next(maxValue: 6, minValue: 1)|} }", "state with { Value = context.Next(maxValue: 6, minValue: 1) }")]
-    [InlineData("state with { Value = {|SCUT1002:new Random().Next(1, 6)|} }", "state with { Value = context.Next(1, 6) }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64(1, 6)|} }", "state with { Value = context.NextInt64(1, 6) }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64(6)|} }", "state with { Value = context.NextInt64(0, 6) }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64()|} }", "state with { Value = context.NextInt64(0, long.MaxValue) }")]
-    [InlineData("state with { Value = Convert.ToInt64(6 * {|SCUT1002:Random.Shared.NextDouble()|}) }", "state with { Value = Convert.ToInt64(6 * context.NextDouble()) }")]
+    [InlineData("state with { Id = {|SCUT1002:Guid.NewGuid()|} }", "state with { Id = context[\"Tally.Id\"].NewGuid() }")]
+    [InlineData("state with { Value = {|SCUT1002:Random.Shared.Next()|} }", "state with { Value = context[\"Tally.Value\"].Next() }")]
+    [InlineData("state with { Value = {|SCUT1002:Random.Shared.Next(6)|} }", "state with { Value = context[\"Tally.Value\"].Next(6) }")]
+    [InlineData("state with { Value = {|SCUT1002:new Random().Next(maxValue: 6, minValue: 1)|} }", "state with { Value = context[\"Tally.Value\"].Next(maxValue: 6, minValue: 1) }")]
+    [InlineData("state with { Value = {|SCUT1002:new Random().Next(1, 6)|} }", "state with { Value = context[\"Tally.Value\"].Next(1, 6) }")]
+    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64(1, 6)|} }", "state with { Value = context[\"Tally.Value\"].NextInt64(1, 6) }")]
+    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64(6)|} }", "state with { Value = context[\"Tally.Value\"].NextInt64(0, 6) }")]
+    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64()|} }", "state with { Value = context[\"Tally.Value\"].NextInt64(0, long.MaxValue) }")]
+    [InlineData("state with { Value = Convert.ToInt64(6 * {|SCUT1002:Random.Shared.NextDouble()|}) }", "state with { Value = Convert.ToInt64(6 * context[\"Tally.Value\"].NextDouble()) }")]
     [InlineData(
         "state with { Value = {|SCUT1002:System.Security.Cryptography.RandomNumberGenerator.GetInt32(fromInclusive: 1, toExclusive: 7)|} }",
-        "state with { Value = context.Next(1, 7) }")]
+        "state with { Value = context[\"Tally.Value\"].Next(1, 7) }")]
     public Task Expression(string before, string after) => Fixing.BodyBecomesAsync($"=> {before};", $"=> {after};");
 
     [Fact]
     public Task Nested_uses() => Fixing.BodyBecomesAsync(
         "=> state with { Value = {|SCUT1002:Random.Shared.Next(Random.Shared.Next(5) + 1)|} };",
-        "=> state with { Value = context.Next(context.Next(5) + 1) };");
+        "=> state with { Value = context[\"Tally.Value\"].Next(context[\"Tally.Value2\"].Next(5) + 1) };");
 
     [Fact]
     public Task Buffers_and_shuffles() => Fixing.BodyBecomesAsync(
@@ -45,9 +45,9 @@ public sealed class ReplayContextFixTests
         """
         {
             var bytes = new byte[4];
-            context.NextBytes(bytes);
-            context.NextBytes(bytes);
-            context.Shuffle<byte>(bytes);
+            context["Tally.value"].NextBytes(bytes);
+            context["Tally.value2"].NextBytes(bytes);
+            context["Tally.value3"].Shuffle<byte>(bytes);
             return state with { Value = bytes[0] };
         }
         """);
@@ -85,7 +85,7 @@ public sealed class ReplayContextFixTests
         """,
         """
         {
-            Func<int, Guid> draw = _ => context.NewGuid();
+            Func<int, Guid> draw = _ => context["Tally.draw"].NewGuid();
             return state with { Id = draw(1), At = Now() };
 
             DateTime Now() => context.Timestamp.UtcDateTime;
@@ -207,7 +207,7 @@ public sealed class ReplayContextFixTests
     [Fact]
     public Task Recursion_passes_the_context_on() => Fixing.BodyBecomesAsync(
         "=> action.By == 0 ? state with { Id = {|SCUT1002:Guid.NewGuid()|} } : Apply(state, new Bumped(action.By - 1));",
-        "=> action.By == 0 ? state with { Id = context.NewGuid() } : Apply(state, new Bumped(action.By - 1), context);");
+        "=> action.By == 0 ? state with { Id = context[\"Tally.Id\"].NewGuid() } : Apply(state, new Bumped(action.By - 1), context);");
 
     [Fact]
     public Task Several_reducers_of_a_file() => Fixing.BecomesAsync(
@@ -235,10 +235,10 @@ public sealed class ReplayContextFixTests
         public static class Reducers
         {
             [Reducer]
-            public static Tally Apply(Tally state, Bumped action, ReplayContext context) => state with { At = context.Timestamp.UtcDateTime, Id = context.NewGuid() };
+            public static Tally Apply(Tally state, Bumped action, ReplayContext context) => state with { At = context.Timestamp.UtcDateTime, Id = context["Tally.Id"].NewGuid() };
 
             [Reducer]
-            public static Tally Apply(Tally state, Cleared action, ReplayContext context) => new(Id: context.NewGuid());
+            public static Tally Apply(Tally state, Cleared action, ReplayContext context) => new(Id: context["Tally.Id"].NewGuid());
         }
         """);
 
@@ -258,8 +258,8 @@ public sealed class ReplayContextFixTests
         {
             var sum = 0L;
             // Fair dice.
-            sum += context.Next(6) + context.Next(6);
-            return state with { Value = sum + context.Next(2) };
+            sum += context["Tally.sum"].Next(6) + context["Tally.sum2"].Next(6);
+            return state with { Value = sum + context["Tally.Value"].Next(2) };
         }
         """);
 

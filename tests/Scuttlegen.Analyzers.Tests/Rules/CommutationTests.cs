@@ -348,12 +348,18 @@ public sealed class CommutationTests
     [InlineData("{ return state with { Text = action.Text.CompareTo(state.Text) > 0 ? action.Text : state.Text }; }")]
     [InlineData("{ return state with { Max = action.By > state.Max ? action.To : state.Max }; }")]
     [InlineData("{ return state with { Max = action.By > state.Sum ? action.By : state.Max }; }")]
+    [InlineData("{ return state with { Sum = state.Sum + context[state.Text].Next(9) }; }")]
+    [InlineData("{ return state with { Max = context[\"a\"].Next(9) > state.Max ? context[\"a\"].Next(9) : state.Max }; }")]
     [InlineData("{ return state with { Max = context.Next(9) > state.Max ? context.Next(9) : state.Max }; }")]
     [InlineData("{ return state with { Own = state.Own.SetItem(action.Of, state.Max) }; }")]
     [InlineData("{ return state.Sum == action.By ? state : state with { Sum = action.By }; }")]
     public async Task What_is_not_proven_is_told(string body) =>
         Assert.NotEmpty(await ReasonsAsync(Flagged(
             body, "static readonly object Gate = new(); static Board Probe(Board b) => b.Max > 3 ? b : b with { Sum = b.Sum + 1 }; static void Deconstruct2(this Board b, out int sum) => sum = b.Max;")));
+
+    [Fact]
+    public async Task A_named_context_is_the_context_of_the_update() => Assert.Empty(await ReasonsAsync(Flagged(
+        """{ return state with { Sum = state.Sum + context["a"].Next(9), Tags = state.Tags.Add("x", Dot.From(context["a"])) }; }""", "")));
 
     [Fact, Slow]
     public async Task Broken_programs_break_nothing()

@@ -8,6 +8,7 @@ public sealed class DotCollisionTests
     private const string Colliding =
         """
         t = t.Apply(a.E, Dot.From(c, 0)).Value.Apply(a.F, Dot.From(c, 1));
+        o = o.Add("a", Dot.From(c["a"])); o = o.Add("b", Dot.From(c["b"]));
         t = t.Apply(a.E, d); t = t.Reject(a.F, d);
         var next = d with { N = d.N + 1 }; var (u, _) = t.Apply(a.E, d); t = u.Apply(a.F, next);
         t = t.Apply(a.E, Dot.From(c, 1)); t = t.Apply(dot: d, edit: a.F);

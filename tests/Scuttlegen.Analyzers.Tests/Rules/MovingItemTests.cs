@@ -34,7 +34,7 @@ public sealed class MovingItemTests
     [Fact]
     public async Task With_the_Guid_that_the_messages_name_a_deletion_hits_its_own_item()
     {
-        var program = CrdtProgram.Of(ListWith("Guid", "c.NewGuid()", ", ReplayContext c"), LateUpdate);
+        var program = CrdtProgram.Of(ListWith("Guid", "c[\"id\"].NewGuid()", ", ReplayContext c"), LateUpdate);
         await program.AssertCleanAsync();
         Assert.Equal("Ann", await program.RunAsync());
     }

@@ -111,7 +111,7 @@ public sealed class RuleTable
     /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
     private static readonly string[] NeverRaised =
     [
-        "SCUT3031", "SCUT3032", RuleIds.ChainedChange,
+        "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
         RuleIds.ReplacedTransport,
         RuleIds.CountedId, RuleIds.ActionIndex,

@@ -23,7 +23,8 @@ public sealed class ContractListingTests
     public void Only_when_asked() => Assert.Null(List(asked: false));
 
     [Fact]
-    public void All_that_is_declared() => Assert.Equal(["\"a\" A []", "\"b\" B [By:int32, Note:text?]", "*DRAWS*\"the store\" \"R.M(b)\"", "*STORE*\"the store\""], List());
+    public void All_that_is_declared() => Assert.Equal(["\"a\" A []", "\"b\" B [By:int32, Note:text?]", "*DRAWS*\"the store\" \"R.M(b)\"",
+        "*CALLS*\"the store\" \"b\" 1 \"R.M(b)\" Next:V", "*STORE*\"the store\""], List());
 
     [Theory]
     [InlineData("\"b\" B [By:int32]", "\"b\" B [By:int32, Note:text?=]")]

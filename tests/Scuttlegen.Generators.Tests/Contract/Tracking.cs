@@ -41,7 +41,7 @@ internal static partial class Tracking
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile([("Source.cs", source)], references: references));
         var analysis = output.AddSyntaxTrees(CSharpSyntaxTree.ParseText(late, GeneratorRun.ParseOptions)).WithAnalyzers(
-            [new WireContractAnalyzer()],
+            [new WireContractAnalyzer(), new Draws.DrawAnalyzer()],
             new AnalyzerOptions([.. files.Select(f => new File(f.Path, f.Text))]));
         var found = await analysis.GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.DoesNotContain(found, d => d.Id == "AD0001");

@@ -487,7 +487,8 @@ public sealed partial class DiagnosticTests
     {
         var root = AppContext.BaseDirectory;
         while (!File.Exists(Path.Combine(root, "Scuttlegen.sln"))) root = Path.GetDirectoryName(root)!;
-        foreach (var rule in new GossipAnalyzer().SupportedDiagnostics.AddRange(new WireContractAnalyzer().SupportedDiagnostics))
+        var rules = new GossipAnalyzer().SupportedDiagnostics.AddRange(new WireContractAnalyzer().SupportedDiagnostics);
+        foreach (var rule in rules.AddRange(new Draws.DrawAnalyzer().SupportedDiagnostics))
         {
             Assert.NotEmpty(rule.Title.ToString(null));
             Assert.NotEmpty(rule.Description.ToString(null));

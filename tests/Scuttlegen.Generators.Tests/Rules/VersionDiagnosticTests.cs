@@ -51,13 +51,15 @@ public sealed class VersionDiagnosticTests
     public async Task A_reducer_of_a_later_version_must_draw_like_the_first_one()
     {
         const string Members = """
-            [Reducer(Until = 2)] public static Sum First(Sum state, Added action, ReplayContext context) => state;
-            [Reducer(Since = 3)] public static Sum Second(Sum state, Added action, ReplayContext context) => state;
+            [Reducer(Until = 2)] public static Sum First(Sum state, Added action, ReplayContext context) => new(context.Next());
+            [Reducer(Since = 3)] public static Sum Second(Sum state, Added action, ReplayContext context) => new(context.Next());
             """;
         const string Attribute = "DrawsAs(\"R.First(Added)\")";
         var found = Assert.Single(await Find(Members), static diagnostic => diagnostic.Id != "SCUT0003");
         Assert.Equal("SCUT0030", found.Id);
         Assert.Contains($"[{Attribute}] on 'R.Second'", found.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+        var named = Members.Replace("context.", "context[\"sum\"].", StringComparison.Ordinal);
+        Assert.DoesNotContain(await Find(named), static diagnostic => diagnostic.Id != "SCUT0003");
         var mended = Members.Replace("Since = 3)", $"Since = 3), {Attribute}", StringComparison.Ordinal);
         Assert.DoesNotContain(await Find(mended), static diagnostic => diagnostic.Id != "SCUT0003");
     }
