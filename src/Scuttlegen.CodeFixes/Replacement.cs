@@ -10,8 +10,10 @@ namespace Scuttlegen.CodeFixes;
 /// <param name="Arguments">Whether, and how, the arguments go along.</param>
 internal sealed record Replacement(ExpressionSyntax Node, string Member, ArgumentPolicy Arguments)
 {
-    /// <summary>The name of a draw in brackets; empty for a clock.</summary>
-    private string Indexer { get; init; } = "";
+    /// <summary>The name of a draw. A clock ignores it.</summary>
+    public string? Name { get; init; }
+
+    private string Indexer => IsDraw ? $"[\"{Name}\"]" : "";
 
     private bool IsDraw => Arguments != ArgumentPolicy.NoCall;
 
@@ -31,7 +33,7 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
         var way = Find(use, model, cancellation);
         if (way is not { IsDraw: true })
             return way;
-        return way with { Indexer = DrawName.IndexerFor(use, model, other => Find(other, model, cancellation) is { IsDraw: true }) };
+        return way with { Name = DrawName.For(use, model, other => Find(other, model, cancellation) is { IsDraw: true }) };
     }
 
     private static Replacement? Find(ExpressionSyntax use, SemanticModel model, CancellationToken cancellation)

@@ -25,8 +25,8 @@ public sealed class CountedIdFix() : SinkFix(RuleIds.CountedId)
             yield break;
 
         var limit = type.SpecialType == SpecialType.System_Int32 ? "; for more than about 1,000 items, use a Guid" : "";
-        var name = DrawName.IndexerFor(id, model, static _ => false);
-        var edit = new NodeEdit(id, old => SyntaxFactory.ParseExpression($"{context}{name}.{call}").WithTriviaFrom(old));
+        var name = DrawName.For(id, model, static _ => false);
+        var edit = new NodeEdit(id, old => SyntaxFactory.ParseExpression($"{context}[\"{name}\"].{call}").WithTriviaFrom(old));
         yield return route.OfferOf($"Use a random id{limit} {ReplayNote.OfReducer}", "Scuttlegen.RandomId", [edit], method.Identifier.Text);
     }
 

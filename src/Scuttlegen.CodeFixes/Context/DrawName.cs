@@ -7,19 +7,18 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Chooses the name for a draw that a fix creates. With a name of its own, it does not shift the existing draws.</summary>
 internal static class DrawName
 {
-    /// <summary>The code that follows the context, such as <c>["Board.Id"]</c>. A number makes the name unique in its method.</summary>
+    /// <summary>A name such as <c>Board.Id</c>. A number makes it unique in its method.</summary>
     /// <param name="use">The expression that becomes a draw.</param>
     /// <param name="model">The model of its file.</param>
     /// <param name="becomesDraw">Whether the same fix may also turn another call into a draw.</param>
-    public static string IndexerFor(ExpressionSyntax use, SemanticModel model, Func<InvocationExpressionSyntax, bool> becomesDraw)
+    public static string For(ExpressionSyntax use, SemanticModel model, Func<InvocationExpressionSyntax, bool> becomesDraw)
     {
         var member = use.FirstAncestorOrSelf<MemberDeclarationSyntax>() ?? (SyntaxNode)use;
         var target = TargetOf(use, model);
         var taken = member.DescendantNodes().OfType<LiteralExpressionSyntax>().Select(static literal => literal.Token.ValueText);
         var earlier = member.DescendantNodes().TakeWhile(node => node != use).OfType<InvocationExpressionSyntax>()
             .Count(call => becomesDraw(call) && TargetOf(call, model) == target);
-        var name = Numbered($"{OwnerOf(model.GetDeclaredSymbol(member))}.{target}").Except(taken).ElementAt(earlier);
-        return $"[\"{name}\"]";
+        return Numbered($"{OwnerOf(model.GetDeclaredSymbol(member))}.{target}").Except(taken).ElementAt(earlier);
     }
 
     private static IEnumerable<string> Numbered(string name) =>
@@ -39,7 +38,6 @@ internal static class DrawName
     private static string? NameGivenBy(SyntaxNode node, SemanticModel model) => node switch
     {
         VariableDeclaratorSyntax variable => variable.Identifier.ValueText,
-        PropertyDeclarationSyntax property => property.Identifier.ValueText,
         AssignmentExpressionSyntax { Left: IdentifierNameSyntax name } => name.Identifier.ValueText,
         ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax } =>
             (model.GetOperation(node) as IArgumentOperation)?.Parameter?.Name,

@@ -45,7 +45,7 @@ internal sealed record DrawnMember(string Name, ExpressionSyntax Value, Replacem
                 .Where(member => !assigned.Contains(member.Name)).ToList();
             if (types.Any(type => ConstructorsMayRead(type, members, cancellation)) || route.NameAt(creation, model) is not { } context)
                 return null;
-            var assignments = members.Select(member => member.AssignmentFrom(context)).ToList();
+            var assignments = members.Select(member => member.AssignmentFrom(context, types.Last())).ToList();
             edits.Add(NodeEdit.Of(creation, current => WithAssignments(current, assignments)));
         }
 
@@ -110,5 +110,10 @@ internal sealed record DrawnMember(string Name, ExpressionSyntax Value, Replacem
         return creation.WithInitializer(initializer.WithExpressions(all));
     }
 
-    private string AssignmentFrom(string context) => $"{Name} = {Value.ReplaceNode(Way.Node, Way.Apply(Way.Node, context))}";
+    private string AssignmentFrom(string context, INamedTypeSymbol created)
+    {
+        // Types that inherit one id property must not share its draws.
+        var way = Way with { Name = $"{created.Name}.{Name}" };
+        return $"{Name} = {Value.ReplaceNode(way.Node, way.Apply(way.Node, context))}";
+    }
 }

@@ -18,7 +18,7 @@ internal sealed record DrawChange(Location? Place, string What, string WayOut, b
             // The draws may have moved into or out of code that the build cannot follow.
             if (removed.TrueForAll(IsUnseen) || added.Exists(static call => IsUnseen(call.Text))) return null;
             var lost = DrawCall.Describe(removed.First(static text => !IsUnseen(text)));
-            return new(method, $"{lost} was removed, or has another name", "draw it as before, even if its value is not used", IsRemoval: true);
+            return new(method, $"{lost} was removed, or has another name", "draw it as before, even if it is not used", IsRemoval: true);
         }
 
         // Computed names may all differ, and then their order does not matter.

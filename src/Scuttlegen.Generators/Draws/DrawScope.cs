@@ -70,7 +70,8 @@ internal sealed class DrawScope(IMethodSymbol method, DrawScope? caller = null, 
         IVariableDeclaratorOperation declarator => declarator.Symbol,
         IArgumentOperation argument => argument.Parameter,
         IAssignmentOperation assignment => VariableOf(assignment.Target),
-        IExpressionStatementOperation { Operation: IInvocationOperation call } => VariableOf(call.Instance),
+        IExpressionStatementOperation { Operation: IInvocationOperation call } when !IsContext(call.Instance?.Type) =>
+            VariableOf(call.Instance),
         _ => null,
     };
 

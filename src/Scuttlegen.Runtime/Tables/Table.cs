@@ -70,7 +70,7 @@ public sealed partial class Table<TKey, TRow> : IReadOnlyCollection<TRow>, IEqua
     /// <exception cref="ArgumentException">There is a row with this key already.</exception>
     public Table<TKey, TRow> Add(TRow row) => ContainsKey(KeyOf(row))
         ? throw new ArgumentException(
-            $"The table has a '{typeof(TRow).Name}' with this key already. Give a new row a unique key, such as context[\"row\"].NewGuid(). "
+            $"The table has a '{typeof(TRow).Name}' with this key already. Give a new row a unique key, such as context[\"id\"].NewGuid(). "
                 + "Set would overwrite the old row.",
             nameof(row))
         : With(null, row);

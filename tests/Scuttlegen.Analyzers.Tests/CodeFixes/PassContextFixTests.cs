@@ -68,7 +68,9 @@ public sealed class PassContextFixTests
 
     [Theory]
     [InlineData("new Todo(a.Text)", "new Todo(a.Text) { Id = context[\"Todo.Id\"].NewGuid(), Day = context.Timestamp.UtcDateTime.Date }")]
-    [InlineData("new(a.Text) { Rank = 1 }", "new(a.Text) { Id = context[\"Todo.Id\"].NewGuid(), Day = context.Timestamp.UtcDateTime.Date, Rank = 1 }")]
+    [InlineData(
+        "new(a.Text) { Rank = 1 }",
+        "new(a.Text) { Id = context[\"Todo.Id\"].NewGuid(), Day = context.Timestamp.UtcDateTime.Date, Rank = 1 }")]
     public Task Members_that_draw_are_set_where_reducers_create_the_object(string before, string after) => Fixing.BecomesAsync(
         new PassContextFix(),
         Creating(before, "")

@@ -21,7 +21,7 @@ public sealed class SkippedConstructorTests
         foreach (var view in Enum.GetValues<DomainView>())
         {
             var built = await TwoProjects.Build(domain, application, view);
-            Assert.Equal(isReported && view != DomainView.SameProject ? 1 : 0, built.Findings.Count(static found => found.Id == "SCUT3035"));
+            Assert.Equal(isReported && view != DomainView.SameProject ? 1 : 0, built.Findings.Count(found => found.Id == "SCUT3035"));
         }
     }
 
