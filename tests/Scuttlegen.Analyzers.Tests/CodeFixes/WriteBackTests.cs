@@ -64,8 +64,6 @@ public sealed class WriteBackTests
         s.Current.Score = s.Pile.Count > 2 ? s.Pile.Pop() : -1; s.Cells[0] = s.Pile.Count > 2 ? s.Draw() : a.One > 0 ? s.Turn++ : 7;
         foreach (var pair in s.Seats.Where(x => x.Key > 1)) { pair.Value.Score += pair.Key; pair.Value.Hand.Add(pair.Value.Score); }
         foreach (var pair in s.Seats) { s.Seats[2].Score++; s.Cells[0] += pair.Value.Score; }
-        s.Seats[2].Score = 1; var p = s.Seats.Values.First(x => x.Score == 1); p.Hand.Clear(); s.Seats.Values.Last().Score++;
-        var p = s.Seats.Values.FirstOrDefault(x => x.Id == 9); s.Seats[1].Score++; if (p != null) p.Score++;
         var p = s.Players[0]; try { p.Score++; p.Hand.RemoveAt(9); s.Turn = 2; } catch (ArgumentException) { s.Turn++; }
         try { Help.Pay(s.Players[0], 2); Help.Pay(s.Seats[9], 2); } catch (KeyNotFoundException) { return s; }
         while (s.Pile.TryPop(out var top)) { if (top == 2) continue; s.Players.ElementAt(1).Hand.Add(top); }
@@ -73,6 +71,11 @@ public sealed class WriteBackTests
         foreach (var p in s.Players.OrderByDescending(x => x.Score).ThenBy(x => -x.Id).Take(2)) p.Score = ++s.Turn;
         foreach (var p in s.Players.Where(x => x.Id > s.Turn).ToList()) { p.Score++; s.Turn = 2; }
         var old = s; switch (a.One) { case 1: s.Turn = 1; break; } s.Cells[0] = old.Turn;
+        """;
+
+    private const string PicksByOrder = """
+        s.Seats[2].Score = 1; var p = s.Seats.Values.First(x => x.Score == 1); p.Hand.Clear(); s.Seats.Values.Last().Score++;
+        var p = s.Seats.Values.FirstOrDefault(x => x.Id == 9); s.Seats[1].Score++; if (p != null) p.Score++;
         """;
 
     private const string Doubtful = """
@@ -112,6 +115,19 @@ public sealed class WriteBackTests
 
         // Several reducers take an index from their action.
         Assert.DoesNotContain(await program.FindWarningsAsync(), static found => found.Id != "SCUT4026");
+    }
+
+    [Fact]
+    public async Task A_dictionary_whose_order_matters_is_copied_but_not_sorted()
+    {
+        var program = Of(Mutable + Helpers, PicksByOrder);
+        var before = await program.RunAsync();
+        await program.FixAllAsync("SCUT2002");
+        await program.FixAllAsync("SCUT4002");
+
+        Assert.Equal(before, await program.RunAsync());
+        var left = Assert.Single(await program.FindAsync(), static found => found.Id is "SCUT2002" or "SCUT4002");
+        Assert.Contains("Seats", left.GetMessage(null), StringComparison.Ordinal);
     }
 
     [Fact]
