@@ -21,7 +21,7 @@ internal static class ActionEmitter
 
         writer.Line($"static string {contract}.Kind => {SymbolDisplay.FormatLiteral(action.Facts.Kind, quote: true)};");
         if (action.RecordedLayout is { } layout)
-            writer.Line().Line($"static string? {contract}.RecordedLayout => {TableEmitter.Literal(layout)};");
+            writer.Line().Line($"static string? {contract}.RecordedLayout => {TableEmitter.LongLiteral(layout)};");
         OpenMethod($"static int {contract}.GetMaxSize({self} action)");
         code.SizeOfObject(writer, action.Root, "action");
         writer.Close();

@@ -97,6 +97,10 @@ internal static class TableEmitter
 
     public static string Literal(string text) => SymbolDisplay.FormatLiteral(text, quote: true);
 
+    /// <summary>An assembly holds only 16 MB of string literals, but any amount of UTF-8.</summary>
+    public static string LongLiteral(string text) =>
+        text.Length <= 1024 ? Literal(text) : $"global::System.Text.Encoding.UTF8.GetString({Literal(text)}u8)";
+
     private static void EmitEditedTables(IndentedWriter writer, StoreModel store)
     {
         var tables = store.Tables.Where(static table => table.Edits.Count > 0).ToList();
@@ -125,7 +129,7 @@ internal static class TableEmitter
         for (var i = 0; i < kinds.Count; i++)
         {
             if (kinds[i].Action.LayoutOfEdit is { } layout)
-                writer.Line($"if (kind == {i.ToString(CultureInfo.InvariantCulture)}) return {Literal(layout)};");
+                writer.Line($"if (kind == {i.ToString(CultureInfo.InvariantCulture)}) return {LongLiteral(layout)};");
         }
 
         writer.Line("return CodecOf(kind).RecordedLayout;").Close().Line();

@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
 using Scuttlegen.Generators.Tables;
@@ -11,6 +12,11 @@ internal sealed class LayoutParts(INamedTypeSymbol action, Compilation compilati
 {
     // A generic value may hold a CRDT of itself, with ever larger type arguments.
     private const int MaxDepth = 16;
+
+    // A larger enum is listed only once, so that it leaves room for other parts.
+    private const int MaxRepeatedValues = 32;
+
+    private readonly HashSet<ISymbol> _largeEnums = new(SymbolEqualityComparer.Default);
 
     public IEnumerable<LayoutPart> Of(ObjectModel root, LayoutExtractor scope)
     {
@@ -78,16 +84,24 @@ internal sealed class LayoutParts(INamedTypeSymbol action, Compilation compilati
         }
     }
 
-    // A combination of flags such as 'All' gets another number with each new flag, and stored numbers keep their meaning.
-    private static IEnumerable<LayoutPart> EnumValues(LayoutPart part, INamedTypeSymbol type)
+    private IEnumerable<LayoutPart> EnumValues(LayoutPart part, INamedTypeSymbol type)
     {
-        var hasFlags = type.GetAttributes().Any(static data => data.AttributeClass?.Name == nameof(FlagsAttribute));
-        return type.GetMembers().OfType<IFieldSymbol>()
-            .Where(static field => field.HasConstantValue)
-            .GroupBy(static field => Convert.ToDecimal(field.ConstantValue, null))
-            .Where(names => !hasFlags || IsOneBit((ulong)Math.Abs(names.Key)))
+        var values = type.GetMembers().OfType<IFieldSymbol>().Where(static field => field.HasConstantValue).ToList();
+        if (values.Count > MaxRepeatedValues && !_largeEnums.Add(type))
+            return [];
+        return values.Where(static value => !IsCombination(value))
+            .GroupBy(NumberOf)
             .Select(names => part.Child(names.Key, names.First().Name, type: null));
     }
 
-    private static bool IsOneBit(ulong number) => (number & unchecked(number - 1)) == 0;
+    private static decimal NumberOf(IFieldSymbol value) => Convert.ToDecimal(value.ConstantValue, null);
+
+    // A combination of flags such as 'All' gets another number with each new flag, and stored numbers keep their meaning.
+    private static bool IsCombination(IFieldSymbol value)
+    {
+        var isFlag = value.ContainingType.GetAttributes().Any(static data => data.AttributeClass?.Name == nameof(FlagsAttribute));
+        var isCounted = value.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() is EnumMemberDeclarationSyntax { EqualsValue: null };
+        var bits = (ulong)Math.Abs(NumberOf(value));
+        return isFlag && !isCounted && (bits & unchecked(bits - 1)) != 0;
+    }
 }

@@ -32,7 +32,7 @@ internal static class RecordedLayout
         MapType => "map",
         UnionType => "union",
         ObjectType or CodecType { Holder: "ActionCodec" } => "record",
-        CodecType => "codec",
+        CodecType => type.Layout.StartsWith("codec(", StringComparison.Ordinal) ? type.Layout.Replace(" ", "") : "codec",
         _ => type.Layout.TrimEnd('?'),
     };
 }

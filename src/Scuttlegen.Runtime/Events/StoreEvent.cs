@@ -404,7 +404,7 @@ public sealed record UnknownKind(Stamp Stamp, string Kind) : StoreEvent
 
     /// <summary>A rename and a rollback leave the same log, so the advice names both.</summary>
     internal static string AdviceFor(string kind) =>
-        $"If the action was renamed, keep its old kind with [GossipAction(\"{kind}\")]. "
+        $"If the action was renamed, keep its old kind with [GossipAction(\"{kind}\")], or the old name in a table's [Row]. "
         + "If a later version wrote it, also before a rollback, upgrade the application.";
 
     internal static string DescribeWriterOf(string kind) =>

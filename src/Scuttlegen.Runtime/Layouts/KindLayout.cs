@@ -25,48 +25,56 @@ internal sealed class KindLayout
     {
         foreach (var now in build._parts.Values)
         {
-            if (!HasSameParents(now, build)) continue;
-            _parts.TryGetValue(now.Place, out var was);
-            if (was?.Name != now.Name && FindFormer(now) is { } former)
-                return $"'{now.Name}' had the {(now.IsEnumValue ? "number" : "index")} {former.Position}, and now has {now.Position}";
-            if (was is not null && !CanRead(now, was, hasFailed))
-                return $"'{was.Name}' had the type {was.Type}, and '{now.Name}' now has {now.Type}";
-            if (hasFailed && now.IsRequired && was?.IsRequired != true)
-                return $"stored updates lack '{now.Name}', which has no default";
+            if (!HasSameParents(now, build) || FindMisreading(now, build, hasFailed) is not { } reason) continue;
+            return build.At(now.Parent) is { } parent ? $"{reason}, inside '{parent.Name}'" : reason;
         }
 
         return null;
     }
 
-    /// <summary>Follows the renames of a build that has only read the updates, so that later builds are compared with its names.</summary>
-    public void TakeNamesOf(KindLayout build)
+    /// <summary>Follows the renames and removals of a build, even if it only reads the updates.</summary>
+    public void NoteNamesOf(KindLayout build)
     {
-        foreach (var part in _parts.Values)
-        {
-            if (build._parts.TryGetValue(part.Place, out var now)) part.Name = now.Name;
-        }
+        foreach (var part in _parts.Values) part.NoteName(build.At(part.Place)?.Name);
     }
 
-    /// <summary>Adds the parts that only an earlier layout has. After a rollback, the log still holds their values.</summary>
-    public void AddRestOf(KindLayout earlier)
+    /// <summary>Adds the names and parts of the recorded layout. After a rollback, the log still holds values of these parts.</summary>
+    public void AddRestOf(KindLayout recorded)
     {
-        foreach (var part in earlier._parts.Values)
+        foreach (var part in recorded._parts.Values)
         {
-            if (HasSameParents(part, earlier)) _parts.TryAdd(part.Place, part);
+            if (HasSameParents(part, recorded) && !_parts.TryAdd(part.Place, part)) _parts[part.Place].TakeNamesOf(part);
         }
     }
 
     public override string ToString() => string.Join(';', _parts.Values);
 
+    private LayoutPart? At(string place) => _parts.GetValueOrDefault(place);
+
+    private string? FindMisreading(LayoutPart now, KindLayout build, bool hasFailed)
+    {
+        var was = At(now.Place);
+        var hasNewName = was?.WasCalled(now.Name) != true;
+        var position = now.IsEnumValue ? "number" : "index";
+        if (hasNewName && FindFormer(now, build) is { } former)
+            return $"'{now.Name}' had the {position} {former.Position}, and now has {now.Position}";
+        if (hasNewName && was is { IsRemoved: true })
+            return $"'{now.Name}' has the {position} of the removed '{was.Name}', and gets its stored values";
+        if (was is not null && !CanRead(now, was, hasFailed))
+            return $"'{was.Name}' had the type {was.Type}, and '{now.Name}' now has {now.Type}";
+        if (hasFailed && now.IsRequired && was?.IsRequired != true)
+            return $"stored updates lack '{now.Name}', which has no default";
+        return null;
+    }
+
     private static bool CanRead(LayoutPart now, LayoutPart was, bool hasFailed) =>
         hasFailed ? now.Type == was.Type || now.Type == was.Type + "?" : now.MayRead(was);
 
-    private LayoutPart? FindFormer(LayoutPart now) => _parts.Values.FirstOrDefault(was => was.Name == now.Name && was.Parent == now.Parent);
+    // If 'Name' became 'Login' in an earlier build, and 'Login' is still at its place, a new member may be called 'Name'.
+    private LayoutPart? FindFormer(LayoutPart now, KindLayout build) => _parts.Values
+        .FirstOrDefault(was => was.Parent == now.Parent && was.WasCalled(now.Name) && build.At(was.Place)?.Name != was.Name);
 
     /// <summary>Whether a part of another layout has a counterpart here for each part around it.</summary>
-    private bool HasSameParents(LayoutPart part, KindLayout other)
-    {
-        if (!other._parts.TryGetValue(part.Parent, out var parent)) return true;
-        return _parts.TryGetValue(parent.Place, out var own) && own.Family == parent.Family && HasSameParents(parent, other);
-    }
+    private bool HasSameParents(LayoutPart part, KindLayout other) =>
+        other.At(part.Parent) is not { } parent || (At(parent.Place)?.Family == parent.Family && HasSameParents(parent, other));
 }

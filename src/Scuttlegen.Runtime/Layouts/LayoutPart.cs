@@ -21,11 +21,11 @@ internal sealed class LayoutPart
 
     public string Position => Place[(Parent.Length + 1)..];
 
-    public string Name
-    {
-        get => _fields[1];
-        set => _fields[1] = value;
-    }
+    /// <summary>The name in the last build that had the part.</summary>
+    public string Name => Names[^1];
+
+    /// <summary>Whether the last build lacked the part.</summary>
+    public bool IsRemoved => _fields[1].EndsWith('|');
 
     public string Type => _fields[2];
 
@@ -34,7 +34,7 @@ internal sealed class LayoutPart
     public bool IsEnumValue => Type == "value";
 
     /// <summary>Types of one family have the same bytes for the values that both can hold.</summary>
-    public string Family => Type.TrimEnd('?') switch
+    public string Family => Type.TrimEnd('?').Split('(')[0] switch
     {
         "int8" or "int16" or "int32" or "int64" or "uint8" or "uint16" or "uint32" or "uint64" => "integer",
         "float16" or "float32" => "float64",
@@ -42,6 +42,15 @@ internal sealed class LayoutPart
         "set" => "list",
         var other => other,
     };
+
+    private string[] Names => _fields[1].Split('|', StringSplitOptions.RemoveEmptyEntries);
+
+    public bool WasCalled(string name) => Array.Exists(Names, known => known.Equals(name, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Notes the name that a build has for the part; <see langword="null"/> if it lacks the part.</summary>
+    public void NoteName(string? name) => _fields[1] = string.Join('|', Names.Where(known => known != name).Append(name));
+
+    public void TakeNamesOf(LayoutPart earlier) => _fields[1] = earlier._fields[1];
 
     /// <summary>Whether this part may read what the other one has written. An application's codec may read or write anything.</summary>
     public bool MayRead(LayoutPart other) => Family == other.Family || Family == Codec || other.Family == Codec;

@@ -43,7 +43,7 @@ internal sealed class LayoutRecord
             return;
         }
 
-        recorded.TakeNamesOf(build);
+        recorded.NoteNamesOf(build);
         Set(kind, recorded.ToString());
     }
 

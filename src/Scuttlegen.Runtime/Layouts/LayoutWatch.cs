@@ -48,9 +48,9 @@ internal sealed class LayoutWatch<TState>(Replica<TState> replica, IKeyValueStor
         if (_record.Misreadings.Count == 0) return;
 
         _problem = $"This build misreads stored updates of the store '{_table.StoreName}'. {string.Join(' ', _record.Misreadings)} "
-            + "Undo that change: add members and enum values only at the end, and give new members a default. For other changes, declare "
-            + "a new action. If the storage holds only test data, delete it on all peers. If this build reads the updates as they were "
-            + "meant, run 'dotnet build -t:ShipWireContract'.";
+            + "Undo that change before this build writes such actions: add members and enum values only at the end, and give new members "
+            + "a default. For other changes, declare a new action. After a rollback, upgrade again. If the storage holds only test data, "
+            + "delete it on all peers. If this build reads the updates as they were meant, run 'dotnet build -t:ShipWireContract'.";
         if (_table.RefusesMistakes) throw new InvalidOperationException(_problem);
         logger.LayoutChanged(_problem);
     }

@@ -30,6 +30,8 @@ public sealed class ChangedLayoutTests
     [InlineData("HashSet<string> A, float B", "[\"x\"], 0.1f", "ImmutableArray<string> A, double B", null)]
     [InlineData("List<int> A", "[1]", "int[] A", "'A' had the type list, and 'A' now has block[int32]")]
     [InlineData("(int A, int B) Point", "(1, 2)", "(int B, int A) Point", Moved)]
+    [InlineData("int a, int b", "1, 2", "int B, int A", Moved)]
+    [InlineData("ReplicatedText.Edit A", "ReplicatedText.Empty.PrepareInsert(0, \"x\")", "ReplicatedText.ShortEdit A", "ShortEdit")]
     public Task Members(string before, string arguments, string after, string? reason) =>
         AssertAsync(reason, new(before, $"new Paid({arguments})"), new(after));
 
@@ -46,6 +48,7 @@ public sealed class ChangedLayoutTests
     [InlineData("Small, Large", "Small = -1, Large = 1", "'Small' had the number 0, and now has -1")]
     [InlineData("Small, Large", "Large = 1, Tiny = 0, Huge = 2", null)]
     [InlineData("A = 1, B = 2, All = 3", "A = 1, B = 2, C = 4, All = 7", null)]
+    [InlineData("None, A, B, C", "None, A, B, C = 4", "'C' had the number 3, and now has 4, inside 'Size'")]
     public Task Enums(string before, string after, string? reason) => AssertAsync(
         reason,
         new("Size Size", "new Paid(0)", $"[Flags] public enum Size {{ {before} }}"),
@@ -80,6 +83,26 @@ public sealed class ChangedLayoutTests
     [Fact]
     public Task The_record_follows_a_rename() =>
         AssertAsync(Moved, new("int C, int D", "new Paid(1, 2)"), new("int A, int B"), new("int B, int A"));
+
+    [Fact]
+    public Task The_record_keeps_the_names_from_before_a_rename() =>
+        AssertAsync(Moved, new("int A, int B", "new Paid(1, 2)"), new("int C, int D", "new Paid(1, 2)"), new("int B, int A"));
+
+    [Fact]
+    public Task A_new_member_may_take_the_name_that_another_has_given_up() => AssertAsync(
+        null, new("int B", "new Paid(1)"), new("int A"), new("int A, int B", "new Paid(1, 2)"), new("int B"), new("int A, int B"));
+
+    [Fact]
+    public Task A_new_member_must_not_take_the_place_of_a_removed_one() =>
+        AssertAsync("'C' has the index of the removed 'B'", new("int A, int B", "new Paid(1, 2)"), new("int A"), new("int A, int C"));
+
+    [Fact]
+    public Task Large_enums_leave_room_for_other_parts()
+    {
+        var land = $"public enum Land {{ {string.Join(", ", Enumerable.Range(0, 600).Select(static number => $"L{number}"))} }}";
+        var first = new Release("Land From, Land To, Line? Part", "new Paid(0, 0, null)", land + Line);
+        return AssertAsync(Moved, first, first with { Types = Replace(first.Types, "int A, int B", "int B, int A") });
+    }
 
     [Fact]
     public Task A_member_that_was_never_written_may_change() =>
