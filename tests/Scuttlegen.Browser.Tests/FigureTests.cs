@@ -38,7 +38,7 @@ public sealed class FigureTests(Chromium chromium)
             () => ['navigation', 'resource'].flatMap(kind => performance.getEntriesByType(kind))
               .reduce((sum, file) => sum + file.transferSize, 0)
             """);
-        Write($"first visit: {bytes / 1e6:0.00} MB, state shown after {await ShownAsync(first):0} ms");
+        Write($"first visit: {bytes / 1e6:0.000} MB, state shown after {await ShownAsync(first):0} ms");
         await first.AddAsync("milk");
         List<long> visits = [];
         while (visits.Count < 3)

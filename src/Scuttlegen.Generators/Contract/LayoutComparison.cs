@@ -186,8 +186,8 @@ internal sealed class LayoutComparison
         _changes.Add(change with
         {
             Consequence = "older bytes would get the default of its type instead",
-            WayOut = $"make '{member.Name}' a positional parameter with a default value, or, if the default of its type is right, "
-                + $"append it with '=' in {WireContract.ShippedName}",
+            WayOut = $"make '{member.Name}' a positional parameter with a default value (if it is one, follow SCUT3035), "
+                + $"or, if the default of its type is right, append it with '=' in {WireContract.ShippedName}",
             Amendment = added.Exists(static other => other.Default is null) ? null : new Amendment(
                 $"Record that older bytes get the default of the type of '{member.Name}'",
                 node => node is RecordNode record && IsSameType(record, shipped)

@@ -30,6 +30,8 @@ internal sealed class DrawCall(string path, string text, Location place, Immutab
 
     public static string MethodOf(string text) => text.Split(':')[0];
 
+    public static bool HasTarget(string text) => text.Contains(":");
+
     public static string Describe(string text) => text.Split(':') switch
     {
         [Unseen, ..] => "a use of the context that may draw",

@@ -6,6 +6,8 @@ namespace Scuttlegen.Generators.Draws;
 /// <param name="Place">The draw or method; <see langword="null"/> if none is left.</param>
 internal sealed record DrawChange(Location? Place, string What, string WayOut, bool IsRemoval = false)
 {
+    private const string RestoreIt = "undo that edit, and keep a draw that is no longer needed as '_ = …'";
+
     /// <summary>Compares the draws of one seed. Returns <see langword="null"/> if the build sees no such difference.</summary>
     public static DrawChange? Between(IReadOnlyList<string> released, IReadOnlyList<DrawCall> calls, Location? method)
     {
@@ -18,7 +20,7 @@ internal sealed record DrawChange(Location? Place, string What, string WayOut, b
             // The draws may have moved into or out of code that the build cannot follow.
             if (removed.TrueForAll(IsUnseen) || added.Exists(static call => IsUnseen(call.Text))) return null;
             var lost = DrawCall.Describe(removed.First(static text => !IsUnseen(text)));
-            return new(method, $"{lost} was removed, or has another name", "draw it as before, even if it is not used", IsRemoval: true);
+            return new(method, $"{lost} was removed, or has another name", RestoreIt, IsRemoval: true);
         }
 
         // Computed names may all differ, and then their order does not matter.

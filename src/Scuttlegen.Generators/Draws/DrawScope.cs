@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Generators.Extraction;
 
@@ -33,6 +34,7 @@ internal sealed class DrawScope(IMethodSymbol method, DrawScope? caller = null, 
         { ConstantValue: { HasValue: true, Value: string text } } => text,
         IParameterReferenceOperation read => Find(read.Parameter),
         ILocalReferenceOperation read => Find(read.Local),
+        IFieldReferenceOperation { Field: { IsStatic: true, IsReadOnly: true } name } => LiteralOf(name),
         IConversionOperation { Conversion.IsIdentity: true } conversion => ValueOf(conversion.Operand),
         IConditionalAccessInstanceOperation => ValueOf(TestedBefore(value)),
         IPropertyReferenceOperation { Arguments: [var name] } read when PathOf(read.Instance) is { } path => $"{path}/{NameOf(name.Value)}",
@@ -46,6 +48,12 @@ internal sealed class DrawScope(IMethodSymbol method, DrawScope? caller = null, 
     {
         var own = Ancestors(value).Select(TargetOf).Select(static target => target?.Name ?? "").Where(static name => name.Length > 0);
         return (caller?.TargetsOf(site!) ?? []).Concat(own.Reverse());
+    }
+
+    private static string? LiteralOf(IFieldSymbol name)
+    {
+        var declaration = name.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax() as VariableDeclaratorSyntax;
+        return (declaration?.Initializer?.Value as LiteralExpressionSyntax)?.Token.Value as string;
     }
 
     private string NameOf(IOperation name) => ValueOf(name) ?? DrawCall.Computed;

@@ -66,10 +66,22 @@ internal sealed class ReleasedCalls(ProjectDraws project, ContractFile? shipped)
         // SCUT3022 reports a method that has lost its name.
         if (methods.Count == 0 && !line.IsNamed) return null;
         var changes = ChangesIn(methods, line);
-        if (changes.Count > 0) return changes.Contains(null) ? null : changes[0];
+        if (changes.Count > 0) return changes.Contains(null) ? FindRenamed(line, methods) : changes[0];
 
         var mayHaveMoved = methods.Exists(static method => method.Symbol is null && !TypeNames.IsOfScuttlegen(method.Assembly));
         return mayHaveMoved ? null : DrawChange.Between(line.Calls, [], PlaceOf(methods.FirstOrDefault()));
+    }
+
+    /// <summary>Finds a value that now comes from a new name, although its released name still makes as many draws.</summary>
+    private DrawChange? FindRenamed(CallsLine line, List<DeclaredDraws> methods)
+    {
+        var present = methods.SelectMany(project.Of).ToList();
+        var kept = present.Where(draws => draws.Name == line.Name).SelectMany(static draws => draws.Calls).Select(static call => call.Text);
+        var lost = line.Calls.Except(kept).Where(DrawCall.HasTarget).ToList();
+        var renamed = present.Where(draws => !_lines.Any(CallsLine.Of(draws).HasSeedOf))
+            .SelectMany(static draws => draws.Calls)
+            .FirstOrDefault(call => lost.Contains(call.Text));
+        return renamed is null ? null : new(renamed.Place, $"{DrawCall.Describe(renamed.Text)} has another name", "undo that edit");
     }
 
     /// <summary>Files of 0.3.0 to 0.6.0 list no calls. They still show that a method with only named draws once had others.</summary>

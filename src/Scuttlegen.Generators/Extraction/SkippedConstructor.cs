@@ -26,7 +26,7 @@ internal static class SkippedConstructor
         {
             return new(
                 $"data that was written before '{lost.Name}' was appended does not get its default",
-                $"{advice}. Give '{lost.Name}' its value where you convert the old data");
+                $"{advice}. Read the old data with a copy of '{type.Name}' that lacks '{lost.Name}', and convert it");
         }
 
         var order = shape.Members.Select(static member => member.Symbol.Name).ToList();

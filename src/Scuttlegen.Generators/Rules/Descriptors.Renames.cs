@@ -32,14 +32,14 @@ internal static partial class Descriptors
         RuleIds.SharedDrawName,
         "Two methods draw the same random values",
         "{0} and {1} both draw from the name {2} for \"{3}\", so they get the same ids and random values; "
-        + "give the newer draw another name",
+        + "give a draw that is not released another name, or suppress this warning if both are released",
         "A named draw depends on the update and the name, and not on the method that makes it.");
 
     public static readonly DiagnosticDescriptor ChangedDraws = BuildWarning(
         RuleIds.ChangedDraws,
         "Released ids or random values change",
         "Logged updates of \"{1}\" get other ids or random values from the draws {0}: {2}; {3}; "
-        + "or, if no log depends on this, remove line {4} of WireContract.Shipped.txt",
+        + "or, if the values stay or no log depends on them, remove line {4} of WireContract.Shipped.txt",
         "The value of a draw depends on the earlier draws of the same name. If an id changes, the logged edits of its item are lost.");
 
     private static DiagnosticDescriptor BuildWarning(string id, string title, string message, string description) =>

@@ -50,7 +50,8 @@ internal sealed class LayoutWatch<TState>(Replica<TState> replica, IKeyValueStor
         _problem = $"This build misreads stored updates of the store '{_table.StoreName}'. {string.Join(' ', _record.Misreadings)} "
             + "Undo that change before this build writes such actions: add members and enum values only at the end, and give new members "
             + "a default. For other changes, declare a new action. After a rollback, upgrade again. If the storage holds only test data, "
-            + "delete it on all peers. If this build reads the updates as they were meant, run 'dotnet build -t:ShipWireContract'.";
+            + "delete it on all peers. If this build reads the updates as they were meant, run 'dotnet build -t:ShipWireContract', "
+            + "and build again.";
         if (_table.RefusesMistakes) throw new InvalidOperationException(_problem);
         logger.LayoutChanged(_problem);
     }

@@ -44,6 +44,7 @@ internal sealed record ReplayedLog(HistoryInspection History, ulong Cut, int Sta
             .Select(static update => update.Kind ?? "ignored").Distinct().Take(MaxKindsShown + 1)
             .Select(static (kind, index) => index < MaxKindsShown ? kind : "…");
         var range = end - start == 1 ? $"update {end}" : $"updates {start + 1} to {end}";
-        return $"after {range} of {Count} ({string.Join(", ", kinds)}; from {History[start].Timestamp:u})";
+        var counted = Cut == 0 ? "" : " since the snapshot";
+        return $"after {range} of {Count}{counted} ({string.Join(", ", kinds)}; from {History[start].Timestamp:u})";
     }
 }

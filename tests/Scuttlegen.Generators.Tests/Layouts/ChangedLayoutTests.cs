@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Scuttlegen.Tests;
 
 namespace Scuttlegen.Generators.Tests.Layouts;
@@ -126,7 +127,9 @@ public sealed class ChangedLayoutTests
         {
             using var log = new LogRecorder();
             Assert.Empty((await release.RunAsync(storage, log)).Problems);
-            Assert.Empty(log.Warnings);
+
+            // A guard refuses the patch of a row that was never added.
+            Assert.Equal(log.Count(LogLevel.Warning, "Line.Exists"), log.Warnings.Count());
         }
 
         if (reason is null) return;

@@ -28,6 +28,7 @@ public sealed class ChangedDrawsTests
     [InlineData(NamedId, "c['card'].Roll();" + NamedId, "named \"card\": 'Next' is new")]
     [InlineData("c.Roll();" + Id, Id, "'Next' was removed")]
     [InlineData(Id, NamedId, "'NewGuid' for 'id' was removed")]
+    [InlineData(Id, "_ = c.NewGuid();" + NamedId, "'NewGuid' for 'id' has another name")]
     [InlineData(NamedId, "", "named \"card\": 'NewGuid' for 'id' was removed")]
     [InlineData("IdOf(c, 'card');", "IdOf(c, 'item');", "or has another name")]
     [InlineData("c[$'card{a.By}'].Next();", "c[$'item{a.By}'].Next();", "or has another name")]
@@ -47,6 +48,8 @@ public sealed class ChangedDrawsTests
     [Theory]
     [InlineData(Id, "c['colour'].Next(6); c['die'].Roll();" + Id)]
     [InlineData(Id, Id + "c.Next(6);")]
+    [InlineData(NamedId, "var id = c[Card].NewGuid();")]
+    [InlineData(Id, "_ = c.NewGuid();")]
     [InlineData(Id, "var renamed = c.NewGuid();")]
     [InlineData(Id, "ArgumentNullException.ThrowIfNull(c); _ = (c == null, c.Stamp, Scuttlegen.Crdt.Dot.From(c), nameof(c));" + Id)]
     [InlineData(Id, "if (a.By < 0) return new(c.Next());" + Id)]
@@ -132,6 +135,7 @@ public sealed class ChangedDrawsTests
         public static partial class R
         {
             {{members.Replace('\'', '"')}}
+            public static readonly string Card = "card";
             public static Action<ReplayContext> Unknown { get; } = _ => { };
             public static int Roll(this ReplayContext from) => from.Next(6);
             public static Guid IdOf(ReplayContext from, string name) => from[name].NewGuid();

@@ -10,6 +10,8 @@ partial record Knocked : global::Scuttlegen.IGossipAction<global::Shop.Knocked>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Knocked>.Kind => "Knocked";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Knocked>.RecordedLayout => ".0 Name text required";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Knocked>.GetMaxSize(global::Shop.Knocked action)
     {
         return 1 // the array's head

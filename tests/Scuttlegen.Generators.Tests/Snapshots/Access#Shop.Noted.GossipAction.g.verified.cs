@@ -10,6 +10,8 @@ partial record Noted : global::Scuttlegen.IGossipAction<global::Shop.Noted>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Noted>.Kind => "Noted";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Noted>.RecordedLayout => ".0 Text text required";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Noted>.GetMaxSize(global::Shop.Noted action)
     {
         return 1 // the array's head

@@ -446,6 +446,11 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
 
         public override object Read(int kind, ref global::Scuttlegen.Wire.CborReader reader) => CodecOf(kind).Read(ref reader);
 
+        public override string? RecordedLayoutOf(int kind)
+        {
+            return CodecOf(kind).RecordedLayout;
+        }
+
         public override global::System.Collections.Immutable.ImmutableArray<string> Slices { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Access", "Knock", "Page", "Text");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::Scuttlegen.Runtime.KindFacts> Facts { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::Scuttlegen.Runtime.KindFacts>(

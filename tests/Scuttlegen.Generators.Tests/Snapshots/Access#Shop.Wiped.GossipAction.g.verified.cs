@@ -10,6 +10,8 @@ partial record struct Wiped : global::Scuttlegen.IGossipAction<global::Shop.Wipe
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Wiped>.Kind => "Wiped";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Wiped>.RecordedLayout => "";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Wiped>.GetMaxSize(global::Shop.Wiped action)
     {
         return 1; // the array's head

@@ -10,6 +10,8 @@ partial record Added : global::Scuttlegen.IGossipAction<global::Shop.Added>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Added>.Kind => "cart.added";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Added>.RecordedLayout => ".0 Id uuid;.1 Name text required;.2 Price decimal";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Added>.GetMaxSize(global::Shop.Added action)
     {
         return 1 // the array's head

@@ -10,6 +10,8 @@ partial record struct Cleared : global::Scuttlegen.IGossipAction<global::Shop.Cl
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Cleared>.Kind => "cart.cleared";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Cleared>.RecordedLayout => "";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Cleared>.GetMaxSize(global::Shop.Cleared action)
     {
         return 1; // the array's head

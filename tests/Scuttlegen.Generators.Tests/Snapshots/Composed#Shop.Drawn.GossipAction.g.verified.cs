@@ -10,6 +10,8 @@ partial record Drawn : global::Scuttlegen.IGossipAction<global::Shop.Drawn>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Drawn>.Kind => "drawn";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Drawn>.RecordedLayout => ".0 From int32";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Drawn>.GetMaxSize(global::Shop.Drawn action)
     {
         return 1 // the array's head

@@ -178,6 +178,11 @@ partial class ShopStore : global::Scuttlegen.Store<global::Shop.Shop>, global::S
 
         public override object Read(int kind, ref global::Scuttlegen.Wire.CborReader reader) => CodecOf(kind).Read(ref reader);
 
+        public override string? RecordedLayoutOf(int kind)
+        {
+            return CodecOf(kind).RecordedLayout;
+        }
+
         public override global::System.Collections.Immutable.ImmutableArray<string> Slices { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Cart", "Saved", "Total", "Winner");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::Scuttlegen.Runtime.KindFacts> Facts { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::Scuttlegen.Runtime.KindFacts>(

@@ -10,6 +10,8 @@ partial record Incremented : global::Scuttlegen.IGossipAction<global::Shop.Incre
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Incremented>.Kind => "Incremented";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Incremented>.RecordedLayout => ".0 By int32";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Incremented>.GetMaxSize(global::Shop.Incremented action)
     {
         return 1 // the array's head

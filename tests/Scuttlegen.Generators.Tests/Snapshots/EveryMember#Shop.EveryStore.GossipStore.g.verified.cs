@@ -140,6 +140,11 @@ partial class EveryStore : global::Scuttlegen.Store<global::Shop.State>, global:
 
         public override object Read(int kind, ref global::Scuttlegen.Wire.CborReader reader) => CodecOf(kind).Read(ref reader);
 
+        public override string? RecordedLayoutOf(int kind)
+        {
+            return CodecOf(kind).RecordedLayout;
+        }
+
         public override global::System.Collections.Immutable.ImmutableArray<global::Scuttlegen.Runtime.KindFacts> Facts { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::Scuttlegen.Runtime.KindFacts>(
             new global::Scuttlegen.Runtime.KindFacts(0x0UL, 0x0UL), // "Every"
             new global::Scuttlegen.Runtime.KindFacts(0x0UL, 0x0UL)); // "Inner"

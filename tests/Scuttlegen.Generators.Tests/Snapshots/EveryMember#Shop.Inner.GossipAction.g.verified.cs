@@ -10,6 +10,8 @@ partial record Inner : global::Scuttlegen.IGossipAction<global::Shop.Inner>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Inner>.Kind => "Inner";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Inner>.RecordedLayout => ".0 Flag bool";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Inner>.GetMaxSize(global::Shop.Inner action)
     {
         return 1 // the array's head

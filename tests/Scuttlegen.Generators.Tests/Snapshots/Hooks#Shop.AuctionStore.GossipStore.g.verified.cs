@@ -174,6 +174,11 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
 
         public override object Read(int kind, ref global::Scuttlegen.Wire.CborReader reader) => CodecOf(kind).Read(ref reader);
 
+        public override string? RecordedLayoutOf(int kind)
+        {
+            return CodecOf(kind).RecordedLayout;
+        }
+
         public override global::System.Collections.Immutable.ImmutableArray<global::Scuttlegen.Runtime.KindHooks> Hooks { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::Scuttlegen.Runtime.KindHooks>(
             global::Scuttlegen.Runtime.KindHooks.Verifier | global::Scuttlegen.Runtime.KindHooks.Signer | global::Scuttlegen.Runtime.KindHooks.Admission, // "Bid"
             global::Scuttlegen.Runtime.KindHooks.Verifier | global::Scuttlegen.Runtime.KindHooks.FeedPrefix | global::Scuttlegen.Runtime.KindHooks.AsyncSigner, // "Closed"

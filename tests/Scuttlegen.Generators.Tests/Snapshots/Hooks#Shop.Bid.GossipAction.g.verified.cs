@@ -10,6 +10,8 @@ partial record Bid : global::Scuttlegen.IGossipAction<global::Shop.Bid>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Bid>.Kind => "Bid";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Bid>.RecordedLayout => ".0 Amount int32;.1 By text";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Bid>.GetMaxSize(global::Shop.Bid action)
     {
         return 1 // the array's head

@@ -10,6 +10,8 @@ partial record struct Closed : global::Scuttlegen.IGossipAction<global::Shop.Clo
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Closed>.Kind => "Closed";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Closed>.RecordedLayout => ".0 Seal text required";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Closed>.GetMaxSize(global::Shop.Closed action)
     {
         return 1 // the array's head

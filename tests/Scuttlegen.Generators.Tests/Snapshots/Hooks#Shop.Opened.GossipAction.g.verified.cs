@@ -10,6 +10,8 @@ partial record Opened : global::Scuttlegen.IGossipAction<global::Shop.Opened>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Opened>.Kind => "Opened";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Opened>.RecordedLayout => "";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Opened>.GetMaxSize(global::Shop.Opened action)
     {
         return 1; // the array's head

@@ -10,6 +10,8 @@ partial record Cleared : global::Scuttlegen.IGossipAction<global::Shop.Cleared>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Cleared>.Kind => "Cleared";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Cleared>.RecordedLayout => "";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Cleared>.GetMaxSize(global::Shop.Cleared action)
     {
         return 1; // the array's head

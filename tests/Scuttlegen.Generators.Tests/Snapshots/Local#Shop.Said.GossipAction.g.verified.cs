@@ -10,6 +10,8 @@ partial record Said : global::Scuttlegen.IGossipAction<global::Shop.Said>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Said>.Kind => "Said";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Said>.RecordedLayout => ".0 Text text required";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Said>.GetMaxSize(global::Shop.Said action)
     {
         return 1 // the array's head

@@ -10,6 +10,8 @@ partial record Added : global::Scuttlegen.IGossipAction<global::Shop.Added>
 {
     static string global::Scuttlegen.IGossipAction<global::Shop.Added>.Kind => "Added";
 
+    static string? global::Scuttlegen.IGossipAction<global::Shop.Added>.RecordedLayout => ".0 Text text required";
+
     static int global::Scuttlegen.IGossipAction<global::Shop.Added>.GetMaxSize(global::Shop.Added action)
     {
         return 1 // the array's head

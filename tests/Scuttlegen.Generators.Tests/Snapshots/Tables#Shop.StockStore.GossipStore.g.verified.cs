@@ -118,6 +118,14 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
 
         public override object Read(int kind, ref global::Scuttlegen.Wire.CborReader reader) => CodecOf(kind).Read(ref reader);
 
+        public override string? RecordedLayoutOf(int kind)
+        {
+            if (kind == 0) return ".0 Row record required;.0.0 Id int32;.0.1 Name text required;.0.2 Group int32;.0.3 Price decimal;.0.4 Code text?;.0.5 IsApproved bool";
+            if (kind == 1) return ".0 Key int32;.1 Patch codec;.1.0 Id int32;.1.1 Name text;.1.2 Group int32;.1.3 Price decimal;.1.4 Code text?;.1.5 IsApproved bool";
+            if (kind == 2) return ".0 Key int32";
+            return CodecOf(kind).RecordedLayout;
+        }
+
         public override global::System.Collections.Immutable.ImmutableArray<string> Slices { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Products");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::Scuttlegen.Runtime.KindFacts> Facts { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::Scuttlegen.Runtime.KindFacts>(

@@ -15,7 +15,7 @@ internal sealed partial class PageSettings
 
     /// <summary>The assemblies to load first: those that the project file excludes from the first visit.</summary>
     public string[] LazyAssemblies => Check is not null
-        ? ["CsCheck.wasm", "Scuttlegen.Crdt.wasm", "Scuttlegen.Testing.wasm", "System.IO.Hashing.wasm", "System.Threading.Tasks.Parallel.wasm"]
+        ? ["Scuttlegen.Testing.wasm"]
         : _values.ContainsKey("nats") ? ["NATS.Client.Core.wasm", "NATS.NKeys.wasm", "Scuttlegen.Nats.wasm"]
         : ShowsInspector ? ["Scuttlegen.Inspector.wasm"]
         : [];
