@@ -131,6 +131,9 @@ internal sealed class CodecEmitter(
                 writer.Line($"writer.NoteShown({TableEmitter.Literal($"{name}.{member}")}, {value}, static shown => {code});");
         }
 
+        foreach (var (member, code) in model.FurtherShown)
+            writer.Line($"writer.NoteFurtherShown({TableEmitter.Literal(member)}, {value}, static shown => {code});");
+
         var members = model.Encoded;
         writer.Line($"writer.WriteArrayHeader({Number(members.Count)});");
         if (!isSized && members.Any(MayMeetNull)) WriteNamingNulls(writer, model, value);

@@ -74,6 +74,7 @@ internal static class CollectionEmitter
         OpenWrite(writer, code, type, mayBeNull: !isImmutableArray);
         if (isImmutableArray) writer.Open("if (value.IsDefault)").Line("writer.WriteNull();").Line("return;").Close().Line();
         var isInterface = type.Shape is SequenceShape.ReadOnlyList or SequenceShape.ReadOnlyCollection or SequenceShape.Enumerable;
+        if (code.IsSized && (isInterface || type.Class is not null)) writer.Line("writer.NoteList(value);");
         if (!code.IsSized && isInterface) writer.Line("writer.NoteItems(value);");
         else if (type.Shape == SequenceShape.Enumerable) writer.Line("value = writer.ReadOnce(value);");
         writer.Line($"writer.WriteArrayHeader({length});");
@@ -165,7 +166,9 @@ internal static class CollectionEmitter
 
         if (code.IsWritten)
         {
-            NoteComparer(OpenWrite(writer, code, type), code, type.Factory, type.Comparer).Line("writer.WriteArrayHeader(value.Count);");
+            NoteComparer(OpenWrite(writer, code, type), code, type.Factory, type.Comparer);
+            if (code.IsSized) writer.Line("writer.NoteSet(value);");
+            writer.Line("writer.WriteArrayHeader(value.Count);");
             EmitSortedWrites(writer, type, () => code.Write(writer, type.Element, "item"));
             writer.Close().Line();
         }
@@ -218,7 +221,7 @@ internal static class CollectionEmitter
         NoteComparer(OpenWrite(writer, code, type), code, type.Factory, type.Comparer);
         if (code.IsSized)
         {
-            writer.Line("writer.WriteMapHeader(value.Count);");
+            writer.Line("writer.NoteMap(value);").Line("writer.WriteMapHeader(value.Count);");
             EmitSortedWrites(writer, type, () =>
             {
                 code.Write(writer, type.Key, "key");

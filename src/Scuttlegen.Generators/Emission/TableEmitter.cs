@@ -46,6 +46,9 @@ internal static class TableEmitter
         if (binding.Genesis is { } genesis) ReplayEmitter.EmitGenesis(writer, store, genesis);
         writer.Line($"public override bool RoundTripsExactly(int kind) => {Exactness(kinds)};")
             .Line();
+        var mutable = Enumerable.Range(0, kinds.Count).Where(kind => kinds[kind].Action.HasMutableParts).ToList();
+        if (mutable.Count > 0)
+            writer.Line($"public override bool HasMutableParts(int kind) => kind is {string.Join(" or ", mutable)};").Line();
 
         EmitCodecs(writer, kinds);
         EmitLayouts(writer, kinds);

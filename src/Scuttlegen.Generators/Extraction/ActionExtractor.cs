@@ -29,7 +29,7 @@ internal static class ActionExtractor
             new ActionFacts(
                 TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
                 layout.RoundTripsExactly, root.Layout, TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
-                Rights: Rights.Of(action, compilation)),
+                Rights: Rights.Of(action, compilation), HasMutableParts: MutableParts.AreIn(action, layout)),
             TypeNames.Declaration(action),
             UnusedMemberName(action, "GossipCodec"),
             layout.IsRecursive,
@@ -66,7 +66,7 @@ internal static class ActionExtractor
         return new ActionFacts(
             TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
             root is not null && layout.RoundTripsExactly, root?.Layout ?? "?", TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
-            Rights: Rights.Of(action, compilation))
+            Rights: Rights.Of(action, compilation), HasMutableParts: root is null || MutableParts.AreIn(action, layout))
         {
             LayoutOfEdit = edit is null ? null : RecordedLayout.Of(action, edit, layout, compilation),
         };

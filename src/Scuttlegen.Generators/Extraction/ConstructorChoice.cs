@@ -31,6 +31,13 @@ internal sealed class ConstructorChoice(DataMembers data)
 
         if (Candidates.SelectMany(static known => known.Parameters).FirstOrDefault(parameter => !Fits(parameter)) is not { } odd)
             return new("it has no public constructor, and a build does not see the others of another project", wayOut);
+        if (FindComputed(odd) is { } computed)
+        {
+            return new(
+                $"its property '{computed.Name}' is computed from private data, which may differ from the constructor's '{odd.Name}'",
+                $"replace that data by 'public {TypeNames.Short(odd.Type)} {computed.Name} {{ get; }}', and assign it in the constructor");
+        }
+
         var cause = data.Match(odd) is null ? $"matches no member of that name and of the type '{TypeNames.Short(odd.Type)}'"
             : "is passed by reference";
         return new($"its constructor's parameter '{odd.Name}' {cause}", "change the parameter, or " + wayOut);
@@ -47,6 +54,11 @@ internal sealed class ConstructorChoice(DataMembers data)
         var deciding = _isBasic ? data.Members.Where(data.IsVisible) : longest!.Parameters.Select(parameter => data.Match(parameter)!);
         return deciding.All(data.CanSet) ? parameterless : longest;
     }
+
+    private IPropertySymbol? FindComputed(IParameterSymbol parameter) => SourceView.HierarchyOf(_type)
+        .SelectMany(static part => part.GetMembers()).OfType<IPropertySymbol>()
+        .Where(property => data.IsVisible(property) && !data.Members.Concat(data.Constants).Any(member => member.Name == property.Name))
+        .FirstOrDefault(property => property.Name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase));
 
     private bool Fits(IParameterSymbol parameter) =>
         (parameter.RefKind == RefKind.None || (parameter.RefKind == RefKind.In && !_isBasic)) && data.Match(parameter) is not null;

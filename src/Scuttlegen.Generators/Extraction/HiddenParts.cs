@@ -36,6 +36,18 @@ internal sealed class HiddenParts
         .SelectMany(property => ValuesOf(property, "shown.", isInner: false).Select(code => new ShownValue(property.Name, code)))
         .ToEquatableArray();
 
+    /// <summary>The properties of another project's base classes that a derived class hides with <c>new</c>.</summary>
+    public static IEnumerable<IPropertySymbol> ShadowedIn(INamedTypeSymbol type, SourceView view) =>
+        from part in SourceView.HierarchyOf(type)
+        where part.BaseType is { SpecialType: SpecialType.None }
+        from property in PropertiesOf(part.BaseType!)
+        where IsHidden(property.ContainingType, view) && part.GetMembers(property.Name).Any(static hiding => !hiding.IsOverride)
+        select property;
+
+    public static IEnumerable<ShownValue> ValuesOfShadowed(IPropertySymbol property) =>
+        from code in ValuesOf(property, $"(({TypeNames.InCode(property.ContainingType)})shown).", isInner: false)
+        select new ShownValue($"{property.ContainingType.Name}.{property.Name}", code);
+
     /// <summary>Says what is wrong with the layout that released peers know, and that <c>AllMembers</c> would correct.</summary>
     public string? FindWrongLayout()
     {

@@ -25,6 +25,17 @@ internal sealed partial class LayoutExtractor
         return new ReadBackModel(name, hidden.ShownValues(withComputed: !mayDiffer));
     }
 
+    /// <summary>The computed properties that <paramref name="readBack"/> leaves out, and the inherited ones that are hidden.</summary>
+    private EquatableArray<ShownValue> FindFurtherShown(INamedTypeSymbol type, ObjectShape shape, ReadBackModel? readBack)
+    {
+        var shadowed = HiddenParts.ShadowedIn(type, new SourceView(_within.ContainingAssembly)).ToList();
+        if (shadowed.Count > 0) RoundTripsExactly = false;
+        var computed = readBack is null ? [] : HiddenParts.Of(type, shape, _within)!.ShownValues(withComputed: true).Except(readBack.Shown);
+        return computed.Select(value => value with { Member = $"{type.Name}.{value.Member}" })
+            .Concat(shadowed.SelectMany(HiddenParts.ValuesOfShadowed))
+            .ToEquatableArray();
+    }
+
     /// <summary>Reports the types that this codec writes itself. Those in the rows of a table are reported at the row.</summary>
     private void ReportHiddenParts(IEnumerable<WireType> parts)
     {

@@ -173,6 +173,7 @@ internal sealed partial class LayoutExtractor(
             helper, TypeNames.InCode(type), type.IsValueType, members.ToEquatableArray(),
             isTuple, mayBeDerived, locals.Add("made"), CreationOf(shape, helper),
             NoteHiddenParts(type, shape, helper, members));
+        if (store is null && !isTuple) model = model with { FurtherShown = FindFurtherShown(type, shape, model.ReadBack) };
         return (model, layout);
     }
 

@@ -47,11 +47,12 @@ internal sealed class StorageAccount
 
         var construction = new Construction(constructor, members, _view);
         var unsent = new UnsentDataTexts(data.Type, _view);
+        var lost = _storage.Unseen is { } unseen ? unsent.ExplainUnseen(unseen, _members, data.Rules) : null;
         Unsent =
         [
             .. _rest.Where(field => !_converted.Contains(field) && !construction.Repeats(field))
                 .Select(field => unsent.Explain(field) with { IsMadeAgain = construction.MakesAgain(field) }),
-            .. _storage.Unseen is { } unseen && unsent.ExplainUnseen(unseen, _members) is { } lost ? [lost] : Array.Empty<UnsentData>(),
+            .. lost is not null ? [lost] : Array.Empty<UnsentData>(),
         ];
     }
 

@@ -58,9 +58,12 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type, SourceView view)
     /// A class of which only a reference assembly is there may hold more than it shows. One that shows nothing, but can be given something,
     /// does; and so do the platform's own.
     /// </summary>
-    public UnsentData? ExplainUnseen(INamedTypeSymbol part, IReadOnlyList<ShapeMember> members)
+    public UnsentData? ExplainUnseen(INamedTypeSymbol part, IReadOnlyList<ShapeMember> members, MemberRules rules)
     {
         var isPlatform = TypeNames.Assembly(part).IsPlatform;
+
+        // If the basic rules accepted more, a released type could lose the members that only the extended rules find.
+        if (rules != MemberRules.Basic && !isPlatform && TakesOnlyMembers(part, members)) return null;
         var holdsNothing = isPlatform
             ? part.Is("System", "EventArgs") || part.Is("System", "Attribute")
             : !TakesData(part) || members.Any(member => SymbolEqualityComparer.Default.Equals(member.Symbol.ContainingType, part));
@@ -83,6 +86,14 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type, SourceView view)
 
         return false;
     }
+
+    /// <summary>Whether the constructors take nothing but encoded members, as that of an id whose base class holds its value.</summary>
+    private bool TakesOnlyMembers(INamedTypeSymbol part, IReadOnlyList<ShapeMember> members) =>
+        members.Any(static member => member.Parameter is not null)
+        && part.InstanceConstructors.Where(constructor => view.Has(constructor))
+            .SelectMany(static constructor => constructor.Parameters)
+            .Where(parameter => !SymbolEqualityComparer.Default.Equals(parameter.Type, part))
+            .All(parameter => members.Any(member => member.Symbol.Name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)));
 
     private bool TakesData(INamedTypeSymbol part) => part.GetMembers().OfType<IMethodSymbol>().Any(method => method switch
     {

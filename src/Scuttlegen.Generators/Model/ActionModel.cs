@@ -9,7 +9,8 @@ namespace Scuttlegen.Generators.Model;
 /// <param name="RoundTripsExactly">Whether no reducer can tell a decoded action from the original, and nobody else can mutate it.</param>
 internal sealed record ActionFacts(
     string Type, string ShortName, string Kind, bool IsValueType, bool IsPublic, bool RoundTripsExactly, string Layout, AssemblyFact Assembly, bool IsLocal = false,
-    EquatableArray<string> Supertypes = default, EquatableArray<string> Marks = default, EquatableArray<RightModel> Rights = default)
+    EquatableArray<string> Supertypes = default, EquatableArray<string> Marks = default, EquatableArray<RightModel> Rights = default,
+    bool HasMutableParts = false)
 {
     private const string GenesisKind = "$genesis";
 
@@ -67,6 +68,9 @@ internal sealed record ObjectModel(
     string Helper, string Type, bool IsValueType, EquatableArray<MemberModel> Members,
     bool IsTuple = false, bool MayBeDerived = false, string Made = "made", CreationModel? Creation = null, ReadBackModel? ReadBack = null)
 {
+    /// <summary>The values whose loss 0.7.0 began to report, each named with its type. Only actions are checked for them.</summary>
+    public EquatableArray<ShownValue> FurtherShown { get; init; }
+
     /// <summary>The members that are on the wire.</summary>
     public IReadOnlyList<MemberModel> Encoded => [.. Members.Where(m => m.Fixed is null)];
 }

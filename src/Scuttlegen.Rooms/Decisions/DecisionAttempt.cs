@@ -113,7 +113,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         IServiceProvider services, Func<Task> save, CancellationToken cancellationToken)
     {
         var calls =
-            from part in update.ToUpdate(Stamp).GetParts()
+            from part in update.ToUpdate(Stamp, log.Table).GetParts()
             from handler in room.Shared.Handlers
             where handler.Route.Takes(part.Action)
             select (Part: handler.Route.Convert(part), handler.Handle);

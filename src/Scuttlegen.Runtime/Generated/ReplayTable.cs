@@ -57,7 +57,7 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether an operation that would lose data is refused. Otherwise it is only reported.</summary>
     internal bool RefusesLosses => CheckLevel >= 6;
 
-    /// <summary>Whether the store refuses an own action whose reducer throws, plain text in an encrypted room, and a misread log.</summary>
+    /// <summary>Whether the mistakes that 0.7.0 began to report are refused, such as an own action whose reducer throws.</summary>
     internal bool RefusesMistakes => CheckLevel >= 7;
 
     /// <summary>
@@ -126,6 +126,9 @@ public abstract class ReplayTable<TState>
     /// <see cref="Read"/> make of it. If not, the peer that dispatches an action reduces the copy, as all receivers do.
     /// </summary>
     public abstract bool RoundTripsExactly(int kind);
+
+    /// <summary>Whether the holder of an action of this kind may be able to change it, so that readers of the log get a copy.</summary>
+    public virtual bool HasMutableParts(int kind) => false;
 
     /// <summary>The <see cref="IGossipAction{TSelf}.RecordedLayout"/> of one of <see cref="Kinds"/>.</summary>
     public virtual string? RecordedLayoutOf(int kind) => null;

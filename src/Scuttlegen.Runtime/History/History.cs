@@ -351,5 +351,5 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
         entry.Sequence,
         DateTimeOffset.FromUnixTimeMilliseconds(entry.WallClock),
         entry.Kind == LogEntry.NoKind ? null : _table.NameOf(entry.Kind),
-        entry.Kind == LogEntry.NoKind ? null : entry.Action);
+        ActionCopy.Of(_table, in entry));
 }

@@ -21,8 +21,30 @@ namespace Scuttlegen;
 /// </param>
 public readonly record struct Update(Stamp Stamp, ulong Sequence, DateTimeOffset Timestamp, string? Kind, object? Action)
 {
+    private readonly object? _action = Action;
+
+    /// <summary>
+    /// The action, an <see cref="ActionGroup"/>, or <see langword="null"/> if this peer ignores the update. A gossiped action with mutable
+    /// parts is a copy, so changing it does not change the log.
+    /// </summary>
+    public object? Action
+    {
+        get => _action is ActionCopy copy ? copy.Value : _action;
+        init => _action = value;
+    }
+
     /// <summary>The source that wrote the update.</summary>
     public Source Source => Stamp.Source;
+
+    private object? Logged => _action is ActionCopy copy ? copy.Logged : _action;
+
+    /// <summary>Whether all members are equal. Two reads of one logged update are equal, even if a reader has changed its copy.</summary>
+    public bool Equals(Update other) =>
+        (Stamp, Sequence, Timestamp, Kind) == (other.Stamp, other.Sequence, other.Timestamp, other.Kind)
+        && (Equals(Logged, other.Logged) || Equals(Action, other.Action));
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Stamp, Sequence, Kind);
 
     /// <summary>
     /// One update for each action, if several were dispatched as one (<see cref="ActionGroup"/>); else the update itself. All of them have
@@ -30,7 +52,7 @@ public readonly record struct Update(Stamp Stamp, ulong Sequence, DateTimeOffset
     /// </summary>
     public ImmutableArray<Update> GetParts()
     {
-        if (Action is not ActionGroup group) return [this];
+        if (Logged is not ActionGroup || Action is not ActionGroup group) return [this];
         var parts = ImmutableArray.CreateBuilder<Update>(group.Count);
         foreach (var part in group.Parts) parts.Add(this with { Kind = part.KindName, Action = part.Action });
         return parts.MoveToImmutable();

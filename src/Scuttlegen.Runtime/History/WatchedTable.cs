@@ -64,6 +64,8 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override int GetMaxSize(int kind, object action) => table.GetMaxSize(kind, action);
 
+    public override bool HasMutableParts(int kind) => table.HasMutableParts(kind);
+
     public override string? RecordedLayoutOf(int kind) => table.RecordedLayoutOf(kind);
 
     public override void Write(int kind, object action, ref CborWriter writer) => table.Write(kind, action, ref writer);

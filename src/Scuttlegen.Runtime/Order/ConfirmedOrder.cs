@@ -450,7 +450,7 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
     }
 
     private Update WithAction(Update update, in LogEntry entry) =>
-        entry.Kind == LogEntry.NoKind ? update : update with { Kind = _table.NameOf(entry.Kind), Action = entry.Action };
+        entry.Kind == LogEntry.NoKind ? update : update with { Kind = _table.NameOf(entry.Kind), Action = ActionCopy.Of(_table, in entry) };
 
     private void ReportMalformed(Source writer, WireFormatException malformed) =>
         _context.Refusals.Add(writer, Refusal.Undecodable, $"a confirmation: {malformed.Message}");

@@ -46,6 +46,7 @@ internal sealed record RecordedUpdate<TState>(
     {
         var history = replica.GetHistory();
         var entry = history.EntryAt(history.Count - 1);
+        var shown = history[history.Count - 1].Action!;
         var (state, actions) = (before, new List<RecordedAction<TState>>());
         if (entry.Action is ActionGroup group)
         {
@@ -53,14 +54,14 @@ internal sealed record RecordedUpdate<TState>(
             for (var part = 0; part < group.Count; part++, before = state)
             {
                 if (!TryFold(replica, GroupReplay.PartOf(in entry, group, part), part, group.Count, ref state)) return null;
-                actions.Add(new(group[part], before, part == group.Count - 1 ? replica.State : state));
+                actions.Add(new(((ActionGroup)shown)[part], before, part == group.Count - 1 ? replica.State : state));
             }
         }
         else
         {
             var isChanged = !typeof(TState).IsValueType && !ReferenceEquals(before, replica.State);
             if (!isChanged && !TryFold(replica, entry, 0, 1, ref state)) return null;
-            actions.Add(new((IGossipAction)entry.Action!, before, replica.State));
+            actions.Add(new((IGossipAction)shown, before, replica.State));
         }
 
         return new(history.StampOf(in entry), entry.Sequence, actions, notes, replica.HistoryChanges);

@@ -23,6 +23,24 @@ public ref partial struct CborWriter
     [EditorBrowsable(EditorBrowsableState.Never)]
     public readonly void NoteShown<T>(string member, T value, Func<T, object?> read) => Check?.Shown.Add(member, value, read);
 
+    /// <summary>Like <see cref="NoteShown"/>, for a hidden member, or one beside a mutable set or map. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly void NoteFurtherShown<T>(string member, T value, Func<T, object?> read) =>
+        Check?.Further.Shown.Add(member, value, read);
+
+    /// <summary>Notes if a list has further members. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly void NoteList(object items) => Check?.Further.Loss ??= CollectionLosses.OfType(items);
+
+    /// <summary>Notes if a set has further members, or a comparer of its own. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly void NoteSet<T>(IEnumerable<T> items) => Check?.Further.Loss ??= CollectionLosses.OfSet(items);
+
+    /// <summary>Notes if a map has further members, or a comparer of its own. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly void NoteMap<TKey, TValue>(IEnumerable<KeyValuePair<TKey, TValue>> items) =>
+        Check?.Further.Loss ??= CollectionLosses.OfMap(items);
+
     /// <summary>Returns the items that <see cref="CborCodec.ReadOnce"/> has read. Called by generated code.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public readonly IEnumerable<T> ReadOnce<T>(IEnumerable<T> sequence)

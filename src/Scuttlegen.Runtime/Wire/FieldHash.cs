@@ -39,6 +39,7 @@ internal sealed class FieldHash
             ValueType => OfFields(value, depth - 1),
             IList items => items.Cast<object?>().Aggregate(0, (hash, item) => HashCode.Combine(hash, Of(item, depth - 1))),
             ICollection items => OfSet(items, depth - 1),
+            IEnumerable items when value.GetType().Name == "HashSet`1" => OfSet(items, depth - 1),
             _ => OfFields(value, depth - 1),
         };
     }

@@ -8,6 +8,7 @@ internal sealed class ReadBackCheck
     private readonly List<string> _unverified = [];
     private ShownValues? _shown;
     private bool _hasLazy;
+    private bool _isFurther;
 
     // The lazy sequences from which a trial has taken items, and which were not dispatched since.
     private ConditionalWeakTable<object, object?>? _tried;
@@ -19,7 +20,13 @@ internal sealed class ReadBackCheck
     public string? Loss { get; set; }
 
     /// <summary>It is created on demand, so trimming removes the comparison from an application that has no such values.</summary>
-    public ShownValues Shown => _shown ??= new();
+    public ShownValues Shown => _shown ??= new(needsOtherFields: _isFurther);
+
+    /// <summary>The notes on the losses that 0.7.0 began to report. Only that check level refuses them.</summary>
+    public ReadBackCheck Further => field ??= new() { _isFurther = true };
+
+    /// <summary>Whether a decoded copy is needed to find the <see cref="Further"/> losses. A getter could use up a lazy sequence.</summary>
+    public bool NeedsFurtherCopy => Further._shown is not null && !_hasLazy;
 
     /// <summary>Whether only a decoded copy can show that the bytes keep the value.</summary>
     public bool NeedsCopy => _unverified.Count > 0;
@@ -37,6 +44,8 @@ internal sealed class ReadBackCheck
         (Loss, _hasLazy) = (null, false);
         _unverified.Clear();
         _shown = null;
+        Further.Loss = null;
+        Further._shown = null;
     }
 
     public void AddUnverified(string type)

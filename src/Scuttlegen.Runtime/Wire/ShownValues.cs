@@ -3,7 +3,10 @@ using System.Collections;
 namespace Scuttlegen.Wire;
 
 /// <summary>The properties of a value that are not encoded, to compare them with those of a decoded copy.</summary>
-internal sealed class ShownValues
+/// <param name="needsOtherFields">
+/// Whether a difference is a loss only if the fields differ too. Otherwise the property shows the order in which a set or map was filled.
+/// </param>
+internal sealed class ShownValues(bool needsOtherFields)
 {
     // A getter such as GetHashCode() % 2 is often equal in two copies, so small values get many.
     private const int MaxCopies = 32, MaxCopiedBytes = 1 << 20;
@@ -18,6 +21,7 @@ internal sealed class ShownValues
         var original = Hash();
         var copied = copy.Shown.Hash();
         var differing = original.Keys.Where(member => original[member] != copied.GetValueOrDefault(member)).ToList();
+        if (needsOtherFields) differing.RemoveAll(member => HashOwners(member).Value == copy.Shown.HashOwners(member).Value);
         if (differing.Count == 0) return null;
 
         // A getter that reads a clock or makes random values also differs from itself.

@@ -37,9 +37,12 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     public ReadOnlySpan<byte> EncodeNew(int kind, object action, List<ValueNotSerialized> losses)
     {
         var payload = Encode(kind, action);
-        if ((_check.Loss ?? (_check.NeedsCopy ? CompareWithCopy(kind, payload) : null)) is not { } loss) return payload;
+        var loss = _check.Loss ?? (_check.NeedsCopy ? CompareWithCopy(kind, payload, static notes => notes) : null);
+        var refuses = loss is null ? table.RefusesMistakes : table.RefusesLosses;
+        loss ??= _check.Further.Loss ?? (_check.NeedsFurtherCopy ? CompareWithCopy(kind, payload, static notes => notes.Further) : null);
+        if (loss is null) return payload;
         var name = table.Kinds[kind];
-        if (table.RefusesLosses)
+        if (refuses)
             throw new ActionRefusedException(name, $"The action '{name}' was not logged, because it would lose data: {loss}.");
         losses.Add(new ValueNotSerialized(name, loss));
         return payload;
@@ -71,14 +74,15 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
         return writer.Length <= WireLimits.MaxPayloadBytes ? writer.Written : throw TooLarge(table.Kinds[kind], writer.Length);
     }
 
-    private string? CompareWithCopy(int kind, ReadOnlySpan<byte> payload)
+    private string? CompareWithCopy(int kind, ReadOnlySpan<byte> payload, Func<ReadBackCheck, ReadBackCheck> select)
     {
         _ofCopies ??= new(table);
         try
         {
             var reader = new CborReader(payload);
             var again = _ofCopies.Encode(kind, table.Read(kind, ref reader));
-            return again.SequenceEqual(payload) ? _check.FindLostMember(_ofCopies._check, payload, CopyAgain) : _check.ChangedBytes;
+            if (_check.NeedsCopy && !again.SequenceEqual(payload)) return _check.ChangedBytes;
+            return select(_check).FindLostMember(select(_ofCopies._check), payload, CopyAgain);
         }
         catch (Exception exception) when (!Exhaustion.IsCauseOf(exception))
         {
@@ -90,7 +94,7 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
             var encoder = new ActionEncoder<TState>(table);
             var reader = new CborReader(bytes);
             encoder.Encode(kind, table.Read(kind, ref reader));
-            return encoder._check;
+            return select(encoder._check);
         }
     }
 

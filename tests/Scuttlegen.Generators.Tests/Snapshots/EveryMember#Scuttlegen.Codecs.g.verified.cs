@@ -443,7 +443,7 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class ListOfInt32_8f9a8b2ce592ff35
+    public static class ListOfInt32_85ad29457b3d2c46
     {
         public static int SizeOf(global::System.Collections.Generic.IReadOnlyList<int> value)
         {
@@ -454,6 +454,7 @@ internal static class GeneratedCodecs
 
         public static void Write(ref global::Scuttlegen.Wire.CborWriter writer, global::System.Collections.Generic.IReadOnlyList<int> value)
         {
+            writer.NoteList(value);
             writer.WriteArrayHeader(value.Count);
             for (var i = 0; i < value.Count; i++)
             {
@@ -471,7 +472,7 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class MapOfInt32ToPoint_40797a494ad4a6cd
+    public static class MapOfInt32ToPoint_509b44278ca0d590
     {
         public static int SizeOf(global::System.Collections.Immutable.ImmutableSortedDictionary<int, global::Shop.Point> value)
         {
@@ -487,6 +488,7 @@ internal static class GeneratedCodecs
 
         public static void Write(ref global::Scuttlegen.Wire.CborWriter writer, global::System.Collections.Immutable.ImmutableSortedDictionary<int, global::Shop.Point> value)
         {
+            writer.NoteMap(value);
             writer.WriteMapHeader(value.Count);
             var starts = new int[value.Count];
             var index = 0;
@@ -519,7 +521,7 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class MapOfStringToInt32_d015394e8ff17fc7
+    public static class MapOfStringToInt32_625ecb7fa5ed810c
     {
         public static int SizeOf(global::System.Collections.Immutable.ImmutableDictionary<string, int> value)
         {
@@ -535,6 +537,7 @@ internal static class GeneratedCodecs
 
         public static void Write(ref global::Scuttlegen.Wire.CborWriter writer, global::System.Collections.Immutable.ImmutableDictionary<string, int> value)
         {
+            writer.NoteMap(value);
             writer.WriteMapHeader(value.Count);
             var starts = new int[value.Count];
             var index = 0;
@@ -658,7 +661,7 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class SetOfInt32_70f8f9ea3e956378
+    public static class SetOfInt32_ceb1d80542a2e4ed
     {
         public static int SizeOf(global::System.Collections.Immutable.ImmutableSortedSet<int> value)
         {
@@ -669,6 +672,7 @@ internal static class GeneratedCodecs
 
         public static void Write(ref global::Scuttlegen.Wire.CborWriter writer, global::System.Collections.Immutable.ImmutableSortedSet<int> value)
         {
+            writer.NoteSet(value);
             writer.WriteArrayHeader(value.Count);
             var starts = new int[value.Count];
             var index = 0;
@@ -699,7 +703,7 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class SetOfString_559f46cb8d6f060f
+    public static class SetOfString_fed6533c1289d702
     {
         public static int SizeOf(global::System.Collections.Immutable.ImmutableHashSet<string> value)
         {
@@ -715,6 +719,7 @@ internal static class GeneratedCodecs
 
         public static void Write(ref global::Scuttlegen.Wire.CborWriter writer, global::System.Collections.Immutable.ImmutableHashSet<string> value)
         {
+            writer.NoteSet(value);
             writer.WriteArrayHeader(value.Count);
             var starts = new int[value.Count];
             var index = 0;

@@ -51,12 +51,12 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
             + global::Scuttlegen.GeneratedCodecs.ArrayOfNullableString_2862bb190aec8e50.SizeOf(action.AI)
             + global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfPoint_2433eec9cfec844d.SizeOf(action.AJ)
             + global::Scuttlegen.GeneratedCodecs.ImmutableListOfGuid_e7dbda842ef25827.SizeOf(action.AK)
-            + global::Scuttlegen.GeneratedCodecs.ListOfInt32_8f9a8b2ce592ff35.SizeOf(action.AL)
+            + global::Scuttlegen.GeneratedCodecs.ListOfInt32_85ad29457b3d2c46.SizeOf(action.AL)
             + global::Scuttlegen.GeneratedCodecs.ArrayOfArrayOfInt32_f6a941ba385cd6a9.SizeOf(action.AM)
-            + global::Scuttlegen.GeneratedCodecs.MapOfStringToInt32_d015394e8ff17fc7.SizeOf(action.AN)
-            + global::Scuttlegen.GeneratedCodecs.MapOfInt32ToPoint_40797a494ad4a6cd.SizeOf(action.AO)
-            + global::Scuttlegen.GeneratedCodecs.SetOfString_559f46cb8d6f060f.SizeOf(action.AP)
-            + global::Scuttlegen.GeneratedCodecs.SetOfInt32_70f8f9ea3e956378.SizeOf(action.AQ)
+            + global::Scuttlegen.GeneratedCodecs.MapOfStringToInt32_625ecb7fa5ed810c.SizeOf(action.AN)
+            + global::Scuttlegen.GeneratedCodecs.MapOfInt32ToPoint_509b44278ca0d590.SizeOf(action.AO)
+            + global::Scuttlegen.GeneratedCodecs.SetOfString_fed6533c1289d702.SizeOf(action.AP)
+            + global::Scuttlegen.GeneratedCodecs.SetOfInt32_ceb1d80542a2e4ed.SizeOf(action.AQ)
             + global::Scuttlegen.GeneratedCodecs.Person_d0c6532a0675aab8.SizeOf(action.AR)
             + (action.AS.HasValue ? global::Scuttlegen.GeneratedCodecs.Point_5f7ed68c76af827e.SizeOf(action.AS.GetValueOrDefault()) : 1)
             + global::Scuttlegen.Wire.CborCodec.GetMaxSize<global::Shop.Money>(action.AT)
@@ -138,12 +138,12 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
         global::Scuttlegen.GeneratedCodecs.ArrayOfNullableString_2862bb190aec8e50.Write(ref writer, action.AI);
         global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfPoint_2433eec9cfec844d.Write(ref writer, action.AJ);
         global::Scuttlegen.GeneratedCodecs.ImmutableListOfGuid_e7dbda842ef25827.Write(ref writer, action.AK);
-        global::Scuttlegen.GeneratedCodecs.ListOfInt32_8f9a8b2ce592ff35.Write(ref writer, action.AL);
+        global::Scuttlegen.GeneratedCodecs.ListOfInt32_85ad29457b3d2c46.Write(ref writer, action.AL);
         global::Scuttlegen.GeneratedCodecs.ArrayOfArrayOfInt32_f6a941ba385cd6a9.Write(ref writer, action.AM);
-        global::Scuttlegen.GeneratedCodecs.MapOfStringToInt32_d015394e8ff17fc7.Write(ref writer, action.AN);
-        global::Scuttlegen.GeneratedCodecs.MapOfInt32ToPoint_40797a494ad4a6cd.Write(ref writer, action.AO);
-        global::Scuttlegen.GeneratedCodecs.SetOfString_559f46cb8d6f060f.Write(ref writer, action.AP);
-        global::Scuttlegen.GeneratedCodecs.SetOfInt32_70f8f9ea3e956378.Write(ref writer, action.AQ);
+        global::Scuttlegen.GeneratedCodecs.MapOfStringToInt32_625ecb7fa5ed810c.Write(ref writer, action.AN);
+        global::Scuttlegen.GeneratedCodecs.MapOfInt32ToPoint_509b44278ca0d590.Write(ref writer, action.AO);
+        global::Scuttlegen.GeneratedCodecs.SetOfString_fed6533c1289d702.Write(ref writer, action.AP);
+        global::Scuttlegen.GeneratedCodecs.SetOfInt32_ceb1d80542a2e4ed.Write(ref writer, action.AQ);
         global::Scuttlegen.GeneratedCodecs.Person_d0c6532a0675aab8.Write(ref writer, action.AR);
         if (action.AS.HasValue)
             global::Scuttlegen.GeneratedCodecs.Point_5f7ed68c76af827e.Write(ref writer, action.AS.GetValueOrDefault());
@@ -229,12 +229,12 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
         var aI = count > 32 ? global::Scuttlegen.GeneratedCodecs.ArrayOfNullableString_2862bb190aec8e50.Read(ref reader) : throw reader.MissingMember("AI");
         var aJ = count > 33 ? global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfPoint_2433eec9cfec844d.Read(ref reader) : global::System.Collections.Immutable.ImmutableArray<global::Shop.Point>.Empty;
         var aK = count > 34 ? global::Scuttlegen.GeneratedCodecs.ImmutableListOfGuid_e7dbda842ef25827.Read(ref reader) : throw reader.MissingMember("AK");
-        var aL = count > 35 ? global::Scuttlegen.GeneratedCodecs.ListOfInt32_8f9a8b2ce592ff35.Read(ref reader) : throw reader.MissingMember("AL");
+        var aL = count > 35 ? global::Scuttlegen.GeneratedCodecs.ListOfInt32_85ad29457b3d2c46.Read(ref reader) : throw reader.MissingMember("AL");
         var aM = count > 36 ? global::Scuttlegen.GeneratedCodecs.ArrayOfArrayOfInt32_f6a941ba385cd6a9.Read(ref reader) : throw reader.MissingMember("AM");
-        var aN = count > 37 ? global::Scuttlegen.GeneratedCodecs.MapOfStringToInt32_d015394e8ff17fc7.Read(ref reader) : throw reader.MissingMember("AN");
-        var aO = count > 38 ? global::Scuttlegen.GeneratedCodecs.MapOfInt32ToPoint_40797a494ad4a6cd.Read(ref reader) : throw reader.MissingMember("AO");
-        var aP = count > 39 ? global::Scuttlegen.GeneratedCodecs.SetOfString_559f46cb8d6f060f.Read(ref reader) : throw reader.MissingMember("AP");
-        var aQ = count > 40 ? global::Scuttlegen.GeneratedCodecs.SetOfInt32_70f8f9ea3e956378.Read(ref reader) : throw reader.MissingMember("AQ");
+        var aN = count > 37 ? global::Scuttlegen.GeneratedCodecs.MapOfStringToInt32_625ecb7fa5ed810c.Read(ref reader) : throw reader.MissingMember("AN");
+        var aO = count > 38 ? global::Scuttlegen.GeneratedCodecs.MapOfInt32ToPoint_509b44278ca0d590.Read(ref reader) : throw reader.MissingMember("AO");
+        var aP = count > 39 ? global::Scuttlegen.GeneratedCodecs.SetOfString_fed6533c1289d702.Read(ref reader) : throw reader.MissingMember("AP");
+        var aQ = count > 40 ? global::Scuttlegen.GeneratedCodecs.SetOfInt32_ceb1d80542a2e4ed.Read(ref reader) : throw reader.MissingMember("AQ");
         var aR = count > 41 ? global::Scuttlegen.GeneratedCodecs.Person_d0c6532a0675aab8.Read(ref reader) : throw reader.MissingMember("AR");
         var aS = count > 42 ? (reader.TryReadNull() ? default(global::Shop.Point?) : global::Scuttlegen.GeneratedCodecs.Point_5f7ed68c76af827e.Read(ref reader)) : default(global::Shop.Point?);
         var aT = count > 43 ? global::Scuttlegen.Wire.CborCodec.Read<global::Shop.Money>(ref reader) : default(global::Shop.Money);

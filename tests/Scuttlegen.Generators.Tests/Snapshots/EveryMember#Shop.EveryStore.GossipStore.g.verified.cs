@@ -123,6 +123,8 @@ partial class EveryStore : global::Scuttlegen.Store<global::Shop.State>, global:
 
         public override bool RoundTripsExactly(int kind) => kind is 1;
 
+        public override bool HasMutableParts(int kind) => kind is 0;
+
         private readonly global::Scuttlegen.Runtime.KindCodec[] _codecs =
         {
             global::Scuttlegen.Runtime.KindCodec.Of<global::Shop.Every>(),

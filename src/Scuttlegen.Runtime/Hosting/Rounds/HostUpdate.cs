@@ -23,8 +23,11 @@ internal sealed class HostUpdate(PendingUpdate pending)
 
     public IReadOnlyList<object?> Actions => pending.Entry.Action is ActionGroup group ? group : [pending.Entry.Action];
 
-    public Update ToUpdate(Stamp stamp) =>
-        new(stamp, pending.Entry.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(pending.Entry.WallClock), Kind, pending.Entry.Action);
+    public Update ToUpdate<TState>(Stamp stamp, ReplayTable<TState> table)
+    {
+        var entry = pending.Entry;
+        return new(stamp, entry.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(entry.WallClock), Kind, ActionCopy.Of(table, in entry));
+    }
 
     public HostUpdate WithKey(string key) => new(pending) { Key = key };
 

@@ -66,7 +66,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     /// <summary>Says why another build has to decide an update; <see langword="null"/> if this one can.</summary>
     public string? FindObstacle(HostUpdate update)
     {
-        if (update.ToUpdate(stamp: default).GetParts().FirstOrDefault(part => IsLacking(part.Action)).Kind is { } lacking)
+        if (update.ToUpdate(stamp: default, _log.Table).GetParts().FirstOrDefault(part => IsLacking(part.Action)).Kind is { } lacking)
             return $"This build lacks the decision on '{lacking}'. Deploy a build that has it, or call RetireDecision.";
         if (_authority.Parts.Timeline.Decoder.KindWithSkippedMembers is null) return null;
         var decoder = UpdateDecoder<TState>.Quiet(_log.Table, new RoomEncryption(default, null));

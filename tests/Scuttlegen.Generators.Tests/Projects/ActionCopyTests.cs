@@ -1,0 +1,72 @@
+namespace Scuttlegen.Generators.Tests.Projects;
+
+/// <summary>Code that reads an update cannot change the log through the action's mutable parts.</summary>
+public sealed class ActionCopyTests
+{
+    private const string Domain = """
+        public sealed class Line { public int N { get; set; } }
+        public sealed record Sheet(List<int> All);
+        public sealed class Gross(int amount) { public int Amount { get; } = amount * 2; }
+        """;
+
+    [Theory]
+    [InlineData("List<int>", "[5]", "[0]")]
+    [InlineData("int[]", "[5]", "[0]")]
+    [InlineData("ImmutableArray<Line>", "[new() { N = 5 }]", "[0].N")]
+    [InlineData("Sheet", "new Sheet([5])", ".All[0]")]
+    [InlineData("Inner", "new Inner(new() { [1] = 5 })", ".Map[1]")]
+    public async Task A_change_of_a_read_action_stays_with_its_reader(string type, string value, string number) => Assert.Equal(
+        "True True; 5 5 True; 15",
+        await RunAsync(type, value, number, $$"""
+            store.Dispatch(Make());
+            store.Dispatch([Make(), Make()]);
+            var log = store.History;
+            var first = log[0];
+            var areEqual = $"{Equals(first.Action, log[0].Action)} {Equals(log[1].Action, log[1].Action)}";
+            foreach (var part in log.SelectMany(update => update.GetParts())) ((Act)part.Action!).Value{{number}} = 0;
+            var again = $"{((Act)log[0].Action!).Value{{number}}} {((Act)log[1].GetParts()[1].Action!).Value{{number}}} {first == log[0]}";
+            return $"{areEqual}; {again}; {log.WithStates().Last().Item2.Sum}";
+            """));
+
+    [Fact]
+    public async Task The_inverse_of_an_undo_gets_a_copy() => Assert.Equal("5", await RunAsync("List<int>", "[5]", "[0]", """
+        var undo = new Scuttlegen.Undo.UndoStack<State>(store).For<Act>((action, _) => { action.Value[0] = -5; return action; });
+        undo.Dispatch(Make());
+        undo.Undo();
+        return $"{store.History.WithStates().First().Item2.Sum}";
+        """));
+
+    [Fact]
+    public async Task A_type_that_changes_when_it_is_read_shows_the_logged_value() => Assert.Equal(
+        "20 20",
+        await RunAsync("Gross", "new Gross(5)", ".Amount", """
+            store.Dispatch(Make());
+            return $"{store.State.Sum} {((Act)store.History[0].Action!).Value.Amount}";
+            """));
+
+    [Fact]
+    public async Task An_immutable_action_is_not_copied() => Assert.Equal(
+        "False",
+        await RunAsync("(DateTime, ImmutableHashSet<int>)", "default", ".Item2.Count", "return $\"{TheStore.Copies}\";"));
+
+    private static async Task<string> RunAsync(string type, string value, string number, string body)
+    {
+        var build = await TwoProjects.Build(Domain, $$"""
+            [GossipAction] public sealed partial record Act({{type}} Value);
+            [GossipAction] public sealed partial record Inner(Dictionary<int, int> Map);
+            public sealed record State(int Sum = 0);
+            [GossipStore(typeof(State))]
+            public sealed partial class TheStore
+            {
+                public static bool Copies => new GossipTable().HasMutableParts(0);
+                [Reducer] public static State Apply(State state, Act action) => new(state.Sum + action.Value{{number}});
+            }
+            public static class Program
+            {
+                static Act Make() => new(Value: {{value}});
+                public static async Task<string> Run() { await using var store = await TheStore.OpenAsync(); {{body}} }
+            }
+            """);
+        return await build.Call<Task<string>>("Run");
+    }
+}
