@@ -50,6 +50,8 @@ internal static class RuleIds
     public const string UnverifiedCall = "SCUT2007";
     public const string UnboundedRecursion = "SCUT2008";
     public const string UnfinishedAnalysis = "SCUT2009";
+    public const string LibraryMutation = "SCUT2010";
+    public const string UnreadMutation = "SCUT2011";
 
     public const string ActionMutable = "SCUT3006";
     public const string ActionUnsealed = "SCUT3007";
@@ -77,6 +79,7 @@ internal static class RuleIds
     public const string CountedId = "SCUT4025";
     public const string ActionIndex = "SCUT4026";
     public const string ChainedChange = "SCUT4027";
+    public const string ForeignMutableState = "SCUT4028";
 
     public const string CommutesUnproven = "SCUT5001";
     public const string CommutesCouldBeDeclared = "SCUT5002";

@@ -44,4 +44,10 @@ internal sealed class Effect(
     public SyntaxNode? MadeInHelper { get; init; }
 
     public bool IsDoubtful { get; } = isDoubtful;
+
+    /// <summary>For a change inside a library: the type of the changed object, if that is known.</summary>
+    public ITypeSymbol? ChangedType { get; init; }
+
+    /// <summary>Whether a call is unverified only because it changes an argument. <see cref="LibraryChanges"/> can settle that.</summary>
+    public bool IsOnlyChange { get; init; }
 }

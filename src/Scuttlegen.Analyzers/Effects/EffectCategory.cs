@@ -96,4 +96,10 @@ internal enum EffectCategory
 
     /// <summary>Is too much to follow to the end.</summary>
     Unfinished = 1 << 28,
+
+    /// <summary>Changes what it was given, which only the code of a library shows.</summary>
+    LibraryMutation = 1 << 29,
+
+    /// <summary>Passes what it was given to code in a library that cannot be followed.</summary>
+    UnreadMutation = 1 << 30,
 }

@@ -23,6 +23,7 @@ internal sealed class EffectEngine
     private readonly Summaries _detailed;
     private readonly Summaries _quick;
     private readonly Summaries _nearest;
+    private readonly LibraryChanges _libraryChanges;
     private readonly Horizon _horizon;
     private readonly ConcurrentDictionary<Callee, MethodFacts> _facts = new();
     private readonly ConcurrentDictionary<Entry, ImmutableArray<Finding>> _findings = new();
@@ -39,7 +40,11 @@ internal sealed class EffectEngine
         _horizon = new Horizon(Entries.All, FactsOf);
         var nearest = ContextOf(_horizon.FactsOf, bindsTypes: false);
         var program = new ProgramReach(nearest, _horizon.FactsOf);
-        _detailed = new Summaries(ContextOf(FactsOf, bindsTypes: true), FactsOf, program, _suppressions, Depth.Detailed);
+        var detailed = ContextOf(FactsOf, bindsTypes: true);
+        _detailed = new Summaries(detailed, FactsOf, program, _suppressions, Depth.Detailed);
+        var byCode = new FlowContext(compilation, bodies, detailed.Calls, _statics, Entries, apis) { ReadsLibraries = true };
+        _libraryChanges = new(_detailed, new Summaries(byCode, FactsOf, program, _suppressions, Depth.Detailed), _suppressions);
+        Libraries = apis.Libraries.Objects;
         _quick = new Summaries(ContextOf(FactsOf, bindsTypes: false), FactsOf, program, _suppressions, Depth.Quick);
         _nearest = new Summaries(nearest, _horizon.FactsOf, program, _suppressions, Depth.Nearest);
 
@@ -54,6 +59,9 @@ internal sealed class EffectEngine
     /// <summary>Where the analysis begins.</summary>
     public EntryFinder Entries { get; }
 
+    /// <summary>What the code of libraries does with objects.</summary>
+    public Libraries.Objects.LibraryObjects Libraries { get; }
+
     /// <summary>How many members were run and summaries looked at. It grows linearly with the members that are reached.</summary>
     public long Steps => _detailed.Steps + _quick.Steps + _nearest.Steps;
 
@@ -66,7 +74,10 @@ internal sealed class EffectEngine
     /// <summary>The places in an entry point's own source that lead to effects, one per place and cause.</summary>
     public ImmutableArray<Finding> FindingsIn(Entry entry, CancellationToken cancellation) => _findings.GetOrAdd(entry, _ =>
     {
-        var findings = new FindingsReader(Solve(entry.Callee, cancellation), _suppressions).Read(entry, cancellation);
+        var summaries = Solve(entry.Callee, cancellation);
+        var findings = new FindingsReader(summaries, _suppressions).Read(entry, cancellation);
+        if (summaries == _detailed)
+            findings = _libraryChanges.Correct(findings, entry, cancellation);
         return entry.Kind.IsForeign
             ? [.. findings.Select(new ForeignFindings(entry, _bodies, cancellation).Weigh).OfType<Finding>()]
             : findings;

@@ -306,7 +306,7 @@ internal sealed class Assignments(
         }
 
         var isOurs = run.Bodies.HasSource(property);
-        if (isOurs ? BackingFields.IsWrittenDirectly(property) : run.Collections.IsDataElsewhere(property))
+        if (isOurs ? BackingFields.IsWrittenDirectly(property) : run.IsDataElsewhere(property))
         {
             if (property.IsStatic)
             {
@@ -326,6 +326,10 @@ internal sealed class Assignments(
                 interpreter.Calls.CallMember(setter, whole, receiver, reference.Instance, arguments.Add(value), reference.Arguments, state);
             return;
         }
+
+        if (property.ContainingType.IsReferenceType && Operations.SetterOf(property) is { } accessor
+            && interpreter.Libraries.TryRun(new(accessor, whole, receiver, reference.Instance, arguments.Add(value), []), state) is { })
+            return;
 
         // Elsewhere: the object keeps what it is given.
         var changed = reference.Instance is { Type.IsValueType: true } place && !FlowTypes.IsView(place.Type) ? OwnersOf(place, state)

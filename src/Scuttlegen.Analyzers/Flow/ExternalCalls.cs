@@ -21,6 +21,8 @@ internal sealed class ExternalCalls(
             return Value.None;
 
         var api = new ApiCall(method, operation, receiver, place, arguments, written);
+        if (interpreter.Libraries.TryRun(api, state) is { } read)
+            return read;
         var flow = run.Apis.FlowOf(api.Member);
         var kinds = flow?.Kinds ?? ApiFlows.None;
 
@@ -44,6 +46,8 @@ internal sealed class ExternalCalls(
     public Value CreateElsewhere(
         IObjectCreationOperation creation, IMethodSymbol constructor, Node node, ImmutableArray<Value> arguments, FlowState state)
     {
+        if (interpreter.Libraries.TryRun(new(constructor, creation, Value.Of(node), null, arguments, creation.Arguments), state) is { })
+            return Value.Of(node);
         var api = new ApiCall(constructor, creation, Value.None, null, arguments, creation.Arguments);
         RunCallbacks(api, state);
         var order = orders.OrderOfInputs(api, state);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Entries;
@@ -10,11 +11,16 @@ namespace Scuttlegen.Analyzers.Flow;
 internal sealed record FlowContext(Compilation Compilation, Bodies Bodies, CallGraph Calls, Statics Statics, EntryFinder Entries,
     Apis Apis)
 {
+    /// <summary>Whether objects are followed through the code of libraries, and not by signatures.</summary>
+    public bool ReadsLibraries { get; init; }
+
+    public ConcurrentDictionary<Callee, LibraryUse> LibraryUses { get; } = new();
+
     public FlowTypes Types { get; } = new(Bodies, Apis, Statics, Calls.Dispatch);
 
     public ActionCollections Collections { get; } = new(Compilation);
 
-    public TypeReach Reach => field ??= new(Bodies, Types, Calls.Dispatch, Collections);
+    public TypeReach Reach => field ??= new(Bodies, Types, Calls.Dispatch, Collections, ReadsLibraries ? Apis.Libraries.Objects : null);
 
     public StaticClosures Closures => field ??= new(Bodies, Apis);
 

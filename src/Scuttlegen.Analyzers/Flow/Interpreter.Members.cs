@@ -36,7 +36,7 @@ internal sealed partial class Interpreter
                 Calls.CallMember(property.GetMethod, reference, receiver, reference.Instance, [], reference.Arguments, state)) : value;
         }
 
-        if (!_run.Types.IsScalar(property.Type) && _run.Collections.IsDataElsewhere(property) && !receiver.Nodes.Any(IsOpaque))
+        if (!_run.Types.IsScalar(property.Type) && _run.IsDataElsewhere(property) && !receiver.Nodes.Any(IsOpaque))
             return _objects.ReadMember(receiver, property, state);
 
         var arguments = Calls.Arguments(reference.Arguments, state);

@@ -39,6 +39,7 @@ internal sealed partial class Interpreter
         Assignments = new Assignments(this, run, _objects, _output, _statics, _mutations, _exits, _orders, loops, _identities, _escapes);
         Calls = new SourceCalls(
             this, run, _objects, _output, _statics, _mutations, _exits, _orders, loops, _identities, _escapes, recursion);
+        Libraries = new ReadCalls(this, run, _objects, _mutations);
         External = new ExternalCalls(this, run, _objects, _mutations, _orders, loops);
     }
 
@@ -47,6 +48,8 @@ internal sealed partial class Interpreter
     public Assignments Assignments { get; }
 
     public SourceCalls Calls { get; }
+
+    public ReadCalls Libraries { get; }
 
     public ExternalCalls External { get; }
 

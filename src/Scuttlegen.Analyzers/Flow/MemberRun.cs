@@ -32,6 +32,13 @@ internal sealed record MemberRun(
     /// <summary>Whether the member is a local function, and the variable belongs to the code around it.</summary>
     public bool IsOuter(ISymbol variable) => Member is IMethodSymbol { MethodKind: MethodKind.LocalFunction } && !IsInside(variable);
 
+    public void Note(LibraryUse use) => Context.LibraryUses.AddOrUpdate(Callee, use, (_, known) => known | use);
+
+    /// <summary>Whether a property of another project is taken for an automatic one, without a look at its code.</summary>
+    public bool IsDataElsewhere(IPropertySymbol property) => Collections.IsDataElsewhere(property)
+        && !(Context.ReadsLibraries && property.GetMethod is { } getter
+            && Apis.Libraries.Objects.SummaryOf(getter, null, isVirtual: false, Cancellation) is not null);
+
     public bool IsOwnFunction(IMethodSymbol target) => target.MethodKind == MethodKind.LocalFunction && IsInside(target);
 
     public bool IsOwnVariable(ISymbol variable) => SymbolEqualityComparer.Default.Equals(variable.ContainingSymbol, Member);

@@ -50,11 +50,12 @@ internal sealed class Mutations(MemberRun run, SummaryBuilder output, StaticAcce
         Value changed, ISymbol api, SyntaxNode site, FlowState state, bool commutes = false, Trace? rest = null, SyntaxNode? inner = null,
         bool isElement = false, IOperation? place = null)
     {
+        NoteChange(changed);
         foreach (var node in changed.Nodes)
         {
             switch (node.Kind)
             {
-                case NodeKind.Root when CanChange(node.Path!, rest?.Effect.Api ?? api):
+                case NodeKind.Root when rest is null ? CanChange(node.Path!, api) : CanChange(node.Path!, rest.Effect):
                     output.ReportIf(node, EffectCategory.InputMutation, api, inner ?? site, rest, commutes);
                     break;
                 case NodeKind.Static:
@@ -67,6 +68,32 @@ internal sealed class Mutations(MemberRun run, SummaryBuilder output, StaticAcce
                     break;
             }
         }
+    }
+
+    /// <summary>Notes a change that the code of a library shows.</summary>
+    public void ChangeInLibrary(Value changed, Effect effect)
+    {
+        NoteChange(changed);
+        foreach (var path in changed.Nodes.Select(static node => node.Path).OfType<RootPath>())
+        {
+            var isContext = path.Root is IParameterSymbol parameter && FlowTypes.IsRuntimeContext(parameter.Type);
+            if (!isContext && CanChange(path, effect))
+                output.Add(new Condition(path, effect.Sink, new Trace(run.Member, effect)));
+        }
+    }
+
+    private void NoteChange(Value changed) => run.Note(changed.Nodes.Any(static node => node.Kind == NodeKind.Static)
+        ? LibraryUse.ChangesObject | LibraryUse.ChangesStatic
+        : LibraryUse.ChangesObject);
+
+    private bool CanChange(RootPath path, Effect effect)
+    {
+        if (effect.ChangedType is not { } changed)
+            return effect.Inside.Length > 0 || CanChange(path, effect.Api);
+        return LeadsThere(path.Root) && LeadsThere(path.Member ?? path.Root);
+
+        bool LeadsThere(ISymbol start) =>
+            FlowTypes.TypeOf(start) is not { TypeKind: not TypeKind.Delegate } type || run.Context.Reach.CanLeadTo(type, changed);
     }
 
     private bool CanChange(RootPath path, ISymbol api)

@@ -21,6 +21,7 @@ internal sealed partial class SourceCalls
         var isExtension = definition.IsStatic;
         if (!run.Bodies.HasSource(definition))
         {
+            interpreter.Libraries.TryRun(new ApiCall(method, operation, value, null, isExtension ? [value] : [], []), state);
             // A record's own, or a pair's.
             return definition.Parameters.Select(parameter =>
                 method.ContainingType.GetMembers(parameter.Name).OfType<IPropertySymbol>().FirstOrDefault() is { } property
@@ -58,9 +59,18 @@ internal sealed partial class SourceCalls
         {
             if (use.Member is IMethodSymbol method && run.Context.Calls.CalleeOf(method, use, run.Callee, run.Cancellation) is { } callee)
                 result = result.Or(CallSource(callee, operation, receiver, null, [], [], state));
+            else
+                RunInLibrary(use, operation, receiver, state);
         }
 
         return result;
+    }
+
+    private void RunInLibrary(MemberUse use, IOperation operation, Value receiver, FlowState state)
+    {
+        if (run.Apis.Libraries.Objects.IsForeign(use.ReceiverType)
+            && (use.ReceiverType!.FindImplementationForInterfaceMember(use.Member) ?? use.Member) is IMethodSymbol method)
+            interpreter.Libraries.TryRun(new ApiCall(method, operation, receiver, null, [], []), state);
     }
 
     public Value RunEnumerator(IOperation operation, Value collection, FlowState state)
@@ -73,6 +83,8 @@ internal sealed partial class SourceCalls
         {
             if (run.Context.Calls.CalleeOf((IMethodSymbol)use.Member, use, run.Callee, run.Cancellation) is { } callee)
                 enumerator = (enumerator ?? Value.None).Or(CallSource(callee, operation, collection, null, [], [], state));
+            else
+                RunInLibrary(use, operation, collection, state);
         }
 
         var result = enumerator ?? Value.None;

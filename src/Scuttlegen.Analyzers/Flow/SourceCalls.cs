@@ -30,7 +30,7 @@ internal sealed partial class SourceCalls(
         return call.TargetMethod.ReturnsByRef && !asPlace ? KnownObjects.ElementsAndSelf(result, state) : result;
     }
 
-    private Value Invoke(Value target, ImmutableArray<Value> arguments, IOperation call, FlowState state)
+    public Value Invoke(Value target, ImmutableArray<Value> arguments, IOperation call, FlowState state)
     {
         var result = Value.None;
         foreach (var callback in target.Callbacks)

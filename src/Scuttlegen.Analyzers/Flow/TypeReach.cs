@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.Libraries.Objects;
 using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Flow;
@@ -9,7 +10,7 @@ namespace Scuttlegen.Analyzers.Flow;
 /// Whether an object of one type can lead to one of another. Paths of objects are folded, so what a static holds may look like what a local
 /// object holds beside it; their types tell them apart.
 /// </summary>
-internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatch, ActionCollections collections)
+internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatch, ActionCollections collections, LibraryObjects? library)
 {
     private readonly ConcurrentDictionary<(Sym, Sym, bool), bool> _known = new();
 
@@ -19,7 +20,11 @@ internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatc
     /// <param name="api">What changes something.</param>
     /// <param name="isEmpty">Whether the immutable collections in it are known to be empty.</param>
     public bool CanChange(ITypeSymbol? from, ISymbol api, bool isEmpty) => from is null || ChangedBy(api) is not { } changed
-        || _known.GetOrAdd((new(from), new(changed), isEmpty), _ => From([from], isEmpty).Any(type => MayBe(type, changed)));
+        || CanLeadTo(from, changed, isEmpty);
+
+    /// <summary>Whether an object can be, or lead to, one of the changed type.</summary>
+    public bool CanLeadTo(ITypeSymbol from, ITypeSymbol changed, bool isEmpty = false) =>
+        _known.GetOrAdd((new(from), new(changed), isEmpty), _ => From([from], isEmpty).Any(type => MayBe(type, changed)));
 
     /// <summary>Whether <paramref name="api"/> changes an object of this very type, and not one that the object holds.</summary>
     public static bool ChangesDirectly(ITypeSymbol? type, ISymbol api) =>
@@ -48,6 +53,8 @@ internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatc
             if (!seen.Add(type) || types.IsScalar(type) || type.TypeKind == TypeKind.Delegate || FlowTypes.IsDeep(type))
                 continue;
             yield return type;
+            foreach (var held in HeldInLibrary(type))
+                pending.Push(held);
             switch (type)
             {
                 case ITypeParameterSymbol parameter when ClosedConstraintOf(parameter) is { } constraint:
@@ -86,6 +93,11 @@ internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatc
             }
         }
     }
+
+    private ITypeSymbol[] HeldInLibrary(ITypeSymbol type) =>
+        library is not null && type is INamedTypeSymbol named && Subtypes.Bases(named).FirstOrDefault(library.IsForeign) is { } foreign
+            ? library.HeldBy(foreign)
+            : [];
 
     /// <summary>Whether a value that is seen as <paramref name="type"/> may be what is changed.</summary>
     public bool MayBe(ITypeSymbol type, ITypeSymbol changed)

@@ -33,7 +33,11 @@ internal sealed class LibraryCalls
     {
         (_compilation, _files, _tables) = (compilation, new LibraryFiles(compilation, options), new Tables(AllowList.TableFor(options)));
         _answers = new Answers(_files, _tables);
+        Objects = new(compilation, _files, _tables);
     }
+
+    /// <summary>What the code does with the objects that it is given.</summary>
+    public Objects.LibraryObjects Objects { get; }
 
     /// <inheritdoc cref="Answers.Steps"/>
     public long Steps => _answers.Steps;
@@ -72,7 +76,8 @@ internal sealed class LibraryCalls
         var certain = chains.FindAll(chain => IsCertain(chain, outcome));
         // Of doubtful chains, one that ends in a named effect tells most.
         var shown = certain.Count > 0 ? certain : chains.OrderBy(static one => one.Category >= EffectCategory.UnorderedEnumeration).Take(1);
-        return shown.Select(chain => Describe(chain, isCertain: certain.Count > 0));
+        var onlyChanges = chains is [{ Category: EffectCategory.InputMutation }] && !isListed;
+        return shown.Select(chain => Describe(chain, isCertain: certain.Count > 0, onlyChanges));
 
         bool Matters(Chain chain) => chain.Category switch
         {
@@ -91,7 +96,7 @@ internal sealed class LibraryCalls
             _ => trust == Trust.None || IsCertain(chain, outcome) || isListed,
         };
 
-        Effect Describe(Chain chain, bool isCertain)
+        Effect Describe(Chain chain, bool isCertain, bool isOnlyChange = false)
         {
             var names = chain.Names.ToList();
             var name = isListed && chain.Rest is not null ? names[0] : MemberNames.Of(api);
@@ -105,6 +110,7 @@ internal sealed class LibraryCalls
             return new Effect(isCertain ? chain.Category : EffectCategory.UnverifiedCall, api, api, advice, site, name)
             {
                 Inside = string.Concat(names.Select(static one => " → " + one)),
+                IsOnlyChange = isOnlyChange,
                 // A call that cannot be verified is mended by listing the called member, so that member is its cause.
                 CauseInLibrary = names is [.., var used] ? $"{(isCertain && names is [.., var user, _] ? user : name)} → {used}" : null,
             };

@@ -26,6 +26,9 @@ internal sealed class Tables(ApiTable table)
 
     public bool Judges(string id) => Judge(id) is not null;
 
+    /// <summary>Whether a line gives a verdict on the member, or says what it does with objects.</summary>
+    public bool Lists(Signature member) => Judges(member.Id) || FlowOf(member) is not null;
+
     public ApiFlow? FlowOf(Signature member) => FlowOf(member.Id);
 
     public bool IsUnordered(IlType type) => !type.Arguments.IsEmpty && (FlowOf("T:" + type.Name)?.Kinds & ApiFlows.Unordered) is > 0;

@@ -49,6 +49,10 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
             "use StableMath there if it has a replacement, or else carry the result in the action, in a new version of the reducer"),
         new LocalSliceRule(),
         new(PurityDescriptors.InputMutated, EffectCategory.InputMutation, "make a changed copy, for example with a 'with' expression"),
+        new(
+            PurityDescriptors.LibraryMutation, EffectCategory.LibraryMutation,
+            "make a deep copy first, or keep records in the state and build the object from them"),
+        new(PurityDescriptors.UnreadMutation, EffectCategory.UnreadMutation, "check it, then list it with 'Reads' in ScuttlegenApis.txt"),
         new StaticWriteRule(),
         new(PurityDescriptors.StaticRead, EffectCategory.StaticRead, "make it a constant or immutable, or keep it in the state"),
         new(PurityDescriptors.MutableEscapes, EffectCategory.EscapingMutable, "store an immutable copy"),

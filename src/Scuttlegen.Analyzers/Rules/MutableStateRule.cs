@@ -21,7 +21,7 @@ public sealed class MutableStateRule : DiagnosticAnalyzer
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.MutableState));
 
     /// <inheritdoc/>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Descriptor];
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Descriptor, ForeignStateRule.Descriptor];
 
     /// <inheritdoc/>
     public override void Initialize(AnalysisContext context)
@@ -30,15 +30,20 @@ public sealed class MutableStateRule : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(start =>
         {
-            if (Entries.EntryPoints.For(start.Compilation) is not null)
-                start.RegisterSymbolAction(AnalyzeMember, SymbolKind.Property, SymbolKind.Field);
+            if (Entries.EntryPoints.For(start.Compilation) is null)
+                return;
+            start.RegisterSymbolAction(AnalyzeMember, SymbolKind.Property, SymbolKind.Field);
+            start.RegisterSymbolAction(ForeignStateRule.AnalyzeType, SymbolKind.NamedType);
         });
     }
 
     private static void AnalyzeMember(SymbolAnalysisContext context)
     {
         var member = context.Symbol;
-        if (Storage.TypeOf(member) is not { } type || Fault(member, type) is not var (reason, advice))
+        if (Storage.TypeOf(member) is not { } type)
+            return;
+        ForeignStateRule.AnalyzeMember(context, type);
+        if (Fault(member, type) is not var (reason, advice))
             return;
         // Asked last: what states are made of takes the whole compilation, and most members have no fault.
         if (StateTypes.For(context.Compilation).Exposes(member)

@@ -106,7 +106,7 @@ internal sealed class ActionCollections(Compilation compilation)
     private IEnumerable<IMethodSymbol> ConstructorsFor(ISymbol member) => member.ContainingType.InstanceConstructors
         .Where(constructor => IsOurs(constructor) || compilation.IsSymbolAccessibleWithin(constructor, compilation.Assembly));
 
-    private static bool IsAutomatic(IPropertySymbol property) => Storage.TypeOf(property) is not null
+    public static bool IsAutomatic(IPropertySymbol property) => Storage.TypeOf(property) is not null
         || property.GetMethod?.GetAttributes().Any(static data => data.AttributeClass?.Name == "CompilerGeneratedAttribute") == true;
 
     /// <summary>A collection, with the innermost member that holds it, if there is one.</summary>

@@ -42,6 +42,9 @@ internal sealed class StateTypes
         type is INamedTypeSymbol { OriginalDefinition: var definition } && SymbolEqualityComparer.Default.Equals(definition.ContainingAssembly, _assembly)
         && (_stored.Value.Contains(definition) || (Names.MayBeReached(definition) && _all.Value.Contains(definition)));
 
+    /// <summary>A quick test that holds for all state types, and for a few others.</summary>
+    public bool MayContain(INamedTypeSymbol type) => _stored.Value.Contains(type) || Names.MayBeReached(type);
+
     /// <summary>
     /// Whether the member is part of a state, so that SCUT4002 looks at it. Private members are left out, and so are members of private
     /// classes that serve only inside their outer type. Only that type can change them, and SCUT2002 reports a reducer that makes it do so.

@@ -135,6 +135,8 @@ public sealed partial class RulePages
 
     private static string Apply(string fix, string violation)
     {
+        if (violation.Split(ExampleTest.EndOfLibrary) is [var library, var own])
+            return library + ExampleTest.EndOfLibrary + Apply(fix, own);
         var changed = SyntaxFactory.ParseCompilationUnit(fix);
         var original = SyntaxFactory.ParseCompilationUnit(violation);
         var usings = changed.Usings.UnionBy(original.Usings, static directive => directive.ToString());

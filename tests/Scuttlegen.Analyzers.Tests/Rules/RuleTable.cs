@@ -106,7 +106,7 @@ public sealed class RuleTable
     /// <summary>Warnings on code that earlier releases compiled. Only the check level makes errors of them, and no preset does.</summary>
     private static readonly string[] OfLevel06 = ["SCUT3029", RuleIds.DotCollision];
 
-    private static readonly string[] OfLevel07 = [RuleIds.ClockOrder];
+    private static readonly string[] OfLevel07 = [RuleIds.LibraryMutation, RuleIds.ClockOrder];
 
     /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
     private static readonly string[] NeverRaised =
@@ -114,7 +114,7 @@ public sealed class RuleTable
         "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
         RuleIds.ReplacedTransport,
-        RuleIds.CountedId, RuleIds.ActionIndex,
+        RuleIds.CountedId, RuleIds.ActionIndex, RuleIds.UnreadMutation, RuleIds.ForeignMutableState,
     ];
 
     /// <summary>These choose the severity of each finding, so no level or preset names them.</summary>

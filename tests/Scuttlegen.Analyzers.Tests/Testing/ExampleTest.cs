@@ -12,6 +12,9 @@ namespace Scuttlegen.Analyzers.Tests.Testing;
 /// <summary>Builds an example of a rule's page with Roslyn's testing library. The example must compile.</summary>
 internal sealed class ExampleTest : CSharpAnalyzerTest<EmptyDiagnosticAnalyzer, DefaultVerifier>
 {
+    /// <summary>The code before this line is compiled as another project.</summary>
+    public const string EndOfLibrary = "// In this project:\n";
+
     private readonly DiagnosticDescriptor _rule;
     private readonly bool _isOfContract;
     private (Compilation Compilation, AnalyzerOptions Options)? _built;
@@ -28,6 +31,12 @@ internal sealed class ExampleTest : CSharpAnalyzerTest<EmptyDiagnosticAnalyzer, 
         // These checks need the generated code and the places of findings, which pages do not show.
         TestBehaviors = TestBehaviors.SkipGeneratedSourcesCheck | TestBehaviors.SkipGeneratedCodeCheck | TestBehaviors.SkipSuppressionCheck;
         TestState.MarkupHandling = MarkupMode.None;
+        if (source.Split(EndOfLibrary) is [var library, var own])
+        {
+            TestState.AdditionalReferences.Add(Libraries.LibraryFolder.Library("Domain", library).ToMetadataReference());
+            source = own;
+        }
+
         TestState.Sources.Add(("Example.cs", source));
         TestState.Sources.Add((Programs.PreludePath, Programs.Prelude));
         TestState.AdditionalReferences.AddRange(Programs.References);

@@ -49,6 +49,11 @@ internal sealed class LibraryType(Library library, TypeDefinitionHandle handle)
     public ILookup<string, FieldAttributes> Fields => _fields ??= _definition.GetFields().Select(Library.Reader.GetFieldDefinition)
         .ToLookup(one => Library.Reader.GetString(one.Name), static one => one.Attributes);
 
+    /// <summary>The types of the instance fields.</summary>
+    public IEnumerable<IlType> FieldTypes => _definition.GetFields()
+        .Where(one => (Library.Reader.GetFieldDefinition(one).Attributes & FieldAttributes.Static) == 0)
+        .Select(one => Library.Tokens.MemberOf(one).Signature.Returns);
+
     /// <summary>Explicit implementations, by the name of the slot.</summary>
     public ILookup<string, (IlMember Slot, IlMember Body)> Explicit => _explicit ??= _definition.GetMethodImplementations()
         .Select(Library.Reader.GetMethodImplementation)

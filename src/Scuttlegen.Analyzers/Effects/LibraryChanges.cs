@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using Scuttlegen.Analyzers.Entries;
+using Scuttlegen.Analyzers.Flow;
+
+namespace Scuttlegen.Analyzers.Effects;
+
+/// <summary>
+/// Corrects the findings on changed arguments by the code of libraries. Released rules go by signatures, and must not report more than
+/// they did. So a second analysis reads the code: it withdraws findings, and reports further ones under new ids.
+/// </summary>
+internal sealed class LibraryChanges(Summaries bySignature, Summaries byCode, Suppressions suppressions)
+{
+    public ImmutableArray<Finding> Correct(ImmutableArray<Finding> findings, Entry entry, CancellationToken cancellation)
+    {
+        if (entry.Kind == EntryKind.Asserted || entry.Kind.Allowed.HasFlag(EffectCategory.InputMutation)
+            || !bySignature.LibraryUseOf(entry.Callee, cancellation).HasFlag(LibraryUse.PassesObject | LibraryUse.ChangesObject)
+            || !byCode.TrySolve(entry.Callee, cancellation))
+            return findings;
+
+        var changes = new FindingsReader(byCode, suppressions).Read(entry, cancellation).Where(IsChange).ToList();
+        var isComplete = !changes.Exists(static change => change.Trace.IsDoubtful);
+        var changesStatic = byCode.LibraryUseOf(entry.Callee, cancellation).HasFlag(LibraryUse.ChangesStatic);
+        var kept = findings.RemoveAll(found => IsChange(found)
+            ? isComplete && !changes.Exists(change => change.Site == found.Site)
+            : found.Effect.IsOnlyChange && !changesStatic);
+        var added = changes.GroupBy(static change => change.Site, static (_, same) => same.OrderBy(static one => one.Trace).First())
+            .Where(change => !kept.Any(found => Covers(found, change)))
+            .Select(WithNewId)
+            .Where(change => !suppressions.Cover(change.Effect, change.Use, cancellation));
+        return kept.AddRange(added);
+    }
+
+    private static bool IsChange(Finding found) => found.Effect.Category == EffectCategory.InputMutation;
+
+    private static bool Covers(Finding found, Finding change) => found.Site == change.Site
+        && (IsChange(found) || (change.Trace.IsDoubtful && found.Effect.Category == EffectCategory.UnverifiedCall));
+
+    private static Finding WithNewId(Finding change)
+    {
+        var category = change.Trace.IsDoubtful ? EffectCategory.UnreadMutation : EffectCategory.LibraryMutation;
+        var trace = change.Trace.As(category, change.Effect.Name).Doubted(isDoubtful: false).ArisingAt(change.Site);
+        return new Finding(change.Site, trace, change.Trace.Rest is null ? change.Path + change.Effect.Inside : change.Path);
+    }
+}

@@ -1,0 +1,103 @@
+using Microsoft.CodeAnalysis;
+using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.Libraries.Objects;
+
+namespace Scuttlegen.Analyzers.Flow;
+
+/// <summary>Applies the summary of a library's method to the objects of one call.</summary>
+internal sealed class LibraryCall(
+    Interpreter interpreter, MemberRun run, KnownObjects objects, Mutations mutations, ApiCall api, CallSummary summary, FlowState state)
+{
+    private readonly SymbolFinder _names = run.Apis.Libraries.Objects.Names;
+    private readonly Dictionary<IlObject, Value> _known = [];
+    private readonly FlowState _before = state.Clone();
+
+    /// <summary>Runs the callbacks, makes the stores, and returns the result.</summary>
+    public Value Run()
+    {
+        run.Budget.Spend(8 * (summary.Stores.Length + summary.Changes.Length));
+        foreach (var (address, value) in summary.Stores)
+            Store(address, ValueOf(value));
+        foreach (var (code, _) in summary.Callbacks)
+            Invoke(code);
+        return run.Types.IsScalar(api.Method.ReturnType) && !api.Method.ReturnsByRef ? Value.None : ValueOf(summary.Result);
+    }
+
+    public void ReportChanges()
+    {
+        foreach (var change in summary.Changes.Where(Applies))
+        {
+            var isSeen = change.Kind == ChangeKind.Seen;
+            var type = isSeen && _names.TypeOf(change.Type) is { IsReferenceType: true, SpecialType: not SpecialType.System_Array } changed
+                ? changed.OriginalDefinition
+                : null;
+            var group = isSeen ? type ?? api.Member.ContainingType : api.Member;
+            var effect = new Effect(EffectCategory.InputMutation, api.Member, group, "", api.Operation.Syntax, isDoubtful: !isSeen)
+            {
+                Inside = change.Name == MemberNames.Of(api.Member) ? "" : " → " + change.Name,
+                ChangedType = type,
+            };
+            mutations.ChangeInLibrary(ValueOf(change.Target), effect);
+        }
+    }
+
+    private bool Applies(ObjectChange change) => change.Kind != ChangeKind.IfOverridden
+        || (!ValueOf(change.Target).IsMadeHere && _names.TypeOf(change.Type) is INamedTypeSymbol type
+            && run.Context.Calls.Dispatch.TypesBelow(type.OriginalDefinition).Any(run.Bodies.IsOurs));
+
+    private void Store(IlObject address, Value value)
+    {
+        var holder = address.Parent!;
+        if (holder.Kind == ObjectKind.Place)
+        {
+            if (api.PlaceOf(ParameterOf(holder)) is { } place)
+                interpreter.Assignments.AssignTo(place, value, null, api.Operation, state);
+            return;
+        }
+
+        var holders = ValueOf(holder);
+        if (address.Key.Equals(IlField.Original))
+            state.SetOriginals(holders.Nodes[0], value);
+        else
+            mutations.WriteMember(holders, KeyOf(address), value, state, address.IsSingle && holders.Nodes is [{ IsFolded: false }]);
+    }
+
+    private Value Invoke(IlObject code) => interpreter.Calls.Invoke(
+        ValueOf(code), [.. summary.Callbacks.First(one => one.Code == code).Arguments.Select(ValueOf)], api.Operation, state);
+
+    private Value ValueOf(ObjectSet set) => set.Aggregate(Value.None, (all, one) => all.Or(ValueOf(one)));
+
+    private Value ValueOf(IlObject one)
+    {
+        if (_known.TryGetValue(one, out var known))
+            return known;
+
+        // A callback may get its own result.
+        _known[one] = Value.None;
+        return _known[one] = one.Kind switch
+        {
+            ObjectKind.Input => ParameterOf(one) < 0 ? api.Receiver : api.ArgumentOf(ParameterOf(one)),
+            ObjectKind.Place => interpreter.Assignments.OwnersOf(ParameterOf(one) < 0 ? api.Place : api.PlaceOf(ParameterOf(one)), state),
+            ObjectKind.Held => StateOf(one).Read(ValueOf(one.Parent!), KeyOf(one)),
+            ObjectKind.Inside => StateOf(one).Inside(ValueOf(one.Parent!)),
+            ObjectKind.Returned => Invoke(one.Parent!),
+            ObjectKind.Address => ValueOf(one.Parent!),
+            _ => Value.Of(objects.Make(
+                api.Operation, state, _names.TypeOf(one.Type) ?? run.Context.Compilation.ObjectType,
+                FormattableString.Invariant($"{api.Method.Name} {one.Id}"))),
+        };
+    }
+
+    /// <summary>Paths name what the inputs held before the call. The results of callbacks did not exist then.</summary>
+    private FlowState StateOf(IlObject path) => path switch
+    {
+        { Kind: ObjectKind.Returned } => state,
+        { Parent: { } parent } => StateOf(parent),
+        _ => _before,
+    };
+
+    private int ParameterOf(IlObject input) => (int)input.Key - (api.IsStatic ? 0 : 1);
+
+    private ISymbol? KeyOf(IlObject part) =>
+        part.Key is IlField { Owner.IsUnknown: false } field ? Slots.KeyOf(_names.MemberOf(field)) : null;
+}
