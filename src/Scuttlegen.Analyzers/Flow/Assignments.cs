@@ -33,6 +33,8 @@ internal sealed class Assignments(
             return before.Or(interpreter.Calls.CallMember(inPlace, assignment, before, assignment.Target, [by], [], state));
         if (assignment.OperatorMethod is { } method && run.Bodies.HasSource(method))
             before = interpreter.Calls.CallMember(method, assignment, Value.None, null, [before, by], [], state);
+        else if (assignment.OperatorMethod is { } foreign)
+            before = interpreter.Libraries.TryRun(new(foreign, assignment, Value.None, null, [before, by], []), state) ?? before;
         if (assignment.Target.Type?.SpecialType == SpecialType.System_String)
             orders.NoteText(assignment.Value, by, state);
         AssignTo(assignment.Target, before.Or(by), assignment.Value, assignment, state);
@@ -56,6 +58,8 @@ internal sealed class Assignments(
             return before.Or(interpreter.Calls.CallMember(inPlace, step, before, step.Target, [], [], state));
         var after = step.OperatorMethod is { } method && run.Bodies.HasSource(method)
             ? interpreter.Calls.CallMember(method, step, Value.None, null, [before], [], state) : Value.None;
+        if (step.OperatorMethod is { } foreign)
+            after = interpreter.Libraries.TryRun(new(foreign, step, Value.None, null, [before], []), state) ?? after;
         AssignTo(step.Target, after, step.Target, step, state);
         return before.Or(after);
     }

@@ -174,15 +174,25 @@ internal sealed class ExternalCalls(
         }
     }
 
-    /// <summary>An object of ours that is handed over as a comparer, say, is called back.</summary>
+    /// <summary>An object that is handed over as a comparer, say, is called back.</summary>
     private void RunImplementations(ApiCall api, int index, FlowState state)
     {
-        if (MemberUse.Strip(api.PlaceOf(index))?.Type is not { } source || !run.Bodies.IsOurs(source)
+        if (MemberUse.Strip(api.PlaceOf(index))?.Type is not { } source
             || api.Method.Parameters[index].Type is not INamedTypeSymbol { TypeKind: TypeKind.Interface } target)
+            return;
+        var isLibraryComparer = target.Name is "IComparer" or "IEqualityComparer" && run.Apis.Libraries.Objects.IsForeign(source);
+        if (!isLibraryComparer && !run.Bodies.IsOurs(source))
             return;
         var given = Value.None;
         foreach (var (input, type, _) in api.Inputs())
             given = given.Or(FlowTypes.IsSequence(type) ? objects.ElementsOf(input, type, state) : input.NodesOnly());
+        if (isLibraryComparer)
+        {
+            foreach (var method in target.GetMembers().Select(source.FindImplementationForInterfaceMember).OfType<IMethodSymbol>())
+                interpreter.Libraries.TryRun(new(method, api.Operation, api.Arguments[index], null, [given, given], []), state);
+            return;
+        }
+
         foreach (var implementation in run.Context.Calls.Dispatch.ReachableThrough(source, target))
             interpreter.Calls.CallSource(implementation, api.Operation, api.Arguments[index], null,
                 ((IMethodSymbol)implementation.Symbol).Parameters.Select(_ => given).ToImmutableArray(), [], state);

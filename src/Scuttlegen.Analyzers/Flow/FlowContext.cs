@@ -16,7 +16,7 @@ internal sealed record FlowContext(Compilation Compilation, Bodies Bodies, CallG
 
     public ConcurrentDictionary<Callee, LibraryUse> LibraryUses { get; } = new();
 
-    public FlowTypes Types { get; } = new(Bodies, Apis, Statics, Calls.Dispatch);
+    public FlowTypes Types => field ??= new(Bodies, Apis, Statics, Calls.Dispatch, ReadsLibraries);
 
     public ActionCollections Collections { get; } = new(Compilation);
 

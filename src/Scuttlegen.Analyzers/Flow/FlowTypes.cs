@@ -7,7 +7,7 @@ using Scuttlegen.Analyzers.Effects;
 namespace Scuttlegen.Analyzers.Flow;
 
 /// <summary>What the flow analysis asks of types.</summary>
-internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispatch dispatch)
+internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispatch dispatch, bool readsLibraries = false)
 {
     private const int MaxNesting = 6;
 
@@ -46,6 +46,8 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
         if (named.Name is "BigInteger" or "Rune" or "CultureInfo" or "NumberFormatInfo" or "Complex" && named.Arity == 0 && named.ContainingNamespace.FullName().StartsWith("System.", StringComparison.Ordinal))
             return true;
         if (IsIn(named, "Scuttlegen") && named.Name is "Stamp" or "Source" or "PeerId" or "Dot" or "StoreId")
+            return true;
+        if (readsLibraries && apis.Libraries.Objects.IsImmutable(named))
             return true;
         if (named.IsAnonymousType)
             return depth < 4 && PropertiesOf(named).All(property => FindScalar(property.Type, depth + 1));

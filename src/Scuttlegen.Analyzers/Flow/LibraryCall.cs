@@ -27,6 +27,9 @@ internal sealed class LibraryCall(
     {
         foreach (var change in summary.Changes.Where(Applies))
         {
+            // Objects that come from a library's static fields have no node.
+            if (change.Target.Kind == ObjectKind.Input && ValueOf(change.Target).IsNone)
+                run.Note(LibraryUse.ChangesStatic);
             var isSeen = change.Kind == ChangeKind.Seen;
             var type = isSeen && _names.TypeOf(change.Type) is { IsReferenceType: true, SpecialType: not SpecialType.System_Array } changed
                 ? changed.OriginalDefinition
@@ -78,7 +81,7 @@ internal sealed class LibraryCall(
         {
             ObjectKind.Input => ParameterOf(one) < 0 ? api.Receiver : api.ArgumentOf(ParameterOf(one)),
             ObjectKind.Place => interpreter.Assignments.OwnersOf(ParameterOf(one) < 0 ? api.Place : api.PlaceOf(ParameterOf(one)), state),
-            ObjectKind.Held => StateOf(one).Read(ValueOf(one.Parent!), KeyOf(one)),
+            ObjectKind.Held => StateOf(one).Read(HoldersOf(one), KeyOf(one)),
             ObjectKind.Inside => StateOf(one).Inside(ValueOf(one.Parent!)),
             ObjectKind.Returned => Invoke(one.Parent!),
             ObjectKind.Address => ValueOf(one.Parent!),
@@ -86,6 +89,15 @@ internal sealed class LibraryCall(
                 api.Operation, state, _names.TypeOf(one.Type) ?? run.Context.Compilation.ObjectType,
                 FormattableString.Invariant($"{api.Method.Name} {one.Id}"))),
         };
+    }
+
+    /// <summary>A helper's summary mixes deep objects with their contents. Only objects of the field's class can have the field.</summary>
+    private Value HoldersOf(IlObject held)
+    {
+        var holders = ValueOf(held.Parent!);
+        return holders.Nodes.Length > 1 && held.Key is IlField field && _names.TypeOf(field.Owner) is { IsReferenceType: true } owner
+            ? Value.Of(holders.Nodes.Where(node => node.Path is null || mutations.MayBe(node.Path, owner)))
+            : holders;
     }
 
     /// <summary>Paths name what the inputs held before the call. The results of callbacks did not exist then.</summary>

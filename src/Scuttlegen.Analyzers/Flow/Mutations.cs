@@ -86,14 +86,16 @@ internal sealed class Mutations(MemberRun run, SummaryBuilder output, StaticAcce
         ? LibraryUse.ChangesObject | LibraryUse.ChangesStatic
         : LibraryUse.ChangesObject);
 
-    private bool CanChange(RootPath path, Effect effect)
+    private bool CanChange(RootPath path, Effect effect) =>
+        effect.ChangedType is { } changed ? MayBe(path, changed) : effect.Inside.Length > 0 || CanChange(path, effect.Api);
+
+    /// <summary>Whether the types along a path allow it to end at an object of the wanted type.</summary>
+    public bool MayBe(RootPath path, ITypeSymbol wanted)
     {
-        if (effect.ChangedType is not { } changed)
-            return effect.Inside.Length > 0 || CanChange(path, effect.Api);
         return LeadsThere(path.Root) && LeadsThere(path.Member ?? path.Root);
 
         bool LeadsThere(ISymbol start) =>
-            FlowTypes.TypeOf(start) is not { TypeKind: not TypeKind.Delegate } type || run.Context.Reach.CanLeadTo(type, changed);
+            FlowTypes.TypeOf(start) is not { TypeKind: not TypeKind.Delegate } type || run.Context.Reach.CanLeadTo(type, wanted);
     }
 
     private bool CanChange(RootPath path, ISymbol api)

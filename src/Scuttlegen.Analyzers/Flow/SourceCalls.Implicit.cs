@@ -68,8 +68,9 @@ internal sealed partial class SourceCalls
 
     private void RunInLibrary(MemberUse use, IOperation operation, Value receiver, FlowState state)
     {
-        if (run.Apis.Libraries.Objects.IsForeign(use.ReceiverType)
-            && (use.ReceiverType!.FindImplementationForInterfaceMember(use.Member) ?? use.Member) is IMethodSymbol method)
+        var type = use.ReceiverType ?? use.Member.ContainingType;
+        if (run.Apis.Libraries.Objects.IsForeign(type)
+            && (type.FindImplementationForInterfaceMember(use.Member) ?? use.Member) is IMethodSymbol method)
             interpreter.Libraries.TryRun(new ApiCall(method, operation, receiver, null, [], []), state);
     }
 

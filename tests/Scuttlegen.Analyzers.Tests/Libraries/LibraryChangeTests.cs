@@ -25,6 +25,26 @@ public sealed class LibraryChangeTests
             public IEnumerator<Purse> GetEnumerator() => _all.GetEnumerator();
             System.Collections.IEnumerator System.Collections.IEnumerable.GetEnumerator() => GetEnumerator();
         }
+        public sealed class Party(List<Hero> heroes)
+        {
+            public event Action<Card>? Drawn;
+            public void Deal() { foreach (var hero in heroes) Drawn?.Invoke(hero.Draw()); }
+        }
+        public sealed class Bank : ICloneable
+        {
+            private Dictionary<string, List<Purse>> _byName = [];
+            private Bank? _next;
+            public bool Charge(string name) => _byName.TryGetValue(name, out var all) && all.First().Coins-- > 0;
+            public int Close() { var last = this; while (last._next is not null) last = last._next; last._byName.Clear(); return 0; }
+            public object Clone() => new Bank { _byName = new(_byName) };
+            public Bank Deep()
+            {
+                var copy = new Bank { _next = _next?.Deep() };
+                foreach (var (name, all) in _byName) copy._byName[name] = [.. all.Select(one => one.Copy())];
+                return copy;
+            }
+            public static Bank operator +(Bank bank, string name) { bank._byName.Add(name, []); return bank; }
+        }
         public sealed class Hero
         {
             private readonly Dictionary<int, int> _squares = [], _counts = [];
@@ -99,6 +119,15 @@ public sealed class LibraryChangeTests
         foreach (var one in s.Hero.All()) one.Coins++; // SCUT2002
         foreach (var one in s.Hero.Deep().All()) one.Coins++;
         foreach (var one in new Bag { s.Purse }) one.Coins++; // SCUT2002
+        Deal(Build(s)); static void Deal(Party p) => p.Deal(); static Party Build(Desk d) => new([new Hero(d.Cards)]);
+        Deal(Build(s)); static void Deal(Party p) => p.Deal(); static Party Build(Desk d) => new([d.Hero]); // SCUT2010
+        var party = new Party([new Hero(s.Cards)]); var drawn = new List<Card>(); party.Drawn += drawn.Add; party.Deal();
+        ((Bank)s.Bank.Clone()).Charge(""); // SCUT2010
+        ((Bank)s.Bank.Clone()).Close();
+        s.Bank.Close(); // SCUT2010
+        s.Bank.Deep().Charge("");
+        s.Bank.Deep().Close();
+        var bank = s.Bank; bank += ""; // SCUT2010
         s.Rule.Apply(s.Purse); // SCUT2010
         s.Hook.Fire(); // SCUT2002
         _ = s.Hero.Total;
@@ -168,7 +197,7 @@ public sealed class LibraryChangeTests
 
     private static string Reducers(string calls) => string.Concat(calls.Split('\n').Select(static (call, index) =>
         $"public static class R{index} {{ [Reducer] public static Desk Apply(Desk s, Bumped a) {{ {call}\nreturn s; }} }}")) + """
-        public sealed record Desk(Hero Hero, Purse Purse, IReadOnlyList<Card> Cards, IRule Rule, Hook Hook);
+        public sealed record Desk(Hero Hero, Purse Purse, IReadOnlyList<Card> Cards, IRule Rule, Hook Hook, Bank Bank);
         public sealed class CountingHook : Hook { private int _fired; protected override void OnFire() => _fired++; }
         """;
 }

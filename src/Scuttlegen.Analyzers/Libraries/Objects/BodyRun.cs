@@ -70,7 +70,7 @@ internal sealed class BodyRun(CallRun call, LibraryMethod method, IlMember membe
                 _atReturn = _heap.JoinedTo(_atReturn);
                 return false;
             case ILOpCode.Call or ILOpCode.Callvirt or ILOpCode.Newobj:
-                Call(code, MemberOf(operand), _heap.Get(ObjectKind.Created, frame, index));
+                Call(code, CalleeAt(index), _heap.Get(ObjectKind.Created, frame, index));
                 return true;
             case ILOpCode.Calli:
                 var pointer = method.Type.Library.Tokens.PointerOf(operand);
@@ -89,6 +89,15 @@ internal sealed class BodyRun(CallRun call, LibraryMethod method, IlMember membe
         foreach (var target in targets)
             Enter(target, [.. _stack]);
         return code is not (ILOpCode.Br or ILOpCode.Leave or ILOpCode.Throw or ILOpCode.Rethrow or ILOpCode.Endfinally);
+    }
+
+    /// <summary>The instruction before the call of a static abstract member names the type that implements it.</summary>
+    private IlMember CalleeAt(int index)
+    {
+        var callee = MemberOf(_body.Instructions[index].Operand);
+        return !callee.Signature.HasThis && index > 0 && _body.Instructions[index - 1] is { Code: ILOpCode.Constrained } prefix
+            ? call.Linker.Override(TypeOf(prefix.Operand), callee) ?? callee
+            : callee;
     }
 
     private void Call(ILOpCode code, IlMember callee, IlObject site)

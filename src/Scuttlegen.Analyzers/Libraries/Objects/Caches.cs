@@ -64,7 +64,7 @@ internal static class Caches
     private static bool IsInput(Instruction read, LibraryMethod method, int field) => read.Code switch
     {
         ILOpCode.Ldfld or ILOpCode.Ldflda => read.Operand == field,
-        ILOpCode.Ldloc or ILOpCode.Ldloca => read.Operand > 0 && read.Operand < method.Signature.Inputs,
+        ILOpCode.Ldloc or ILOpCode.Ldloca => read.Operand > 0 && method.Signature.Parameters.Length > 0,
         _ => false,
     };
 
@@ -79,10 +79,14 @@ internal static class Caches
         .SelectMany(static method => FieldsReadBy(method), static (method, name) => (Method: method, Name: name))
         .Distinct().ToLookup(static pair => pair.Name, static pair => pair.Method))[field];
 
-    // '_total = null' takes the address of a nullable field, but does not read it.
+    // '_total = null' takes the address of a nullable field, but does not read it. Nor does a copy into the same field.
     private static IEnumerable<string> FieldsReadBy(LibraryMethod method) => UsesIn(method, ILOpCode.Ldflda)
         .Where(use => method.Body!.Instructions[use.Index + 1].Code != ILOpCode.Initobj)
-        .Concat(UsesIn(method, ILOpCode.Ldfld)).Select(static use => use.Member.Name);
+        .Concat(UsesIn(method, ILOpCode.Ldfld).Where(use => !IsCopied(method.Body!.Instructions, use.Index)))
+        .Select(static use => use.Member.Name);
+
+    private static bool IsCopied(Instruction[] code, int load) =>
+        code[load + 1].Code == ILOpCode.Stfld && code[load + 1].Operand == code[load].Operand;
 
     private static IEnumerable<(IlMember Member, int Index)> UsesIn(LibraryMethod method, ILOpCode code) => Enumerable
         .Range(0, method.Body?.Instructions.Length ?? 0).Where(index => method.Body!.Instructions[index].Code == code)

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Reflection;
+using System.Reflection.Metadata;
 using Scuttlegen.Analyzers.Libraries.Metadata;
 
 namespace Scuttlegen.Analyzers.Libraries.Objects;
@@ -11,7 +13,10 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
 
     private readonly List<ObjectChange> _changes = [];
     private readonly Dictionary<IlObject, ObjectSet[]> _callbacks = [];
+    private readonly Dictionary<LibraryType, bool> _immutable = [];
     private readonly List<IlMember> _running = [];
+
+    public Linker Linker => linker;
 
     public Heap Heap { get; } = new();
 
@@ -29,8 +34,9 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
         ObjectSet[] inputs = [.. (member.Signature.HasThis ? types.Prepend(self) : types).Select(InputOf)];
         var site = Heap.Get(ObjectKind.Created, null, "call");
         var result = Call(member, inputs, isVirtual, site);
-        foreach (var created in result.Where(static one => one.Kind == ObjectKind.Created).Select(ObjectSet.Of))
-            Heap.Write(created, IlField.Elements, ElementsOf(created, site));
+        var sequences = result.Where(one => one.Kind == ObjectKind.Created || member.Name == "GetEnumerator");
+        foreach (var sequence in sequences.Select(ObjectSet.Of))
+            Heap.Write(sequence, IlField.Elements, ElementsOf(sequence, site));
         if (IsOverdrawn)
             GiveAway(inputs, member);
 
@@ -44,8 +50,14 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
             [.. _callbacks.Select(static pair => (pair.Key, pair.Value))]);
     }
 
-    public bool IsScalar(IlType type) => type.IsPrimitiveOrString
-        || (type is { IsValueType: true, Arguments.IsEmpty: true } && DeclarationOf(type) is not { IsStruct: true });
+    /// <summary>Whether a value of the type leads to nothing that can change.</summary>
+    public bool IsScalar(IlType type) => type switch
+    {
+        { IsPrimitiveOrString: true } => true,
+        { Name: PlatformCalls.Nullable, Arguments: [var inner] } => IsScalar(inner),
+        { Arguments.IsEmpty: false } => false,
+        _ => DeclarationOf(type) is { Base.Name: not "System.Enum" } declared ? IsImmutable(declared) : type.IsValueType,
+    };
 
     public LibraryType? DeclarationOf(IlType type) => IsPlatform(type) ? null : linker.Find(type);
 
@@ -78,7 +90,8 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
             return GiveAway(arguments, callee);
         if (isVirtual && method.IsVirtual)
             return Dispatch(member, arguments, site);
-        if (method.Body is null || _running.Count >= MaxDepth || arguments.Length != method.Signature.Inputs)
+        var isStub = method.Body is null or { Instructions: [{ Code: ILOpCode.Ldnull }, { Code: ILOpCode.Throw }] };
+        if (isStub || _running.Count >= MaxDepth || arguments.Length != method.Signature.Inputs)
             return GiveAway(arguments, callee);
 
         // Recursion is followed for one round.
@@ -202,6 +215,20 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
         .FirstOrDefault(static method => method.Signature is { HasThis: true, Inputs: 1 }) is { } found
         ? Call(found, [ObjectSet.Of(receiver)], isVirtual: false, site)
         : null;
+
+    private bool IsImmutable(LibraryType type)
+    {
+        if (_immutable.TryGetValue(type, out var known))
+            return known;
+
+        // A type that holds itself is followed like any other.
+        _immutable[type] = false;
+        var isPlainRecord = type.Methods.Contains("<Clone>$") && !type.IsAbstract && !type.Library.DerivedFrom(type.Name.Name).Any();
+        return _immutable[type] = (type.IsSealed || isPlainRecord) && (type.IsStruct || type.Base.Name == "System.Object")
+            && type.Fields.SelectMany(static named => named)
+                .All(static one => (one & (FieldAttributes.InitOnly | FieldAttributes.Static)) != 0)
+            && type.FieldTypes.All(IsScalar);
+    }
 
     private bool IsDelegate(IlType type) =>
         DeclarationOf(type)?.IsDelegate ?? (IsPlatform(type) && !type.Name.StartsWith("System.Reflection", StringComparison.Ordinal));

@@ -45,6 +45,15 @@ internal sealed class LibraryObjects(Compilation compilation, LibraryFiles files
         return summary;
     }
 
+    /// <summary>Whether a library's type leads to nothing that can change.</summary>
+    public bool IsImmutable(ITypeSymbol type)
+    {
+        if (!IsForeign(type) || files.Open(type.ContainingAssembly.Name, CancellationToken.None) is null)
+            return false;
+        var reader = new CallRun(new Linker(name => files.Open(name, CancellationToken.None)), tables, CancellationToken.None);
+        return UnlessDamaged(() => reader.IsScalar(Symbols.TypeOf(type)));
+    }
+
     /// <summary>The subclasses of a library's type, and the types of its fields. The compiler does not show private fields.</summary>
     public ITypeSymbol[] HeldBy(INamedTypeSymbol type) => !IsForeign(type) ? []
         : _held.GetOrAdd(type.OriginalDefinition, key => UnlessDamaged(() => FindHeld(Symbols.TypeOf(key))) ?? [compilation.ObjectType]);
@@ -75,7 +84,6 @@ internal sealed class LibraryObjects(Compilation compilation, LibraryFiles files
 
     /// <summary>Damaged code counts as code that is not at hand. SCUT2007 reports calls of it.</summary>
     private static T? UnlessDamaged<T>(Func<T?> read)
-        where T : class
     {
         try
         {
@@ -83,7 +91,7 @@ internal sealed class LibraryObjects(Compilation compilation, LibraryFiles files
         }
         catch (Exception exception) when (Library.IsDamage(exception))
         {
-            return null;
+            return default;
         }
     }
 

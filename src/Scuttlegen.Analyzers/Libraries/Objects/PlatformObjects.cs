@@ -119,7 +119,8 @@ internal sealed class PlatformObjects(CallRun call, Tables tables, IlMember call
     private void ChangeInput(int index)
     {
         var type = callee.Close(Types[index]);
-        if (!IsView(type) && given[index].Any(static one => one.Kind == ObjectKind.Address))
+        var isPlace = type.IsValueType || type.Name == IlType.ReferenceName || _values[index].Count == 0;
+        if (isPlace && !IsView(type) && given[index].Any(static one => one.Kind == ObjectKind.Address))
         {
             if (callee.Name is not ("CompareExchange" or "EnsureInitialized"))
                 call.ChangeAt(given[index]);
