@@ -43,7 +43,7 @@ internal sealed class EffectEngine
         var detailed = ContextOf(FactsOf, bindsTypes: true);
         _detailed = new Summaries(detailed, FactsOf, program, _suppressions, Depth.Detailed);
         var byCode = new FlowContext(compilation, bodies, detailed.Calls, _statics, Entries, apis) { ReadsLibraries = true };
-        _libraryChanges = new(_detailed, new Summaries(byCode, FactsOf, program, _suppressions, Depth.Detailed), _suppressions);
+        _libraryChanges = new(_detailed, new Summaries(byCode, FactsOf, program, _suppressions, Depth.Detailed), byCode, _suppressions);
         Libraries = apis.Libraries.Objects;
         _quick = new Summaries(ContextOf(FactsOf, bindsTypes: false), FactsOf, program, _suppressions, Depth.Quick);
         _nearest = new Summaries(nearest, _horizon.FactsOf, program, _suppressions, Depth.Nearest);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Entries;
 using Scuttlegen.Analyzers.Flow;
 
@@ -8,13 +9,18 @@ namespace Scuttlegen.Analyzers.Effects;
 /// Corrects the findings on changed arguments by the code of libraries. Released rules go by signatures, and must not report more than
 /// they did. So a second analysis reads the code: it withdraws findings, and reports further ones under new ids.
 /// </summary>
-internal sealed class LibraryChanges(Summaries bySignature, Summaries byCode, Suppressions suppressions)
+internal sealed class LibraryChanges(Summaries bySignature, Summaries byCode, FlowContext context, Suppressions suppressions)
 {
     public ImmutableArray<Finding> Correct(ImmutableArray<Finding> findings, Entry entry, CancellationToken cancellation)
     {
-        if (entry.Kind == EntryKind.Asserted || entry.Kind.Allowed.HasFlag(EffectCategory.InputMutation)
-            || !bySignature.LibraryUseOf(entry.Callee, cancellation).HasFlag(LibraryUse.PassesObject | LibraryUse.ChangesObject)
-            || !byCode.TrySolve(entry.Callee, cancellation))
+        if (entry.Kind == EntryKind.Asserted || entry.Kind.Allowed.HasFlag(EffectCategory.InputMutation))
+            return findings;
+        var use = bySignature.LibraryUseOf(entry.Callee, cancellation);
+        if (!use.HasFlag(LibraryUse.PassesObject | LibraryUse.ChangesObject))
+            return findings;
+        if (!use.HasFlag(LibraryUse.ReadsStatic) && !findings.Any(IsChange) && HasImmutableInputs(entry))
+            return findings.RemoveAll(static found => found.Effect.IsOnlyChange);
+        if (!byCode.TrySolve(entry.Callee, cancellation))
             return findings;
 
         var changes = new FindingsReader(byCode, suppressions).Read(entry, cancellation).Where(IsChange).ToList();
@@ -28,6 +34,21 @@ internal sealed class LibraryChanges(Summaries bySignature, Summaries byCode, Su
             .Select(WithNewId)
             .Where(change => !suppressions.Cover(change.Effect, change.Use, cancellation));
         return kept.AddRange(added);
+    }
+
+    private bool HasImmutableInputs(Entry entry) => entry.Callee.Symbol is IMethodSymbol { IsStatic: true } method
+        && method.Parameters.Take(2).All(input => IsImmutable(input.Type, new(SymbolEqualityComparer.Default)));
+
+    private bool IsImmutable(ITypeSymbol type, HashSet<ITypeSymbol> seen)
+    {
+        if (context.Types.IsScalar(type) || !seen.Add(type))
+            return true;
+        if (type is not INamedTypeSymbol { IsSealed: true } named || FlowTypes.IsDeep(type))
+            return false;
+        if (context.Types.IsImmutable(named))
+            return named.TypeArguments.All(element => IsImmutable(element, seen));
+        return context.Bodies.IsOurs(named) && named.BaseType?.SpecialType != SpecialType.None
+            && context.Types.FieldsIn(named).All(field => field.IsReadOnly && IsImmutable(field.Type, seen));
     }
 
     private static bool IsChange(Finding found) => found.Effect.Category == EffectCategory.InputMutation;

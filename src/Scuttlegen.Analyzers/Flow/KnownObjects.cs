@@ -16,7 +16,11 @@ internal sealed class KnownObjects(MemberRun run)
 
     public Node RootOf(ISymbol symbol) => _roots.TryGetValue(symbol, out var node) ? node : _roots[symbol] = Node.Root(symbol);
 
-    public Node StaticOf(ISymbol symbol) => _statics.TryGetValue(symbol, out var node) ? node : _statics[symbol] = Node.Static(symbol);
+    public Node StaticOf(ISymbol symbol)
+    {
+        run.Note(LibraryUse.ReadsStatic);
+        return _statics.TryGetValue(symbol, out var node) ? node : _statics[symbol] = Node.Static(symbol);
+    }
 
     /// <summary>The one object that a place makes.</summary>
     public Node MadeAt(SyntaxNode site, string path, ITypeSymbol? type, bool isLazy = false, OperationKind kind = OperationKind.None) =>

@@ -14,4 +14,7 @@ internal enum LibraryUse
 
     /// <summary>It may change an object that a static holds.</summary>
     ChangesStatic = 1 << 2,
+
+    /// <summary>It may get an object from a static.</summary>
+    ReadsStatic = 1 << 3,
 }

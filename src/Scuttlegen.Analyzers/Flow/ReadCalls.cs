@@ -31,6 +31,8 @@ internal sealed class ReadCalls(Interpreter interpreter, MemberRun run, KnownObj
 
     private void Note(ApiCall api, CallSummary summary)
     {
+        if (api.IsStatic ? summary.Result.Count == 0 && !run.Types.IsScalar(api.Method.ReturnType) : api.Receiver.IsNone)
+            run.Note(LibraryUse.ReadsStatic);
         var isInitializer = api.Method.MethodKind == MethodKind.Constructor || api.Method.IsInitOnly;
         if (summary.Changes.Any(change => !isInitializer || change.Target is not { Kind: ObjectKind.Input, Key: 0 }))
             run.Note(LibraryUse.PassesObject | LibraryUse.ChangesObject);

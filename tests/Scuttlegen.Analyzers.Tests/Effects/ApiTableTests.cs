@@ -19,6 +19,7 @@ public sealed class ApiTableTests(ITestOutputHelper output)
     [
         EffectCategory.LocalSlice,
         EffectCategory.Unfinished,
+        EffectCategory.LibraryMutation, EffectCategory.UnreadMutation,
         EffectCategory.UnorderedEnumeration,
         EffectCategory.UnstableSort,
         EffectCategory.OverflowContext,

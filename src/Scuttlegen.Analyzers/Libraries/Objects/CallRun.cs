@@ -8,7 +8,7 @@ namespace Scuttlegen.Analyzers.Libraries.Objects;
 /// <summary>Follows objects through one call from the source. Each callee is run where it is called, within one budget.</summary>
 internal sealed class CallRun(Linker linker, Tables tables, CancellationToken cancellation)
 {
-    private const int MaxSteps = 600_000;
+    private const int MaxSteps = 300_000;
     private const int MaxDepth = 32;
 
     private readonly List<ObjectChange> _changes = [];
@@ -110,7 +110,9 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
         if (code.Key is IlMember { Name: not "Invoke", Signature: var signature } method)
         {
             ObjectSet[] given = arguments.Length == signature.Inputs ? arguments : [Heap.Read(ObjectSet.Of(code), IlField.Elements), .. arguments];
-            return given.Length == signature.Inputs ? Call(method, given, signature.HasThis, site) : GiveAway(given, method);
+            return given.Length == signature.Inputs && site.Depth < 4 * MaxDepth
+                ? Call(method, given, signature.HasThis, Heap.Get(ObjectKind.Created, site, "callback"))
+                : GiveAway(given, method);
         }
 
         if (!code.IsCallers)

@@ -61,6 +61,9 @@ internal sealed class LibraryObjects(Compilation compilation, LibraryFiles files
     /// <summary>Whether a public method of the class sets the automatic property of its own object again.</summary>
     public bool IsSetAgain(IPropertySymbol property, INamedTypeSymbol type, CancellationToken cancellation)
     {
+        // An editor sees the source, and need not compile it to find that there is no setter.
+        if (property is { SetMethod: null, DeclaringSyntaxReferences.IsEmpty: false })
+            return false;
         var owner = property.ContainingType;
         var library = files.Open(owner.ContainingAssembly.Name, cancellation);
         if (UnlessDamaged(() => library?.Find(Symbols.TypeOf(owner).Name)?.Methods["set_" + property.Name].FirstOrDefault()) is null)
