@@ -31,7 +31,10 @@ internal sealed class ReadCalls(Interpreter interpreter, MemberRun run, KnownObj
 
     private void Note(ApiCall api, CallSummary summary)
     {
-        if (api.IsStatic ? summary.Result.Count == 0 && !run.Types.IsScalar(api.Method.ReturnType) : api.Receiver.IsNone)
+        // Objects that come from a library's static fields have no node.
+        var returnsUnknown = summary.Result.Count == 0 && !run.Types.IsScalar(api.Method.ReturnType);
+        var changesUnknown = api.Receiver.IsNone && summary.Changes.Length > 0;
+        if (api.IsStatic ? returnsUnknown : changesUnknown)
             run.Note(LibraryUse.ReadsStatic);
         var isInitializer = api.Method.MethodKind == MethodKind.Constructor || api.Method.IsInitOnly;
         if (summary.Changes.Any(change => !isInitializer || change.Target is not { Kind: ObjectKind.Input, Key: 0 }))

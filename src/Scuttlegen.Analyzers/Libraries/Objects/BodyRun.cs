@@ -166,7 +166,8 @@ internal sealed class BodyRun(CallRun call, LibraryMethod method, IlMember membe
 
     private ObjectSet Variable(int number) => ObjectSet.Of(_heap.Get(ObjectKind.Address, frame, number));
 
-    private ObjectSet FieldOf(ObjectSet holders, IlMember field) => _heap.AddressOf(holders, IlField.Of(field.Owner, field.Name), field.Returns);
+    private ObjectSet FieldOf(ObjectSet holders, IlMember field) =>
+        _heap.AddressOf(holders, IlField.Of(field.Owner, field.Name), field.Returns);
 
     private IlMember MemberOf(int token) => method.Type.Library.Tokens.MemberOf(token).In(member);
 

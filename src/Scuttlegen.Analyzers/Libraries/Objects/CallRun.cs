@@ -109,7 +109,9 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
     {
         if (code.Key is IlMember { Name: not "Invoke", Signature: var signature } method)
         {
-            ObjectSet[] given = arguments.Length == signature.Inputs ? arguments : [Heap.Read(ObjectSet.Of(code), IlField.Elements), .. arguments];
+            ObjectSet[] given = arguments.Length == signature.Inputs
+                ? arguments
+                : [Heap.Read(ObjectSet.Of(code), IlField.Elements), .. arguments];
             return given.Length == signature.Inputs && site.Depth < 4 * MaxDepth
                 ? Call(method, given, signature.HasThis, Heap.Get(ObjectKind.Created, site, "callback"))
                 : GiveAway(given, method);

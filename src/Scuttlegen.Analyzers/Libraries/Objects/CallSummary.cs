@@ -8,7 +8,8 @@ namespace Scuttlegen.Analyzers.Libraries.Objects;
 /// <param name="Stores">What it leaves in the caller's objects, and in the new objects that the caller can reach.</param>
 /// <param name="Callbacks">The caller's delegates that it runs.</param>
 internal sealed record CallSummary(
-    ObjectSet Result, ObjectChange[] Changes, (IlObject Address, ObjectSet Value)[] Stores, (IlObject Code, ObjectSet[] Arguments)[] Callbacks);
+    ObjectSet Result, ObjectChange[] Changes, (IlObject Address, ObjectSet Value)[] Stores,
+    (IlObject Code, ObjectSet[] Arguments)[] Callbacks);
 
 /// <summary>A change of one of the caller's objects.</summary>
 /// <param name="Target">The object.</param>

@@ -34,7 +34,8 @@ internal sealed class Heap
     public void Write(ObjectSet holders, object field, ObjectSet value) => Store(AddressOf(holders, field), value);
 
     /// <summary>The values behind addresses. Other objects stand for themselves.</summary>
-    public ObjectSet Load(ObjectSet addresses) => addresses.Map(one => one.Kind == ObjectKind.Address ? Load(one, Written, null) : ObjectSet.Of(one));
+    public ObjectSet Load(ObjectSet addresses) =>
+        addresses.Map(one => one.Kind == ObjectKind.Address ? Load(one, Written, null) : ObjectSet.Of(one));
 
     public void Store(ObjectSet addresses, ObjectSet value, bool replaces = false)
     {
@@ -93,13 +94,16 @@ internal sealed class Heap
 
         var holder = address.Parent!;
         if (holder.Kind == ObjectKind.Address)
-            return Read(ObjectSet.Of(Load(holder, written, null).Where(static one => one.Kind != ObjectKind.Address)), address.Key, address.Type);
+            return Read(StructsAt(holder, written), address.Key, address.Type);
         if (holder.IsCallers)
             return ObjectSet.Of(HeldAt(address));
         if (!written.TryGetValue(Get(ObjectKind.Address, holder, IlField.Original), out var originals) || !(copies ??= []).Add(holder))
             return ObjectSet.None;
         return AddressOf(originals, address.Key, address.Type).Map(one => Load(one, written, copies));
     }
+
+    private ObjectSet StructsAt(IlObject address, ImmutableDictionary<IlObject, ObjectSet> written) =>
+        ObjectSet.Of(Load(address, written, null).Where(static one => one.Kind != ObjectKind.Address));
 
     private IlObject HeldAt(IlObject address)
     {
@@ -123,7 +127,7 @@ internal sealed class Heap
     private ObjectSet CopyStructAt(IlObject address)
     {
         var copy = Create(address, "struct");
-        var originals = ObjectSet.Of(Load(address, Written, null).Except(copy).Where(static one => one.Kind != ObjectKind.Address));
+        var originals = ObjectSet.Of(StructsAt(address, Written).Except(copy));
         if (originals.Count > 0)
             Write(copy, IlField.Original, originals);
         Store(ObjectSet.Of(address), copy);

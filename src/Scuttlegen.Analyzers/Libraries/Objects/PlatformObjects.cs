@@ -159,8 +159,10 @@ internal sealed class PlatformObjects(CallRun call, Tables tables, IlMember call
     /// <summary>A value of a type of the signature, made of the sources.</summary>
     private ObjectSet ValueOf(IlType type)
     {
+        if (type.IsParameter && call.IsScalar(callee.Close(type)))
+            return ObjectSet.None;
         if (type.IsParameter)
-            return call.IsScalar(callee.Close(type)) ? ObjectSet.None : ObjectSet.Of(_sources.SelectMany(one => Find(type, one.Type, one.Value)));
+            return ObjectSet.Of(_sources.SelectMany(one => Find(type, one.Type, one.Value)));
         var contents = ContentsOf(type);
         if (IsPair(type) || call.IsScalar(type))
             return contents;
