@@ -40,6 +40,7 @@ internal static class RuleIds
     public const string SerializerDefaults = "SCUT1018";
     public const string OverflowContext = "SCUT1019";
     public const string RuntimeVersion = "SCUT1020";
+    public const string ImplicitEffect = "SCUT1021";
 
     public const string LocalSliceTouched = "SCUT2001";
     public const string InputMutated = "SCUT2002";

@@ -45,6 +45,8 @@ internal sealed class ApiTable
         // An entry for a whole namespace says nothing about its exceptions and event arguments: they are plain data.
         if (_rest is null && (found is null || found.Value.Entry.Id[0] == 'N') && IsData(member))
             return new Verdict(EffectCategory.Pure, "", WholeType: true);
+        if (_rest is null && found?.Entry is { Category: EffectCategory.InputOutput, Id: ['N', ..] } && PlainData.Includes(member))
+            return new Verdict(EffectCategory.Pure, "", WholeType: true);
         return found is var (entry, wholeType) ? new Verdict(entry.Category, entry.Advice, wholeType, entry.IsAdded) : _rest?.Judge(member);
     }
 

@@ -31,6 +31,14 @@ internal sealed class Effect(
     /// <inheritdoc cref="Trace.IsAdded"/>
     public bool IsAdded { get; init; }
 
+    /// <summary>
+    /// Whether it is reported as SCUT1021. Scuttlegen 0.6.0 did not report it, and the rule on its category may be an error in a project.
+    /// </summary>
+    public bool IsImplicit { get; init; }
+
+    /// <summary>The last name of <see cref="Path"/>: the member that has the effect itself.</summary>
+    public string LastName => Path.Split('→').Last().Trim();
+
     /// <summary>The end of a path in a message.</summary>
     public string Path => Name + Inside;
 

@@ -281,6 +281,7 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
                 var effect = new Effect(found.Category, found.Api, found.Api, found.Advice, operation.Syntax, found.Name, isDoubtful)
                 {
                     IsAdded = found.IsAdded,
+                    IsImplicit = found.IsImplicit,
                 };
                 if (found.If is { } condition)
                     _conditional.Add((condition, effect));
@@ -301,7 +302,7 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
                 foreach (var effect in apis.Libraries.EffectsOf(use, listed is not null, site, operation, cancelled))
                 {
                     if ((Told(told, operation) & effect.Category) == 0)
-                        _effects.Add(effect);
+                        _effects.AddRange(IdentityStamps.Weigh(effect, use.SetAgain));
 
                     // Creating an object and calling it are one cause.
                     if (use.Receiver is IObjectCreationOperation { Type: { } made } && !bodies.IsOurs(made))
@@ -324,11 +325,12 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
                 _told[use.Receiver] = Told(use.Receiver) | verdict.Category;
             if (isTold)
                 return;
-            _effects.Add(new Effect(
+            var judged = new Effect(
                 verdict.Category, api.OriginalDefinition,
                 verdict.WholeType ? api.ContainingType.OriginalDefinition : api.OriginalDefinition,
                 verdict.Advice, site, isDoubtful: isDoubtful)
-            { IsAdded = verdict.IsAdded });
+            { IsAdded = verdict.IsAdded };
+            _effects.AddRange(IdentityStamps.Weigh(judged, use.SetAgain));
         }
 
         /// <summary>A nullable value passes <c>ToString</c>, <c>Equals</c> and <c>GetHashCode</c> on to the struct that it holds.</summary>

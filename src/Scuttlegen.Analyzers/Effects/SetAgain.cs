@@ -27,8 +27,7 @@ internal sealed class SetAgain : IEquatable<SetAgain>
         var members = ImmutableHashSet.CreateBuilder<ISymbol>(SymbolEqualityComparer.Default);
         foreach (var part in (creation.Initializer?.Initializers ?? []).Concat(AssignmentsAfter(creation)))
         {
-            if (part is ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Member: var member } }
-                && MayBeAskedFor(member, creation))
+            if (MemberSetBy(part).Member is { } member && MayBeAskedFor(member, creation))
                 members.Add(member.OriginalDefinition);
         }
 
@@ -39,7 +38,7 @@ internal sealed class SetAgain : IEquatable<SetAgain>
     /// <summary>In <c>new Item().Tags</c>, the other members are lost as well. A decoder gets a member's default in this way.</summary>
     private static IEnumerable<ISymbol> UnreadOf(IObjectCreationOperation creation) =>
         creation.Parent is IMemberReferenceOperation { Member: var read }
-        && (read is IFieldSymbol || (read is IPropertySymbol property && AutoProperties.IsAuto(property)))
+        && (read is IFieldSymbol || (read is IPropertySymbol property && IsAutomatic(property)))
             ? Subtypes.Bases(creation.Type).SelectMany(static type => type.OriginalDefinition.GetMembers())
                 .Where(member => member is { IsStatic: false, IsImplicitlyDeclared: false } && member.Name != read.Name)
                 .Where(member => member is IPropertySymbol or IFieldSymbol && MayBeAskedFor(member, creation))
@@ -58,15 +57,26 @@ internal sealed class SetAgain : IEquatable<SetAgain>
             yield break;
         foreach (var statement in block.Operations.SkipWhile(other => other != declaration).Skip(1))
         {
-            if (statement is not IExpressionStatementOperation { Operation: ISimpleAssignmentOperation
-                    { Target: IMemberReferenceOperation { Instance: ILocalReferenceOperation { Local: var owner } }, Value: var value } next }
-                || !SymbolEqualityComparer.Default.Equals(owner, local)
-                || value.DescendantsAndSelf().Any(part => part is ILocalReferenceOperation { Local: var used }
-                    && SymbolEqualityComparer.Default.Equals(used, local)))
+            if (statement is not IExpressionStatementOperation { Operation: var next }
+                || !IsNewObject(MemberUse.Strip(MemberSetBy(next).Owner))
+                || next.Descendants().Count(IsNewObject) > 1)
                 yield break;
             yield return next;
         }
+
+        bool IsNewObject(IOperation? part) =>
+            part is ILocalReferenceOperation { Local: var used } && SymbolEqualityComparer.Default.Equals(used, local);
     }
+
+    /// <summary>The member that an operation sets. A decoder may set it through an accessor of its field or of its setter.</summary>
+    private static (IOperation? Owner, ISymbol? Member) MemberSetBy(IOperation operation) => operation switch
+    {
+        ISimpleAssignmentOperation { Target: IMemberReferenceOperation target } => (target.Instance, target.Member),
+        ISimpleAssignmentOperation { Target: IInvocationOperation field } => MemberSetBy(field),
+        IInvocationOperation { TargetMethod.IsExtern: true, Arguments: [var owner, ..] } call
+            when UnsafeAccessors.TargetOf(call.TargetMethod) is (IFieldSymbol or IPropertySymbol) and var member => (owner.Value, member),
+        _ => default,
+    };
 
     /// <summary>What is set again after the initialisers that run with a constructor: by its body, or by whoever calls it, unless
     /// the body looks at the member first.</summary>
@@ -192,7 +202,9 @@ internal sealed class SetAgain : IEquatable<SetAgain>
 
     private static bool IsPlace(ISymbol member) =>
         member is IFieldSymbol
-        || (member is IPropertySymbol { IsVirtual: false, IsOverride: false } property && AutoProperties.IsAuto(property));
+        || (member is IPropertySymbol { IsVirtual: false, IsOverride: false } property && IsAutomatic(property));
+
+    private static bool IsAutomatic(IPropertySymbol property) => AutoProperties.IsAuto(property) || PlainData.IsAutomatic(property);
 
     private static IEnumerable<IOperation> StatementsOf(IConstructorBodyOperation body) =>
         (body.BlockBody ?? body.ExpressionBody)?.Operations ?? [];

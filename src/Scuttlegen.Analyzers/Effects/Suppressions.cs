@@ -26,9 +26,11 @@ internal sealed class Suppressions(Compilation compilation)
     public bool Cover(Trace trace, CancellationToken cancellation) => Cover(trace.Effect, trace.Cause, cancellation);
 
     /// <summary>Whether the rule about an effect is suppressed at a place.</summary>
-    public bool Cover(Effect effect, SyntaxNode site, CancellationToken cancellation)
+    public bool Cover(Effect effect, SyntaxNode site, CancellationToken cancellation) =>
+        Cover(effect.IsImplicit ? DeterminismDescriptors.ImplicitEffect : EffectAnalyzer.RuleOf(effect.Category), site, cancellation);
+
+    private bool Cover(DiagnosticDescriptor rule, SyntaxNode site, CancellationToken cancellation)
     {
-        var rule = EffectAnalyzer.RuleOf(effect.Category);
         if (!_named.Value.Contains(rule.Id))
             return false;
         var place = Sites.LocationOf(site);

@@ -160,6 +160,8 @@ internal sealed class Trace : IComparable<Trace>
             return 0;
         var order = IsDoubtful.CompareTo(other.IsDoubtful);
         if (order == 0)
+            order = Effect.IsImplicit.CompareTo(other.Effect.IsImplicit);
+        if (order == 0)
             order = IsAdded.CompareTo(other.IsAdded);
         if (order == 0)
             order = IsUncertain.CompareTo(other.IsUncertain);

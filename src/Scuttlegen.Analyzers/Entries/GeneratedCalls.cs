@@ -84,24 +84,6 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
         _ => (type as SimpleNameSyntax)?.Identifier.ValueText,
     };
 
-    /// <summary>The constructor or the stored member behind an <c>UnsafeAccessor</c>; any other member is returned as it is.</summary>
-    private static ISymbol? TargetOf(ISymbol called)
-    {
-        if (called is not IMethodSymbol { IsExtern: true } accessor || accessor.GetAttributes() is not [var attribute])
-            return called;
-        if (attribute.NamedArguments is [{ Value.Value: string name }] && accessor.Parameters is [var owner])
-        {
-            var field = owner.Type.OriginalDefinition.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(one => one.Name == name);
-            return field?.AssociatedSymbol ?? field;
-        }
-
-        return (accessor.ReturnType as INamedTypeSymbol)?.InstanceConstructors
-            .FirstOrDefault(constructor => TypesOf(constructor).SequenceEqual(TypesOf(accessor), SymbolEqualityComparer.Default))?
-            .OriginalDefinition;
-
-        static IEnumerable<ISymbol> TypesOf(IMethodSymbol method) => method.Parameters.Select(static parameter => parameter.Type);
-    }
-
     private MethodFacts FactsOf(ISymbol declared, CancellationToken cancellation) =>
         factsOf(new Callee((declared as IPropertySymbol)?.GetMethod ?? declared), cancellation);
 
@@ -150,14 +132,14 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
 
         var kind = isInitial ? EntryKind.InitialConstructor : EntryKind.Member;
         var calls = FactsOf(declared, cancellation).Calls;
-        var overwritten = calls.Select(static call => TargetOf(call.Callee.Symbol))
+        var overwritten = calls.Select(static call => UnsafeAccessors.TargetOf(call.Callee.Symbol))
             .OfType<ISymbol>()
             .Where(static target => target is IFieldSymbol { IsStatic: false } or IPropertySymbol);
         foreach (var call in calls)
         {
             foreach (var callee in call.Callee.Choice?.Members ?? [call.Callee])
             {
-                if (!SymbolEqualityComparer.Default.Equals(TargetOf(callee.Symbol), member))
+                if (!SymbolEqualityComparer.Default.Equals(UnsafeAccessors.TargetOf(callee.Symbol), member))
                     continue;
                 var setAgain = member.MethodKind == MethodKind.Constructor ? SetAgain.With(callee.SetAgain, overwritten) : null;
                 yield return new Entry(new Callee(member, null, setAgain, callee.Given), kind with { Allowed = kind.Allowed | call.Told });

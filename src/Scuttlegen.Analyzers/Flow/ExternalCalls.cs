@@ -25,7 +25,7 @@ internal sealed class ExternalCalls(
         var kinds = flow?.Kinds ?? ApiFlows.None;
 
         var order = orders.OrderOfInputs(api, state);
-        loops.BeginCallbacks(order);
+        loops.BeginCallbacks(order, api.Member, operation.Syntax);
         RunCallbacks(api, state);
         loops.EndCallbacks(order);
         if (OrderKeys.IsSort(method) && run.Types.IsImmutable(method.ContainingType))

@@ -9,16 +9,16 @@ namespace Scuttlegen.Analyzers.Flow;
 internal sealed class LoopChecker(MemberRun run, SummaryBuilder output, Exits exits, OrderTracker orders)
 {
     /// <summary>The unordered sequences whose elements are being given to a delegate.</summary>
-    private readonly Stack<Taint> _enumerated = new();
+    private readonly Stack<UnorderedCall> _enumerated = new();
 
     /// <summary>What was put into collections, and whether each was made for its place there, so that it lies at no other.</summary>
     private readonly Dictionary<Node, bool> _placed = [];
 
     /// <summary>Until <see cref="EndCallbacks"/>, delegates are called in this order, if it is an undefined one.</summary>
-    public void BeginCallbacks(Taint? order)
+    public void BeginCallbacks(Taint? order, ISymbol api, SyntaxNode site)
     {
         if (order is not null)
-            _enumerated.Push(order);
+            _enumerated.Push(new UnorderedCall(order, api, site));
     }
 
     public void EndCallbacks(Taint? order)
@@ -34,7 +34,31 @@ internal sealed class LoopChecker(MemberRun run, SummaryBuilder output, Exits ex
         foreach (var loop in exits.UnorderedLoops())
             ReportLoop(loop);
         if (_enumerated.Count > 0)
-            orders.ReportUse(_enumerated.Peek(), operation is IInvocationOperation call ? call.TargetMethod : run.Member, operation.Syntax);
+            orders.ReportUse(_enumerated.Peek().Order, (operation as IInvocationOperation)?.TargetMethod ?? run.Member, operation.Syntax);
+    }
+
+    /// <summary>Notes that a call changes a counter or a struct in a variable, and may return its value.</summary>
+    public void NoteStepped(ISymbol? variable, IOperation step)
+    {
+        if (_enumerated.Count > 0 && variable is not null && FlowTypes.TypeOf(variable) is { IsValueType: true })
+            ReportCalls(variable, step, _ => UnorderedCall.HasUsedResult(step));
+    }
+
+    /// <summary>Notes a change of objects that all runs of a delegate may share, such as a queue of free seats.</summary>
+    public void NoteChangedInCallback(Value changed, SyntaxNode site, FlowState state)
+    {
+        if (_enumerated.Count == 0 || run.Bodies.ModelOf(site.SyntaxTree).GetOperation(site, run.Cancellation) is not { } change)
+            return;
+        if (UnorderedCall.VariableChangedBy(change) is not { } variable || state.Find(variable) is not { } held)
+            return;
+        foreach (var node in held.Nodes.Intersect(changed.Nodes).Where(static node => node.Kind == NodeKind.Fresh))
+            ReportCalls(variable, change, call => call.Reads(change, run.Types.IsKeyed(node.Type)));
+    }
+
+    private void ReportCalls(ISymbol variable, IOperation change, Func<UnorderedCall, bool> showsOrder)
+    {
+        foreach (var call in _enumerated.Where(call => call.Shares(variable, change)).Where(showsOrder))
+            orders.ReportUse(call.Order, call.Api, call.Site, isImplicit: true);
     }
 
     private void ReportLoop(UnorderedLoop loop, bool isDoubtful = false) =>
@@ -48,7 +72,11 @@ internal sealed class LoopChecker(MemberRun run, SummaryBuilder output, Exits ex
             && (!run.Updates.IsCommutative(target, source, whole) || (Operations.IsResultUsed(whole) && whole.Parent != lambda.Body
             && whole.Parent is not IReturnOperation { IsImplicit: true })))
         {
-            orders.ReportUse(_enumerated.Peek(), variable, whole.Syntax);
+            orders.ReportUse(_enumerated.Peek().Order, variable, whole.Syntax);
+        }
+        else if (_enumerated.Count > 0)
+        {
+            ReportCalls(variable, whole, call => call.Reads(whole, isKeyed: false));
         }
 
         foreach (var loop in exits.UnorderedLoops())

@@ -50,6 +50,7 @@ internal sealed class Mutations(MemberRun run, SummaryBuilder output, StaticAcce
         Value changed, ISymbol api, SyntaxNode site, FlowState state, bool commutes = false, Trace? rest = null, SyntaxNode? inner = null,
         bool isElement = false, IOperation? place = null)
     {
+        loops.NoteChangedInCallback(changed, site, state);
         foreach (var node in changed.Nodes)
         {
             switch (node.Kind)

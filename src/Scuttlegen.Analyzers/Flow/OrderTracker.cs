@@ -64,20 +64,22 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
     /// <summary>Notes that an order that is not defined shows.</summary>
     public void ReportUse(
         Taint order, ISymbol api, SyntaxNode site, Trace? rest = null, SyntaxNode? inner = null, bool isDoubtful = false,
-        bool isAdded = false)
+        bool isAdded = false, bool isImplicit = false)
     {
         isAdded |= rest?.IsAdded == true;
+        isImplicit |= rest?.Effect.IsImplicit == true;
         if (order.Root is { } root)
         {
             var given = order.Member is null ? objects.RootOf(root) : objects.RootOf(root).Step(order.Member);
-            output.ReportIf(given, EffectCategory.UnorderedEnumeration, api, inner ?? site, rest, isDoubtful: isDoubtful, isAdded: isAdded);
+            output.ReportIf(given, EffectCategory.UnorderedEnumeration, api, inner ?? site, rest, isDoubtful: isDoubtful, isAdded: isAdded,
+                isImplicit: isImplicit);
         }
-        else if (order.IsKept && inner is null && !isAdded)
+        else if (order.IsKept && inner is null && !isAdded && !isImplicit)
             output.Report(EffectCategory.UnorderedEnumeration, order.Api, order.Site, order.Rest, isDoubtful: isDoubtful,
                 target: order.Name);
         else
             output.Report(EffectCategory.UnorderedEnumeration, api, site, rest, inner: inner, isDoubtful: isDoubtful, target: order.Name,
-                isAdded: isAdded);
+                isAdded: isAdded, isImplicit: isImplicit);
     }
 
     /// <summary>Reports pairs that come in no defined order, if that order decides between two with equal keys.</summary>
@@ -90,6 +92,9 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
 
     public Taint? OrderOfInputs(ApiCall api, FlowState state)
     {
+        if (KeyFilters.OnlySearchesSecond(api.Method))
+            return OrderOf(api.ArgumentOf(0), api.PlaceOf(0), state);
+
         Taint? order = null;
         if (!api.IsStatic && api.Definition.MethodKind != MethodKind.Constructor)
         {
@@ -134,6 +139,13 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
         {
             if (!OrderKeys.IsTotal(api.Method, api.PlaceOf, FlowTypes.ElementTypeOf(returned), statics.InitializerOf))
                 Spread(order, api, result, state);
+            return result;
+        }
+
+        if (KeyFilters.HasUniqueKeys(api))
+        {
+            // If the order shows later, the finding stands at this call, where a released program may have suppressed it.
+            Spread(order.KeptAt(api.Operation.Syntax), api, result, state);
             return result;
         }
 
@@ -363,6 +375,8 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
         var isTotal = OrderKeys.IsTotal(api.Method, api.PlaceOf, FlowTypes.ElementTypeOf(type), statics.InitializerOf);
         if (!isTotal)
             output.Report(EffectCategory.UnstableSort, api.Member, api.Operation.Syntax);
+        else if (api.Method.Parameters is [{ Name: "keys" }, { Name: "items" }, ..])
+            output.Report(EffectCategory.UnstableSort, api.Member, api.Operation.Syntax, isImplicit: true);
         foreach (var node in sorted.Nodes)
         {
             if (isTotal)

@@ -174,7 +174,7 @@ internal sealed partial class SourceCalls(
                 .ToImmutableArray();
             var order = invocation.Order is { } enumerated
                 ? orders.OrderOf(ValueOf(enumerated, binding, state), binding.PlaceOf(enumerated), state) : null;
-            loops.BeginCallbacks(order);
+            loops.BeginCallbacks(order, target, operation.Syntax);
             var returned = Invoke(called, given, operation, state);
             loops.EndCallbacks(order);
             binding.Returned[invocation.Root] = binding.Returned.TryGetValue(invocation.Root, out var known) ? known.Or(returned)
@@ -199,6 +199,7 @@ internal sealed partial class SourceCalls(
             if (!SymbolEqualityComparer.Default.Equals(variable.ContainingSymbol, target) && Operations.IsResultUsed(operation)
                 && exits.UnorderedLoops().Any(loop => loop.IsOutside(variable)))
                 loops.NoteDraw(operation);
+            loops.NoteStepped(variable, operation);
             AssignBack(variable, Instantiate(shape, binding, variable.Name + "<", state), binding, state);
         }
 
@@ -254,6 +255,7 @@ internal sealed partial class SourceCalls(
                 if (exits.UnorderedLoops().Any(loop => loop.IsOutside(variable))
                     && (!condition.Commutes || Operations.IsResultUsed(binding.Operation)))
                     loops.NoteDraw(binding.Operation);
+                loops.NoteStepped(variable, binding.Operation);
                 break;
             case EffectCategory.InputMutation
                 when condition.Root is { IsItself: true, Root: INamedTypeSymbol { IsValueType: true } } && IsOwnCopy(binding):
@@ -262,6 +264,8 @@ internal sealed partial class SourceCalls(
                 orders.NoteBoxedText(null, NodesOf(condition.Root, binding, state), inner ?? binding.Operation.Syntax, rest, inner);
                 break;
             case EffectCategory.InputMutation:
+                if (condition.Root is { IsItself: true, Root: IParameterSymbol { RefKind: RefKind.Ref } counter })
+                    loops.NoteStepped(Operations.RootVariable(binding.PlaceOf(counter)), binding.Operation);
                 var changed = NodesOf(condition.Root, binding, state);
                 if (binding.Callee.Choice is not null && changed.Nodes is [{ Kind: NodeKind.Static }])
                     rest = rest.Uncertain();

@@ -48,9 +48,10 @@ internal sealed class SummaryBuilder(MemberRun run)
 
     public void Report(
         EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest = null, string advice = "", SyntaxNode? inner = null,
-        bool isDoubtful = false, string? target = null, SyntaxNode? madeInHelper = null, bool isUncertain = false, bool isAdded = false)
+        bool isDoubtful = false, string? target = null, SyntaxNode? madeInHelper = null, bool isUncertain = false, bool isAdded = false,
+        bool isImplicit = false)
     {
-        var trace = TraceTo(category, api, site, rest, advice, madeInHelper).To(target).Added(isAdded);
+        var trace = TraceTo(category, api, site, rest, advice, madeInHelper, isImplicit).To(target).Added(isAdded);
         trace = (isUncertain ? trace.Uncertain() : trace).Doubted(trace.IsDoubtful || isDoubtful);
         var place = inner ?? site;
         var key = (place, category, new Sym(trace.Effect.Group));
@@ -60,12 +61,12 @@ internal sealed class SummaryBuilder(MemberRun run)
 
     public void ReportIf(
         Node root, EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest, bool commutes = false, bool isDoubtful = false,
-        bool isAdded = false)
+        bool isAdded = false, bool isImplicit = false)
     {
         // Context, update and the like are the runtime's own, and change as it wants.
         if (root.Symbol is IParameterSymbol { Type: { } type } && FlowTypes.IsRuntimeContext(type))
             return;
-        var trace = TraceTo(category, api, site, rest, "").Added(isAdded);
+        var trace = TraceTo(category, api, site, rest, "", isImplicit: isImplicit).Added(isAdded);
         trace = trace.Doubted(trace.IsDoubtful || isDoubtful);
         var key = (root.Path!, site, category, new Sym(trace.Effect.Group), default(IdentityQuestion));
         if (!_conditions.TryGetValue(key, out var known) || trace.CompareTo(known.Trace) < 0)
@@ -75,7 +76,8 @@ internal sealed class SummaryBuilder(MemberRun run)
     }
 
     public Trace TraceTo(
-        EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest, string advice, SyntaxNode? madeInHelper = null)
+        EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest, string advice, SyntaxNode? madeInHelper = null,
+        bool isImplicit = false)
     {
         run.Budget.Spend(16);
         var used = api.OriginalDefinition;
@@ -88,7 +90,8 @@ internal sealed class SummaryBuilder(MemberRun run)
             _ => null,
         };
         return rest is null
-            ? new Trace(run.Member, new Effect(category, used, used, advice, site, name) { MadeInHelper = madeInHelper })
+            ? new Trace(
+                run.Member, new Effect(category, used, used, advice, site, name) { MadeInHelper = madeInHelper, IsImplicit = isImplicit })
             : new Trace(run.Member, rest);
     }
 

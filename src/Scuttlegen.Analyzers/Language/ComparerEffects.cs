@@ -12,12 +12,29 @@ internal static class ComparerEffects
     public static IEnumerable<LanguageEffect> Of(IOperation operation)
     {
         var (compared, api) = ComparedBy(operation);
+        var isImplicit = compared is null;
+        if (isImplicit && CalledWithoutComparer(operation) is { } method)
+        {
+            compared = ComparerOverloads.ComparedBy(method, operation.SemanticModel!.Compilation);
+            api = method.OriginalDefinition;
+        }
+
+        if (operation is IInvocationOperation call)
+            compared ??= ComparerOverloads.ComparedByStructure(call);
         if (compared is null || api is null || IsUnseen(operation))
             return [];
+        var effect = new LanguageEffect(EffectCategory.Culture, api, Advice: AdviceFor(compared, api)) { IsImplicit = isImplicit };
         if (compared is ITypeParameterSymbol parameter)
-            return [new LanguageEffect(EffectCategory.Culture, api, Advice: Ordinal, If: new TypeCondition(parameter, TypeUse.Compared))];
-        return CultureTypes.IsCompared(compared) ? [new LanguageEffect(EffectCategory.Culture, api, Advice: AdviceFor(compared))] : [];
+            return [effect with { If = new TypeCondition(parameter, TypeUse.Compared) }];
+        return CultureTypes.IsCompared(compared) ? [effect] : [];
     }
+
+    private static IMethodSymbol? CalledWithoutComparer(IOperation operation) => operation switch
+    {
+        IInvocationOperation call when !HasComparer(call.Arguments) => call.TargetMethod,
+        IObjectCreationOperation creation when !HasComparer(creation.Arguments) => creation.Constructor,
+        _ => null,
+    };
 
     /// <summary>Whether the order does not show: what is sorted is only counted, or compared with something else that is sorted in the
     /// same way.</summary>
@@ -44,8 +61,9 @@ internal static class ComparerEffects
         ? Unfrozen(((IInvocationOperation)inner!).Arguments[0].Value) : inner;
 
     // StringComparer compares text only.
-    private static string AdviceFor(ITypeSymbol compared) =>
-        compared.SpecialType == SpecialType.System_String ? Ordinal
+    private static string AdviceFor(ITypeSymbol compared, ISymbol api) =>
+        !ComparerOverloads.CanTakeComparer(api) ? "compare the texts with string.CompareOrdinal"
+        : compared is ITypeParameterSymbol or { SpecialType: SpecialType.System_String } ? Ordinal
         : compared is { SpecialType: SpecialType.System_Object } or { Name: "IComparable" }
             ? "compare strings with string.CompareOrdinal first"
         : $"pass SortOrder<{compared.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat)}>.Instance";
@@ -106,7 +124,7 @@ internal static class ComparerEffects
                 return built;
             case ("System.Collections.Immutable", "ImmutableSortedSet" or "ImmutableSortedDictionary", "Create" or "CreateRange" or "CreateBuilder" or "ToImmutableSortedSet" or "ToImmutableSortedDictionary")
                 when !(method.Parameters.Length > 0 && SortedKey(MemberUse.Strip(call.Arguments[0].Value)?.Type) is not null):
-                return KeyOf(method);
+                return ComparerOverloads.FreezesBuilder(method) ? null : KeyOf(method);
             default:
                 return null;
         }
@@ -128,7 +146,7 @@ internal static class ComparerEffects
 
     private static bool HasComparison(IInvocationOperation call) => call.Arguments.Any(static argument => argument.Parameter?.Type is { Name: "Comparison" or "TComparer" or "IComparable" } || argument.Parameter?.OriginalDefinition.Type is ITypeParameterSymbol { Name: "TComparer" or "TComparable" });
 
-    // A copy of a sorted collection keeps its comparer.
+    // ComparerOverloads reports the copy of a sorted collection.
     private static bool TakesSorted(System.Collections.Immutable.ImmutableArray<IArgumentOperation> arguments) => arguments.Any(static argument => SortedKey(MemberUse.Strip(argument.Value)?.Type) is not null);
 
     // ImmutableSortedSet<string>.Empty.WithComparer(StringComparer.Ordinal)

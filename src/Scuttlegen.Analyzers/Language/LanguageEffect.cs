@@ -14,6 +14,9 @@ internal readonly record struct LanguageEffect(
 {
     /// <inheritdoc cref="Trace.IsAdded"/>
     public bool IsAdded { get; init; }
+
+    /// <inheritdoc cref="Effect.IsImplicit"/>
+    public bool IsImplicit { get; init; }
 }
 
 /// <summary>A generic member's effect on a type parameter: it formats its values, or compares them by default.</summary>

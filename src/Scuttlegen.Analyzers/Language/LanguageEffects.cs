@@ -33,6 +33,7 @@ internal static class LanguageEffects
         // Writing to the console is reported as I/O. The line break that it writes adds nothing.
         EffectCategory.Environment =>
             operation is IInvocationOperation { Instance: IPropertyReferenceOperation { Property.ContainingType.Name: nameof(Console) } },
+        EffectCategory.InputOutput => IsOnNullLogger(operation),
         EffectCategory.Randomness => KeysGivenLater.IsMadeBy(operation),
         EffectCategory.Concurrency => FinishedTasks.IsAsked(operation),
         EffectCategory.RegexTimeout => RegexEffects.IsInfinite(operation),
@@ -40,9 +41,7 @@ internal static class LanguageEffects
         EffectCategory.Identity => IsFollowed(operation) || IdentityIdioms.IsHarmless(operation)
             || operation is IObjectCreationOperation { Type.Name: WeakTable } or ICollectionExpressionOperation { Type.Name: WeakTable },
         EffectCategory.Unsafe => HashUses.IsHashed(operation),
-        // Rounding to a whole number has not changed.
-        EffectCategory.RuntimeVersion => operation is IInvocationOperation { TargetMethod.Name: nameof(Math.Round) } rounding
-            && rounding.Arguments.Any(static argument => argument is { Parameter.Name: "digits", Value.ConstantValue.Value: 0 }),
+        EffectCategory.RuntimeVersion => operation is not null && NumberConversions.IsExact(operation),
         // With styles, the styles decide.
         EffectCategory.TimeZone => DateEffects.IsUtc(operation) || operation is IInvocationOperation { TargetMethod.Name: "Parse" or "TryParse" or "ParseExact" or "TryParseExact" } parsing && parsing.Arguments.Any(static argument => argument.Parameter?.Type.Name == "DateTimeStyles"),
         _ => false,
@@ -65,6 +64,17 @@ internal static class LanguageEffects
         EffectCategory.Unsafe => MemoryEffects.IsRentedForParts(operation),
         _ => false,
     };
+
+    private static bool IsOnNullLogger(IOperation? operation)
+    {
+        if (operation is not IInvocationOperation { TargetMethod.ContainingNamespace.Name: "Logging" } call)
+            return false;
+        var logger = MemberUse.Strip(call.Instance ?? call.Arguments.FirstOrDefault()?.Value);
+        if (logger is ILocalReferenceOperation local)
+            logger = MemberUse.Strip(Locals.OnlyValueOf(local));
+        return logger?.Type is { Name: "NullLogger" or "NullLoggerFactory", ContainingNamespace.Name: "Abstractions" }
+            || IsOnNullLogger(logger);
+    }
 
     // Of the ASCII letters, cultures only differ in the cases of 'i'.
     private static bool IsCaseOfPlainLetters(IOperation? operation) =>

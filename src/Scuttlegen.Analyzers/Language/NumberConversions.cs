@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -31,9 +30,27 @@ internal static class NumberConversions
         from condition in ConditionOn(risk.From, risk.To).Concat(ConditionOn(risk.To, risk.From)).DefaultIfEmpty()
         select new LanguageEffect(EffectCategory.RuntimeVersion, risk.To, name, AdviceFor(operation, risk.From, risk.To), condition);
 
-    /// <summary>Whether only browsers differ, for values out of range.</summary>
-    public static bool IsDoubtful(IOperation operation) =>
-        Risks(operation).ToList() is [_, ..] risks && risks.TrueForAll(static risk => KindOf(risk.To) == Kinds.Integer);
+    /// <summary>Whether only extreme values differ: whole numbers of over 15 digits, or in browsers, those out of range.</summary>
+    public static bool IsDoubtful(IOperation operation)
+    {
+        if (WholeOperandOf(operation) is not null)
+            return !UsesFloat(operation);
+        return Risks(operation).ToList() is [_, ..] risks && risks.TrueForAll(static risk => KindOf(risk.To) == Kinds.Integer);
+    }
+
+    /// <summary>Whether a rounding or a conversion gives the same whole number on every runtime.</summary>
+    public static bool IsExact(IOperation operation)
+    {
+        // .NET 10 keeps 7 digits of a float, and 15 of a double.
+        var limit = UsesFloat(operation) ? 1e7 : 1e15;
+        var digits = (operation as IInvocationOperation)?.Arguments.FirstOrDefault(static one => one.Parameter?.Name == "digits");
+        return digits switch
+        {
+            null => WholeOperandOf(operation) < limit,
+            { Value.ConstantValue.Value: int count } => count == 0 || WholeOperandOf(operation) * Math.Pow(10, count) < limit,
+            _ => false,
+        };
+    }
 
     /// <summary>Whether a generic helper's conversion differs with this type argument.</summary>
     public static bool Differs(ITypeSymbol argument, TypeUse use) =>
@@ -72,7 +89,8 @@ internal static class NumberConversions
     private static IEnumerable<(ITypeSymbol From, ITypeSymbol To)> Risks(IOperation operation) => operation switch
     {
         IConversionOperation { OperatorMethod: null, Conversion.IsImplicit: false } conversion when !IsSettled(conversion) =>
-            Risks(conversion.Operand.Type, conversion.Type, mayOverflow: !conversion.IsChecked && !IsClamped(conversion)),
+            Risks(conversion.Operand.Type, conversion.Type, mayOverflow: !conversion.IsChecked)
+                .Where(risk => !AlwaysFits(conversion, risk.To)),
         IForEachLoopOperation { LoopControlVariable: IVariableDeclaratorOperation variable, Syntax: ForEachStatementSyntax loop }
             when KindOf(variable.Symbol.Type) is not (Kinds.None or Kinds.Unknown) =>
             Risks(operation.SemanticModel.GetForEachStatementInfo(loop).ElementType, variable.Symbol.Type, mayOverflow: true),
@@ -117,25 +135,34 @@ internal static class NumberConversions
         _ => conversion.ConstantValue.HasValue,
     };
 
-    // (byte)Math.Clamp(x, 0, 255), also with Math.Round around it. NaN becomes 0 in a small integer on every runtime.
-    private static bool IsClamped(IConversionOperation conversion)
+    // NaN becomes 0 in a small integer on every runtime.
+    private static bool AlwaysFits(IConversionOperation conversion, ITypeSymbol target)
     {
-        var value = conversion.Operand;
-        while (value is IInvocationOperation { TargetMethod.Name: "Round" or "Floor" or "Ceiling" or "Truncate" } call && IsOfNumbers(call))
-            value = call.Arguments[0].Value;
-        return value is IInvocationOperation { TargetMethod.Name: "Clamp", Arguments: [{ Parameter.Ordinal: 0 }, var min, var max] } clamp
-            && IsOfNumbers(clamp) && conversion.Type is { } type && KindOf(type) == Kinds.SmallInteger && Fits(min) && Fits(max);
-
-        bool Fits(IArgumentOperation bound) => bound.Value.ConstantValue.Value is (float or double) and var constant
-            && Convert.ToDouble(constant, CultureInfo.InvariantCulture) is var limit
-            && limit >= Limit("MinValue") && limit <= Limit("MaxValue");
-
-        int Limit(string name) =>
-            Convert.ToInt32(((IFieldSymbol)Underlying(type).GetMembers(name)[0]).ConstantValue, CultureInfo.InvariantCulture);
+        if (KindOf(target) is not (Kinds.SmallInteger or Kinds.Integer))
+            return IsExact(conversion);
+        var range = RangeReader.RangeOf(conversion.Operand);
+        return range.Fits(target) && (KindOf(target) == Kinds.SmallInteger || !range.MayBeNaN);
     }
 
-    private static bool IsOfNumbers(IInvocationOperation call) => call.TargetMethod is { IsStatic: true, Parameters.Length: > 0 } method
-        && method.ContainingNamespace.FullName() == nameof(System);
+    /// <summary>If the operation rounds a whole number, or converts one to or from a decimal: how large the number can be.</summary>
+    private static double? WholeOperandOf(IOperation operation)
+    {
+        if (operation.Type is not { } type || KindOf(type) is not (Kinds.Binary or Kinds.Decimal) || type.Name == "Half")
+            return null;
+        return OperandOf(operation) is { } value && RangeReader.RangeOf(value) is { IsWhole: true } range ? range.Magnitude : null;
+    }
+
+    private static IOperation? OperandOf(IOperation operation) => operation switch
+    {
+        IConversionOperation conversion => conversion.Operand,
+        IObjectCreationOperation { Arguments: [var value] } => value.Value,
+        IInvocationOperation { TargetMethod.Name: "ToDecimal" or "ToDouble" or "ToSingle" or "Round" } call =>
+            call.Arguments.FirstOrDefault(static argument => argument.Parameter?.Ordinal == 0)?.Value,
+        _ => null,
+    };
+
+    private static bool UsesFloat(IOperation operation) => new[] { operation.Type, OperandOf(operation)?.Type }
+        .Any(static type => type is not null && Underlying(type).SpecialType == SpecialType.System_Single);
 
     private static Kinds KindOf(ITypeSymbol type) => Underlying(type) switch
     {

@@ -61,7 +61,8 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
     ];
 
     /// <inheritdoc/>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [.. Rules.Select(static rule => rule.SupportedDiagnostic)];
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+        [.. Rules.Select(static rule => rule.SupportedDiagnostic), DeterminismDescriptors.ImplicitEffect];
 
     /// <summary>The rule that reports a category of effects.</summary>
     internal static DiagnosticDescriptor RuleOf(EffectCategory category) => Rules.First(rule => rule.Category == category).SupportedDiagnostic;
@@ -84,6 +85,9 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
         });
     }
 
+    private static DiagnosticDescriptor DescriptorOf(EntryFinding found) =>
+        Rules.First(rule => rule.Category == found.Finding.Effect.Category).DescriptorOf(found);
+
     private static void Analyze(SymbolAnalysisContext context, CauseReport causes)
     {
         // A partial member is looked at once, where its body is.
@@ -101,6 +105,8 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
 
         // An editor that analyses one file shows only what is reported in it; a build sees them all.
         var isBuild = context.FilterTree is null;
+        if (isBuild && findings.Count > 1)
+            FollowOnFindings.RemoveFrom(findings, DescriptorOf, context);
         foreach (var rule in findings.Count == 0 ? [] : Rules)
         {
             var found = findings.FindAll(one => (one.Finding.Effect.Category & rule.Category) != 0 && rule.Concerns(one.Entry));

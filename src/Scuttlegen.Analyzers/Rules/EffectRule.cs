@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
@@ -17,6 +18,8 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     /// <summary>How many of the additional locations, the first ones, are uses to be mended. Without it, one is.</summary>
     private const string SinksProperty = "Sinks";
 
+    private const string RuleProperty = "Rule";
+
     public DiagnosticDescriptor SupportedDiagnostic { get; } = descriptor;
 
     /// <summary>
@@ -29,6 +32,10 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
 
     /// <summary>Whether the rule is about this entry point.</summary>
     public virtual bool Concerns(ISymbol entry) => true;
+
+    /// <summary>Whether a finding of SCUT1021 extends another rule than this one, so that the fixes of this one do not mend it.</summary>
+    public static bool ExtendsOtherThan(string id, Diagnostic diagnostic) =>
+        diagnostic.Properties.TryGetValue(RuleProperty, out var extended) && extended != id;
 
     /// <summary>The uses that a diagnostic stands for, but the first.</summary>
     public static IEnumerable<Location> FurtherSinksOf(Diagnostic diagnostic) =>
@@ -52,6 +59,12 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     public DiagnosticDescriptor DescriptorOf(EntryFinding found)
     {
         var rule = DescriptorOf(found.Finding.Trace);
+        if (found.Finding.Effect.IsImplicit)
+        {
+            var message = rule.MessageFormat.ToString(CultureInfo.InvariantCulture);
+            rule = Variant(DeterminismDescriptors.ImplicitEffect, _ => message, rule.DefaultSeverity);
+        }
+
         if (LoadsSystemData(found.Finding.Effect))
             rule = Variant(rule, static text => text.Replace("the machine's", "the operating system's data for a"), rule.DefaultSeverity);
         if (found.Kind.OnlyWarns && rule.DefaultSeverity == DiagnosticSeverity.Error)
@@ -60,7 +73,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     }
 
     /// <summary>Whether the code names its culture or time zone, so that the one which the machine is set to does not matter.</summary>
-    private static bool LoadsSystemData(Effect effect) => effect.Path.Split('→').Last().Trim()
+    private static bool LoadsSystemData(Effect effect) => effect.LastName
         is "new CultureInfo" or "new RegionInfo" or "CultureInfo.GetCultureInfo" or "CultureInfo.CreateSpecificCulture"
         or "CultureInfo.GetCultureInfoByIetfLanguageTag" or "CultureInfo.GetCultures" or "CompareInfo.GetCompareInfo"
         or "TimeZoneInfo.FindSystemTimeZoneById" or "TimeZoneInfo.TryFindSystemTimeZoneById" or "TimeZoneInfo.GetSystemTimeZones"
@@ -75,14 +88,14 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     /// line.
     /// </summary>
     public IEnumerable<Diagnostic> AtEntry(IEnumerable<EntryFinding> findings) => findings
-        .GroupBy(static found => found.Finding.Site)
+        .GroupBy(static found => (found.Finding.Site, found.Finding.Effect.IsImplicit))
         .Select(static behind => behind.OrderBy(static found => found.Finding.Trace).ToList())
         .GroupBy(static behind => (Sites.LocationOf(behind[0].Finding.Site).GetLineSpan().StartLinePosition.Line, behind[0].Finding.Path))
         .Select(same =>
         {
             var first = same.First()[0];
             var sinks = same.SelectMany(static behind => behind).Select(static found => found.Finding.Effect.Sink.GetLocation()).Distinct().ToList();
-            var properties = AddedEffects.Mark(same.SelectMany(static behind => behind));
+            var properties = PropertiesOf(first, same.SelectMany(static behind => behind));
             if (first.Finding.IsDirect && first.Kind.HasContext)
                 properties = properties.Add(DirectProperty, "");
             if (sinks.Count > 1)
@@ -111,7 +124,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
         var first = findings[0].Finding;
         // A helper has no context of its own.
         var instead = InsteadOf(findings[0], place.Equals(Sites.LocationOf(first.Site)) ? "" : ", passed in by the caller");
-        var properties = AddedEffects.Mark(findings);
+        var properties = PropertiesOf(findings[0], findings);
         if (repetitions.Count > 0)
         {
             instead += $"; the same holds for {repetitions.Count} more {(repetitions.Count == 1 ? "place" : "places")}";
@@ -135,6 +148,9 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
 
     /// <summary>The way out of an effect of which the table names none.</summary>
     private protected virtual string AdviceFor(Trace trace) => advice;
+
+    private ImmutableDictionary<string, string?> PropertiesOf(EntryFinding first, IEnumerable<EntryFinding> all) =>
+        first.Finding.Effect.IsImplicit ? AddedEffects.Mark(all).Add(RuleProperty, SupportedDiagnostic.Id) : AddedEffects.Mark(all);
 
     private string InsteadOf(EntryFinding found, string whence)
     {

@@ -190,6 +190,41 @@ public sealed class GeneratedCallTests
     }
 
     [Fact]
+    public async Task Decoding_overwrites_the_first_values_of_a_library()
+    {
+        const string library = """
+            public abstract class Happening
+            {
+                protected Happening() => At = DateTime.UtcNow;
+                public DateTime At { get; }
+                public Guid Id { get; private set; } = Guid.NewGuid();
+                public int Version { get; protected set; }
+            }
+            public abstract class Keyed<T> { public T? Key { get; init; } public DateTime At { get; protected set; } = DateTime.UtcNow; }
+            public abstract record Noted { public DateTime At { get; } = DateTime.UtcNow; }
+            public sealed class Line
+            {
+                public int Count { get; set; }
+                public Guid Id { get; private set; } = Guid.NewGuid();
+                public DateTime At { get; set; } = DateTime.UtcNow;
+            }
+            """;
+        const string source = """
+            [GossipAction(AllMembers = true)] public sealed partial class Done(int count) : Happening { public int Count { get; } = count; }
+            [GossipAction(AllMembers = true)] public sealed partial class Redone : Happening { public Redone() { _ = Version; } }
+            [GossipAction(AllMembers = true)] public sealed partial class Found : Keyed<int>;
+            [GossipAction(AllMembers = true)] public sealed partial record Seen(int Count) : Noted;
+            [GossipAction(AllMembers = true)] public sealed partial record Added(Line Line);
+            [GossipAction(AllMembers = true)] public sealed partial class Checked : Happening
+            {
+                public Checked() { if (At.Year > 2030) throw new InvalidOperationException(); } // SCUT1001
+            }
+            """;
+        using var folder = new LibraryFolder();
+        await CheckAsync(source, folder.Add(LibraryFolder.Library("Domain", library)));
+    }
+
+    [Fact]
     public Task The_default_of_one_member_does_not_depend_on_other_initializers() => CheckAsync("""
         public abstract record Stamped { public Guid Id { get; init; } = Guid.NewGuid(); }
         [GossipAction] public sealed partial record Tagged(int Row) : Stamped

@@ -113,7 +113,7 @@ public sealed class RuleTable
     [
         "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
-        RuleIds.ReplacedTransport,
+        RuleIds.ReplacedTransport, RuleIds.ImplicitEffect,
         RuleIds.CountedId, RuleIds.ActionIndex,
     ];
 
