@@ -45,7 +45,7 @@ internal sealed class SetAgain : IEquatable<SetAgain>
             : [];
 
     private static bool MayBeAskedFor(ISymbol member, IObjectCreationOperation creation) => member.Locations is [{ IsInMetadata: true }]
-        || (IsPlace(member) && Bodies.AsksInitially(member.OriginalDefinition, creation.Type, CancellationToken.None));
+        || (IsPlaceIn(creation.Type, member) && Bodies.AsksInitially(member.OriginalDefinition, creation.Type, CancellationToken.None));
 
     /// <summary>
     /// The assignments to members of the new object that follow at once: <c>var item = new Item(); item.Id = action.Id;</c>.
@@ -203,6 +203,11 @@ internal sealed class SetAgain : IEquatable<SetAgain>
     private static bool IsPlace(ISymbol member) =>
         member is IFieldSymbol
         || (member is IPropertySymbol { IsVirtual: false, IsOverride: false } property && IsAutomatic(property));
+
+    // A virtual property only holds its value, too, unless the class of the new object overrides it.
+    private static bool IsPlaceIn(ITypeSymbol? made, ISymbol member) => member is IPropertySymbol { IsVirtual: true } property
+        ? IsAutomatic(property) && !Subtypes.Bases(made).SelectMany(type => type.GetMembers(member.Name)).Any(static one => one.IsOverride)
+        : IsPlace(member);
 
     private static bool IsAutomatic(IPropertySymbol property) => AutoProperties.IsAuto(property) || PlainData.IsAutomatic(property);
 

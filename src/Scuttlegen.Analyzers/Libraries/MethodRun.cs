@@ -12,7 +12,7 @@ internal sealed class MethodRun(Exploration exploration, LibraryMethod method, I
     private readonly Instructions _instructions = new(exploration, method, member, body);
     private readonly Dictionary<int, Block> _blocks = [];
     private readonly SortedSet<int> _pending = [];
-    private readonly FirstValues? _firstValues = member.Name == ".ctor" ? new(method.Type.Library.Tokens, body) : null;
+    private readonly FirstValues? _firstValues = member.Name == ".ctor" ? new(exploration.Linker, method.Type.Library.Tokens, body) : null;
 
     /// <summary>Runs the instructions from <paramref name="start"/> up to, but without, <paramref name="end"/>.</summary>
     /// <param name="arguments">The receiver first.</param>

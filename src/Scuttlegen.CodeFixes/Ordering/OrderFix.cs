@@ -27,7 +27,7 @@ public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration, RuleIds.I
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
-        var sources = UnorderedSource.Of(sink, model, cancellation).ToList();
+        var sources = UnorderedSource.Of(InputOfNewCollection(sink) ?? sink, model, cancellation).ToList();
         if (sources.Count == 0 || !sources.All(source => IsTotallyOrdered(source.Key)))
             yield break;
         if (sources.All(source => source.CanBeSequence(model, cancellation)))
@@ -42,6 +42,15 @@ public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration, RuleIds.I
             yield return new Offer($"Make '{declared.Name}' {Article(change.TypeName)} '{change.TypeName}'", SortedKey, change.Edits)
                 { MustCompile = [declared.Name] };
         }
+    }
+
+    /// <summary>In <c>tags.ToDictionary(tag => count++)</c>, the tags need an order. In a loop over that map, the map does.</summary>
+    private static ExpressionSyntax? InputOfNewCollection(SyntaxNode sink)
+    {
+        if (sink is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access, ArgumentList.Arguments.Count: > 0 })
+            return null;
+        var makesMap = access.Name.Identifier.ValueText is "ToDictionary" or "ToImmutableDictionary" or "ToFrozenDictionary";
+        return makesMap && sink.Parent is not (CommonForEachStatementSyntax or SpreadElementSyntax) ? access.Expression : null;
     }
 
     /// <summary>Whether equal under the order means the same for everyone: text inside tuples, for example, is compared by a culture.</summary>

@@ -201,6 +201,7 @@ public sealed class GeneratedCallTests
                 public int Version { get; protected set; }
             }
             public abstract class Keyed<T> { public T? Key { get; init; } public DateTime At { get; protected set; } = DateTime.UtcNow; }
+            public abstract class Sent(Guid id) { protected Sent() : this(Guid.NewGuid()) { } public Guid Id { get; } = id; }
             public abstract record Noted { public DateTime At { get; } = DateTime.UtcNow; }
             public sealed class Line
             {
@@ -213,6 +214,9 @@ public sealed class GeneratedCallTests
             [GossipAction(AllMembers = true)] public sealed partial class Done(int count) : Happening { public int Count { get; } = count; }
             [GossipAction(AllMembers = true)] public sealed partial class Redone : Happening { public Redone() { _ = Version; } }
             [GossipAction(AllMembers = true)] public sealed partial class Found : Keyed<int>;
+            [GossipAction(AllMembers = true)] public sealed partial class Mailed : Sent;
+            public abstract class Entity { public virtual Guid Id { get; init; } = Guid.NewGuid(); }
+            [GossipAction(AllMembers = true)] public sealed partial class Saved : Entity;
             [GossipAction(AllMembers = true)] public sealed partial record Seen(int Count) : Noted;
             [GossipAction(AllMembers = true)] public sealed partial record Added(Line Line);
             [GossipAction(AllMembers = true)] public sealed partial class Checked : Happening
