@@ -51,6 +51,7 @@ internal sealed class Mutations(MemberRun run, SummaryBuilder output, StaticAcce
         bool isElement = false, IOperation? place = null)
     {
         NoteChange(changed);
+        loops.NoteChangedInCallback(changed, site, state);
         foreach (var node in changed.Nodes)
         {
             switch (node.Kind)

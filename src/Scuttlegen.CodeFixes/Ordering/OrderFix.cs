@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Analyzers;
+using Scuttlegen.Analyzers.Rules;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -13,7 +14,7 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(OrderFix))]
 [Shared]
-public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration)
+public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration, RuleIds.ImplicitEffect)
 {
     /// <summary>Sorts where it is enumerated.</summary>
     internal const string OrderKey = "Scuttlegen.OrderFirst";
@@ -21,9 +22,12 @@ public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration)
     /// <summary>Changes the declaration.</summary>
     internal const string SortedKey = "Scuttlegen.MakeSorted";
 
+    private protected override bool Concerns(Diagnostic diagnostic) =>
+        !EffectRule.ExtendsOtherThan(RuleIds.UnorderedEnumeration, diagnostic);
+
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
-        var sources = UnorderedSource.Of(sink, model, cancellation).ToList();
+        var sources = UnorderedSource.Of(InputOfNewCollection(sink) ?? sink, model, cancellation).ToList();
         if (sources.Count == 0 || !sources.All(source => IsTotallyOrdered(source.Key)))
             yield break;
         if (sources.All(source => source.CanBeSequence(model, cancellation)))
@@ -38,6 +42,15 @@ public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration)
             yield return new Offer($"Make '{declared.Name}' {Article(change.TypeName)} '{change.TypeName}'", SortedKey, change.Edits)
                 { MustCompile = [declared.Name] };
         }
+    }
+
+    /// <summary>In <c>tags.ToDictionary(tag => count++)</c>, the tags need an order. In a loop over that map, the map does.</summary>
+    private static ExpressionSyntax? InputOfNewCollection(SyntaxNode sink)
+    {
+        if (sink is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access, ArgumentList.Arguments.Count: > 0 })
+            return null;
+        var makesMap = access.Name.Identifier.ValueText is "ToDictionary" or "ToImmutableDictionary" or "ToFrozenDictionary";
+        return makesMap && sink.Parent is not (CommonForEachStatementSyntax or SpreadElementSyntax) ? access.Expression : null;
     }
 
     /// <summary>Whether equal under the order means the same for everyone: text inside tuples, for example, is compared by a culture.</summary>

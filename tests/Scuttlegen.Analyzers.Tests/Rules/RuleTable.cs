@@ -113,8 +113,8 @@ public sealed class RuleTable
     [
         "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
-        RuleIds.ReplacedTransport,
         RuleIds.CountedId, RuleIds.ActionIndex, RuleIds.UnreadMutation, RuleIds.ForeignMutableState,
+        RuleIds.ReplacedTransport, RuleIds.ImplicitEffect,
     ];
 
     /// <summary>These choose the severity of each finding, so no level or preset names them.</summary>
