@@ -21,7 +21,7 @@ internal sealed class ConstructorChoice(DataMembers data)
 
     public Fault ExplainNone()
     {
-        var wayOut = $"give '{_type.Name}' a public constructor without parameters";
+        var wayOut = $"give '{_type.Name}' a public constructor {AdviseParameters()}";
         if (ChooseAmong([.. Candidates]) is not null && FindSharedInstance() is { } shared)
         {
             return new(
@@ -53,6 +53,15 @@ internal sealed class ConstructorChoice(DataMembers data)
         // If a member with a private setter is appended, the constructor stays the same, and so does the order of the others.
         var deciding = _isBasic ? data.Members.Where(data.IsVisible) : longest!.Parameters.Select(parameter => data.Match(parameter)!);
         return deciding.All(data.CanSet) ? parameterless : longest;
+    }
+
+    // A class of another project that only inherits its members is accepted if its constructor takes them.
+    private string AdviseParameters()
+    {
+        var members = data.Members.FindAll(data.IsVisible);
+        var inheritsAll = members.Count > 0 && !members.Exists(member => IsSame(member.ContainingType));
+        var parameters = members.Select(static member => $"{TypeNames.Short(DataMembers.TypeOf(member))} {member.Name}");
+        return inheritsAll && !data.View.IsOwn(_type) ? $"({string.Join(", ", parameters)}) as its only one" : "without parameters";
     }
 
     private IPropertySymbol? FindComputed(IParameterSymbol parameter) => SourceView.HierarchyOf(_type)

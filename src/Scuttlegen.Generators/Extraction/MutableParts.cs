@@ -17,7 +17,9 @@ internal static class MutableParts
     private static bool MayChange(ITypeSymbol type, LayoutExtractor layout)
     {
         if (type is not INamedTypeSymbol named) return true;
-        if (TypeNames.Assembly(type).IsPlatform) return ActionCollections.Find(named)?.Class is not null;
+
+        // A read-only interface holds an array, which 'items as T[] ?? items.ToArray()' exposes.
+        if (TypeNames.Assembly(type).IsPlatform) return named.TypeKind == TypeKind.Interface || ActionCollections.Find(named) is not null;
         if (type.TypeKind == TypeKind.Enum || TypeNames.IsOfScuttlegen(type)) return false;
 
         // Unions, nested actions and types with codecs have no shape. The cases of a union are listed by themselves.

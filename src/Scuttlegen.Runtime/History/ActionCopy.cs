@@ -17,8 +17,8 @@ internal sealed class ActionCopy(object logged, Func<object> copy)
 
     public object Logged => logged;
 
-    /// <summary>It is made on first use, because many readers need only the stamp.</summary>
-    public object Value => field ??= copy();
+    /// <summary>It is checked at each use, because several readers may hold one update. Many readers need only the stamp.</summary>
+    public object Value => copy();
 
     /// <summary>The value to pass as the <see cref="Update.Action"/> of an entry.</summary>
     public static object? Of<TState>(ReplayTable<TState> table, in LogEntry entry)

@@ -24,7 +24,7 @@ public sealed class ActionCopyTests
             var first = log[0];
             var areEqual = $"{Equals(first.Action, log[0].Action)} {Equals(log[1].Action, log[1].Action)}";
             foreach (var part in log.SelectMany(update => update.GetParts())) ((Act)part.Action!).Value{{number}} = 0;
-            var again = $"{((Act)log[0].Action!).Value{{number}}} {((Act)log[1].GetParts()[1].Action!).Value{{number}}} {first == log[0]}";
+            var again = $"{((Act)first.Action!).Value{{number}}} {((Act)log[1].GetParts()[1].Action!).Value{{number}}} {first == log[0]}";
             return $"{areEqual}; {again}; {log.WithStates().Last().Item2.Sum}";
             """));
 
@@ -44,10 +44,12 @@ public sealed class ActionCopyTests
             return $"{store.State.Sum} {((Act)store.History[0].Action!).Value.Amount}";
             """));
 
-    [Fact]
-    public async Task An_immutable_action_is_not_copied() => Assert.Equal(
-        "False",
-        await RunAsync("(DateTime, ImmutableHashSet<int>)", "default", ".Item2.Count", "return $\"{TheStore.Copies}\";"));
+    [Theory]
+    [InlineData("ImmutableHashSet", "False")]
+    [InlineData("IReadOnlyList", "True")]
+    public async Task Only_an_action_that_can_be_changed_is_copied(string collection, string isCopied) => Assert.Equal(
+        isCopied,
+        await RunAsync($"(DateTime, {collection}<int>)", "default", ".Item2.Count", "return $\"{TheStore.Copies}\";"));
 
     private static async Task<string> RunAsync(string type, string value, string number, string body)
     {

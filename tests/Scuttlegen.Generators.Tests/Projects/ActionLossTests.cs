@@ -76,6 +76,14 @@ public sealed class ActionLossTests
     }
 
     [Fact]
+    public async Task An_id_with_another_name_for_its_value_is_told_which_constructor_fits()
+    {
+        var build = await TwoProjects.Build(
+            Domain + "public sealed class SeatId(int id) : TypedId(id);", "[GossipAction] public sealed partial record Act(SeatId Seat);");
+        Assert.Contains(build.Findings, static found => found.GetMessage(null).Contains("(int Value)", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task The_advice_for_a_private_list_gives_a_type_that_is_sent()
     {
         const string Advice = "public IEnumerable<string> Items { get; }";
