@@ -49,7 +49,7 @@ internal static class FollowOnFindings
         var category => OfObjects.HasFlag(category) && UsesResultOf(trace.Effect, cause.Effect),
     };
 
-    // Dice.Next() draws, and Log.LogError(…) does I/O. That the object is in a static adds nothing.
+    // Dice.Next() draws, and a logger does I/O. That the object is in a static adds nothing.
     private static bool HoldsObjectOf(Effect access, Effect use)
     {
         if (use.Category is not (EffectCategory.Clock or EffectCategory.Randomness or EffectCategory.InputOutput))
