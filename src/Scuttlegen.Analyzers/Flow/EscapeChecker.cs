@@ -39,7 +39,9 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
     {
         if (!run.Context.Entries.IsReducer((IMethodSymbol)run.Member))
             return;
-        foreach (var node in state.Reach(returned))
+        var reached = state.Reach(returned);
+        var strays = StrayObjects.Among(reached, state, run);
+        foreach (var node in reached)
         {
             if (state.TaintOf(node) is { Root: null, IsEmpty: false } order)
             {
@@ -67,7 +69,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
                     && run.Context.Statics.IsKeptInside(member, run.Cancellation);
                 var stored = member is not null && _storedAt.TryGetValue((node, Slots.KeyOf(member)), out var site) ? site : null;
                 if (declared is not null && (stored is not null || !IsStoredByOtherReducer(node, value)))
-                    NoteEscape(declared, value, isKept, stored, PlaceIn(member));
+                    NoteEscape(declared, value, isKept, stored, PlaceIn(member), strays.Contains(node));
                 if (declared is not null && !node.IsFolded && (stored ?? node.Site) is { } place)
                     NoteKeptPart(declared, member, value, place);
             }
@@ -131,7 +133,8 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
     /// <param name="isKept">Whether nobody gets to that through the member.</param>
     /// <param name="stored">Where it was put there.</param>
     /// <param name="place">The member, as a message names it.</param>
-    private void NoteEscape(ITypeSymbol declared, Value value, bool isKept, SyntaxNode? stored, string place)
+    /// <param name="isStray">Whether the object with that member is one of the <see cref="StrayObjects"/>.</param>
+    private void NoteEscape(ITypeSymbol declared, Value value, bool isKept, SyntaxNode? stored, string place, bool isStray)
     {
         foreach (var callback in value.Callbacks)
         {
@@ -157,7 +160,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
             {
                 output.Report(EffectCategory.EscapingMutable, type, stored ?? made,
                     advice: run.Bodies.IsOurs(type) ? "make its members init-only"
-                        : MutableTypes.FindIn(type) is var (_, instead) ? $"use {instead}" : "", isDoubtful: node.IsFolded,
+                        : MutableTypes.FindIn(type) is var (_, instead) ? $"use {instead}" : "", isDoubtful: node.IsFolded || isStray,
                     target: NameOf(type), madeInHelper: node.MadeInHelper);
             }
         }

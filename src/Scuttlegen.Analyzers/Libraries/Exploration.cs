@@ -187,7 +187,8 @@ internal sealed class Exploration
             .Select(target => Call(target, [receiver with { Type = isKnown ? type : target.Owner }, .. arguments.Skip(1)], false, caller))
             .Where(static outcome => outcome.Result is not null).ToList();
         _dispatching.Remove((slot, type));
-        return AnyOf(outcomes, slot) ?? (isListed ? null : Outcome.Undecided(slot.Title, IlValue.Of(slot.Returns)));
+        var joined = AnyOf(outcomes, slot)?.Map(chain => chain with { OpenTypes = chain.OpenTypes.Add(type.Name) });
+        return joined ?? (isListed ? null : Outcome.Undecided(slot.Title, IlValue.Of(slot.Returns)));
     }
 
     /// <summary>Joins the outcomes of the classes that may answer a call. An effect is certain if each of them has it.</summary>

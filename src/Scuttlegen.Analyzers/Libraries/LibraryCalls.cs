@@ -29,11 +29,20 @@ internal sealed class LibraryCalls
     private readonly Answers _answers;
     private readonly ConcurrentDictionary<ISymbol, bool> _hashed = new(SymbolEqualityComparer.Default);
 
+    // The names of the interfaces that this project implements, such as a library's IClock.
+    private readonly Lazy<HashSet<string>> _implemented;
+
     public LibraryCalls(Compilation compilation, AnalyzerOptions? options)
     {
         (_compilation, _files, _tables) = (compilation, new LibraryFiles(compilation, options), new Tables(AllowList.TableFor(options)));
         _answers = new Answers(_files, _tables);
         Objects = new(compilation, _files, _tables);
+        _implemented = new(() =>
+        [
+            .. State.StateTypes.TypesIn(compilation.Assembly.GlobalNamespace)
+                .SelectMany(static type => type.Interfaces)
+                .Select(static type => Symbols.TypeOf(type).Name),
+        ]);
     }
 
     /// <summary>What the code does with the objects that it is given.</summary>
@@ -107,7 +116,8 @@ internal sealed class LibraryCalls
                 ? (isInvariant ? "it does not use the given culture there, so "
                     : "pass CultureInfo.InvariantCulture if an overload takes a culture, or ") + "call it before Dispatch"
                 : "";
-            return new Effect(isCertain ? chain.Category : EffectCategory.UnverifiedCall, api, api, advice, site, name)
+            var mayBeReplaced = isCertain && chain.OpenTypes.Any(type => _implemented.Value.Contains(type));
+            return new Effect(isCertain ? chain.Category : EffectCategory.UnverifiedCall, api, api, advice, site, name, mayBeReplaced)
             {
                 Inside = string.Concat(names.Select(static one => " → " + one)),
                 IsOnlyChange = isOnlyChange,

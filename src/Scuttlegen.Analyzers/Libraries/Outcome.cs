@@ -18,6 +18,9 @@ internal sealed record Chain(EffectCategory Category, string Name, bool IsDoubtf
     /// </summary>
     public ImmutableHashSet<string>? StoredIn { get; init; }
 
+    /// <summary>The types for which the chain assumes a class of the libraries. The application may pass a class of its own.</summary>
+    public ImmutableHashSet<string> OpenTypes { get; init; } = [];
+
     public IEnumerable<string> Names
     {
         get
@@ -30,16 +33,20 @@ internal sealed record Chain(EffectCategory Category, string Name, bool IsDoubtf
     public Chain Doubted() => IsDoubtful ? this : this with { IsDoubtful = true };
 
     /// <summary>The same chain, reached from another member. Overloads that call each other are named once.</summary>
-    public Chain From(string caller) => caller == Name ? this : new Chain(Category, caller, IsDoubtful, this) { StoredIn = StoredIn };
+    public Chain From(string caller) =>
+        caller == Name ? this : new Chain(Category, caller, IsDoubtful, this) { StoredIn = StoredIn, OpenTypes = OpenTypes };
 
     /// <summary>The better one of two chains of a category, which then stands for both.</summary>
     public Chain Or(Chain other)
     {
         var better = other.IsBetterThan(this) ? other : this;
+        if (IsDoubtful == other.IsDoubtful && !OpenTypes.SetEquals(other.OpenTypes))
+            better = better with { OpenTypes = OpenTypes.Intersect(other.OpenTypes) };
         return better.StoredIn is null ? better : better with { StoredIn = other.StoredIn is { } more ? StoredIn?.Union(more) : null };
     }
 
-    private bool IsBetterThan(Chain other) => IsDoubtful == other.IsDoubtful ? Length < other.Length : other.IsDoubtful;
+    private bool IsBetterThan(Chain other) =>
+        (IsDoubtful, !OpenTypes.IsEmpty, Length).CompareTo((other.IsDoubtful, !other.OpenTypes.IsEmpty, other.Length)) < 0;
 }
 
 /// <summary>What running a method of a library comes to.</summary>

@@ -192,6 +192,53 @@ public sealed class LibraryChangeTests
         Assert.Empty(await Analysis.RunAsync(program));
     }
 
+    [Fact]
+    public async Task Dice_of_the_application_get_no_warning()
+    {
+        const string game = """
+            public interface IDie { int Roll(); }
+            public interface IClock { int Day(); }
+            public sealed class RandomDie : IDie { public int Roll() => Random.Shared.Next(6); }
+            public sealed class Clock : IClock { public int Day() => DateTime.UtcNow.Day; }
+            public abstract record Event;
+            public record Rolled(int Eyes) : Event;
+            public class Setup
+            {
+                private IDie[] _dice = [];
+                public Setup With(IDie[] dice) { _dice = dice; return this; }
+                public Game Build() => new(_dice);
+            }
+            public sealed class Game(IDie[] dice)
+            {
+                public IReadOnlyList<Event> Events { get; } = [];
+                public static Game Of(IDie[] dice) => new(dice);
+                public static int DayOf(IClock[] clocks) => clocks[0].Day();
+                public int Roll() => dice[0].Roll();
+                public int Cheat() => dice[0].Roll() + Noise();
+                private static int Noise() => Draw();
+                private static int Draw() => Random.Shared.Next(6);
+            }
+            """;
+        const string source = """
+            using System.Collections.Immutable;
+            public sealed record S(int N, ImmutableList<Rolled> Events, IReadOnlyList<IDie> Dice);
+            public sealed class Die : IDie { public int Eyes { get; private set; } public int Roll() => ++Eyes; }
+            public static class Rules
+            {
+                [Reducer] public static S A(S s, Bumped a) => s with { N = Game.Of([new Die()]).Roll() };
+                [Reducer] public static S B(S s, Bumped a) =>
+                    s with { Events = s.Events.AddRange(new Setup().With([new Die()]).Build().Events.OfType<Rolled>()) };
+                [Reducer] public static S C(S s, Bumped a) => s with { N = Game.Of([new Die()]).Cheat() }; // SCUT1002
+                [Reducer] public static S D(S s, Bumped a) => s with { N = Game.DayOf([new Clock()]) }; // SCUT1001
+                [Reducer] public static S E(S s, Bumped a) => s with { Dice = ImmutableList.Create<IDie>(new Die()) }; // SCUT2005
+            }
+            """;
+        using var folder = new LibraryFolder();
+        var program = Compile(source, folder.Add(LibraryFolder.Library("Domain", game)));
+        var found = await Analysis.BuildAsync(program);
+        Analysis.AssertMarked(source, [.. found.Where(static one => one.Severity > DiagnosticSeverity.Info)]);
+    }
+
     private static CSharpCompilation Compile(string source, MetadataReference library) =>
         Programs.Compile(("Test.cs", source)).AddReferences(library);
 
