@@ -21,7 +21,7 @@ public sealed class CuttingTests
         room[2].Disconnect();
         var late = away.Dispatch(new Booked(2, "Cy"));
         List<OwnVerdict> verdicts = [];
-        away.Driver.Use(replica => Subscribe(replica.Order!.OwnVerdicts));
+        away.Driver.Access.Read(replica => Subscribe(replica.Order!.OwnVerdicts));
         await using (var first = await TheatreStore.OpenAsync(room.Join(Room.Server, disk), Cancel))
         {
             await Room.ConfirmedAsync(2, first);
@@ -34,7 +34,7 @@ public sealed class CuttingTests
         await Room.ConfirmedAsync(1, server, away, relay);
         Assert.Equal("1: Ann #1, 2: Cy #2", away.ConfirmedState.Hall.ToString());
         var guards = verdicts.Select(static item => (item.Update.Stamp, item.Rejection?.Decision.Cause?.DecidedBy)).Order();
-        Assert.Equal([(accepted, null), (rejected, "TheatreRules.IsFree"), (late, null)], away.Driver.Use(_ => guards.ToList()));
+        Assert.Equal([(accepted, null), (rejected, "TheatreRules.IsFree"), (late, null)], away.Driver.Access.Read(_ => guards.ToList()));
 
         bool Subscribe(OwnVerdicts own)
         {
@@ -84,7 +84,7 @@ public sealed class CuttingTests
         var options = room.Join(2, isAuthority: true);
         await using var successor = await TheatreStore.OpenAsync(o => options(o) with { KeepsHistory = true }, Cancel);
         await using var forger = await TheatreStore.OpenAsync(room.Join(3), Cancel);
-        forger.Driver.Use(static replica =>
+        forger.Driver.Access.Read(static replica =>
         {
             // An empty chain in a later term than any real one.
             var end = replica.Order!.Chain.End;

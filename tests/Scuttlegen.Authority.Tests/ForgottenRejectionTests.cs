@@ -21,9 +21,9 @@ public sealed class ForgottenRejectionTests
         await BookAndEraseAsync(server, seat: 3);
         Assert.NotNull(await server.Sync.WhenConfirmedAsync(taken, Cancel));
 
-        await Eventually.Holds(() => device.Driver.Use(static replica => replica.Cut?.Record.Number) == 2);
+        await Eventually.Holds(() => device.Driver.Access.Read(static replica => replica.Cut?.Record.Number) == 2);
         await BookAndEraseAsync(device, seat: 4);
-        Assert.Empty(server.Driver.Use(static replica => replica.Order!.Start.Covered.Rejections));
+        Assert.Empty(server.Driver.Access.Read(static replica => replica.Order!.Start.Covered.Rejections));
         Assert.NotNull(await device.Sync.WhenConfirmedAsync(taken, Cancel));
 
         async Task BookAndEraseAsync(TheatreStore author, int seat)

@@ -58,6 +58,6 @@ public sealed class ModuleOrderTests : IDisposable
             $"{OfAuthority} CheckpointMaker PageServer StateSaver Probation LayoutWatch WaitSaver PatchSaver {AuthorityEnd}", List(store));
     }
 
-    private static string List(Store<Theatre> store) => store.Driver.Use(static replica =>
+    private static string List(Store<Theatre> store) => store.Driver.Access.Read(static replica =>
         string.Join(' ', replica.Context.Modules.Select(static module => module.GetType().Name.Split('`')[0])));
 }

@@ -62,7 +62,7 @@ public sealed class RefoldingTests : IDisposable
         server.Dispatch(new Booked(1, "Ann"));
         await Eventually.Holds(() => IsWritten(generation: 0));
 
-        server.Driver.Use(static replica => replica.Context.Modules.OfType<StateSaver<Theatre>>().Single().FewestUpdates = 2);
+        server.Driver.Access.Read(static replica => replica.Context.Modules.OfType<StateSaver<Theatre>>().Single().FewestUpdates = 2);
         server.Dispatch(new Booked(2, "Bob"));
         await Eventually.Holds(() => IsWritten(generation: 1));
 

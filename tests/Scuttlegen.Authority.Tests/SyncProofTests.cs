@@ -75,7 +75,7 @@ public sealed class SyncProofTests
 
         Assert.Equal(("", "y/x"), (predicted, await seen));
 
-        long CountPulls() => phone.Driver.Use(static replica => replica.Parts.Gossip.PullsStarted);
+        long CountPulls() => phone.Driver.Access.Read(static replica => replica.Parts.Gossip.PullsStarted);
 
         async Task<string> ReadWhenUpToDateAsync()
         {

@@ -145,7 +145,7 @@ public sealed class UpdateSubscriptionTests
 
         Assert.Equal((2, modules), (events.OfType<SubscriberThrew>().Count(), CountModules()));
 
-        int CountModules() => ann.Driver.Use(static replica => replica.Context.Modules.Count);
+        int CountModules() => ann.Driver.Access.Read(static replica => replica.Context.Modules.Count);
     }
 
     [Fact]

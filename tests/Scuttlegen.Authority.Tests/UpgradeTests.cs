@@ -107,8 +107,8 @@ public sealed class UpgradeTests : IAsyncDisposable
         await using var server = await TheatreStore.OpenAsync(o => options(o) with { TimeProvider = clock }, Cancel);
 
         // The first turn after the opening ends the wait, if it is over.
-        await server.Driver.TakeTurnAsync();
-        await server.Driver.TakeTurnAsync();
+        await server.Driver.WhenStoredAsync(CancellationToken.None);
+        await server.Driver.WhenStoredAsync(CancellationToken.None);
         await Room.ConfirmedAsync(decided, server);
         Assert.Equal(seats, server.ConfirmedState.Hall.ToString());
     }

@@ -17,6 +17,7 @@ export const showPeers = latest(async (done, select) => {
         notice,
     );
     const { statistics } = answer;
+    const waits = Object.entries(answer.waits).map(([what, seconds]) => [what, count(seconds, 'second')]);
     const sections = [
         ...answer.problems.map(problem => element('p', { class: 'note idle' }, problem)),
         answer.divergence && section('Different states', divergence(answer, select)),
@@ -62,6 +63,7 @@ export const showPeers = latest(async (done, select) => {
                 'Waiting until they are admitted': count(statistics.batchesWaiting, 'batch', 'batches'),
             }),
         ),
+        waits.length > 0 && section('The store waits for', list(Object.fromEntries(waits))),
         section(
             'Since the store was opened',
             list({

@@ -57,8 +57,16 @@ internal sealed partial class StoreInspector
         }
 
         json.WriteEndArray();
+        WriteWaits(json);
         WriteStatistics(json, _health.Statistics);
         WriteProblems(json, _health.Health);
+    }
+
+    private void WriteWaits(Utf8JsonWriter json)
+    {
+        json.WriteStartObject("waits");
+        foreach (var (what, time) in _store.GetWaits()) json.WriteNumber(what, (long)time.TotalSeconds);
+        json.WriteEndObject();
     }
 
     private static void WriteStatistics(Utf8JsonWriter json, StoreStatistics statistics)

@@ -87,12 +87,11 @@ internal sealed class Decider<TState> : IRoomWork
     }
 
     /// <summary>Also compares the room with the database again.</summary>
-    public void Retry()
+    public void Retry() => _log.ChangeWithoutLock(() =>
     {
         _failures.EndPauses();
         _mustReconcile = _room.HasDatabase;
-        _log.Wake();
-    }
+    });
 
     /// <summary>Rejects an update whose decision fails, or ends the report of a mismatch.</summary>
     public async Task<bool> SkipAsync(string key, CancellationToken cancellationToken)
@@ -106,11 +105,10 @@ internal sealed class Decider<TState> : IRoomWork
         }
         else
         {
-            await _log.Leases.SkipAsync(stuck.Consumer).ConfigureAwait(false);
+            await _log.SkipAsync(stuck.Consumer).ConfigureAwait(false);
         }
 
         _log.Logger.WorkSkipped("The decision", key);
-        _log.Wake();
         return true;
     }
 
@@ -133,7 +131,7 @@ internal sealed class Decider<TState> : IRoomWork
 
     private async Task DecideAllAsync(CancellationToken stop)
     {
-        using var timer = _log.Time.CreateTimer(_ => _log.Wake(), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        using var timer = _log.CreateTurnTimer();
         while (true)
         {
             // A rest and the pauses end between two turns. A timer may fire up to a millisecond early.
@@ -149,7 +147,7 @@ internal sealed class Decider<TState> : IRoomWork
     private async Task<HostUpdate?> DecideNextAsync(CancellationToken stop)
     {
         HostUpdate? update = null;
-        using var lent = await _lender.BorrowAsync(() => HasWork(out update), stop).ConfigureAwait(false);
+        using var lent = await _lender.BorrowAsync("an update to decide", () => HasWork(out update), stop).ConfigureAwait(false);
         var key = update?.Key ?? Reconciling;
         var began = Now;
         _isBusy = _failures.Find(key) is null;
@@ -195,8 +193,11 @@ internal sealed class Decider<TState> : IRoomWork
     /// <summary>Chooses the first new update, or the failed one that has waited longest.</summary>
     private HostUpdate? ChooseNext() => _lender.FindDecidable().Where(next => IsDue(next.Key))
         .Select(next => (Update: next, FailedAt: _failures.Find(next.Key)?.At))
-        .OrderBy(next => next.FailedAt is null != _hasJustRetried).ThenBy(static next => next.FailedAt)
+        .OrderByDescending(next => HasItsTurn(isNew: next.FailedAt is null)).ThenBy(static next => next.FailedAt)
         .FirstOrDefault().Update;
+
+    /// <summary>New and failed updates alternate.</summary>
+    private bool HasItsTurn(bool isNew) => isNew == _hasJustRetried;
 
     private bool IsSkipped(string key) => _log.Leases.IsSkipped(FailurePrefix + key);
 

@@ -70,13 +70,13 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         foreach (var table in earlier is null && rejected is null ? room.OwnEdits : [])
             await table.NoteAsync(lent.State, Proposed, Author, services, cancellationToken).ConfigureAwait(false);
         var decided = Judge(earlier, rejected, answer);
-        if (decided.IsAccepted) await log.BeforeCommit(cancellationToken).ConfigureAwait(false);
+        if (decided.IsAccepted && log.Mirrors is { } mirrors) await mirrors.StoreEditsAsync(cancellationToken).ConfigureAwait(false);
         return decided;
     }
 
     public Task CheckSavedAsync(Func<Task<bool>> isIgnored, CancellationToken cancellationToken)
     {
-        return log.CheckSaved?.Invoke(lent.State, Trial!.State, IsIgnoredAsync, cancellationToken) ?? Task.CompletedTask;
+        return log.Mirrors?.CheckSavedAsync(lent.State, Trial!.State, IsIgnoredAsync, cancellationToken) ?? Task.CompletedTask;
 
         async Task<bool> IsIgnoredAsync()
         {

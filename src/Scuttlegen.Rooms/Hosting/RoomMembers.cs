@@ -252,8 +252,7 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, M
         try
         {
             if (!await WaitForVerdictsAsync().ConfigureAwait(false)) return;
-            check.Pass(host.Time);
-            log.Wake();
+            log.Change(() => check.Pass(host.Time));
         }
         catch (Exception failure)
         {

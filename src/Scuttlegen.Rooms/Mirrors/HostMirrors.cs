@@ -3,9 +3,7 @@ using Scuttlegen.Hosting;
 namespace Scuttlegen.Rooms;
 
 /// <summary>Checks the application's mirrors at the start, and runs their queries for all rooms, a few at a time.</summary>
-#pragma warning disable CA1001 // The semaphore never creates a wait handle.
 internal sealed class HostMirrors<TState>
-#pragma warning restore CA1001
 {
     // A room's decisions wait while one of its mirrors reads.
     private static readonly TimeSpan LongestQuery = TimeSpan.FromMinutes(2), LongestQuestion = TimeSpan.FromSeconds(10);
@@ -15,14 +13,14 @@ internal sealed class HostMirrors<TState>
 
     private readonly RoomScopes _scopes;
     private readonly TimeProvider _time;
-    private readonly SemaphoreSlim _slots;
+    private readonly QuerySlots _slots;
 
     /// <exception cref="InvalidOperationException">A table is not marked.</exception>
     public HostMirrors(RoomSettings<TState> settings, RoomScopes scopes, TimeProvider time)
     {
         _scopes = scopes;
         _time = time;
-        _slots = new SemaphoreSlim(settings.Options.MaxProjectionWrites);
+        _slots = new QuerySlots(settings.Options.MaxProjectionWrites);
         All = settings.Duties.Mirrors;
         var actions = settings.CreateTable().ActionTypes;
         if (All.FirstOrDefault(mirror => !actions.Contains(mirror.Action)) is { } unmarked)
@@ -38,7 +36,7 @@ internal sealed class HostMirrors<TState>
     /// <summary>The checksum that a room would have after a refresh; <see langword="null"/> if a row would be set aside.</summary>
     public async Task<long?> ReadChecksumAsync(string room, CancellationToken stop)
     {
-        await _slots.WaitAsync(stop).ConfigureAwait(false);
+        await _slots.TakeAsync(stop).ConfigureAwait(false);
         var reading = await QueryInSlotAsync(room, stop).ConfigureAwait(false);
         reading.ThrowIfFailed();
         return reading.Results.Values.Any(static result => result.AmbiguousKeys.Count > 0)
@@ -56,9 +54,17 @@ internal sealed class HostMirrors<TState>
         string room, RoundLender<TState> lender, IDisposable? held, Func<MirrorReading<TState>, Task> use, CancellationToken stop)
     {
         using var holding = await TakeSlotAndBeginAsync(lender, held, stop).ConfigureAwait(false);
-        var reading = await QueryInSlotAsync(room, stop).ConfigureAwait(false);
-        await use(reading).ConfigureAwait(false);
-        return reading;
+        try
+        {
+            var reading = await QueryInSlotAsync(room, stop).ConfigureAwait(false);
+            await use(reading).ConfigureAwait(false);
+            return reading;
+        }
+        finally
+        {
+            // A mirror that keeps failing must not stop the room's decisions for good.
+            lender.NoteRefreshEnded();
+        }
     }
 
     /// <summary>Asks about a few rows of a room. Its decisions wait meanwhile, so the answer is no if no slot is free.</summary>
@@ -67,7 +73,7 @@ internal sealed class HostMirrors<TState>
         using var timeout = new CancellationTokenSource(LongestQuestion, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
         var token = either.Token;
-        if (!await _slots.WaitAsync(0, token).ConfigureAwait(false)) return false;
+        if (!_slots.TryTake()) return false;
         try
         {
             return await _scopes.RunAsync(room, userId: null, scope => question(room, scope, token)).WaitAsync(token).ConfigureAwait(false);
@@ -78,14 +84,16 @@ internal sealed class HostMirrors<TState>
         }
     }
 
-    /// <summary>Holds no decision back while it waits for a slot, and keeps no slot for long while it waits for a decision.</summary>
+    /// <summary>
+    /// Keeps no slot for long while it waits for a decision. Decisions go on while it waits for a slot, until one makes the refresh due.
+    /// </summary>
     private async Task<IDisposable> TakeSlotAndBeginAsync(RoundLender<TState> lender, IDisposable? held, CancellationToken stop)
     {
         while (true)
         {
-            if (held is not null && await _slots.WaitAsync(0, CancellationToken.None).ConfigureAwait(false)) return held;
+            if (held is not null && _slots.TryTake()) return held;
             held?.Dispose();
-            await lender.WaitInQueueAsync(_slots.WaitAsync(stop)).ConfigureAwait(false);
+            await _slots.TakeAsync(lender.WhenRefreshDueAsync, stop).ConfigureAwait(false);
             var beginning = lender.BeginMirrorReadAsync(stop);
             await ((Task)beginning.WaitAsync(LongestUnusedSlot, _time, CancellationToken.None))
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

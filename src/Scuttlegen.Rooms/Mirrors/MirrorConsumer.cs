@@ -4,7 +4,7 @@ using Scuttlegen.Hosting;
 namespace Scuttlegen.Rooms;
 
 /// <summary>Refreshes the mirrors of one room: when it opens, and when it is asked to. Requests that wait are served together.</summary>
-internal sealed class MirrorConsumer<TState> : Consumer
+internal sealed class MirrorConsumer<TState> : Consumer, IRoomMirrors<TState>
 {
     private static readonly TimeSpan LongestFilling = TimeSpan.FromSeconds(10);
 
@@ -38,9 +38,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
             static mirror => mirror,
             mirror => new UndoneEdits(mirror.Row, room, lender.Log.Values, lender.Log.Time, lender.Log.Logger, earlier));
         _guard = new MirrorGuard<TState>(lender, mirrors.All, NoteEdit);
-        lender.Log.BeforeDispatch = CatchUpAsync;
-        lender.Log.BeforeCommit = StoreEditsAsync;
-        lender.Log.CheckSaved = CheckSavedAsync;
+        lender.Log.Mirrors = this;
         _firstAttempt = Ask();
     }
 
@@ -105,7 +103,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
     /// <summary>
     /// The application may have saved a change just before it dispatches the same one. After a refresh, that does no harm.
     /// </summary>
-    private Task CatchUpAsync(ActionGroup update, CancellationToken cancellationToken) =>
+    public Task CatchUpAsync(ActionGroup update, CancellationToken cancellationToken) =>
         _guard.WouldRefuse(update) && !_lender.IsInDoubt && _lender.Pause is null ? Ask().WaitAsync(cancellationToken) : Task.CompletedTask;
 
     private void NoteEdit(TState before, TState after)
@@ -115,7 +113,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
         Ask(isUrgent: false);
     }
 
-    private async Task CheckSavedAsync(TState before, TState after, Func<Task<bool>> isIgnored, CancellationToken cancellationToken)
+    public async Task CheckSavedAsync(TState before, TState after, Func<Task<bool>> isIgnored, CancellationToken cancellationToken)
     {
         if (!_mirrors.AreChanged(before, after) || !await isIgnored().ConfigureAwait(false)) return;
         foreach (var (mirror, undone) in _undone) undone.NoteUnsaved(mirror.HashReplaced(before, after));
@@ -123,7 +121,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
         await StoreEditsAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    private async Task StoreEditsAsync(CancellationToken cancellationToken)
+    public async Task StoreEditsAsync(CancellationToken cancellationToken)
     {
         foreach (var undone in _undone.Values) await undone.StoreAsync(cancellationToken).ConfigureAwait(false);
     }
@@ -157,12 +155,12 @@ internal sealed class MirrorConsumer<TState> : Consumer
         }
 
         Exception? first;
-        var hasNews = false;
+        IEnumerable<Mirror<TState>> filled = [];
         try
         {
             var reading = await _mirrors.ReadAsync(_room, _lender, held, read => WriteAsync(read, stop), stop).ConfigureAwait(false);
             await _lender.Log.PeekStateAsync(known: -1, stop).ConfigureAwait(false);
-            hasNews = ImmutableInterlocked.Update(ref _unfilled, all => all.Except(reading.Results.Keys));
+            filled = reading.Results.Keys;
             first = reading.Failure;
         }
         catch (Exception failure)
@@ -172,9 +170,13 @@ internal sealed class MirrorConsumer<TState> : Consumer
         }
 
         lock (_gate) _unfinished = first is null ? null : refresh;
-        hasNews |= _isFailing != first is not null;
-        _isFailing = first is not null;
-        if (hasNews) _lender.Log.Wake();
+
+        // The next turn tells the devices of both.
+        _lender.Log.ChangeWithoutLock(() =>
+        {
+            ImmutableInterlocked.Update(ref _unfilled, all => all.Except(filled));
+            _isFailing = first is not null;
+        });
         refresh.Ended.SetResult(first);
         if (first is not null) System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(first);
     }
@@ -182,7 +184,7 @@ internal sealed class MirrorConsumer<TState> : Consumer
     private async Task WriteAsync(MirrorReading<TState> reading, CancellationToken stop)
     {
         if (reading.Results.Count == 0) return;
-        using var lent = await _lender.BorrowAsync(() => !_lender.IsInDoubt, stop).ConfigureAwait(false);
+        using var lent = await _lender.BorrowAsync("a round for mirrored rows", () => !_lender.IsInDoubt, stop).ConfigureAwait(false);
         var (tables, trial) = reading.Prepare(lent, _lender.Log.NewEncoder());
         foreach (var (mirror, (wanted, _, _)) in tables)
             await _undone[mirror].CheckAsync(replaced => mirror.FindUndone(replaced, lent.State, wanted), stop).ConfigureAwait(false);

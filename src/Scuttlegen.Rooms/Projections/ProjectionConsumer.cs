@@ -53,11 +53,10 @@ internal sealed class ProjectionConsumer<TState>(
     /// <summary>Lets the next write take its state, even if the store has lost updates.</summary>
     public void Resume() => Interlocked.Increment(ref _resumes);
 
-    public override void Retry()
+    public override void Retry() => log.ChangeWithoutLock(() =>
     {
         lock (_gate) _retries++;
-        log.Wake();
-    }
+    });
 
     public override async Task<Work> NextAsync(CancellationToken stop)
     {

@@ -21,7 +21,7 @@ internal sealed class ScheduleBatch<TState>(
     /// </returns>
     public async Task<Dictionary<ScheduleEntry, Exception?>> DispatchAsync(IEnumerable<ScheduleEntry> entries, CancellationToken stop)
     {
-        using var lent = await lender.BorrowAsync(() => lender.MayDecide, stop).ConfigureAwait(false);
+        using var lent = await lender.BorrowAsync("a round for scheduled actions", () => lender.MayDecide, stop).ConfigureAwait(false);
         var outcomes = new Dictionary<ScheduleEntry, Exception?>();
         var (accepted, after) = TryInOrder(lent, entries, outcomes);
         if (accepted is []) return outcomes;

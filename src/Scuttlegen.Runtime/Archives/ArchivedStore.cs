@@ -8,23 +8,22 @@ internal interface IArchivedStore
     /// <inheritdoc cref="StoreDriver{TState}.IsUsable"/>
     bool IsUsable { get; }
 
-    /// <inheritdoc cref="StoreDriver{TState}.NextProgress"/>
-    Task NextProgress { get; }
+    ReplicaAccess Access { get; }
 
     /// <summary>How often another peer has joined.</summary>
     long Joins { get; }
 
-    /// <summary>Begins a turn, and completes at its end.</summary>
-    Task TakeTurnAsync(CancellationToken cancellationToken);
-
     /// <summary>Calls a function that compares the feeds with the archive. No other thread uses the feeds meanwhile.</summary>
-    T Use<T>(Func<ArchiveComparison, T> function);
+    T Read<T>(Func<ArchiveComparison, T> function);
 
     /// <summary>The sources whose batches the store does not accept at the moment.</summary>
     HashSet<Source> GetSourcesToSkip();
 
     /// <summary>Sets whether the store is reading missing updates from the archive. Meanwhile it does not ask other peers.</summary>
     void SetReading(bool isReading);
+
+    /// <summary>Passes the archive's snapshot to the store, whose next turn begins to decode it.</summary>
+    void TakeSnapshot(CutChain chain, ReadOnlyMemory<byte> snapshot);
 
     /// <inheritdoc cref="StoreDriver{TState}.ReceiveAsync"/>
     ValueTask TakeAsync(IReadOnlyList<ReadOnlyMemory<byte>> frames, CancellationToken cancellationToken);
@@ -36,27 +35,29 @@ internal interface IArchivedStore
 /// <inheritdoc/>
 internal sealed class ArchivedStore<TState>(StoreDriver<TState> driver) : IArchivedStore
 {
-    private readonly ArchiveComparison _comparison = driver.Use(ArchiveComparison.Of);
+    private readonly ArchiveComparison _comparison = driver.Access.Read(ArchiveComparison.Of);
 
     public StoreOptions Options => driver.Options;
 
     public bool IsUsable => driver.IsUsable;
 
-    public Task NextProgress => driver.NextProgress;
+    public ReplicaAccess Access => driver.Access;
 
-    public long Joins => driver.Use(_ => driver.Notifier.CountOf(nameof(PeerJoined)));
+    public long Joins => driver.Access.Read(_ => driver.Notifier.CountOf(nameof(PeerJoined)));
 
-    public Task TakeTurnAsync(CancellationToken cancellationToken) => driver.TakeTurnAsync().WaitAsync(cancellationToken);
+    public T Read<T>(Func<ArchiveComparison, T> function) => driver.Access.Read(_ => function(_comparison));
 
-    public T Use<T>(Func<ArchiveComparison, T> function) => driver.Use(_ => function(_comparison));
+    public HashSet<Source> GetSourcesToSkip() => driver.Access.Read(static replica => replica.SourcesToSkip.ToHashSet());
 
-    public HashSet<Source> GetSourcesToSkip() => driver.Use(static replica => replica.SourcesToSkip.ToHashSet());
-
-    public void SetReading(bool isReading)
+    // If the reading has ended, the next turn sends the pull that was delayed.
+    public void SetReading(bool isReading) => Access.TryChange(() =>
     {
-        // If the reading has ended, the next turn sends the pull that was delayed.
-        if (Use(peer => peer.IsReading != (peer.IsReading = isReading))) _ = driver.TakeTurnAsync();
-    }
+        var wasReading = _comparison.IsReading;
+        _comparison.IsReading = isReading;
+        return wasReading != isReading;
+    });
+
+    public void TakeSnapshot(CutChain chain, ReadOnlyMemory<byte> snapshot) => Access.Change(() => _comparison.TakeSnapshot(chain, snapshot));
 
     public ValueTask TakeAsync(IReadOnlyList<ReadOnlyMemory<byte>> frames, CancellationToken cancellationToken) =>
         driver.ReceiveAsync(frames, cancellationToken);

@@ -23,18 +23,19 @@ internal sealed partial class Archiver
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
         var round = _rounds;
-        var (self, last) = _store.Use(static peer => (peer.Self, peer.LastDurable));
+        var (self, last) = _store.Read(static peer => (peer.Self, peer.LastDurable));
         Failure? answered = null;
         var isOutageAnswered = false;
-        while (true)
-        {
-            var changed = Task.WhenAny(_changed.Task, _store.NextProgress);
+        var awaited = new Awaited("the archive to confirm its updates") { LastsUntilClosed = true };
+        await _store.Access.WhenAsync(awaited, IsConfirmed, cancellationToken).ConfigureAwait(false);
 
+        bool IsConfirmed()
+        {
             // Read the failure before checking the batches. Otherwise the archiver's loop could add the batches and then fail between the
             // two reads, and this method would throw although the archive has them.
             var failure = _failure;
-            var (hasBatches, missingCut) = _store.Use(peer => (HasBatches(peer, self, last), FindUnconfirmedCut(peer)));
-            if (hasBatches && missingCut is null) return;
+            var (hasBatches, missingCut) = _store.Read(peer => (HasBatches(peer, self, last), FindUnconfirmedCut(peer)));
+            if (hasBatches && missingCut is null) return true;
 
             // Throw only for a failure in a round of the loop that began after this call. An earlier failure may be out of date.
             if (failure?.Round > round) throw new ArchiveException(failure.Exception.Problem, failure.Exception.Message, failure.Exception);
@@ -44,9 +45,9 @@ internal sealed partial class Archiver
             // the connection is lost.
             var isNewCut = missingCut is not null && Interlocked.Exchange(ref _cutAwaited, missingCut) != missingCut;
             var isNewOutage = _isDisconnected && !isOutageAnswered;
-            if (isNewCut || isNewOutage || (failure is not null && failure != answered)) _retry.TrySetResult();
+            if (isNewCut || isNewOutage || (failure is not null && failure != answered)) LookNow();
             (answered, isOutageAnswered) = (failure, isOutageAnswered || isNewOutage);
-            await changed.WaitAsync(cancellationToken).ConfigureAwait(false);
+            return false;
         }
     }
 
@@ -72,7 +73,7 @@ internal sealed partial class Archiver
         }
 
         if (failure is null) return;
-        if (_hasMadeCut && _store.Use(FindUnconfirmedCut) is { } cut)
+        if (_hasMadeCut && _store.Read(FindUnconfirmedCut) is { } cut)
         {
             _store.Tell(new ArchiveFailed(
                 failure.Problem,
@@ -94,7 +95,7 @@ internal sealed partial class Archiver
 
         // Do not delay closing if the archive was unreachable or denied access at the last try. But try anyway if this peer has made a cut
         // that is not finished in the archive: the purpose of the cut may be to erase data.
-        var mustErase = _hasMadeCut && _store.Use(FindUnconfirmedCut) is not null;
+        var mustErase = _hasMadeCut && _store.Read(FindUnconfirmedCut) is not null;
 
         // A leaf node says at once that its uplink is cut, and does not say when that is back. So another try costs little.
         var mustTry = mustErase || (IsSilent && _failure is { WasQuick: true });
@@ -104,7 +105,7 @@ internal sealed partial class Archiver
         do
         {
             var failure = await TryAsync(LookAsync, cancellationToken).ConfigureAwait(false)
-                ?? await TryWriteAsync(_store.Use(FindUnconfirmedCut) is not null, cancellationToken).ConfigureAwait(false);
+                ?? await TryWriteAsync(_store.Read(FindUnconfirmedCut) is not null, cancellationToken).ConfigureAwait(false);
             if (IsConfirmed()) return null;
             if (failure is not null) return failure;
         }
@@ -114,7 +115,7 @@ internal sealed partial class Archiver
             ArchiveProblem.Refused,
             "The archive has other updates under this peer's name. The store repairs that when it is opened again.");
 
-        bool IsConfirmed() => _store.Use(peer => HasBatches(peer, peer.Self, peer.LastDurable) && FindUnconfirmedCut(peer) is null);
+        bool IsConfirmed() => _store.Read(peer => HasBatches(peer, peer.Self, peer.LastDurable) && FindUnconfirmedCut(peer) is null);
     }
 
     /// <summary>

@@ -42,34 +42,23 @@ internal sealed partial class Archiver
     /// <summary>Call this when this peer has cut the log.</summary>
     public void CutMade()
     {
-        (_cutToFinish, _hasMadeCut) = (_store.Use(static peer => peer.Cut?.Chain), true);
-        _retry.TrySetResult();
+        (_cutToFinish, _hasMadeCut) = (_store.Read(static peer => peer.Cut?.Chain), true);
+        LookNow();
     }
 
     /// <summary>Reads the archive's snapshot, if its cut is better than the store's (<see cref="CutChain.IsBetterThan"/>).</summary>
     private async ValueTask ReadCutAsync(CancellationToken cancellationToken)
     {
-        if (_archivedCut?.Chain is not { } chain || !_store.Use(peer => peer.Wants(chain))) return;
+        if (_archivedCut?.Chain is not { } chain || !_store.Read(peer => peer.Wants(chain))) return;
         var snapshot = await _archive.ReadSnapshotAsync(cancellationToken).ConfigureAwait(false);
         if (snapshot.Length != chain.Record.Length || SnapshotChunks.HashesOf(snapshot)[0] != chain.Record.Root)
             throw DamagedSnapshot(chain);
-        _store.Use(peer =>
-        {
-            peer.TakeSnapshot(chain, snapshot);
-            return true;
-        });
+        _store.TakeSnapshot(chain, snapshot);
 
-        // Wait until the store has adopted or rejected the snapshot, but at most for LongestAdoption: the store accepts the later batches
-        // only once its log begins with the snapshot. Ask the driver for one turn, which begins to decode the snapshot. The driver starts
-        // further turns by itself.
-        var until = Now + LongestAdoption;
-        var progress = _store.TakeTurnAsync(cancellationToken);
-        while (Now < until && _store.Use(peer => peer.Wants(chain)))
-        {
-            await WaitAsync(progress, until - Now).ConfigureAwait(false);
-            cancellationToken.ThrowIfCancellationRequested();
-            progress = _store.NextProgress;
-        }
+        // The store accepts the later batches only once its log begins with the snapshot.
+        await WaitAtMostAsync(LongestAdoption, "the archive's snapshot to be adopted", () => !_store.Read(peer => peer.Wants(chain)))
+            .ConfigureAwait(false);
+        cancellationToken.ThrowIfCancellationRequested();
     }
 
     /// <summary>Whether the archive has the snapshot of a cut, or that of a better one.</summary>
@@ -90,7 +79,7 @@ internal sealed partial class Archiver
     /// <summary>Whether this peer should write its cut now, or delete what the cut covers.</summary>
     private bool IsCutDue()
     {
-        if (_store.Use(static peer => peer.Cut?.Chain) is not { } chain) return false;
+        if (_store.Read(static peer => peer.Cut?.Chain) is not { } chain) return false;
         var isWritten = IsWritten(chain);
         if (isWritten && !HoldsCovered(chain))
         {
@@ -113,7 +102,7 @@ internal sealed partial class Archiver
 
         // Even if the archive says that the deletion is finished, answer yes if a feed has a known entry that begins with a covered
         // sequence. A peer that had not seen the cut yet may have added that entry after the deletion.
-        var covered = _store.Use(static peer => peer.GetCovered());
+        var covered = _store.Read(static peer => peer.GetCovered());
         return archived.HoldsCovered || _archived.Values.Any(end => covered.TryGetValue(end.Source, out var part)
             && Math.Min(end.FirstSequence, _firstSequences.GetValueOrDefault(end.Source, ulong.MaxValue)) <= part.Sequence);
     }
@@ -125,7 +114,7 @@ internal sealed partial class Archiver
     /// </summary>
     private async ValueTask FindCoveredAsync(CancellationToken cancellationToken)
     {
-        var (chain, covered) = _store.Use(static peer => (peer.Cut?.Chain, peer.GetCovered()));
+        var (chain, covered) = _store.Read(static peer => (peer.Cut?.Chain, peer.GetCovered()));
         if (_mustLook || _content.KeepsHistory || chain is null || _archivedCut?.Chain.Hash != chain.Hash) return;
 
         // Choose the feeds at random, so that all get examined in the end, even if the store is never open for long.
@@ -145,7 +134,7 @@ internal sealed partial class Archiver
     /// </summary>
     private async ValueTask WriteCutAsync(CancellationToken cancellationToken)
     {
-        var ((chain, snapshot), ends) = _store.Use(static peer => (peer.Cut!.Value, peer.GetCovered()));
+        var ((chain, snapshot), ends) = _store.Read(static peer => (peer.Cut!.Value, peer.GetCovered()));
         var covered = ends.ToDictionary(static end => end.Key, static end => end.Value.Sequence);
         if (!IsWritten(chain))
         {
@@ -189,7 +178,7 @@ internal sealed partial class Archiver
         if (!entries.Any(IsCoveredInPart)) return true;
 
         // This peer's feed grows during deletions. So list the entries again, and handle that feed before any further deletion.
-        var self = _store.Use(static peer => peer.Self);
+        var self = _store.Read(static peer => peer.Self);
         var feeds = (await ListAsync().ConfigureAwait(false)).ToLookup(static entry => entry.Source);
         foreach (var feed in feeds.Where(feed => feed.Any(IsCoveredInPart)).OrderBy(feed => feed.Key != self))
         {
@@ -197,7 +186,7 @@ internal sealed partial class Archiver
             // can be deleted. That is possible only if this store has all of the feed.
             var rest = feed.Where(entry => !IsCovered(entry)).ToList();
             var end = rest[^1];
-            if (_store.Use(peer => peer.Lacks(end)))
+            if (_store.Read(peer => peer.Lacks(end)))
             {
                 // This store lacks batches of the feed's last entry. If that entry was added after the last look, try again after the next
                 // one, when the store has read it. Otherwise fail.
@@ -213,10 +202,10 @@ internal sealed partial class Archiver
 
             // If the log was cut again meanwhile, keep the old entries: the new entries begin only after the newer cut, and the archive
             // does not have the snapshot of that cut yet.
-            if (_store.Use(peer => peer.Cut?.Chain != chain)) return false;
+            if (_store.Read(peer => peer.Cut?.Chain != chain)) return false;
 
             // Delete an old entry if it is covered in part, or if this store has all its batches. Keep the other old entries.
-            var replaced = _store.Use(peer => rest.FindAll(entry => IsCoveredInPart(entry) || !peer.Lacks(entry)));
+            var replaced = _store.Read(peer => rest.FindAll(entry => IsCoveredInPart(entry) || !peer.Lacks(entry)));
             await RemoveAsync(replaced, cancellationToken).ConfigureAwait(false);
         }
 
@@ -236,7 +225,7 @@ internal sealed partial class Archiver
     /// </summary>
     private async ValueTask RemoveAsync(List<ArchiveEntryInfo> entries, CancellationToken cancellationToken)
     {
-        var prunes = _store.Use(peer => entries.Exists(peer.IsPruned));
+        var prunes = _store.Read(peer => entries.Exists(peer.IsPruned));
         foreach (var step in entries.Chunk(DeletionsPerStep))
         {
             var positions = Array.ConvertAll(step, static entry => entry.Position);
@@ -280,7 +269,7 @@ internal sealed partial class Archiver
         try
         {
             var cut = ArchivedCut.Read(bytes);
-            return _store.Use(peer => peer.IsValid(cut.Chain)) ? cut : null;
+            return _store.Read(peer => peer.IsValid(cut.Chain)) ? cut : null;
         }
         catch (WireFormatException)
         {

@@ -27,7 +27,7 @@ internal sealed partial class Archiver
         NoteCut(content);
 
         var ends = content.Feeds.ToDictionary(static feed => feed.Source);
-        var covered = _store.Use(static peer => peer.GetCovered());
+        var covered = _store.Read(static peer => peer.GetCovered());
         _mustFindGaps = false;
         _gaps.Clear();
         foreach (var feed in entries.GroupBy(static entry => entry.Source).Where(feed => ends.ContainsKey(feed.Key)))
@@ -54,7 +54,7 @@ internal sealed partial class Archiver
     {
         foreach (var feed in _notTaken.Where(feed => !_suspected.Contains(feed.Source)).Take(FirstEntriesPerLook))
         {
-            var held = Math.Max(_store.Use(peer => peer.LastSequenceOf(feed.Source)), CoveredInArchive(feed.Source));
+            var held = Math.Max(_store.Read(peer => peer.LastSequenceOf(feed.Source)), CoveredInArchive(feed.Source));
             var next = await _archive.FindAsync(feed, held, cancellationToken).ConfigureAwait(false);
             if (next is null || next.Value.FirstSequence <= held + 1) continue;
             _suspected.Add(feed.Source);
@@ -65,7 +65,7 @@ internal sealed partial class Archiver
 
     /// <summary>The failure to report if the store lacks updates because of a gap; otherwise <see langword="null"/>.</summary>
     private ArchiveException? FindOpenGap() => _gaps.Values
-        .Where(last => !_skipped.Contains(last.Source) && _store.Use(peer => peer.Lacks(last)))
+        .Where(last => !_skipped.Contains(last.Source) && _store.Read(peer => peer.Lacks(last)))
         .Select(static last => new ArchiveException(
             ArchiveProblem.Refused,
             $"The archive lacks updates of {last.Source}, so this peer cannot use the later ones either. Connect a peer that has them. "

@@ -33,12 +33,12 @@ internal sealed partial class Archiver
 
         // The last entry of this peer's own feed is damaged if, even after reading, the store neither holds its batches nor knows of a
         // fork. Then add the whole feed to the archive again, because the earlier entries may be damaged too.
-        var own = LastEntryOf(_store.Use(static peer => peer.Self));
-        if (_store.Use(peer => peer.Differs(own))) RewriteFeedFromStart(own);
+        var own = LastEntryOf(_store.Read(static peer => peer.Self));
+        if (_store.Read(peer => peer.Differs(own))) RewriteFeedFromStart(own);
 
         // Fail if the archive's cut covers batches of this peer's own feed that this peer does not hold. This peer's storage may be an old
         // backup. To find out, this peer has to read the snapshot of that cut.
-        if (_store.Use(peer => EndWithSnapshot(peer, peer.Self) is { Sequence: > 0 } end && peer.Differs(end)))
+        if (_store.Read(peer => EndWithSnapshot(peer, peer.Self) is { Sequence: > 0 } end && peer.Differs(end)))
         {
             throw new ArchiveException(
                 ArchiveProblem.Refused,
@@ -66,8 +66,8 @@ internal sealed partial class Archiver
             // Skip an entry of a feed that is not wanted, but only if the entry existed at the last look. The wanted feeds were chosen from
             // that look, so the store may lack a newer entry of any feed.
             if (entry.Info.Position <= _content.Position && !wanted.Contains(entry.Info.Source)) continue;
-            if (!_store.Use(peer => peer.Lacks(entry.Info))) continue;
-            part.Add(_store.Use(peer => peer.UncoveredPartOf(entry)));
+            if (!_store.Read(peer => peer.Lacks(entry.Info))) continue;
+            part.Add(_store.Read(peer => peer.UncoveredPartOf(entry)));
             bytes += entry.Frame.Length;
             if (bytes < BytesPerPart) continue;
             await taking.ConfigureAwait(false);
@@ -87,7 +87,7 @@ internal sealed partial class Archiver
     /// <summary>Reads the fork proofs that re-issues need. A proof is its feed's last entry, and may look like a held batch.</summary>
     private async ValueTask ReadProofsAsync(CancellationToken cancellationToken)
     {
-        var ends = _store.Use(static peer => peer.SourcesThatLackProofs).Select(LastEntryOf)
+        var ends = _store.Read(static peer => peer.SourcesThatLackProofs).Select(LastEntryOf)
             .Where(end => end.Position > 0 && end.FirstSequence == end.Sequence && !_triedAsProofs.Contains(end))
             .ToHashSet();
         if (ends.Count == 0) return;
@@ -106,14 +106,14 @@ internal sealed partial class Archiver
         // If a source is no longer skipped, reset _readUpTo, because the store may lack entries of that source before this position.
         if (!_skipped.IsSubsetOf(skipped)) _readUpTo = 0;
         _skipped = skipped;
-        return _store.Use(peer => _archived.Values.Where(feed => !skipped.Contains(feed.Source) && peer.Lacks(feed)).ToList());
+        return _store.Read(peer => _archived.Values.Where(feed => !skipped.Contains(feed.Source) && peer.Lacks(feed)).ToList());
     }
 
     /// <summary>Finds the position in the archive at which to begin reading the entries that the store lacks.</summary>
     private async ValueTask<ulong> FindFirstAsync(List<ArchiveEntryInfo> lacking, CancellationToken cancellationToken)
     {
         var first = _readUpTo + 1;
-        if (lacking.Count > MaxSearches || _store.Use(static peer => peer.IsEmpty)) return first;
+        if (lacking.Count > MaxSearches || _store.Read(static peer => peer.IsEmpty)) return first;
         var found = _content.Position + 1;
         foreach (var feed in lacking)
         {
@@ -121,7 +121,7 @@ internal sealed partial class Archiver
             // because the branches would part before that sequence. A feed may have forked if the store did not take its batches the last
             // time. This peer's own feed may have forked too: the archive has batches of it that this peer lacks, and nobody else should
             // write to it.
-            var held = _store.Use(peer => _notTaken.Contains(feed) || feed.Source == peer.Self ? 0 : peer.LastSequenceOf(feed.Source));
+            var held = _store.Read(peer => _notTaken.Contains(feed) || feed.Source == peer.Self ? 0 : peer.LastSequenceOf(feed.Source));
             if (await _archive.FindAsync(feed, held, cancellationToken).ConfigureAwait(false) is { } entry)
                 found = Math.Min(found, entry.Position);
         }

@@ -41,7 +41,7 @@ internal sealed partial class Archiver
 
     private async ValueTask WriteOwnAsync(CancellationToken cancellationToken)
     {
-        foreach (var source in _store.Use(static peer => peer.OwnSources))
+        foreach (var source in _store.Read(static peer => peer.OwnSources))
         {
             if (!await WriteAsync(source, cancellationToken).ConfigureAwait(false)) return;
         }
@@ -50,7 +50,7 @@ internal sealed partial class Archiver
     /// <summary>Adds this peer's batches that are durable now. It returns even if the application never stops writing.</summary>
     private async ValueTask WriteDurableAsync(CancellationToken cancellationToken)
     {
-        var (self, last) = _store.Use(static peer => (peer.Self, peer.LastDurable));
+        var (self, last) = _store.Read(static peer => (peer.Self, peer.LastDurable));
         await WriteAsync(self, last, cancellationToken).ConfigureAwait(false);
     }
 
@@ -62,8 +62,8 @@ internal sealed partial class Archiver
     {
         // Add nothing while a new look is needed, or while the archive has a cut that peers prefer to this peer's cut. In the second case,
         // this peer would add batches again that were deleted from the archive because of that cut.
-        if (_mustLook || _archivedCut?.Chain.IsBetterThan(_store.Use(static peer => peer.Cut?.Chain)) == true) return;
-        var missing = _store.Use(peer => peer.FindMissing(_archived).Where(source => source != peer.Self).ToList());
+        if (_mustLook || _archivedCut?.Chain.IsBetterThan(_store.Read(static peer => peer.Cut?.Chain)) == true) return;
+        var missing = _store.Read(peer => peer.FindMissing(_archived).Where(source => source != peer.Self).ToList());
         foreach (var source in missing)
         {
             if (_missedBefore.TryGetValue(source, out var before) && before == LastEntryOf(source))
@@ -81,7 +81,7 @@ internal sealed partial class Archiver
     /// <summary>Adds what the archive lacks of a feed, but stops after the entry with the sequence <paramref name="last"/>.</summary>
     private async ValueTask<bool> WriteAsync(Source source, ulong? last, CancellationToken cancellationToken)
     {
-        while (_store.Use(peer => peer.NextEntry(source, EndWithSnapshot(peer, source), _content.MaxFrameBytes)) is { } entry)
+        while (_store.Read(peer => peer.NextEntry(source, EndWithSnapshot(peer, source), _content.MaxFrameBytes)) is { } entry)
         {
             var position = await _archive.AppendAsync(entry, cancellationToken).ConfigureAwait(false);
             if (position == 0)

@@ -54,24 +54,21 @@ internal sealed partial class Archiver : IStoreService
     // The ArchiveContent.WrongSetting that the application was last told.
     private string? _wrongSettingTold;
 
-    // FlushAsync waits for this. It completes and is replaced after a look, an entry or a cut, and when Succeeded or Failed ran.
-    private volatile TaskCompletionSource _changed = NewSignal();
-
-    // Complete this to make the loop look at the archive at once.
-    private volatile TaskCompletionSource _retry = NewSignal();
+    // Whether the loop has to look at the archive at once.
+    private volatile bool _isLookWanted;
 
     public Archiver(IArchive archive, IArchivedStore store, TimeProvider time)
     {
         (_archive, _store, _time) = (archive, store, time);
         _startedAt = time.GetTimestamp();
-        _cutToFinish = _store.Use(static peer => peer.Cut?.Chain);
+        _cutToFinish = _store.Read(static peer => peer.Cut?.Chain);
 
         // A store that opens asks the archive first, and only then other peers.
         _store.SetReading(true);
         _loop = Task.Run(RunAsync);
     }
 
-    /// <summary>Raised in the archiver's loop, without any lock, after the archive has answered or failed.</summary>
+    /// <summary>Raised with the store's lock, after the archive has answered or failed.</summary>
     public event Action? Changed;
 
     /// <summary>Whether the archive has answered the last look, and the connection has not changed since.</summary>
@@ -89,13 +86,13 @@ internal sealed partial class Archiver : IStoreService
     public void ConnectionChanged(bool isConnected)
     {
         NoteConnection(isConnected);
-        if (isConnected) _retry.TrySetResult();
+        if (isConnected) _isLookWanted = true;
     }
 
     /// <summary>Notes that a caller waits for a sync. Call <see cref="EndWaiting"/> afterwards.</summary>
     public void BeginWaiting()
     {
-        if (Interlocked.Increment(ref _waiters) == 1 && IsSilent) _ = _store.TakeTurnAsync(CancellationToken.None);
+        if (Interlocked.Increment(ref _waiters) == 1 && IsSilent) _store.Access.Announce();
     }
 
     public void EndWaiting() => Interlocked.Decrement(ref _waiters);
@@ -107,8 +104,6 @@ internal sealed partial class Archiver : IStoreService
         await _archive.DisposeAsync().ConfigureAwait(false);
         _stop.Dispose();
     }
-
-    private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private async Task RunAsync()
     {
@@ -180,7 +175,7 @@ internal sealed partial class Archiver : IStoreService
         _mustLook = true;
         var connectionChanges = Volatile.Read(ref _connectionChanges);
         var looking = _archive.LookAsync(_content.Position, cancellationToken).AsTask();
-        await WaitAsync(looking, Patience).ConfigureAwait(false);
+        await ((Task)looking).WaitAsync(Patience, _time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!looking.IsCompleted) _store.SetReading(false);
         var content = await looking.ConfigureAwait(false);
         NoteCut(content);
@@ -203,7 +198,7 @@ internal sealed partial class Archiver : IStoreService
     private void LookAgain() => (_content, _lookDue, _mustLook) = (_content with { Position = 0 }, _lookedAt + FirstRetry, true);
 
     /// <summary>Where a feed ends in the archive, as far as this peer knows.</summary>
-    public ArchiveEntryInfo EndOf(Source source) => _store.Use(peer => peer.EndOfBatches(LastEntryOf(source)));
+    public ArchiveEntryInfo EndOf(Source source) => _store.Read(peer => peer.EndOfBatches(LastEntryOf(source)));
 
     private ArchiveEntryInfo LastEntryOf(Source source)
     {
@@ -229,27 +224,37 @@ internal sealed partial class Archiver : IStoreService
     /// <summary>Waits until this peer has written something that the archive lacks, or it is time to look again.</summary>
     private async ValueTask WaitForWorkAsync()
     {
+        var hasEntry = false;
         while (!_stop.IsCancellationRequested)
         {
-            if (_retry.Task.IsCompleted) (_retry, _lookDue) = (NewSignal(), TimeSpan.Zero);
-            var progress = _store.NextProgress;
+            if (Interlocked.Exchange(ref _isLookWanted, false)) _lookDue = TimeSpan.Zero;
+            if (MustHurry()) (_lookDue, _retryDelay) = (_lookedAt + UrgentRetry, UrgentRetry);
+            if (Now >= _lookDue || hasEntry) return;
+            await WaitAtMostAsync(_lookDue - Now, "updates to archive", HasWork).ConfigureAwait(false);
+        }
 
-            // No new connection announces that an uplink is back. A peer that has joined may come from beyond it.
-            var isUrgent = IsSilent && (Volatile.Read(ref _waiters) > 0 || _store.Joins != _joinsAtLook);
-            if (isUrgent && _lookDue > _lookedAt + UrgentRetry) (_lookDue, _retryDelay) = (_lookedAt + UrgentRetry, UrgentRetry);
-            if (Now >= _lookDue || (!_mustLook && _store.Use(HasOwnEntry))) return;
-            await WaitAsync(Task.WhenAny(progress, _retry.Task), _lookDue - Now).ConfigureAwait(false);
+        bool HasWork()
+        {
+            hasEntry = !_mustLook && _store.Read(HasOwnEntry);
+            return hasEntry || _isLookWanted || MustHurry() || Now >= _lookDue;
         }
     }
 
-    /// <summary>Waits for a task, but no longer than the given time, or until this object is disposed.</summary>
-    private async ValueTask WaitAsync(Task task, TimeSpan longest)
+    /// <summary>No new connection announces that an uplink is back. A peer that has joined may come from beyond it.</summary>
+    private bool MustHurry() =>
+        IsSilent && _lookDue > _lookedAt + UrgentRetry && (Volatile.Read(ref _waiters) > 0 || _store.Joins != _joinsAtLook);
+
+    /// <summary>Waits for a condition, but no longer than the given time, or until this object is disposed.</summary>
+    private async ValueTask WaitAtMostAsync(TimeSpan longest, string what, Func<bool> condition)
     {
         if (longest <= TimeSpan.Zero) return;
 
         // Timers drop parts of a millisecond. The caller would then loop without waiting, for ever if the clock is a test's.
-        var rounded = TimeSpan.FromMilliseconds(Math.Ceiling(longest.TotalMilliseconds));
-        await task.WaitAsync(rounded, _time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMilliseconds(Math.Ceiling(longest.TotalMilliseconds)), _time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _stop.Token);
+        var waiting = _store.Access.WhenAsync(new(what) { LastsUntilClosed = true }, condition, either.Token);
+        await waiting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (waiting.IsFaulted) await waiting.ConfigureAwait(false);
     }
 
     /// <summary>Tells the application that the archive can be used again, if it could not, or that it has a wrong setting.</summary>
@@ -277,11 +282,9 @@ internal sealed partial class Archiver : IStoreService
         Signal();
     }
 
-    private void Signal()
-    {
-        Changed?.Invoke();
-        Interlocked.Exchange(ref _changed, NewSignal()).TrySetResult();
-    }
+    private void Signal() => _store.Access.Announce(Changed);
+
+    private void LookNow() => _store.Access.Announce(() => _isLookWanted = true);
 
     private sealed record Failure(ArchiveException Exception, int Round, bool WasQuick);
 }

@@ -43,7 +43,7 @@ internal sealed class SharedLogReader<TState> : IStoreService
                 List<StoredBatch> batches = [];
                 await foreach (var batch in _storage.ReadNewAsync().ConfigureAwait(false)) batches.Add(batch);
                 if (batches.Count == 0) continue;
-                var self = _driver.Use(static replica => replica.Self);
+                var self = _driver.Access.Read(static replica => replica.Self);
                 await _driver.ReceiveAsync([.. ToFrames(batches, self)], _stop.Token).ConfigureAwait(false);
                 if (batches.Exists(batch => batch.Source.Peer == self.Peer)) _ownArrived();
             }
@@ -51,11 +51,8 @@ internal sealed class SharedLogReader<TState> : IStoreService
         catch (Exception failure)
         {
             // A store that went on would call itself up to date, without the work of other tabs.
-            _driver.Use(_ =>
-            {
-                if (_driver.IsUsable) _driver.Fault(failure);
-                return true;
-            });
+            using var held = _driver.Access.Gate.Enter();
+            if (_driver.IsUsable) _driver.Fault(failure);
         }
     }
 

@@ -24,7 +24,7 @@ internal static class NamedFiles
     public static async Task<HashSet<Attachment>?> FindAsync<TState>(StoreDriver<TState> driver, CancellationToken cancellationToken)
     {
         var (table, found) = (driver.Table, new HashSet<Attachment>());
-        var (encryption, history, hasCut, gaps) = driver.Use(static replica => (
+        var (encryption, history, hasCut, gaps) = driver.Access.Read(static replica => (
             replica.Context.Encryption.ForAnotherThread(),
             replica.GetHistory(),
             replica.Cut is not null,

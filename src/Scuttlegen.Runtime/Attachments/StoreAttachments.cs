@@ -22,13 +22,12 @@ internal sealed class StoreAttachments<TState> : IStoreService
             var uploader = new Uploader(cache, options.AttachmentServer, owner, options.TimeProvider, logger);
 
             // With the lock, either closing finds the uploader, or it is never started.
-            driver.Use(replica =>
+            driver.Access.Change(replica =>
             {
                 driver.ThrowIfUnusable();
                 (replica.Parts.Own.Outbox.Added, _uploader) = (uploader.NoteDispatched, uploader);
                 sync.CountFiles(() => uploader.Pending);
                 uploader.Start();
-                return uploader;
             });
             var chunks = ChunkCipher.Of(driver);
             return new AttachmentStore(cache, uploader, options.AttachmentServer, chunks, driver.ThrowIfUnusable);

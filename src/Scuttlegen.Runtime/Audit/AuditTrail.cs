@@ -95,7 +95,7 @@ internal sealed class AuditTrail<TState>
         cancellationToken.ThrowIfCancellationRequested();
         _driver.ThrowIfUnusable();
         var (source, (last, time)) = _unread.MaxBy(static feed => feed.Value.Time);
-        var batches = _driver.Use(replica => ReadHeld(replica, source, last))
+        var batches = _driver.Access.Read(replica => ReadHeld(replica, source, last))
             ?? ReadStored?.Invoke(source, last)
             ?? await FetchAsync(source, last, cancellationToken).ConfigureAwait(false);
         Note(source, batches, (last, time));
@@ -106,9 +106,8 @@ internal sealed class AuditTrail<TState>
 
     private async Task<List<Batch>> FetchAsync(Source source, ulong last, CancellationToken cancellationToken)
     {
-        var fetch = _driver.Use(_ => _pages.Begin(source, last));
-        _ = _driver.TakeTurnAsync();
-        await _driver.WatchAsync(_ => fetch.HasEnded ? fetch : null, cancellationToken).ConfigureAwait(false);
+        var fetch = _driver.Access.Change(_ => _pages.Begin(source, last));
+        await _driver.Access.WhenAsync(new("a page of the history"), () => fetch.HasEnded, cancellationToken).ConfigureAwait(false);
         return fetch.Batches ?? throw new TransportUnavailableException(
             "The earlier updates are only on the host. It does not answer, or its option Checkpoints is off.");
     }

@@ -67,7 +67,7 @@ public sealed class BridgedStore<TState>
     public IDisposable Subscribe(Action<TState> subscriber) => _driver.Notifier.Subscribe(subscriber, Delivery.Immediate);
 
     /// <summary>Shows a problem of the bridge in the store's health. Pass <see langword="null"/> when it has ended.</summary>
-    public void Report(string? problem) => _driver.Use(_ => _module.Problem = problem);
+    public void Report(string? problem) => _driver.Access.Announce(() => _module.Problem = problem);
 
     /// <summary>Dispatches a command, unless its id is known, and completes when its update is durable.</summary>
     /// <param name="id">The id that the sender has chosen.</param>
@@ -88,12 +88,12 @@ public sealed class BridgedStore<TState>
             BinaryPrimitives.ReadUInt128BigEndian(SHA256.HashData(key)),
             BinaryPrimitives.ReadUInt32BigEndian(HMACSHA256.HashData(key, request.Span)));
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        while (_driver.Use(_ => _running.TryAdd(receipt.Id, ended.Task) ? null : _running[receipt.Id]) is { } earlier)
+        while (_driver.Access.Read(_ => _running.TryAdd(receipt.Id, ended.Task) ? null : _running[receipt.Id]) is { } earlier)
             await earlier.ConfigureAwait(false);
         UnappliedCause? refusal = null;
         try
         {
-            if (_driver.Use(_ => FindContent(receipt.Id)) is { } content) return (true, content != receipt.Content, null);
+            if (_driver.Access.Read(_ => FindContent(receipt.Id)) is { } content) return (true, content != receipt.Content, null);
             var command = new ActionGroup(_kinds.Join([prepare(State)]).Parts) { Judged = Note };
             await _driver.DispatchJoinedAsync(command, CancellationToken.None).ConfigureAwait(false);
             return default;
@@ -104,7 +104,7 @@ public sealed class BridgedStore<TState>
         }
         finally
         {
-            _driver.Use(_ => _running.Remove(receipt.Id));
+            using (_driver.Access.Gate.Enter()) _running.Remove(receipt.Id);
             ended.SetResult();
         }
 

@@ -5,13 +5,12 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
-/// <summary>A store's link to its transport. It puts what the transport delivers into the inbox, and wakes the driver's loop.</summary>
+/// <summary>A store's link to its transport. It puts what the transport delivers into the inbox.</summary>
 /// <param name="transport">The transport; <see langword="null"/> if the store has none.</param>
 /// <param name="store">The store and room.</param>
 /// <param name="inbox">Receives frames and reports.</param>
-/// <param name="wakeup">Wakes the driver's loop.</param>
 /// <param name="logger">Gets a message if a link cannot be joined or left.</param>
-internal sealed class Connection(ITransport? transport, StoreId store, Inbox inbox, Wakeup wakeup, ILogger logger) : ITransportReceiver
+internal sealed class Connection(ITransport? transport, StoreId store, Inbox inbox, ILogger logger) : ITransportReceiver
 {
     private volatile ITransportLink? _link;
     private volatile bool _isDeaf;
@@ -21,8 +20,7 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
     private volatile ConnectionRefusal _refusal;
     private volatile string _refusedBecause = "";
 
-    // Why the transport refuses direct frames now, and the event that has reported it.
-    private volatile string? _directRefusal;
+    // The event that has reported the present refusal of direct frames.
     private DirectFramesRefused? _directRefusalRaised;
 
     /// <summary>Raised when the transport has connected, or has lost its connection.</summary>
@@ -38,15 +36,14 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
     /// <summary>Takes what has arrived, for a turn.</summary>
     public TurnInput TakeInput(int mostBytes)
     {
-        var input = inbox.Take(mostBytes, out var hasMore);
-        if (hasMore && mostBytes > 0) wakeup.Set();
+        var input = inbox.Take(mostBytes);
         return input with { Link = _link is { } link ? (link.MaxFrameBytes, link.ReachesEveryPeer) : null };
     }
 
     /// <summary>Returns an event if the refusal of direct frames has begun or ended since the last turn.</summary>
     public DirectFramesRefused? TakeDirectRefusal()
     {
-        var (reason, raised) = (_directRefusal, _directRefusalRaised);
+        var (reason, raised) = (inbox.DirectRefusal, _directRefusalRaised);
         if (reason is null == raised is null) return null;
         _directRefusalRaised = reason is null ? null : new DirectFramesRefused(reason);
         return _directRefusalRaised ?? raised! with { HasEnded = true };
@@ -87,7 +84,7 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
             LeavingFormerLinks = Task.WhenAll(LeavingFormerLinks, leaving);
 
             // The old link can no longer report the end of a refusal.
-            _directRefusal = null;
+            inbox.DirectRefusal = null;
         }
         catch (Exception exception)
         {
@@ -104,8 +101,6 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
                 "The store received frames faster than it could process them, and dropped some. "
                 + "It asks other peers for the updates in them.");
         }
-
-        wakeup.Set();
     }
 
     public void OnConnected()
@@ -128,16 +123,9 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
     // As a frame, the news cannot overtake the peer's last records in the inbox, which would refute it.
     public void OnNeighbourLost(Source peer) => OnFrame(new Suspicion(peer).ToFrame(store, peer));
 
-    public void OnDirectFramesRefused(string? reason)
-    {
-        if (Interlocked.Exchange(ref _directRefusal, reason) != reason) wakeup.Set();
-    }
+    public void OnDirectFramesRefused(string? reason) => inbox.DirectRefusal = reason;
 
-    public void OnFramesLost(string reason)
-    {
-        inbox.Lost(reason);
-        wakeup.Set();
-    }
+    public void OnFramesLost(string reason) => inbox.Lost(reason);
 
     // A lock-out outlasts a later outage, and so does its reason.
     private TransportDisconnected Disconnected(string reason) => _refusal is not 0 and var last
@@ -146,8 +134,8 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
 
     private void Report(StoreEvent change, bool? isConnected)
     {
-        inbox.ConnectionChanged(change);
+        // The services come first, so that the turn for this report also checks their waits.
         if (isConnected is { } known) Changed?.Invoke(known);
-        wakeup.Set();
+        inbox.ConnectionChanged(change);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class CutSchedule<TState> : IStoreService
         {
             // Cut if there is no cut yet, or if the last one is at least options.Every old. Also cut if its age is negative: the clock of
             // the peer that made it was ahead, so the real age is unknown.
-            var since = driver.WallClock - driver.Use(static replica => replica.Cuts.Current?.Chain.Record.WallClock ?? 0);
+            var since = driver.WallClock - driver.Access.Read(static replica => replica.Cuts.Current?.Chain.Record.WallClock ?? 0);
             if (since >= options.Every.TotalMilliseconds || since < 0) await driver.CutAsync(options, default).ConfigureAwait(false);
         }
         catch (CutRefusedException refused)

@@ -24,7 +24,7 @@ internal sealed class Gate
     }
 
     /// <summary>Calls a function with the lock. Returns <see langword="null"/> if the lock is not free in time.</summary>
-    public T? TryUse<T>(TimeSpan timeout, Func<T> function)
+    public T? TryRead<T>(TimeSpan timeout, Func<T> function)
         where T : class
     {
         if (!_lock.TryEnter(timeout)) return null;

@@ -5,10 +5,10 @@ namespace Scuttlegen;
 /// <summary>Runs a store's jobs on the thread pool, catches their exceptions, and cancels them when the store closes or stops.</summary>
 /// <param name="storage">Gives jobs the stored log.</param>
 /// <param name="time">The clock.</param>
-/// <param name="wakeup">Is set when a job has ended.</param>
+/// <param name="ended">Called when a job has ended.</param>
 /// <param name="abandoned">Cancelled when closing has taken too long. Only this cancels jobs that write to the storage.</param>
 [SuppressMessage("Design", "CA1001", Justification = "The source has no timer, and callers use its token after the store has closed.")]
-internal sealed class JobRunner(LogStorage storage, TimeProvider time, Wakeup wakeup, CancellationToken abandoned) : IJobRunner
+internal sealed class JobRunner(LogStorage storage, TimeProvider time, Action ended, CancellationToken abandoned) : IJobRunner
 {
     private readonly Lock _gate = new();
     private readonly CancellationTokenSource _closing = new();
@@ -68,7 +68,7 @@ internal sealed class JobRunner(LogStorage storage, TimeProvider time, Wakeup wa
             if (!token.IsCancellationRequested) _results.Add(new JobResult(job, time.GetElapsedTime(began), failure));
         }
 
-        wakeup.Set();
+        ended();
     }
 
     private sealed class Context(LogStorage storage, BrowserPauses pauses, CancellationToken token) : IJobContext

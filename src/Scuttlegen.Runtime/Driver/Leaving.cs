@@ -22,12 +22,15 @@ internal static class Leaving
         var attempt = connecting?.WaitForFirstAttemptAsync(isClosing: true, silence.Token) ?? Task.CompletedTask;
         await attempt.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         (long, TimeSpan?)? last = null;
-        for (var next = driver.TakeTurnAsync(); !silence.IsCancellationRequested; next = driver.NextProgress)
+        var awaited = new Awaited("other peers to fetch its last updates") { LastsUntilClosed = true };
+        await driver.Access.WhenAsync(awaited, AreServed, silence.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        bool AreServed()
         {
-            if (driver.Use(_ => turns.FarewellProgress) is not { } progress) return;
+            if (turns.FarewellProgress is not { } progress) return true;
             if (progress != last) silence.CancelAfter(LongestSilence);
             last = progress;
-            await next.WaitAsync(silence.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return false;
         }
     }
 

@@ -5,7 +5,7 @@ namespace Scuttlegen;
 /// of the history, a <see cref="Rewrite{TState}"/>, which then replaces the history. Long replays run on another thread and without the
 /// lock, so that callers do not wait for them. A replay is no <see cref="Job"/>, because its last steps need the lock.
 /// </summary>
-internal sealed class Replayer<TState>(Replica<TState> replica, Gate gate, TimeProvider time, IReplayOwner owner)
+internal sealed class Replayer<TState>(Replica<TState> replica, ReplicaAccess access, TimeProvider time, IReplayOwner owner)
 {
     private static readonly TimeSpan LongestHold = Gate.LongestHold;
 
@@ -54,12 +54,12 @@ internal sealed class Replayer<TState>(Replica<TState> replica, Gate gate, TimeP
             while (owner.IsUsable && !TryReplayAllWithoutLock(rewrite, CheckInterval))
                 await pauses.PauseIfDueAsync().ConfigureAwait(false);
 
-            while (!TryEndLongReplay(rewrite))
+            while (!access.TryChange(() => TryEndLongReplay(rewrite)))
             {
                 // Actions that were dispatched during the replay have to be replayed, too. TryEndLongReplay replays them for 0.25 ms under
                 // the lock, then this thread goes on for 0.25 ms without it. No caller can dispatch while the lock is held, so the replay
                 // catches up in the end.
-                gate.GiveWay();
+                access.Gate.GiveWay();
                 TryReplayAllWithoutLock(rewrite, LongestHold);
             }
 
@@ -72,18 +72,17 @@ internal sealed class Replayer<TState>(Replica<TState> replica, Gate gate, TimeP
         }
         catch (Exception exception)
         {
-            using (gate.Enter()) owner.Fault(exception);
+            owner.Fault(exception);
         }
     }
 
-    /// <summary>Takes the lock, and tries to finish a long replay within 0.25 ms.</summary>
+    /// <summary>Tries to finish a long replay within 0.25 ms. Needs the lock.</summary>
     /// <returns>
     /// Whether the replay has ended: its result has replaced the history, or is not needed any more. <see langword="false"/> if updates
     /// still have to be replayed.
     /// </returns>
     private bool TryEndLongReplay(Rewrite<TState> rewrite)
     {
-        using var held = gate.Enter();
         var isWanted = owner.IsUsable && replica.Rewriting == rewrite;
         if (isWanted && !TryReplayAndShow(rewrite, LongestHold)) return false;
         _isReplaying = false;

@@ -12,15 +12,16 @@ internal sealed partial class StoreDriver<TState>
 
     private async Task CloseAsync()
     {
-        ITransportLink? connecting;
-        using (_gate.Enter())
+        ITransportLink? connecting = null;
+        var isServing = Access.TryChange(() =>
         {
             _isClosing = true;
             if (_fault is null) _turns.BeginFarewell();
             var hasNews = _replica.WrittenCount > 0 || _turns.HasUnsent;
             connecting = _fault is null && hasNews && _connection.Link is { IsConnecting: true } first ? first : null;
             _isLeaving = connecting is null && _turns.FarewellProgress is null;
-        }
+            return !_isLeaving;
+        });
 
         using var timeout = new CancellationTokenSource(Options.CloseTimeout, _time);
 
@@ -29,7 +30,7 @@ internal sealed partial class StoreDriver<TState>
             .UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), _abandoned)
             .ConfigureAwait(false);
 
-        if (!_isLeaving) await AwaitAsync(Leaving.ServeMembersAsync(this, _turns, connecting, _abandoned.Token)).ConfigureAwait(false);
+        if (isServing) await AwaitAsync(Leaving.ServeMembersAsync(this, _turns, connecting, _abandoned.Token)).ConfigureAwait(false);
         _isLeaving = true;
         _connection.StopReceiving();
 
@@ -37,7 +38,7 @@ internal sealed partial class StoreDriver<TState>
         await AwaitAsync(_jobs.CancelAsync()).ConfigureAwait(false);
 
         // The last turn of the driver's loop stores the actions that were dispatched, and tells the other peers that this one leaves.
-        _wakeup.Set();
+        Access.NoteInput();
         await AwaitAsync(_loop).ConfigureAwait(false);
         _sender.Complete();
         await AwaitAsync(_sending).ConfigureAwait(false);
@@ -50,7 +51,7 @@ internal sealed partial class StoreDriver<TState>
         await _timer.DisposeAsync().ConfigureAwait(false);
         if (_connection.Link is { } link)
         {
-            await AwaitAsync(Leaving.FlushAsync(link, () => Use(_ => _hasUnsent), _logger, _abandoned.Token)).ConfigureAwait(false);
+            await AwaitAsync(Leaving.FlushAsync(link, () => Access.Read(_ => _hasUnsent), _logger, _abandoned.Token)).ConfigureAwait(false);
             await ReleaseAsync(link.DisposeAsync).ConfigureAwait(false);
             await AwaitAsync(_connection.LeavingFormerLinks).ConfigureAwait(false);
         }
@@ -67,7 +68,7 @@ internal sealed partial class StoreDriver<TState>
             _flushWaiters.Fail(new ObjectDisposedException(StoreType.Name, "The store was disposed before the update was sent."));
         }
 
-        SignalProgress();
+        Access.Close();
         await StepAsync(_notifier.DisposeAsync).ConfigureAwait(false);
         if (MetricsSupport.IsOn) StoreMetrics.Remove(this);
         if (Options.LoggerFactory is LastResortLog log) await log.WhenPrintedAsync().ConfigureAwait(false);

@@ -23,13 +23,18 @@ internal sealed partial class StoreDriver<TState>
         ThrowIfReentrant();
         var authority = _replica.Authority
             ?? throw new InvalidOperationException($"Only the authority can be resumed. Set {nameof(StoreOptions.IsAuthority)} there.");
-        if (Use(_ => authority.TryResume())) await WaitUntilAsync(authority.HasResumed, cancellationToken).ConfigureAwait(false);
+        if (!Access.TryChange(authority.TryResume)) return;
+        await Access.WhenAsync(new("the authority to resume"), authority.HasResumed, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Exports the current state, so that another store can begin with it.</summary>
     public async ValueTask<StateSnapshot> ExportStateAsync(bool giveUpUnreadable, CancellationToken cancellationToken)
     {
-        var draft = await WaitForAsync(_replica.CutMaker.Copy, cancellationToken).ConfigureAwait(false);
+        var draft = Access.Read(replica =>
+        {
+            ThrowIfUnusable();
+            return replica.CutMaker.Copy();
+        });
         return await Task.Run(() => draft.Export(giveUpUnreadable, lost => EventLog.Write(_logger, lost)), cancellationToken)
             .ConfigureAwait(false);
     }
@@ -38,8 +43,8 @@ internal sealed partial class StoreDriver<TState>
     public async ValueTask<History<TState>> ReadCoveredAsync(CancellationToken cancellationToken)
     {
         ThrowIfReentrant();
-        await WaitUntilAsync(() => _replica.Cuts.IsDurable, cancellationToken).ConfigureAwait(false);
-        var (covered, cut) = Use(static replica => (replica.Cuts.Covered, replica.Cut));
+        await Access.WhenAsync(new("a snapshot to be stored"), () => _replica.Cuts.IsDurable, cancellationToken).ConfigureAwait(false);
+        var (covered, cut) = Access.Read(static replica => (replica.Cuts.Covered, replica.Cut));
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _jobs.Closing);
         try
         {
@@ -68,22 +73,28 @@ internal sealed partial class StoreDriver<TState>
     {
         ThrowIfReentrant();
         options.Validate();
-        var (written, areShown) = Use(static replica => (replica.WrittenCount, replica.Authority?.WatchVerdicts()));
-        CutAttempt attempt;
+        var (written, areShown) = Access.Read(static replica => (replica.WrittenCount, replica.Authority?.WatchVerdicts()));
+        CutAttempt? attempt = null;
         do
         {
-            attempt = await WaitForAsync(
-                () => _replica.CutMaker.TryBegin(options, WallClock, written, areShown, cancellationToken), cancellationToken)
+            await Access.WhenAsync(new("a moment to compact its log"), () => Access.TryChange(TryBegin), cancellationToken)
                 .ConfigureAwait(false);
-            await WaitUntilAsync(() => attempt.HasEnded, cancellationToken).ConfigureAwait(false);
-            attempt.ThrowIfFailed();
+            await Access.WhenAsync(new("a snapshot to be written"), () => attempt!.HasEnded, cancellationToken).ConfigureAwait(false);
+            attempt!.ThrowIfFailed();
         }
         while (attempt.IsOvertaken);
 
         if (attempt.Chain is not { } made) return null;
-        var cut = await WaitForAsync(() => _replica.Cuts.Settled is var last && made.IsBetterThan(last) ? null : last, cancellationToken)
-            .ConfigureAwait(false);
+        var cut = await Access.WhenAsync(new("a snapshot to be stored"), FindSettled, cancellationToken).ConfigureAwait(false);
         foreach (var service in _services) service.CutMade();
         return cut.ToEvent();
+
+        bool TryBegin()
+        {
+            attempt = _replica.CutMaker.TryBegin(options, WallClock, written, areShown, cancellationToken);
+            return attempt is not null;
+        }
+
+        CutChain? FindSettled(Replica<TState> replica) => made.IsBetterThan(replica.Cuts.Settled) ? null : replica.Cuts.Settled;
     }
 }

@@ -67,11 +67,9 @@ internal sealed partial class StoreDriver<TState>
         {
             cancellationToken.ThrowIfCancellationRequested();
             Task<Stamp>? durable = null;
-            Task nextProgress;
             using (_gate.Enter())
             {
                 ThrowIfUnusable();
-                nextProgress = NextProgress;
                 if (!IsFull)
                 {
                     var stamp = DispatchLocked(kind, Prepare(prepare), wallClock ?? WallClock);
@@ -85,7 +83,8 @@ internal sealed partial class StoreDriver<TState>
                 return durable;
             }
 
-            await nextProgress.WaitAsync(cancellationToken).ConfigureAwait(false);
+            var awaited = new Awaited("room for another update") { IsOneOfMany = true };
+            await Access.WhenAsync(awaited, () => !IsFull, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -120,7 +119,7 @@ internal sealed partial class StoreDriver<TState>
             _replica.WatchesRefusals = ReportsRefusals;
             var stamp = _replica.Dispatch(kind, action, wallClock);
             Publish();
-            _wakeup.SetWhileLocked();
+            Access.NoteDispatch();
             return stamp;
         }
         catch (Exception exception) when (exception is not (ActionRefusedException or HistoryHaltedException or OverflowException))

@@ -9,7 +9,7 @@ internal sealed partial class StoreDriver<TState>
         {
             for (var isLast = false; !isLast && _fault is null;)
             {
-                await _wakeup.WaitAsync().ConfigureAwait(false);
+                await Access.WhenWokenAsync().ConfigureAwait(false);
                 isLast = _isLeaving;
                 await TurnAsync(isLast).ConfigureAwait(false);
             }
@@ -18,7 +18,7 @@ internal sealed partial class StoreDriver<TState>
         }
         catch (Exception exception)
         {
-            using (_gate.Enter()) Fault(exception);
+            Fault(exception);
         }
     }
 
@@ -31,6 +31,7 @@ internal sealed partial class StoreDriver<TState>
         {
             if (_fault is not null) return;
             output = _turns.End(_sender.IsBusy, isLast);
+            _turnsEnded++;
             _replica.GetEvents().InsertRange(0, output.Events);
             if (isLast || !_isClosing) _replayer.Begin();
             PublishMerged();
@@ -40,6 +41,7 @@ internal sealed partial class StoreDriver<TState>
         if (_turns.TakeEarlyFrames() is [_, ..] early) _sender.AddEarly(early);
         _notifier.TellImmediateSubscribersOfMerge();
         await pauses.PauseIfDueAsync().ConfigureAwait(false);
+        using var listed = output.HasDataToStore ? Access.Waits.Add("its storage") : null;
         var beganStoring = _time.GetTimestamp();
         if (!await TryStoreAsync(output).ConfigureAwait(false)) return;
         var storing = _time.GetElapsedTime(beganStoring);
@@ -60,7 +62,12 @@ internal sealed partial class StoreDriver<TState>
         await _storage.WriteMarkAsync(turn.Mark.Source, turn.Mark.Sequence, _abandoned.Token).ConfigureAwait(false);
         if (!isLast) await _connection.FollowSourceAsync(turn.Mark.Source, _abandoned.Token).ConfigureAwait(false);
         _sender.Add(turn);
-        SignalProgress();
+        using (_gate.Enter())
+        {
+            _turnsStored++;
+            Access.CheckWaits();
+        }
+
         ReportStored(output, turn.Mark.Source.Peer, storing);
     }
 
@@ -141,18 +148,14 @@ internal sealed partial class StoreDriver<TState>
     /// <summary>Called by the sender when it has sent or dropped the frames of a turn.</summary>
     private void NoteSenderDone(TurnFrames turn, Exception? failure)
     {
-        bool canSendAgain;
-        using (_gate.Enter())
-        {
-            (_flushedCount, _hasUnsent) = (turn.DurableCount, turn.HasUnsent);
-            _flushWaiters.Release(turn.DurableCount);
-            canSendAgain = _turns.WasNetworkBusy && !_sender.IsBusy;
-        }
-
-        SignalProgress();
+        using var held = _gate.Enter();
+        var hadUnsent = _hasUnsent;
+        (_flushedCount, _hasUnsent) = (turn.DurableCount, turn.HasUnsent);
+        _flushWaiters.Release(turn.DurableCount);
+        if (hadUnsent && !_hasUnsent) Access.CheckWaits();
         if (failure is not null) _inbox.Lost($"The transport failed to send: {failure.Message}");
 
-        // The next turn reports the failure, or sends the updates that were held back while too many bytes waited to be sent.
-        if (failure is not null || canSendAgain) _wakeup.Set();
+        // The next turn sends the updates that were held back while too many bytes waited to be sent.
+        if (_turns.WasNetworkBusy && !_sender.IsBusy) Access.NoteInput();
     }
 }

@@ -24,7 +24,7 @@ internal sealed partial class StoreDriver<TState> : IMeteredStore
     /// <inheritdoc cref="StoreReading.MeasureSync"/>
     public Func<SyncReading?> MeasureSync { get; set; } = static () => null;
 
-    StoreReading IMeteredStore.Read() => Use(replica => new StoreReading(
+    StoreReading IMeteredStore.Read() => Access.Read(replica => new StoreReading(
         GetStatistics(),
         GetHealth(),
         Dispatched: (long)replica.WrittenCount,
@@ -82,7 +82,6 @@ internal sealed partial class StoreDriver<TState> : IMeteredStore
     public void ReplayEnded(DateTimeOffset began, long updates)
     {
         _notifier.TellImmediateSubscribers();
-        _wakeup.Set();
         if (updates > 0 && StoreTracing.IsOn) Report(() => StoreTracing.Replayed(StoreName, began, _time.GetUtcNow(), updates));
     }
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Runtime;
 
@@ -13,7 +12,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     // How many bytes of frames may wait for the network.
     private const long MaxUnsentBytes = 32 * 1024 * 1024;
 
-    private readonly Gate _gate = new();
+    private readonly Gate _gate;
     private readonly Replica<TState> _replica;
     private readonly TurnSequence<TState> _turns;
     private readonly JobRunner _jobs;
@@ -26,7 +25,6 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     private readonly TimeProvider _time;
     private readonly long _startedAt;
     private readonly Inbox _inbox;
-    private readonly Wakeup _wakeup = new();
 
     // The callers of DispatchAsync, which wait until their updates are durable.
     private readonly UpdateWaiters _durableWaiters = new();
@@ -67,11 +65,8 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     private long? _storingSince;
     private volatile bool _isClosing;
 
-    // SignalProgress completes it. Null while nobody waits.
-    private TaskCompletionSource? _progress;
-
-    // The callers of WatchAsync. Most turns are of no interest to them, so they are asked without being woken.
-    private ImmutableArray<Action> _watchers = [];
+    // The turns that have produced their output, and those of them that have stored it and handed their frames to the sender.
+    private long _turnsEnded, _turnsStored;
 
     // The frames that turns have taken from the inbox, and those of them whose turns have ended.
     private long _framesReceived, _bytesReceived, _framesProcessed;
@@ -88,17 +83,19 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         (_replica, Options, _storage, _signer, _cipher, _logger) = (replica, options, storage, signer, cipher, logger);
         (_time, _startedAt) = (options.TimeProvider, options.TimeProvider.GetTimestamp());
         _kinds = new ActionKinds<TState>(replica.Table);
-        _inbox = new Inbox(options.MaxInboxBytes);
-        _connection = new Connection(transport, replica.StoreId, _inbox, _wakeup, logger);
-        _jobs = new JobRunner(storage, _time, _wakeup, _abandoned.Token);
+        Access = new ReplicaAccess<TState>(replica, ThrowIfUnusable, _time);
+        _gate = Access.Gate;
+        _inbox = new Inbox(options.MaxInboxBytes, Access.NoteInput);
+        _connection = new Connection(transport, replica.StoreId, _inbox, logger);
+        _jobs = new JobRunner(storage, _time, Access.NoteInput, _abandoned.Token);
         _turns = new TurnSequence<TState>(replica, _jobs, () => Now);
-        _replayer = new Replayer<TState>(replica, _gate, _time, this);
+        _replayer = new Replayer<TState>(replica, Access, _time, this);
         _sender = new Sender(MaxUnsentBytes, logger);
         _signings = new SigningQueue(options.MaxPendingSignings);
         _published = replica.State;
         (_flushedCount, _hasUnsent) = (replica.DurableCount, _turns.HasUnsent);
         _notifier = new Notifier<TState>(() => _published, logger);
-        _timer = new TurnTimer(_time, _wakeup, isHosted: options.Hosting is not null);
+        _timer = new TurnTimer(_time, Access, isHosted: options.Hosting is not null);
         _closing = new Lazy<Task>(CloseAsync);
     }
 
@@ -108,6 +105,8 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     /// </summary>
     public event Action? HistoryChanged;
 
+    public ReplicaAccess<TState> Access { get; }
+
     public StoreOptions Options { get; }
 
     /// <summary>The room's keys, which any thread may use; <see langword="null"/> if it has none.</summary>
@@ -116,7 +115,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     /// <summary>The public type of the store, which exceptions name.</summary>
     public required Type StoreType { get; init; }
 
-    public Source Self => Use(static replica => replica.Self);
+    public Source Self => Access.Read(static replica => replica.Self);
 
     public ReplayTable<TState> Table => _replica.Table;
 
@@ -128,18 +127,6 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
 
     /// <summary>Whether the store has neither stopped nor begun to close.</summary>
     public bool IsUsable => !_isClosing && _fault is null;
-
-    /// <summary>Completes at the end of the current turn, or when the frames of a turn are sent or dropped.</summary>
-    public Task NextProgress
-    {
-        get
-        {
-            var next = Volatile.Read(ref _progress);
-            if (next is not null) return next.Task;
-            next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            return (Interlocked.CompareExchange(ref _progress, next, null) ?? next).Task;
-        }
-    }
 
     /// <summary>The current time, in milliseconds since 1970-01-01 UTC.</summary>
     public long WallClock => _time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -156,84 +143,48 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         TellEvents();
         await _storage.StoreAsync(_turns.TakeOpeningOutput(), cancellationToken).ConfigureAwait(false);
 
-        // A key may have been added while the log was read.
+        // A key may have been added while the log was read. This report also causes the first turn.
         if (_cipher is not null) _cipher.KeyAdded += NoteKeyAdded;
         _inbox.KeyAdded();
         await _connection.JoinAsync(Self, cancellationToken).ConfigureAwait(false);
 
         // The size of the first batches depends on how large a frame may be.
         if (_connection.Link is { } link) _turns.NoteLink(link.MaxFrameBytes, link.ReachesEveryPeer);
+        AccessChecks.Add(Access, _replica, Options);
         _sending = _sender.RunAsync(() => _connection.Link, NoteSenderDone, _abandoned.Token);
-        _loop = Task.Run(RunAsync, CancellationToken.None);
-        foreach (var service in services)
-        {
-            _services = [.. _services, service];
-            _connection.Changed += service.ConnectionChanged;
-        }
-
-        if (MetricsSupport.IsOn) StartMetrics();
-        _wakeup.Set();
-    }
-
-    /// <summary>Calls a function with the lock.</summary>
-    public T Use<T>(Func<Replica<TState>, T> function)
-    {
-        using (_gate.Enter()) return function(_replica);
-    }
-
-    /// <inheritdoc cref="Gate.TryUse"/>
-    public T? TryUse<T>(TimeSpan timeout, Func<T> function)
-        where T : class => _gate.TryUse(timeout, function);
-
-    /// <summary>Calls a function under the lock now and after each turn, until it finds something. Causes no turn.</summary>
-    public async ValueTask<T> WatchAsync<T>(Func<Replica<TState>, T?> find, CancellationToken cancellationToken)
-        where T : class
-    {
-        var found = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var watcher = Look;
-        ImmutableInterlocked.Update(ref _watchers, static (all, one) => all.Add(one), watcher);
         try
         {
-            Look();
-            return await found.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
+            foreach (var service in services)
+            {
+                _services = [.. _services, service];
+                _connection.Changed += service.ConnectionChanged;
+            }
+
+            if (MetricsSupport.IsOn) StartMetrics();
         }
         finally
         {
-            ImmutableInterlocked.Update(ref _watchers, static (all, one) => all.Remove(one), watcher);
-        }
-
-        void Look()
-        {
-            try
-            {
-                ThrowIfUnusable();
-                if (!found.Task.IsCompleted && Use(find) is { } value) found.TrySetResult(value);
-            }
-            catch (Exception failure)
-            {
-                found.TrySetException(failure);
-            }
+            // The first turn has to know the services. If one cannot start, closing still needs a last turn.
+            _loop = Task.Run(RunAsync, CancellationToken.None);
         }
     }
 
     /// <summary>Raises an event of a service.</summary>
     public void Raise(StoreEvent happened)
     {
-        using (_gate.Enter())
+        Access.Announce(() =>
         {
             _replica.GetEvents().Add(happened);
             TellEvents();
-        }
-
+        });
         _notifier.TellImmediateSubscribers();
     }
 
-    /// <summary>Makes a turn begin, and returns <see cref="NextProgress"/>.</summary>
-    public Task TakeTurnAsync()
+    /// <summary>Completes when a turn has stored all that the replica holds now. The running turn may have its output already.</summary>
+    public Task WhenStoredAsync(CancellationToken cancellationToken)
     {
-        var next = NextProgress;
-        _wakeup.Set();
-        return next;
+        var next = Access.Change(_ => _turnsEnded + 1);
+        return Access.WhenAsync(new("the next turn to be stored"), () => _turnsStored >= next, cancellationToken);
     }
 
     /// <summary>Passes frames to the store, as if another peer had sent them. Completes when the store has judged their batches.</summary>
@@ -250,7 +201,8 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
 
         await ProcessAsync(_inbox.Added).ConfigureAwait(false);
 
-        ValueTask ProcessAsync(long added) => WaitUntilAsync(() => _framesProcessed >= added, cancellationToken);
+        Task ProcessAsync(long added) =>
+            Access.WhenAsync(new("a turn that takes archived updates"), () => _framesProcessed >= added, cancellationToken);
     }
 
     /// <summary>
@@ -277,9 +229,14 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
 
                 // Some updates were in no frame when the link was flushed. Flush it again after a turn has sent them.
                 ThrowIfUnusable();
-                next = _hasUnsent ? NextProgress : Task.CompletedTask;
+                next = WhenSentOrAfterAsync(_turnsStored);
             }
         }
+
+        Task WhenSentOrAfterAsync(long turn) => Access.WhenAsync(
+            new("the network to take held-back updates") { LastsUntilClosed = true },
+            () => !_hasUnsent || _turnsStored > turn || _fault is not null,
+            cancellationToken);
     }
 
     public Notifier<TState> Notifier => _notifier;
@@ -315,25 +272,21 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(reason);
         ThrowIfReentrant();
-        using (_gate.Enter())
+        Access.Change(() =>
         {
             ThrowIfUnusable();
             _replica.Block(author, reason);
-        }
-
-        _wakeup.Set();
+        });
     }
 
     public void Unblock(PeerId author)
     {
         ThrowIfReentrant();
-        using (_gate.Enter())
+        Access.Change(() =>
         {
             ThrowIfUnusable();
             _replica.Unblock(author);
-        }
-
-        _wakeup.Set();
+        });
     }
 
     public async ValueTask DisposeAsync() => await _closing.Value.ConfigureAwait(false);
@@ -348,41 +301,14 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         }
     }
 
-    private void NoteKeyAdded(object? sender, EventArgs e)
-    {
-        _inbox.KeyAdded();
-        _wakeup.Set();
-    }
-
-    /// <summary>Waits until a function returns a value. Calls it with the lock, now and after each turn.</summary>
-    private async ValueTask<T> WaitForAsync<T>(Func<T?> find, CancellationToken cancellationToken)
-        where T : class
-    {
-        for (var isFirst = true; ; isFirst = false)
-        {
-            Task nextProgress;
-            using (_gate.Enter())
-            {
-                ThrowIfUnusable();
-                if (find() is { } found) return found;
-                nextProgress = NextProgress;
-            }
-
-            // Before the first wait, wake the loop: without new work, the next turn might begin much later. Do not wake it before the later
-            // waits, or turns would follow one another without pause.
-            if (isFirst) _wakeup.Set();
-            await nextProgress.WaitAsync(cancellationToken).ConfigureAwait(false);
-        }
-    }
-
-    private async ValueTask WaitUntilAsync(Func<bool> condition, CancellationToken cancellationToken) =>
-        await WaitForAsync(() => condition() ? this : null, cancellationToken).ConfigureAwait(false);
+    private void NoteKeyAdded(object? sender, EventArgs e) => _inbox.KeyAdded();
 
     /// <summary>Shows the replica's state to readers, and wakes the loop that calls subscribers. Needs the lock.</summary>
     private void Publish()
     {
         _published = _replica.State;
         _notifier.StateChanged();
+        Access.ReleaseSharedSignal();
         HistoryChanged?.Invoke();
     }
 
@@ -413,8 +339,8 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         events.Clear();
     }
 
-    /// <summary>Stops the store for good because of an exception, and tells all callers that wait. Needs the lock.</summary>
-    public void Fault(Exception exception)
+    /// <summary>Stops the store for good because of an exception, and tells all callers that wait.</summary>
+    public void Fault(Exception exception) => Access.Change(() =>
     {
         if (_fault is not null) return;
         _fault = new StoreFaultedException(
@@ -428,19 +354,10 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         _ = _jobs.CancelAsync();
         _connection.StopReceiving();
         TellEvents();
-        SignalProgress();
-        _wakeup.Set();
-    }
 
-    /// <summary>
-    /// Wakes the callers of <c>DispatchAsync</c>, <see cref="FlushAsync"/> and <see cref="WaitForAsync{T}"/> that wait, and services.
-    /// They check again whether they can go on.
-    /// </summary>
-    private void SignalProgress()
-    {
-        Interlocked.Exchange(ref _progress, null)?.SetResult();
-        foreach (var look in _watchers) look();
-    }
+        // No further turn checks the waits, and the caller may hold the lock.
+        Access.CheckWaits();
+    });
 
     /// <summary>
     /// Throws if the caller is code that the store runs during a dispatch or a replay, such as a reducer. Such code must not use the store,

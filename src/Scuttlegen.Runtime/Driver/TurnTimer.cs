@@ -2,15 +2,14 @@ namespace Scuttlegen;
 
 /// <summary>Wakes a store's loop when its next turn is due.</summary>
 /// <param name="time">The store's clock.</param>
-/// <param name="wakeup">Wakes the loop.</param>
+/// <param name="access">Wakes the loop.</param>
 /// <param name="isHosted">Whether the store may be one of thousands in its process.</param>
-internal sealed class TurnTimer(TimeProvider time, Wakeup wakeup, bool isHosted) : IAsyncDisposable
+internal sealed class TurnTimer(TimeProvider time, ReplicaAccess access, bool isHosted) : IAsyncDisposable
 {
     // Waking a thread costs about as much as an idle turn. So the long waits of all rooms end together, at multiples of this time.
     private const int GridMilliseconds = 50, LongWait = 5 * GridMilliseconds;
 
-    private readonly ITimer _timer =
-        time.CreateTimer(static wakeup => ((Wakeup)wakeup!).Set(), wakeup, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+    private readonly ITimer _timer = access.CreateTurnTimer();
 
     // A test that advances its own clock expects a turn exactly at its deadline.
     private readonly bool _usesGrid = isHosted && time == TimeProvider.System && !OperatingSystem.IsBrowser();

@@ -2,9 +2,10 @@ namespace Scuttlegen.Hosting;
 
 /// <summary>Runs the work of one consumer, one piece at a time. It retries failures for ever, and knows what is unfinished.</summary>
 /// <param name="consumer">The consumer.</param>
+/// <param name="access">The store, whose waits hear of each failure.</param>
 /// <param name="time">The clock.</param>
 /// <param name="earlier">What an earlier opening has left unfinished. It is reported until the consumer makes progress.</param>
-internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog? earlier)
+internal sealed class ConsumerLoop(Consumer consumer, ReplicaAccess access, TimeProvider time, Backlog? earlier)
 {
     private static readonly TimeSpan LongCall = TimeSpan.FromSeconds(30);
 
@@ -83,7 +84,7 @@ internal sealed class ConsumerLoop(Consumer consumer, TimeProvider time, Backlog
             var pause = _failures.Note(_id, failure).Pause;
             var problem = consumer.Report(failure, pause);
             var failed = new Backlog(consumer.Id, since, problem, HasFailed: true) { Key = work.Key, Cause = Backlog.Describe(failure) };
-            Volatile.Write(ref _known, failed);
+            access.Announce(() => Volatile.Write(ref _known, failed));
             using var pausing = CancellationTokenSource.CreateLinkedTokenSource(stop);
             var paused = Task.WhenAny(hurry.Task, Task.Delay(pause, time, pausing.Token));
             await consumer.PauseAsync(failure, paused, pausing.Token).ConfigureAwait(false);

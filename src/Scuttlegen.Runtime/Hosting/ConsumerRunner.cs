@@ -11,7 +11,11 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(1), CutTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ImmutableArray<ConsumerLoop> _loops =
-        [.. consumers.Select(each => new ConsumerLoop(each, log.Time, earlier.FirstOrDefault(backlog => backlog.Consumer == each.Id)))];
+    [
+        .. from consumer in consumers
+           let unfinished = earlier.FirstOrDefault(backlog => backlog.Consumer == consumer.Id)
+           select new ConsumerLoop(consumer, log.Access, log.Time, unfinished),
+    ];
 
     /// <summary>Whether closing would interrupt work that has not failed.</summary>
     public bool IsBusy => _loops.Any(static loop => loop.IsBusy);
@@ -99,15 +103,15 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
     private async Task WaitForEffectsAsync(CancellationToken cancellationToken)
     {
         var decided = (ulong)(await log.PeekStateAsync(known: -1, cancellationToken).ConfigureAwait(false)).Position.Updates;
-        var timeout = Task.Delay(CutTimeout, log.Time, cancellationToken);
-        for (var turn = log.Driver.NextProgress; !log.Use(MayCut); turn = log.Driver.NextProgress)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            log.Driver.ThrowIfUnusable();
-            if (EffectFailure is { } failure) throw Behind(failure);
-            if (timeout.IsCompleted) throw Behind("An effect is still running. An effect must not wait for such a cut itself.");
-            await Task.WhenAny(turn, timeout).ConfigureAwait(false);
-        }
+        using var timeout = new CancellationTokenSource(CutTimeout, log.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        var hasEnded = () => MayCut(log.Authority) || EffectFailure is not null;
+        await log.Access.WhenAsync(new("its effects, to compact its log"), hasEnded, either.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (log.Read(MayCut)) return;
+        cancellationToken.ThrowIfCancellationRequested();
+        log.Driver.ThrowIfUnusable();
+        throw Behind(EffectFailure ?? "An effect is still running. An effect must not wait for such a cut itself.");
 
         // Effects wait while the authority is paused. The cut then says why it is refused.
         bool MayCut(Authority<TState> authority) => authority.Order.KeepFrom >= decided || authority.Pause.FindReason() is not null;
@@ -123,9 +127,6 @@ internal sealed class ConsumerRunner<TState>(FinalLog<TState> log, IEnumerable<C
             await log.Leases.WhenAdvancedAsync(stop).ConfigureAwait(false);
             await Task.Delay(SaveInterval, log.Time, stop).ConfigureAwait(false);
             await log.SaveLeasesAsync().ConfigureAwait(false);
-
-            // A cut that waits for the leases looks at them after each turn.
-            log.Wake();
         }
     }
 }

@@ -14,15 +14,16 @@ internal static class DeviceWork
     public static async Task<byte[]?> CopyAsync<TState>(
         FinalLog<TState> log, PeerId key, int mostBytes, CancellationToken cancellationToken)
     {
-        var copy = log.Driver.Use(replica => LogCopy.TryWrite(replica, key, mostBytes));
-        if (copy is not null) await log.WaitUntilStoredAsync(cancellationToken).ConfigureAwait(false);
+        var copy = log.Access.Read(replica => LogCopy.TryWrite(replica, key, mostBytes));
+        if (copy is not null) await log.Driver.WhenStoredAsync(cancellationToken).ConfigureAwait(false);
         log.Driver.ThrowIfUnusable();
         return copy;
     }
 
     /// <summary>Says how many updates a store has decided, and which of some updates it has accepted.</summary>
-    public static (long Decided, bool[] AreAccepted) FindVerdicts<TState>(FinalLog<TState> log, Stamp[] stamps) => log.Driver.Use(replica =>
-        replica.Order is { } order
-            ? ((long)order.Chain.End.Position, Array.ConvertAll(stamps, stamp => order.TryGetVerdict(stamp, out var no) && no is null))
-            : (0, new bool[stamps.Length]));
+    public static (long Decided, bool[] AreAccepted) FindVerdicts<TState>(FinalLog<TState> log, Stamp[] stamps) =>
+        log.Access.Read(replica =>
+            replica.Order is { } order
+                ? ((long)order.Chain.End.Position, Array.ConvertAll(stamps, stamp => order.TryGetVerdict(stamp, out var no) && no is null))
+                : (0, new bool[stamps.Length]));
 }

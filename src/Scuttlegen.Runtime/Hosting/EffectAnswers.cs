@@ -91,8 +91,8 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
             return Task.FromResult<UnappliedCause?>(null);
         }
 
-        var answer = new ActionGroup(parts) { Tag = new(Answer: log.Use(authority => tag.ToBytes(authority.Context.Encryption))) };
-        await log.BeforeDispatch(answer, call.CancellationToken).ConfigureAwait(false);
+        var answer = new ActionGroup(parts) { Tag = new(Answer: log.Read(authority => tag.ToBytes(authority.Context.Encryption))) };
+        if (log.Mirrors is { } mirrors) await mirrors.CatchUpAsync(answer, call.CancellationToken).ConfigureAwait(false);
         var verdict = DispatchAsync(answer, call.CancellationToken);
         call.Answers.Add(new Answer(tag.Action, verdict, Doubt: null));
         return verdict;
@@ -129,14 +129,15 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
     /// <summary>Finds the accepted answers of earlier attempts. Some may still be pending, so it first waits for their verdicts.</summary>
     private async Task<List<string>> FindEarlierAsync(Call call)
     {
-        var written = log.Use(static authority => authority.Parts.Own.Outbox.AddedCount);
-        var time = log.Use(static authority => Math.Max(authority.Parts.Feeds.LastTime, authority.Parts.Own.Outbox.LastTime));
-        await log.WatchAsync(authority => AreDecided(authority) ? authority : null, call.CancellationToken).ConfigureAwait(false);
+        var written = log.Read(static authority => authority.Parts.Own.Outbox.AddedCount);
+        var time = log.Read(static authority => Math.Max(authority.Parts.Feeds.LastTime, authority.Parts.Own.Outbox.LastTime));
+        await log.Access.WhenAsync(new("the verdicts on an effect's answers"), () => AreDecided(log.Authority), call.CancellationToken)
+            .ConfigureAwait(false);
         while (true)
         {
-            if (log.Use(authority => _accepted.TryFind(call.Key, authority)) is { } found) return found;
+            if (log.Read(authority => _accepted.TryFind(call.Key, authority)) is { } found) return found;
             await Task.Yield();
-            await log.WatchAsync(static authority => authority.Order.MustRebuild ? null : authority, call.CancellationToken)
+            await log.Access.WhenAsync(new("its order to be rebuilt"), () => !log.Authority.Order.MustRebuild, call.CancellationToken)
                 .ConfigureAwait(false);
             call.CancellationToken.ThrowIfCancellationRequested();
         }

@@ -21,6 +21,8 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 {
     public StoreDriver<TState> Driver => driver;
 
+    public ReplicaAccess<TState> Access => driver.Access;
+
     public HostEncoder<TState> NewEncoder() => new(Table, logger);
 
     public StoreSync Sync => sync;
@@ -30,14 +32,8 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     /// <summary>The local values of the store.</summary>
     public Storage.IKeyValueStorage Values => leases.Storage;
 
-    /// <summary>Runs before the host dispatches an update for the application.</summary>
-    public Func<ActionGroup, CancellationToken, Task> BeforeDispatch { get; set; } = static (_, _) => Task.CompletedTask;
-
-    /// <summary>Runs before the transaction of an accepted decision commits.</summary>
-    public Func<CancellationToken, Task> BeforeCommit { get; set; } = static _ => Task.CompletedTask;
-
-    /// <summary>Gets the states around a new decision before it commits, and asks whether its handlers ignored the database.</summary>
-    public Func<TState, TState, Func<Task<bool>>, CancellationToken, Task>? CheckSaved { get; set; }
+    /// <summary>Set before the first turn if the room has mirrors.</summary>
+    public IRoomMirrors<TState>? Mirrors { get; set; }
 
     public RoomHistory<TState> History { get; } = new(driver);
 
@@ -51,43 +47,49 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     /// <summary>The parts of the authority. Use them only with the store's lock.</summary>
     /// <exception cref="InvalidOperationException">The store has no authority.</exception>
-    public Authority<TState> Authority => field ??= driver.Use(static replica => replica.Authority)
+    public Authority<TState> Authority => field ??= Access.Read(static replica => replica.Authority)
         ?? throw new InvalidOperationException($"The store '{Table.StoreName}' has no authority.");
 
-    public FinalPosition End => driver.Use(EndOf);
+    public FinalPosition End => Access.Read(EndOf);
 
     /// <summary>Whether no update waits for a verdict.</summary>
-    public bool IsDecided => driver.Use(static replica => replica.Order is null or { IsSettled: true });
+    public bool IsDecided => Access.Read(static replica => replica.Order is null or { IsSettled: true });
 
     /// <summary>Whether the log has verdicts beyond <see cref="End"/>, which the state does not show yet.</summary>
     public bool HasUnshown =>
-        driver.Use(static replica => replica.Authority?.Confirmer.WrittenPosition > replica.Order?.Shown.End.Position);
+        Access.Read(static replica => replica.Authority?.Confirmer.WrittenPosition > replica.Order?.Shown.End.Position);
 
     /// <summary>Whether the confirmed state ends early, because this version of the application cannot read an accepted update.</summary>
-    public bool IsTooOld => driver.Use(static replica => replica.Order?.Shown.Unreadable is not null);
+    public bool IsTooOld => Access.Read(static replica => replica.Order?.Shown.Unreadable is not null);
 
     /// <summary>Says why consumers get nothing; <see langword="null"/> if the state is complete.</summary>
-    public string? Obstacle => driver.Use(FindObstacle);
+    public string? Obstacle => Access.Read(FindObstacle);
 
     /// <inheritdoc cref="CheckpointMaker{TState}.Problem"/>
-    public string? CheckpointProblem => driver.Use(static replica => replica.Checkpoints?.Problem);
+    public string? CheckpointProblem => Access.Read(static replica => replica.Checkpoints?.Problem);
 
     /// <summary>Says whose updates get no verdict because the authority cannot decrypt them, if anybody's.</summary>
-    public string? KeyProblem => driver.Use(static replica => replica.Order?.FindUnreadableOfWriter(lacksKey: true)) is { } update
+    public string? KeyProblem => Access.Read(static replica => replica.Order?.FindUnreadableOfWriter(lacksKey: true)) is { } update
         ? $"It holds back updates of {update.Key.Source:S}, because it lacks their room key. Give the host that key."
         : null;
 
     private ActionKinds<TState> Kinds => field ??= new(driver.Table);
 
     /// <summary>Calls a function with the authority and the store's lock.</summary>
-    public T Use<T>(Func<Authority<TState>, T> function) => driver.Use(_ => function(Authority));
+    public T Read<T>(Func<Authority<TState>, T> read) => Access.Read(_ => read(Authority));
 
-    /// <inheritdoc cref="StoreDriver{TState}.WatchAsync"/>
-    public ValueTask<T> WatchAsync<T>(Func<Authority<TState>, T?> find, CancellationToken cancellationToken)
-        where T : class => driver.WatchAsync(_ => find(Authority), cancellationToken);
+    /// <inheritdoc cref="ReplicaAccess.Change"/>
+    public void Change(Action change) => Access.Change(change);
 
-    /// <summary>Lets a turn begin soon. The authority then asks its gate again, and waiting readers check their conditions.</summary>
-    public void Wake() => _ = driver.TakeTurnAsync();
+    /// <summary>Makes a change that is safe without the lock, for the next turn. An operator's call must not wait for a reducer.</summary>
+    public void ChangeWithoutLock(Action change)
+    {
+        change();
+        Access.NoteInput();
+    }
+
+    /// <inheritdoc cref="ReplicaAccess.CreateTurnTimer"/>
+    public ITimer CreateTurnTimer() => Access.CreateTurnTimer();
 
     /// <inheritdoc cref="Wire.LazySequences.KeepForCall"/>
     public static void KeepSequences() => Wire.LazySequences.KeepForCall();
@@ -96,13 +98,13 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     public async ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken)
     {
         var update = new ActionGroup(Kinds.Join(actions).Parts) { Tag = new(User: alias) };
-        await BeforeDispatch(update, cancellationToken).ConfigureAwait(false);
+        if (Mirrors is { } mirrors) await mirrors.CatchUpAsync(update, cancellationToken).ConfigureAwait(false);
         return await driver.DispatchJoinedAsync(update, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Calls a function that asks the store. Returns <see langword="null"/> if a reducer keeps it locked for too long.</summary>
     public T? TryAsk<T>(TimeSpan timeout, Func<T> ask)
-        where T : class => driver.TryUse(timeout, ask);
+        where T : class => Access.Gate.TryRead(timeout, ask);
 
     /// <summary>Whether the store's lock is free now, and a condition holds under it. Never waits.</summary>
     public bool IsFreeAnd(Func<bool> condition) => TryAsk<object>(TimeSpan.Zero, () => condition()) is true;
@@ -120,24 +122,27 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         WaitForStateAsync(replica => EndOf(replica).Updates != known, cancellationToken);
 
     /// <summary>Waits until the state shows all verdicts in the log.</summary>
-    public async Task WhenShownAsync(CancellationToken cancellationToken) =>
-        await WatchAsync(static authority => authority.Order.IsShown ? authority : null, cancellationToken).ConfigureAwait(false);
+    public Task WhenShownAsync(CancellationToken cancellationToken) =>
+        Access.WhenAsync(new("the state to show all verdicts"), () => Authority.Order.IsShown, cancellationToken);
 
     /// <summary>Waits for the updates after a lease. Also waits while the authority is paused: its verdicts may be replaced.</summary>
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
-    public async ValueTask<IFinalUpdates<TState>> ReadUpdatesAsync(
-        Lease lease, StoredUpdates<TState>? last, CancellationToken cancellationToken)
+    public Task<IFinalUpdates<TState>> ReadUpdatesAsync(Lease lease, StoredUpdates<TState>? last, CancellationToken cancellationToken)
     {
-        // A watcher may be called twice and lose a result, so it must not advance the last reader.
-        return (last is null ? null : Use(authority => Read(authority, last)))
-            ?? await WatchAsync(authority => Read(authority, reader: null), cancellationToken).ConfigureAwait(false);
+        return Access.WhenAsync(new("updates for an effect"), Find, cancellationToken);
 
-        IFinalUpdates<TState>? Read(Authority<TState> authority, StoredUpdates<TState>? reader) =>
-            authority.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, authority, reader) : null;
+        IFinalUpdates<TState>? Find(Replica<TState> _)
+        {
+            var found = Authority.Pause.FindReason() is null ? FinalUpdates<TState>.After(lease.Cursor, Authority, last) : null;
+
+            // The log may change during the wait, so only the first attempt continues the last reader.
+            last = null;
+            return found;
+        }
     }
 
     /// <summary>When the first update after a lease was decided; <see langword="null"/> if the lease is at the end.</summary>
-    public DateTimeOffset? FindOldestAfter(Lease lease) => Use<DateTimeOffset?>(authority =>
+    public DateTimeOffset? FindOldestAfter(Lease lease) => Read<DateTimeOffset?>(authority =>
     {
         var chain = authority.Order.Chain;
         var cursor = lease.Cursor;
@@ -154,46 +159,45 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     /// <exception cref="StoreFaultedException">The store stopped for good.</exception>
     public async Task FetchAllAsync(Source peer, CancellationToken cancellationToken)
     {
-        var replica = driver.Use(static replica => replica);
+        var replica = Access.Read(static replica => replica);
         var gossip = replica.Parts.Gossip;
         var hasAll = false;
         var nextPull = TimeSpan.Zero;
-        driver.Use(_ => Watch(true));
+        using (Access.Gate.Enter()) gossip.CaughtUp += NoteCaughtUp;
         try
         {
-            await driver.WatchAsync(_ => HasAllOrPulls() ? this : null, cancellationToken).ConfigureAwait(false);
+            await Access.WhenAsync(new("a device's updates"), HasAllOrPulls, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
-            driver.Use(_ => Watch(false));
+            using (Access.Gate.Enter()) gossip.CaughtUp -= NoteCaughtUp;
         }
 
-        await WaitUntilStoredAsync(cancellationToken).ConfigureAwait(false);
-
-        bool Watch(bool watches)
-        {
-            if (watches) gossip.CaughtUp += NoteCaughtUp;
-            else gossip.CaughtUp -= NoteCaughtUp;
-            return watches;
-        }
+        await driver.WhenStoredAsync(cancellationToken).ConfigureAwait(false);
 
         void NoteCaughtUp(Source with) => hasAll |= with == peer && !gossip.HasLeftOutFeeds;
 
         bool HasAllOrPulls()
         {
             if (hasAll || gossip.IsPulling || replica.Context.Now < nextPull) return hasAll;
-            gossip.PlanPull(peer, replica.Context.Now);
+            Change(() => gossip.PlanPull(peer, replica.Context.Now));
             nextPull = replica.Context.Now + driver.Options.Gossip.HeartbeatInterval;
-            Wake();
             return false;
         }
+    }
+
+    /// <summary>Stores that an operator has given up a decision, which the next turn then lends a round for.</summary>
+    public async Task SkipAsync(string key)
+    {
+        await leases.SkipAsync(key).ConfigureAwait(false);
+        Access.NoteInput();
     }
 
     /// <summary>Stores the leases, and releases the updates before them. Only one call may run at a time.</summary>
     public async Task SaveLeasesAsync()
     {
         await leases.SaveAsync().ConfigureAwait(false);
-        driver.Use(replica => replica.Order?.Leased = leases.Stored);
+        Access.Change(replica => replica.Order?.Leased = leases.Stored);
     }
 
     /// <summary>
@@ -221,11 +225,11 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     private async Task<FinalState<TState>> WaitForStateAsync(Predicate<Replica<TState>> isWanted, CancellationToken cancellationToken)
     {
         // A device can learn a verdict before the authority's own state shows it. The result must not be older than that.
-        var written = driver.Use(static replica => replica.Authority?.Confirmer.WrittenPosition);
-        var found = await driver.WatchAsync(Read, cancellationToken).ConfigureAwait(false);
+        var written = Access.Read(static replica => replica.Authority?.Confirmer.WrittenPosition);
+        var found = await Access.WhenAsync(new("a new final state"), Read, cancellationToken).ConfigureAwait(false);
 
         // Without an authority, the state shows updates before they are stored.
-        if (!HasAuthority) await WaitUntilStoredAsync(cancellationToken).ConfigureAwait(false);
+        if (!HasAuthority) await driver.WhenStoredAsync(cancellationToken).ConfigureAwait(false);
         driver.ThrowIfUnusable();
         return found;
 
@@ -236,18 +240,5 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         bool IsBehind(Replica<TState> replica) =>
             replica is { Order: { } order, Authority.Confirmer: var confirmer, Parts.Timeline.Halt: null }
             && order.Shown.End.Position < written && (confirmer.HasUnread || !order.IsShown);
-    }
-
-    /// <summary>Waits for two turns, because the running one may have begun before some of the updates.</summary>
-    public async Task WaitUntilStoredAsync(CancellationToken cancellationToken)
-    {
-        for (var turns = 2; turns > 0; turns--)
-        {
-            var turn = driver.TakeTurnAsync();
-            driver.ThrowIfUnusable();
-            await turn.WaitAsync(cancellationToken).ConfigureAwait(false);
-        }
-
-        driver.ThrowIfUnusable();
     }
 }

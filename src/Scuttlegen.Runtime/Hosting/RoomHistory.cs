@@ -46,7 +46,7 @@ internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
     /// <summary>Reads the decided updates with their positions, the newest first. It ends after some 25 MB, or at erased ones.</summary>
     public async IAsyncEnumerable<PlacedUpdate> ReadBackAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var end = driver.Use(replica => new AuditTrail<TState>(driver, replica).Mark());
+        var end = driver.Access.Read(replica => new AuditTrail<TState>(driver, replica).Mark());
         var position = (long)end.Position;
         var bookmark = end.ToBytes();
         for (var pages = 0; pages < MostPagesBack && bookmark is not null; pages++)
@@ -58,16 +58,16 @@ internal sealed class RoomHistory<TState>(StoreDriver<TState> driver)
 
     /// <summary>The author of a durable update that no cut covers.</summary>
     public PeerId AuthorOf(Origin key) => key.Source.Peer == _host
-        ? AuthorOf(key, driver.Use(replica => AcceptedAnswers<TState>.FindHeader(key, replica.Parts.Feeds)))
+        ? AuthorOf(key, driver.Access.Read(replica => AcceptedAnswers<TState>.FindHeader(key, replica.Parts.Feeds)))
         : key.Source.Peer;
 
     /// <summary>Reads decided updates, the newest first. <c>Next</c> is the bookmark of the following page, if any.</summary>
     public async Task<(byte[] Page, byte[]? Next)> ReadPageAsync(byte[]? bookmark, CancellationToken cancellationToken)
     {
         var from = bookmark is null ? null : Bookmark.Read(bookmark);
-        var trail = driver.Use(replica => new AuditTrail<TState>(driver, replica, from) { ReadStored = ReadStored });
-        var encryption = driver.Use(static replica => replica.Context.Encryption.ForAnotherThread());
-        var reasons = driver.Use(static replica => replica.Context.Modules.OfType<ReasonServer>().Single());
+        var trail = driver.Access.Read(replica => new AuditTrail<TState>(driver, replica, from) { ReadStored = ReadStored });
+        var encryption = driver.Access.Read(static replica => replica.Context.Encryption.ForAnotherThread());
+        var reasons = driver.Access.Read(static replica => replica.Context.Modules.OfType<ReasonServer>().Single());
         var lastRead = new Dictionary<Source, List<Batch>>();
         using var page = new MemoryStream();
         while (await trail.NextAsync(cancellationToken).ConfigureAwait(false) is { } confirmation)

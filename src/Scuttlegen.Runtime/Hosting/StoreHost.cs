@@ -60,7 +60,7 @@ public abstract class StoreHost<TState>
     }
 
     /// <summary>Lets the authority call <see cref="MayConfirm"/> again soon.</summary>
-    protected void Wake() => _log?.Wake();
+    protected void Wake() => _log?.Access.NoteInput();
 
     /// <summary>Runs the effects until <paramref name="stop"/> is cancelled, and then stores their cursors.</summary>
     /// <exception cref="IOException">The cursors cannot be stored.</exception>

@@ -35,7 +35,7 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
 
     public async Task BeginAsync(StoreDriver<TState> driver, StoreSync sync, Leases leases, ILogger logger)
     {
-        if (driver.Use(static replica => replica.Authority) is { Order: var order } authority)
+        if (driver.Access.Read(static replica => replica.Authority) is { Order: var order } authority)
         {
             var end = order.Chain.End;
             if (KnownUpdates == long.MaxValue) authority.Pause.Restored("it was restored");

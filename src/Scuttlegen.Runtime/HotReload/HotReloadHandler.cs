@@ -24,11 +24,10 @@ internal sealed class HotReloadHandler : IStoreService
     public static HotReloadHandler? Watch<TState>(StoreDriver<TState> driver, ILogger logger)
     {
         if (!MetadataUpdater.IsSupported) return null;
-        var handler = new HotReloadHandler(() => driver.Use(replica =>
+        var handler = new HotReloadHandler(() => driver.Access.Change(replica =>
         {
             logger.CodeReloaded();
             replica.CodeReloaded();
-            return driver.TakeTurnAsync();
         }));
         if (HasReloaded) handler._replay();
         return handler;

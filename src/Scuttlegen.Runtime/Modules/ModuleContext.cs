@@ -71,11 +71,27 @@ internal sealed class ModuleContext
 
     public ModuleList Modules { get; } = [];
 
+    /// <summary>The driver's lock. It is set only in tests.</summary>
+    public IReplicaLock? Lock { get; set; }
+
+    public void AssertLocked()
+    {
+        if (Lock is { IsHeldByCurrentThread: false }) throw new InvalidOperationException("The replica was used without the store's lock.");
+    }
+
     /// <summary>Sends a frame once the turn is stored: to a peer, or to all if <paramref name="peer"/> is <see langword="null"/>.</summary>
-    public void Send(Source? peer, byte[] frame) => Output.Frames.Add((peer, frame));
+    public void Send(Source? peer, byte[] frame)
+    {
+        AssertLocked();
+        Output.Frames.Add((peer, frame));
+    }
 
     /// <summary>Sends a frame that promises nothing about this peer's log, so it need not wait until the turn is stored.</summary>
     public void SendBeforeStoring(Source? peer, byte[] frame) => Output.EarlyFrames.Add((peer, frame));
 
-    public void Raise(StoreEvent happened) => Output.Raise(happened);
+    public void Raise(StoreEvent happened)
+    {
+        AssertLocked();
+        Output.Raise(happened);
+    }
 }

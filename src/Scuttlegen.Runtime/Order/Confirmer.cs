@@ -76,6 +76,7 @@ internal sealed class Confirmer<TState>(
     /// <summary>Ends a lent round, with or without verdicts.</summary>
     public void Return(Round<TState>? round)
     {
+        context.AssertLocked();
         _isLent = false;
         _finished = round;
     }

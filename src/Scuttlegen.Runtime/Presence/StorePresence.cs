@@ -20,6 +20,8 @@ internal abstract class StorePresence
 
     public abstract bool IsOpen { get; }
 
+    protected abstract ReplicaAccess Access { get; }
+
     public abstract void ThrowIfClosed();
 
     /// <summary>Reports that a peer's value cannot be read.</summary>
@@ -38,7 +40,7 @@ internal abstract class StorePresence
     /// <summary>Returns the values of all slots but one of this peer.</summary>
     public ImmutableArray<ShownValue> GetValuesBesides(int number, string kind)
     {
-        var (self, values) = Use(self => (self, IsOpen ? _module.GetValues() : []));
+        var (self, values) = Read(self => (self, IsOpen ? _module.GetValues() : []));
         return values.RemoveAll(shown => shown.Value.Kind != kind || (shown.Source == self && shown.Slot == number));
     }
 
@@ -51,21 +53,20 @@ internal abstract class StorePresence
     }
 
     /// <summary>Calls a function with the store's lock, and with its source.</summary>
-    protected abstract T Use<T>(Func<Source, T> function);
-
-    protected abstract void BeginTurn();
+    protected abstract T Read<T>(Func<Source, T> function);
 
     protected abstract void Raise(StoreEvent happened);
 
     // A pointer moves far more often than it is sent. Only the first move after a record needs a turn, which then sets the timer.
     private T Change<T>(Func<T> change)
     {
-        var (result, isDueSooner) = Use(_ =>
+        T result = default!;
+        Access.TryChange(() =>
         {
             var before = _module.Deadline;
-            return (change(), _module.Deadline < before);
+            result = change();
+            return _module.Deadline < before;
         });
-        if (isDueSooner) BeginTurn();
         return result;
     }
 
@@ -92,17 +93,14 @@ internal sealed class StorePresence<TState>(StoreDriver<TState> driver, Presence
 {
     public override bool IsOpen => driver.IsUsable;
 
+    protected override ReplicaAccess Access => driver.Access;
+
     public override void ThrowIfClosed() => driver.ThrowIfUnusable();
 
-    public override void Refuse(Source peer, string detail) => driver.Use(replica =>
-    {
-        replica.Context.Refusals.Add(peer, Refusal.Undecodable, detail);
-        return true;
-    });
+    public override void Refuse(Source peer, string detail) =>
+        driver.Access.Change(replica => replica.Context.Refusals.Add(peer, Refusal.Undecodable, detail));
 
     protected override void Raise(StoreEvent happened) => driver.Raise(happened);
 
-    protected override T Use<T>(Func<Source, T> function) => driver.Use(replica => function(replica.Self));
-
-    protected override void BeginTurn() => _ = driver.TakeTurnAsync();
+    protected override T Read<T>(Func<Source, T> function) => driver.Access.Read(replica => function(replica.Self));
 }

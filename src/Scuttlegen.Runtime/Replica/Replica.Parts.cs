@@ -182,7 +182,11 @@ internal sealed partial class Replica<TState>
     /// <summary>Tells the other peers that this peer leaves.</summary>
     public void Leave() => _gossip.Leave();
 
-    public History<TState> GetHistory() => _timeline.GetHistory();
+    public History<TState> GetHistory()
+    {
+        Context.AssertLocked();
+        return _timeline.GetHistory();
+    }
 
     public StoreStatistics GetStatistics() => _timeline.AddTo(new StoreStatistics
     {

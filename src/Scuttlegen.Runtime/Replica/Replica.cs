@@ -178,7 +178,11 @@ internal sealed partial class Replica<TState>
     }
 
     /// <inheritdoc cref="OwnActions{TState}.Dispatch"/>
-    public Stamp Dispatch(int kind, object action, long wallClock) => _actions.Dispatch(kind, action, wallClock);
+    public Stamp Dispatch(int kind, object action, long wallClock)
+    {
+        Context.AssertLocked();
+        return _actions.Dispatch(kind, action, wallClock);
+    }
 
     /// <summary>Notes that the transport is connected, and sends the updates that were written while it was not.</summary>
     public void Connected(TimeSpan now)
@@ -371,6 +375,7 @@ internal sealed partial class Replica<TState>
     /// <summary>Passes the changes of feeds on to the history.</summary>
     private void PassOnFeedChanges()
     {
+        Context.AssertLocked();
         try
         {
             _reissuer.Follow(_intake.Changes);

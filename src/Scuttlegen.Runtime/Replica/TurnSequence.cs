@@ -134,6 +134,7 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
     private void StartJobs()
     {
         var context = replica.Context;
+        context.AssertLocked();
         context.Jobs.Tick(context.Now = clock());
         foreach (var module in context.Modules) module.TurnStored(context.Now);
         context.Jobs.StartAll(runner);

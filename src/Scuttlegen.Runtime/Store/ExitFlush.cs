@@ -24,7 +24,7 @@ internal sealed class ExitFlush<TState>(StoreDriver<TState> driver, Action after
 
     private async ValueTask FlushUnlessStoppedAsync()
     {
-        if (driver.Use(static replica => replica.WrittenCount == 0) || driver.GetHealth().Fault is not null) return;
+        if (driver.Access.Read(static replica => replica.WrittenCount == 0) || driver.GetHealth().Fault is not null) return;
         if (!driver.IsUsable)
         {
             // The program has begun to dispose the store, and has not waited for that.
@@ -33,7 +33,7 @@ internal sealed class ExitFlush<TState>(StoreDriver<TState> driver, Action after
         }
 
         await driver.WhenHandedOverAsync().ConfigureAwait(false);
-        if (driver.Use(static replica => replica.Context.IsConnected))
+        if (driver.Access.Read(static replica => replica.Context.IsConnected))
             await driver.FlushAsync(CancellationToken.None).ConfigureAwait(false);
     }
 }

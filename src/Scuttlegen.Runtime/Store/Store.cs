@@ -47,7 +47,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     public TState State => _driver.State;
 
     /// <summary>A snapshot of the history, in the order of stamps. It does not change when the store does.</summary>
-    public History<TState> History => _driver.Use(static replica => replica.GetHistory());
+    public History<TState> History => _driver.Access.Read(static replica => replica.GetHistory());
 
     /// <summary>
     /// The source under which this peer writes. It changes if two copies of this peer's storage have been used to write under the same
@@ -69,7 +69,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     /// The other peers that are present, ordered by source. If more than ten are in the room, they send fewer heartbeats. So in a room of a
     /// thousand, it takes some minutes until a newcomer has heard of all others, or until a peer that has vanished is no longer listed.
     /// </summary>
-    public ImmutableArray<PeerInfo> Peers => _driver.Use(static replica => replica.GetPeers());
+    public ImmutableArray<PeerInfo> Peers => _driver.Access.Read(static replica => replica.GetPeers());
 
     /// <summary>
     /// Hashes the newest state, so that you can compare peers: equal states have equal hashes on every machine. Peers also compare their
@@ -125,7 +125,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     public void Unblock(PeerId author) => _driver.Unblock(author);
 
     /// <summary>The authors that are blocked here, in ascending order.</summary>
-    public ImmutableArray<PeerId> Blocked => _driver.Use(static replica => replica.Blocked);
+    public ImmutableArray<PeerId> Blocked => _driver.Access.Read(static replica => replica.Blocked);
 
     /// <summary>
     /// Numbers about the store, such as the size of the log, and how many frames were sent and received since the store was opened.

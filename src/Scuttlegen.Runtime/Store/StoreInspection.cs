@@ -56,6 +56,9 @@ public abstract class StoreInspection
     /// <summary>The other peers that are present, ordered by source.</summary>
     public abstract ImmutableArray<PeerInspection> GetPeers();
 
+    /// <summary>The things that the store and its callers are waiting for, each with the time of its longest wait.</summary>
+    public abstract ImmutableArray<(string What, TimeSpan For)> GetWaits();
+
     /// <summary>The room keys that this peer lacks, each with the number of batches that it would decrypt.</summary>
     public abstract ImmutableDictionary<RoomKeyId, int> GetMissingKeys();
 

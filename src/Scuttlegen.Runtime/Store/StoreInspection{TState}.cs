@@ -26,16 +26,17 @@ internal sealed class StoreInspection<TState>(StoreDriver<TState> driver) : Stor
 
     public override ImmutableArray<string> Slices => _table.Slices;
 
-    public override HistoryInspection GetHistory() => new HistoryInspection<TState>(driver.Use(static replica => replica.GetHistory()));
+    public override HistoryInspection GetHistory() =>
+        new HistoryInspection<TState>(driver.Access.Read(static replica => replica.GetHistory()));
 
-    public override ImmutableArray<FeedInspection> GetFeeds() => driver.Use<ImmutableArray<FeedInspection>>(static replica =>
+    public override ImmutableArray<FeedInspection> GetFeeds() => driver.Access.Read<ImmutableArray<FeedInspection>>(static replica =>
     [
         .. Enumerable.Range(0, replica.Parts.Feeds.Count)
             .Select(index => replica.Parts.Feeds[index])
             .Select(static feed => new FeedInspection(feed.Source, feed.LastSequence, feed.Bytes, feed.IsFrozen ? feed.FrozenAt : null)),
     ]);
 
-    public override ImmutableArray<PeerInspection> GetPeers() => driver.Use<ImmutableArray<PeerInspection>>(static replica =>
+    public override ImmutableArray<PeerInspection> GetPeers() => driver.Access.Read<ImmutableArray<PeerInspection>>(static replica =>
     {
         // Only tools need to know which updates other peers lack. So the replica records this only from the first call on.
         replica.Members.NotesLacks = true;
@@ -48,8 +49,10 @@ internal sealed class StoreInspection<TState>(StoreDriver<TState> driver) : Stor
         ];
     });
 
+    public override ImmutableArray<(string What, TimeSpan For)> GetWaits() => [.. driver.Access.Waits.Summarize()];
+
     public override ImmutableDictionary<RoomKeyId, int> GetMissingKeys() =>
-        driver.Use(static replica => replica.Parts.Timeline.Decoder.Locked.Keys.ToImmutableDictionary());
+        driver.Access.Read(static replica => replica.Parts.Timeline.Decoder.Locked.Keys.ToImmutableDictionary());
 
     public override IDisposable Subscribe(Action changed)
     {

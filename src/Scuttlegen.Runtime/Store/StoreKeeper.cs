@@ -37,7 +37,7 @@ public sealed class StoreKeeper : IGossipStore
     public Source Source => _driver.Self;
 
     /// <inheritdoc/>
-    public ImmutableArray<PeerInfo> Peers => _driver.Use(static replica => replica.GetPeers());
+    public ImmutableArray<PeerInfo> Peers => _driver.Access.Read(static replica => replica.GetPeers());
 
     /// <inheritdoc/>
     public StoreStatistics Statistics => _driver.GetStatistics();

@@ -31,7 +31,7 @@ public static class StoreSyncExtensions
         /// It ends before the first accepted update that this version of the application cannot read.
         /// </summary>
         /// <exception cref="InvalidOperationException">The store has no authority.</exception>
-        public TState ConfirmedState => store.Driver.Use(static replica => replica.ConfirmedState);
+        public TState ConfirmedState => store.Driver.Access.Read(static replica => replica.ConfirmedState);
     }
 }
 

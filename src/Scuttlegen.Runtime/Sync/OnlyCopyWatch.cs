@@ -27,7 +27,7 @@ internal sealed class OnlyCopyWatch<TState>(Replica<TState> replica, ILogger log
     /// <summary>Warns of the updates that nobody else has, each once. Takes the lock.</summary>
     public void Check(StoreDriver<TState> driver, Archiver? archiver)
     {
-        var unsent = driver.Use(_ => TakeUnsent(archiver));
+        var unsent = driver.Access.Read(_ => TakeUnsent(archiver));
         if (unsent > 0) logger.OnlyCopyDropped(unsent);
     }
 

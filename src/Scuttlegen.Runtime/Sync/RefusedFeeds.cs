@@ -32,8 +32,8 @@ internal sealed class RefusedFeeds<TState> : Module
         parts.Intake.Refused += Note;
     }
 
-    /// <summary>Says where a feed ends in the archive, if there is one.</summary>
-    public Func<Source, ArchiveEntryInfo>? EndInArchive { get; set; }
+    /// <summary>Set if the store has an archive.</summary>
+    public Archiver? Archiver { get; set; }
 
     /// <summary>Whether heartbeats tell a muted writer which times this peer accepts.</summary>
     public bool AnnouncesTimeLimit { get; init; }
@@ -92,7 +92,7 @@ internal sealed class RefusedFeeds<TState> : Module
                 || _table.RoleIn(_parts.Timeline.State, refusal.Source.Peer) != AccessRole.None);
     }
 
-    private bool IsArchived(LastingRefusal refusal) => EndInArchive?.Invoke(refusal.Source).Sequence >= refusal.Sequence;
+    private bool IsArchived(LastingRefusal refusal) => Archiver?.EndOf(refusal.Source).Sequence >= refusal.Sequence;
 
     private bool IsLacking(LastingRefusal refusal) => !_parts.Intake.IsBlocked(refusal.Source.Peer)
         && !(_parts.Feeds.TryGet(refusal.Source, out var feed) && (feed.LastSequence >= refusal.Sequence || feed.IsFrozen));

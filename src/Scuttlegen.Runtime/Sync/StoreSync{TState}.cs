@@ -11,6 +11,7 @@ internal sealed class StoreSync<TState> : StoreSync
     private const string Dismissal = "dismissed ";
 
     private readonly StoreDriver<TState> _driver;
+    private readonly ReplicaAccess<TState> _access;
     private readonly SyncTracker<TState> _tracker;
     private readonly Subscriptions<SyncStatus> _subscriptions;
     private readonly FirstSyncNotice _notice;
@@ -18,28 +19,25 @@ internal sealed class StoreSync<TState> : StoreSync
     private volatile Archiver? _archiver;
 
     // The following fields need the lock.
-
-    // Completes when the status may have changed between two turns; null if nobody waits for that.
-    private TaskCompletionSource? _changed;
-    private Task _next = Task.CompletedTask;
     private bool _isNotifying, _hasNewSubscriber;
     private Storage.ISharedStorage? _tabs;
 
     public StoreSync(StoreDriver<TState> driver, SyncTracker<TState> tracker, ILogger logger)
     {
         (_driver, _tracker) = (driver, tracker);
+        _access = driver.Access;
         _subscriptions = new Subscriptions<SyncStatus>(exception => driver.Raise(new SubscriberThrew(exception)));
         _notice = new FirstSyncNotice(() => Status, driver.Options.TimeProvider, logger);
         tracker.Rejections.Dismiss = DismissAsync;
         tracker.ReadHealth = driver.GetHealth;
-        driver.MeasureSync = () => tracker.CanSync ? driver.Use(_ => tracker.Measure(driver.IsUsable)) : null;
+        driver.MeasureSync = () => tracker.CanSync ? driver.Access.Read(_ => tracker.Measure(driver.IsUsable)) : null;
     }
 
-    public override SyncStatus Status => _driver.Use(_ => ReadStatus());
+    public override SyncStatus Status => _access.Read(_ => ReadStatus());
 
-    public override TimeSpan TimeSinceSync => _driver.Use(_ => _tracker.TimeSinceSync);
+    public override TimeSpan TimeSinceSync => _access.Read(_ => _tracker.TimeSinceSync);
 
-    public override long DecidedCount => _driver.Use(static replica => (long)(replica.Order?.Chain.End.Position ?? 0));
+    public override long DecidedCount => _access.Read(static replica => (long)(replica.Order?.Chain.End.Position ?? 0));
 
     public override byte[] EncodePending() => UnsentUpdates.Write(_driver.Table, Status.Pending);
 
@@ -47,14 +45,11 @@ internal sealed class StoreSync<TState> : StoreSync
     public StoreSync Activate()
     {
         if (_isActive) return this;
-        Change(() =>
+        _access.Change(() =>
         {
-            if (_isActive) return;
-            _tracker.Activate();
-            _driver.HistoryChanged += Signal;
+            if (!_isActive) _tracker.Activate();
             _isActive = true;
         });
-        _ = _driver.TakeTurnAsync();
         return this;
     }
 
@@ -62,26 +57,26 @@ internal sealed class StoreSync<TState> : StoreSync
     public void CountFiles(Func<(int Count, string? Refusal)> count) => _tracker.CountFiles = count;
 
     /// <summary>Notes that the status has changed between two turns.</summary>
-    public void NoteChange() => Locked(Signal);
+    public void NoteChange() => _access.Announce();
 
     /// <summary>Lets an archive count as the other side.</summary>
     public void Follow(Archiver archiver)
     {
         _archiver = archiver;
         archiver.Changed += NoteArchive;
-        NoteArchive();
+        _access.Announce(NoteArchive);
 
-        void NoteArchive() => Change(() => _tracker.NoteArchive(archiver));
+        void NoteArchive() => _tracker.NoteArchive(archiver);
     }
 
     /// <summary>Passes dismissals to and from the other tabs of a browser.</summary>
     public void ShareWith(Storage.ISharedStorage tabs)
     {
-        Locked(() => _tabs = tabs);
+        using (_access.Gate.Enter()) _tabs = tabs;
         tabs.Heard += (_, message) =>
         {
             if (message.StartsWith(Dismissal, StringComparison.Ordinal) && Stamp.TryParse(message[Dismissal.Length..], null, out var stamp))
-                Change(() => _tracker.Rejections.MarkDismissed(stamp));
+                _access.Change(() => _tracker.Rejections.MarkDismissed(stamp));
         };
     }
 
@@ -95,7 +90,7 @@ internal sealed class StoreSync<TState> : StoreSync
                 if (!status.IsLike(last)) subscriber(last = status);
             },
             Delivery.Captured);
-        Change(() =>
+        _access.Announce(() =>
         {
             if (!_isNotifying) _ = CleanContext.RunAsync(NotifyAsync);
             (_isNotifying, _hasNewSubscriber) = (true, true);
@@ -106,7 +101,7 @@ internal sealed class StoreSync<TState> : StoreSync
     public override async Task WhenFirstSyncedAsync(CancellationToken cancellationToken = default)
     {
         using var notice = _notice.Begin();
-        await WaitUntilAsync(() => ReadStatus().HasSynced || ThrowIfCannotSync(), cancellationToken).ConfigureAwait(false);
+        await WhenAsync("its first sync", () => ReadStatus().HasSynced || ThrowIfCannotSync(), cancellationToken).ConfigureAwait(false);
     }
 
     public override async Task WhenUpToDateAsync(CancellationToken cancellationToken = default)
@@ -115,21 +110,22 @@ internal sealed class StoreSync<TState> : StoreSync
         using var notice = _notice.Begin();
 
         var proof = _tracker.IsAuthority ? null : _tracker.Contact.Proof;
-        var question = _driver.Use(_ => proof?.Ask() ?? 0);
+        var question = proof is null ? 0 : _access.Change(_ => proof.Ask());
 
         // Ask twice. A peer answers before it stores what was dispatched since its last turn, so only the second answer is sure to have it.
         for (var round = 0; round < 2 && !_tracker.IsAuthority; round++)
         {
-            var started = _driver.Use(static replica => replica.Parts.Gossip.PullsStarted);
-            await WaitUntilAsync(() => HasPulledAfter(started), cancellationToken).ConfigureAwait(false);
+            var started = _access.Read(static replica => replica.Parts.Gossip.PullsStarted);
+            await WhenAsync("another peer's answer", () => HasPulledAfter(started), cancellationToken).ConfigureAwait(false);
         }
 
         if (_tracker.IsAuthority && _archiver is not null)
-            await WaitUntilAsync(() => _tracker.Contact.IsArchiveRead, cancellationToken).ConfigureAwait(false);
+            await WhenAsync("the archive to be read", () => _tracker.Contact.IsArchiveRead, cancellationToken).ConfigureAwait(false);
 
         HashSet<(int Source, ulong Sequence)>? unpredicted = null;
-        await WaitUntilAsync(() => IsDone(ReadStatus()) && proof?.Covers(question) != false && AreUnpredictedApplied(), cancellationToken)
-            .ConfigureAwait(false);
+        await WhenAsync("the end of a sync", IsUpToDate, cancellationToken).ConfigureAwait(false);
+
+        bool IsUpToDate() => IsDone(ReadStatus()) && proof?.Covers(question) != false && AreUnpredictedApplied();
 
         // Wait only for the updates that are left out at first. In a busy room, later ones could prolong the wait for ever.
         bool AreUnpredictedApplied()
@@ -146,7 +142,7 @@ internal sealed class StoreSync<TState> : StoreSync
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         SyncStatus? obstacle = null;
-        Task[] waits = [WhenUpToDateAsync(end.Token), WaitUntilAsync(() => IsBlocked(obstacle = ReadStatus()), end.Token)];
+        Task[] waits = [WhenUpToDateAsync(end.Token), WhenAsync("the end of a sync", () => IsBlocked(obstacle = ReadStatus()), end.Token)];
         var first = await Task.WhenAny(waits).ConfigureAwait(false);
         await end.CancelAsync().ConfigureAwait(false);
         await Task.WhenAll(waits).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -168,23 +164,23 @@ internal sealed class StoreSync<TState> : StoreSync
             + $"Set {nameof(GossipStoreAttribute.HasAuthority)} on the store, or use {nameof(WhenUpToDateAsync)}.");
         if (stamp == default) throw new ArgumentException("No update has the default stamp. Pass the result of Dispatch.", nameof(stamp));
         UnappliedCause? cause = null;
-        Locked(() => verdicts.BeginWaiting(stamp));
+        using (_access.Gate.Enter()) verdicts.BeginWaiting(stamp);
         try
         {
-            await WaitUntilAsync(() => verdicts.TryGetVerdict(stamp, out cause) || ThrowIfCannotSync(), cancellationToken)
+            await WhenAsync("a verdict", () => verdicts.TryGetVerdict(stamp, out cause) || ThrowIfCannotSync(), cancellationToken)
                 .ConfigureAwait(false);
             return cause;
         }
         finally
         {
-            Locked(() => verdicts.EndWaiting(stamp));
+            using (_access.Gate.Enter()) verdicts.EndWaiting(stamp);
         }
     }
 
     public override async IAsyncEnumerable<DecidedUpdate> ReadHistoryAsync(
         [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
-        var trail = _driver.Use(replica => new AuditTrail<TState>(_driver, replica));
+        var trail = _access.Read(replica => new AuditTrail<TState>(_driver, replica));
         await foreach (var decided in trail.ReadAsync(cancellationToken).ConfigureAwait(false)) yield return decided;
     }
 
@@ -197,12 +193,11 @@ internal sealed class StoreSync<TState> : StoreSync
         if (!_driver.Table.OrdersByClock) return 0;
         if (_driver.Table.HasAuthority)
             throw new InvalidOperationException("A store with an authority restamps by itself. Correct the clock, and connect to it.");
-        var request = _driver.Use(static replica => replica.Restamper.Request());
-        _ = _driver.TakeTurnAsync();
-        await WaitUntilAsync(() => request.IsServed, cancellationToken).ConfigureAwait(false);
+        var request = _access.Change(static replica => replica.Restamper.Request());
+        await WhenAsync("its updates to be restamped", () => request.IsServed, cancellationToken).ConfigureAwait(false);
         if (request.Obstacle is { } obstacle) throw new InvalidOperationException($"The updates cannot be restamped. {obstacle}");
-        var (written, replay) = _driver.Use(static replica => (replica.WrittenCount, replica.Rewriting));
-        await WaitUntilAsync(() => _driver.Use(IsDone), cancellationToken).ConfigureAwait(false);
+        var (written, replay) = _access.Read(static replica => (replica.WrittenCount, replica.Rewriting));
+        await WhenAsync("restamped updates to be stored", () => _access.Read(IsDone), cancellationToken).ConfigureAwait(false);
         return request.Count;
 
         bool IsDone(Replica<TState> replica) => replica.DurableCount >= written && (replay is null || replica.Rewriting != replay);
@@ -217,93 +212,70 @@ internal sealed class StoreSync<TState> : StoreSync
     private bool HasPulledAfter(long started)
     {
         if (_tracker.Contact.HasPulledAfter(started)) return true;
-        if (_tracker.Contact.TryPlanPull()) _ = _driver.TakeTurnAsync();
+        _access.TryChange(_tracker.Contact.TryPlanPull);
         return false;
     }
 
     private async Task DismissAsync(Stamp stamp, CancellationToken cancellationToken)
     {
         Func<bool> isDurable = null!;
-        Change(() =>
+        _access.Change(() =>
         {
             _driver.ThrowIfUnusable();
             isDurable = _tracker.Rejections.MarkDismissed(stamp);
             _tabs?.Broadcast(Dismissal + stamp);
         });
-        _ = _driver.TakeTurnAsync();
-        await WaitUntilAsync(isDurable, cancellationToken).ConfigureAwait(false);
+        await WhenAsync("a dismissal to be stored", isDurable, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Calls the subscribers after each change, until none is left or the store has ended.</summary>
     private async Task NotifyAsync()
     {
-        for (SyncStatus? last = null; ;)
+        var awaited = new Awaited("a change of its sync status") { IsOneOfMany = true, LastsUntilClosed = true };
+        SyncStatus? status = null;
+        var goesOn = true;
+        var hasSubscribers = true;
+        while (goesOn)
         {
-            var (status, isNew, next) = _driver.Use(_ =>
-            {
-                _isNotifying = _driver.IsUsable && !_subscriptions.IsEmpty;
-                var next = _isNotifying ? NextChange() : null;
-                var status = ReadStatus();
-                var isNew = _hasNewSubscriber || !status.IsLike(last);
-                _hasNewSubscriber = false;
-                return (status, isNew, next);
-            });
-            if (isNew) _subscriptions.Notify(last = status);
-            if (next is null) return;
-            await next.ConfigureAwait(false);
+            await _access.WhenAsync(awaited, HasNews, CancellationToken.None).ConfigureAwait(false);
+
+            // Once the last subscriber has left, the next one gets a loop of its own.
+            if (hasSubscribers) _subscriptions.Notify(status!);
+        }
+
+        bool HasNews()
+        {
+            var now = ReadStatus();
+            if (_driver.IsUsable && !_hasNewSubscriber && now.IsLike(status)) return false;
+            hasSubscribers = !_subscriptions.IsEmpty;
+            goesOn = _isNotifying = hasSubscribers && _driver.IsUsable;
+            status = now;
+            _hasNewSubscriber = false;
+            return true;
         }
     }
 
-    /// <summary>Waits for a condition. Calls it with the lock, now and whenever the status may have changed.</summary>
-    private async Task WaitUntilAsync(Func<bool> condition, CancellationToken cancellationToken)
+    /// <summary>Waits, and hurries the archiver meanwhile. An application may have such a wait in each of its requests.</summary>
+    private async Task WhenAsync(string what, Func<bool> condition, CancellationToken cancellationToken)
     {
         var archiver = _archiver;
         archiver?.BeginWaiting();
         try
         {
-            while (_driver.Use(_ => condition() ? null : NextChangeOrThrow()) is { } next)
-                await next.WaitAsync(cancellationToken).ConfigureAwait(false);
+            var awaited = new Awaited(what) { IsOneOfMany = true, LastsUntilClosed = true };
+            await _access.WhenAsync(awaited, Holds, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
             archiver?.EndWaiting();
         }
 
-        Task NextChangeOrThrow()
+        // A result from before the store has ended still stands.
+        bool Holds()
         {
+            if (condition()) return true;
             _driver.ThrowIfUnusable();
-            return NextChange();
+            return false;
         }
-    }
-
-    /// <summary>Completes after the next turn or change, or when the store stops or closes. Needs the lock.</summary>
-    private Task NextChange()
-    {
-        // All callers share one task, because thousands may wait for verdicts.
-        if (_next.IsCompleted || _changed is null)
-        {
-            _changed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            _next = Task.WhenAny(_driver.NextProgress, _changed.Task);
-        }
-
-        return _next;
-    }
-
-    private void Locked(Action action) => _driver.Use(_ =>
-    {
-        action();
-        return true;
-    });
-
-    private void Change(Action change) => Locked(() =>
-    {
-        change();
-        Signal();
-    });
-
-    private void Signal()
-    {
-        _changed?.SetResult();
-        _changed = null;
     }
 }

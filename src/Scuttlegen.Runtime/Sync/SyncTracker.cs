@@ -206,7 +206,7 @@ internal sealed class SyncTracker<TState> : Module
     public void NoteArchive(Archiver archiver)
     {
         _archiver = archiver;
-        _finder.Refused.EndInArchive ??= archiver.EndOf;
+        _finder.Refused.Archiver = archiver;
         Contact.NoteArchive(archiver.Answers, archiver.IsRead);
         if (archiver.Answers) _marks?.NoteArchive(archiver.EndOf);
         Update();
@@ -301,6 +301,7 @@ internal sealed class SyncTracker<TState> : Module
 
     private void Update()
     {
+        _replica.Context.AssertLocked();
         if (Contact.Proof?.IsAnswered == true) Contact.NeedsAnswer = false;
         var hasCaughtUp = Contact.Update();
         Contact.Proof?.Update();

@@ -19,13 +19,13 @@ internal sealed class UpdateSubscription<TState> : IDisposable
     {
         _driver = driver;
         CallbackContext.Capture().Run(deliver => _ = DeliverAsync(deliver), subscriber);
-        _watch = driver.Use(replica => ArrivalWatch<TState>.Join(replica, _queue.Writer, sync, driver.Raise));
+        _watch = driver.Access.Change(replica => ArrivalWatch<TState>.Join(replica, _queue.Writer, sync, driver.Raise));
     }
 
     public void Dispose()
     {
         _isDisposed = true;
-        _driver.Use(_ => _watch.Leave(_queue.Writer));
+        using (_driver.Access.Gate.Enter()) _watch.Leave(_queue.Writer);
         _queue.Writer.TryComplete();
     }
 

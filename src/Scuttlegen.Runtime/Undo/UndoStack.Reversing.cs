@@ -31,7 +31,7 @@ public sealed partial class UndoStack<TState>
 
     private void WarnIfBypassed()
     {
-        var isBypassed = _driver.Use(static replica => replica.WrittenCount) > _unusedSince;
+        var isBypassed = _driver.Access.Read(static replica => replica.WrittenCount) > _unusedSince;
         if (!isBypassed) return;
 
         _unusedSince = null;
@@ -42,11 +42,7 @@ public sealed partial class UndoStack<TState>
     private UnappliedCause? Reverse(List<Step> from, List<Step> to)
     {
         _latest = null;
-        _driver.Use(_ =>
-        {
-            FollowVerdicts();
-            return true;
-        });
+        using (_driver.Access.Gate.Enter()) FollowVerdicts();
         if (FindStepThatCounts(from) is not { } step) return null;
         var (inverses, isReversible) = (new Step(), true);
         var earlier = new StepNotes(step[0].Notes);
@@ -80,7 +76,8 @@ public sealed partial class UndoStack<TState>
         }
         finally
         {
-            if (step.Count == 0) _driver.Use(_ => from.Remove(step));
+            using var held = _driver.Access.Gate.Enter();
+            if (step.Count == 0) from.Remove(step);
         }
     }
 
@@ -90,11 +87,11 @@ public sealed partial class UndoStack<TState>
         while (steps is [.., var step])
         {
             // Without an authority, the sync status learns of a refusal only some time later. So ask the history, without the lock.
-            var history = _driver.Use(replica =>
+            var history = _driver.Access.Read(replica =>
                 step.Exists(update => update.HistoryChanges != replica.HistoryChanges) ? replica.GetHistory() : null);
             var verdicts = history is null ? [] : RecordedUpdate<TState>.Judge(history, step);
             foreach (var update in step.Where(static update => update.LacksStates)) update.FindStates(history!);
-            var isLeft = _driver.Use(replica =>
+            var isLeft = _driver.Access.Read(replica =>
             {
                 foreach (var update in step.Where(update => !verdicts.GetValueOrDefault(update.Stamp, true) && !IsDecided(update.Stamp)))
                     AwaitVerdict(new Removal(steps, step, update, update.Actions.Count, Actions: []));

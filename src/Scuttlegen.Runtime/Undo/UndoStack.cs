@@ -52,18 +52,18 @@ public sealed partial class UndoStack<TState>
         // The sync status remembers which updates were rejected, also after a cut has removed them from the history.
         store.StoreSync.Activate();
         (_replica, _rejections) =
-            _driver.Use(static replica => (replica, replica.Context.Modules.OfType<SyncTracker<TState>>().Single().Rejections));
-        _unusedSince = _driver.Use(static replica => replica.WrittenCount);
+            _driver.Access.Read(static replica => (replica, replica.Context.Modules.OfType<SyncTracker<TState>>().Single().Rejections));
+        _unusedSince = _driver.Access.Read(static replica => replica.WrittenCount);
         _subscribers = new StateSubscribers<int>(
-            () => Abilities[_driver.Use(_ => (HasStep(_undo) ? 1 : 0) + (HasStep(_redo) ? 2 : 0))],
+            () => Abilities[_driver.Access.Read(_ => (HasStep(_undo) ? 1 : 0) + (HasStep(_redo) ? 2 : 0))],
             new Subscriptions<int>(exception => _driver.Raise(new SubscriberThrew(exception)), Notifier<TState>.MarkAsOnLoop));
     }
 
     /// <summary>Whether there is a step to undo. A guard may still refuse the undo, and others may have left nothing to reverse.</summary>
-    public bool CanUndo => _driver.Use(_ => HasStep(_undo));
+    public bool CanUndo => _driver.Access.Read(_ => HasStep(_undo));
 
     /// <summary>Whether there is a step to redo.</summary>
-    public bool CanRedo => _driver.Use(_ => HasStep(_redo));
+    public bool CanRedo => _driver.Access.Read(_ => HasStep(_redo));
 
     /// <summary>Declares the inverse of a kind of action. Redo inverts the inverse, so declare one for its kind too.</summary>
     /// <param name="inverse">

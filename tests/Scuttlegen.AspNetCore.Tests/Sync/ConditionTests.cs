@@ -51,7 +51,7 @@ public sealed class ConditionTests : SyncTest
         await SyncAsync(store);
         Assert.Empty(store.Health.Problems);
 
-        var cause = store.Driver.Use(replica => replica.With(new Cause { Problems = [problem] }));
+        var cause = store.Driver.Access.Read(replica => replica.With(new Cause { Problems = [problem] }));
         await PassSecondAsync();
         (string Place, bool Shows)[] places =
         [

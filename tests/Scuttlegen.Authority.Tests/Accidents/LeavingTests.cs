@@ -43,7 +43,7 @@ public sealed class LeavingTests
         _room[(byte)(1 + members.Count)].Disconnect();
         await ann.DisposeAsync();
 
-        Assert.Equal(waits, ann.Driver.Use(static replica => replica.Farewell.IsServing));
+        Assert.Equal(waits, ann.Driver.Access.Read(static replica => replica.Farewell.IsServing));
         await Task.WhenAll(members.Select(static member => member.DisposeAsync().AsTask()));
 
         async Task JoinAsync(int count)

@@ -58,7 +58,7 @@ public sealed class PoisonTests
             GC.Collect();
             throw new InsufficientMemoryException();
         });
-        server.Driver.Use(static replica => replica.Authority!.Confirmer.Judge.HasMemory = static () => false);
+        server.Driver.Access.Read(static replica => replica.Authority!.Confirmer.Judge.HasMemory = static () => false);
         await using var ann = await DriveStore.OpenAsync(_room.Join(2), Cancel);
 
         var stamp = ann.Dispatch(new Strained());
@@ -85,7 +85,7 @@ public sealed class PoisonTests
         await Eventually.Holds(() => server.ConfirmedState.Last == "strained");
         Assert.Null(await server.Sync.WhenConfirmedAsync(server.Dispatch(new Created()), Cancel));
         Assert.Equal(3, calls);
-        Assert.Null(server.Driver.Use(static replica => replica.Authority!.Confirmer.Probation));
+        Assert.Null(server.Driver.Access.Read(static replica => replica.Authority!.Confirmer.Probation));
     }
 
     [Fact]
@@ -98,7 +98,8 @@ public sealed class PoisonTests
         _room[2].Reconnect();
         await Eventually.Holds(() => phone.Sync.Status.Cause == SyncCause.Halted && server.ConfirmedState.Last == "y/x");
         Assert.Equal(heavy, phone.Health.Halt!.Stamp);
-        await Eventually.Holds(() => server.Driver.Use(static replica => replica.Members.All.Any(static member => member.IsHalted)));
+        await Eventually.Holds(() =>
+            server.Driver.Access.Read(static replica => replica.Members.All.Any(static member => member.IsHalted)));
 
         await server.CutAsync(Room.Everything, Cancel);
 

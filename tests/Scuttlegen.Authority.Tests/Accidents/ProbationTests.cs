@@ -26,7 +26,7 @@ public sealed class ProbationTests : IAsyncDisposable
         await using var server = await DriveStore.OpenAsync(_room.Join(Room.Server, _storage), Cancel);
 
         Assert.Null(await ann.Sync.WhenConfirmedAsync(stamps[^1], Cancel));
-        Assert.NotNull(server.Driver.Use(static replica => replica.Authority!.Confirmer.Probation));
+        Assert.NotNull(server.Driver.Access.Read(static replica => replica.Authority!.Confirmer.Probation));
         Assert.InRange(_storage.Writes - before, 1, Backlog / 4);
     }
 

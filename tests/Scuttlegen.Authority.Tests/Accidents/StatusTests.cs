@@ -14,7 +14,7 @@ public sealed class StatusTests
     public async Task A_paused_server_gives_no_first_sync()
     {
         await using var server = await DriveStore.OpenAsync(_room.Join(Room.Server), Cancel);
-        server.Driver.Use(static replica =>
+        server.Driver.Access.Read(static replica =>
         {
             replica.Authority!.Pause.Restored("its file was lost");
             return true;

@@ -54,7 +54,7 @@ public sealed class StoredWaitTests : IAsyncDisposable
         var join = _room.Join(Room.Server, _storage);
         var server = await TheatreStore.OpenAsync(
             options => join(options) with { Blocked = [Room.Peer(2)], TimeProvider = _clock, LoggerFactory = _log }, Cancel);
-        await Eventually.Holds(() => server.Driver.Use(static replica => replica.Order!.Waits!.ToBytes().Length > 0));
+        await Eventually.Holds(() => server.Driver.Access.Read(static replica => replica.Order!.Waits!.ToBytes().Length > 0));
         _storage.FailsAfter = 0;
         await PassMinuteAsync(server);
         await Eventually.Holds(() => Failures == 1);
@@ -64,6 +64,6 @@ public sealed class StoredWaitTests : IAsyncDisposable
     private Task PassMinuteAsync(TheatreStore server)
     {
         _clock.Jump(TimeSpan.FromMinutes(1));
-        return server.Driver.TakeTurnAsync();
+        return server.Driver.WhenStoredAsync(CancellationToken.None);
     }
 }

@@ -150,6 +150,28 @@ public sealed class EditBacklogTests(PostgreSqlServer server) : AccountRig
     }
 
     [Fact]
+    public async Task No_edit_outruns_a_refresh_that_waits_for_the_queries_of_other_rooms()
+    {
+        await StartAsync(static (_, db) => MoveAllUnseen(db));
+        var ann = await OpenAsync("ann");
+        await Host.RefreshAsync(cancellationToken: Soon);
+        await WhenNotesAreReadAsync();
+        var slowQuery = new TaskCompletionSource<bool>();
+        await Waiting.UntilAsync(() => Host.Rooms.List().TrueForAll(static room => room.State == WorkState.Idle));
+        for (var slot = 0; slot < Host.Parts.Options.MaxProjectionWrites; slot++)
+            _ = Host.Parts.Mirrors!.AskAsync(Other, (_, _, _) => slowQuery.Task, Soon);
+        _arrived.SetResult();
+
+        Assert.Null(await DecideAsync(ann, Rename(1, "first")));
+        var second = DecideAsync(ann, Rename(2, "second"));
+        await Waiting.UntilAsync(() => HostStore.State.Articles[2].Name == "second");
+        slowQuery.SetResult(true);
+
+        Assert.Equal("Article.Exists", (await second)?.DecidedBy);
+        Assert.Equal(["first"], _asked);
+    }
+
+    [Fact]
     public async Task A_row_that_has_moved_unseen_is_not_removed()
     {
         await StartAsync(static (_, db) => MoveAllUnseen(db));

@@ -31,11 +31,11 @@ public sealed class JobRunnerTests
     {
         var store = await LedgerStore.OpenAsync();
         var token = await StartAsync(store, writesToStorage);
-        var lastTurn = store.Driver.NextProgress;
+        var lastTurn = store.Driver.Access.WhenAsync(
+            new("the last turn") { LastsUntilClosed = true }, static replica => replica.Context.IsClosing ? replica : null, Cancel);
 
         var closing = store.DisposeAsync().AsTask();
-        await Eventually.Holds(() => store.Driver.Use(static replica => replica.Context.IsClosing));
-        await lastTurn.WaitAsync(Cancel);
+        await lastTurn;
         Assert.Equal((false, !writesToStorage), (closing.IsCompleted, token.IsCancellationRequested));
         _mayEnd.SetResult(7);
         await closing.WaitAsync(Cancel);
@@ -51,7 +51,7 @@ public sealed class JobRunnerTests
         var token = await StartAsync(store, writesToStorage: true);
 
         var closing = store.DisposeAsync().AsTask();
-        await Eventually.Holds(() => store.Driver.Use(static replica => replica.Context.IsClosing));
+        await Eventually.Holds(() => store.Driver.Access.Read(static replica => replica.Context.IsClosing));
         time.Advance(new StoreOptions().CloseTimeout);
         await closing.WaitAsync(Cancel);
 
@@ -87,11 +87,7 @@ public sealed class JobRunnerTests
             },
             result => _result = result)
         { WritesToStorage = writesToStorage };
-        _ = store.Driver.Use(replica =>
-        {
-            replica.Context.Jobs.Add(job);
-            return store.Driver.TakeTurnAsync();
-        });
+        store.Driver.Access.Change(replica => replica.Context.Jobs.Add(job));
         return await _begun.Task.WaitAsync(Cancel);
     }
 }

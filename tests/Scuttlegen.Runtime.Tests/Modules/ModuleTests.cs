@@ -29,14 +29,14 @@ public sealed class ModuleTests
         var (network, time) = (new InMemoryNetwork(), new FakeTimeProvider());
         await using var a = await OpenAsync();
         await using var b = await OpenAsync();
-        var module = a.Driver.Use(static replica => replica.With(new SquareModule(replica.Context)));
-        b.Driver.Use(static replica => replica.With(new SquareModule(replica.Context)));
+        var module = a.Driver.Access.Read(static replica => replica.With(new SquareModule(replica.Context)));
+        b.Driver.Access.Read(static replica => replica.With(new SquareModule(replica.Context)));
 
         await Eventually.Holds(() =>
         {
             time.Advance(TimeSpan.FromMilliseconds(200));
             var source = b.Source;
-            return a.Driver.Use(_ => module.Squares.GetValueOrDefault(source) >= 9);
+            return a.Driver.Access.Read(_ => module.Squares.GetValueOrDefault(source) >= 9);
         });
 
         ValueTask<LedgerStore> OpenAsync() =>

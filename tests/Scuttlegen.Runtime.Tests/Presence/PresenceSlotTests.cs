@@ -86,7 +86,7 @@ public sealed class PresenceSlotTests
         using var ofBob = bob.Join(new Pointer("bob"));
 
         // With the lock held, both reach the same turn.
-        using var ofAnn = ann.Driver.Use(replica =>
+        using var ofAnn = ann.Driver.Access.Read(replica =>
         {
             replica.Dispatch(LedgerTable.AddedKind, new Added(1), wallClock: 0);
             return ann.Join(new Pointer("ann"));
@@ -110,8 +110,8 @@ public sealed class PresenceSlotTests
         await UntilAsync(() => bridge.Peers.Length == 3);
 
         using var ofAnn = ann.Join(new Pointer("ann"));
-        var atBob = bob.Driver.Use(static replica => replica.Context.Modules.OfType<PresenceModule>().Single());
-        await UntilAsync(() => bob.Driver.Use(_ => atBob.GetValues()) is [_]);
+        var atBob = bob.Driver.Access.Read(static replica => replica.Context.Modules.OfType<PresenceModule>().Single());
+        await UntilAsync(() => bob.Driver.Access.Read(_ => atBob.GetValues()) is [_]);
         Assert.Equal([ann.Source], senders.Distinct());
 
         void NoteSender(byte[] frame)
@@ -139,7 +139,8 @@ public sealed class PresenceSlotTests
         {
             Assert.True(waited.Elapsed < Eventually.Patience, "The condition did not hold in time.");
             _time.Advance(TimeSpan.FromMilliseconds(50));
-            foreach (var store in _stores.Where(static store => store.Driver.IsUsable)) await store.Driver.TakeTurnAsync();
+            foreach (var store in _stores.Where(static store => store.Driver.IsUsable))
+                await store.Driver.WhenStoredAsync(CancellationToken.None);
         }
     }
 

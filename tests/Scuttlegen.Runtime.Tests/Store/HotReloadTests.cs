@@ -22,11 +22,7 @@ public sealed class HotReloadTests : ISavedStates
         var shown = 0L;
         using var subscription = store.Subscribe(state => Volatile.Write(ref shown, state.Value));
 
-        _ = store.Driver.Use(replica =>
-        {
-            Edit(replica);
-            return store.Driver.TakeTurnAsync();
-        });
+        store.Driver.Access.Change(Edit);
         store.Dispatch(new Added(1));
 
         await Eventually.Holds(() => Volatile.Read(ref shown) == 1 + 50_010);

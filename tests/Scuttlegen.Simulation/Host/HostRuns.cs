@@ -72,10 +72,12 @@ internal static class HostRuns
 
     private static async Task RunAsync(World world, int seed, bool decides)
     {
+        MissedWaits.Watch();
         using var scenario = decides ? null : new HostScenario(world, seed);
         var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world, seed);
         while (true)
         {
+            var hadWork = ThreadPool.PendingWorkItemCount > 0;
             for (var work = 0; ThreadPool.PendingWorkItemCount > 0; work++)
             {
                 await Task.Yield();
@@ -87,6 +89,7 @@ internal static class HostRuns
             }
 
             if (running.IsCompleted) break;
+            if (hadWork) MissedWaits.AssertNone(world);
             if (world.Now > Longest) throw new TimeoutException("A step of the scenario waits for ever.");
             world.RunUntil(world.Now + SimulatedProcess.Tick);
         }

@@ -10,33 +10,29 @@ internal sealed class EarlyDecisions<TState>(RoundLender<TState> lender)
 {
     // The kinds of updates whose handlers have needed a refresh in this opening.
     private readonly ConcurrentDictionary<string, bool> _excluded = [];
-    private volatile HostUpdate? _allowed;
 
     /// <summary>The update that may be decided early, if it is the next one. Call it only in the condition of a round.</summary>
-    public HostUpdate? FindAllowed() =>
-        _allowed is { } allowed && !lender.IsInDoubt && lender.FindDecidable().FirstOrDefault() is { } next && next.Key == allowed.Key
-            ? next
-            : null;
-
-    /// <summary>Allows one attempt to decide an update.</summary>
-    public void Allow(HostUpdate update)
+    public HostUpdate? FindAllowed()
     {
-        _allowed = update;
-        lender.Log.Wake();
+        if (lender.State.Allowed is not { } allowed || lender.IsInDoubt) return null;
+        var next = lender.FindDecidable().FirstOrDefault();
+        return next?.Key == allowed.Key ? next : null;
     }
+
+    /// <summary>Allows one attempt to decide an update, or none.</summary>
+    public void Allow(HostUpdate? update) => lender.Change(state => state with { Allowed = update });
 
     /// <summary>Call this after each attempt. After a verdict, the next update may be allowed already.</summary>
-    public void EndAttempt(HostUpdate update)
-    {
-        if (_allowed is { } allowed && allowed.Key == update.Key) Interlocked.CompareExchange(ref _allowed, null, allowed);
-    }
+    public void EndAttempt(HostUpdate update) =>
+        lender.Change(state => state.Allowed?.Key == update.Key ? state with { Allowed = null } : state);
 
     /// <summary>Waits for the allowed attempt. Then finds the next decision, unless the application's rules need the mirrors.</summary>
     public async Task<(HostUpdate Update, TState State)?> FindNextAsync(CancellationToken stop)
     {
-        using var lent = await lender.BorrowAsync(() => !lender.IsInDoubt && FindAllowed() is null, stop).ConfigureAwait(false);
-        _allowed = null;
-        return lender.Log.Driver.Use(_ => lender.FindNextWithFollowers()) is [var next, ..] all
+        using var lent = await lender.BorrowAsync("a decision before a refresh", () => !lender.IsInDoubt && FindAllowed() is null, stop)
+            .ConfigureAwait(false);
+        Allow(null);
+        return lender.Log.Access.Read(_ => lender.FindNextWithFollowers()) is [var next, ..] all
             && !_excluded.ContainsKey(next.Kind!) && !all.Exists(update => update.Actions.Any(MayUseMirrors))
                 ? (next, lent.State)
                 : null;
@@ -49,6 +45,6 @@ internal sealed class EarlyDecisions<TState>(RoundLender<TState> lender)
     public void Exclude(HostUpdate update)
     {
         _excluded[update.Kind!] = true;
-        if (_allowed?.Key == update.Key) throw new StaleMirrorsException();
+        if (lender.State.Allowed?.Key == update.Key) throw new StaleMirrorsException();
     }
 }

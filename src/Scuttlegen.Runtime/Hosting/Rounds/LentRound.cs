@@ -26,7 +26,7 @@ internal sealed class LentRound<TState>(StoreDriver<TState> driver, Authority<TS
     /// <param name="previous">The update before it in this round, if any.</param>
     public HostUpdate Stamp(EncodedAction action, HostUpdate? previous = null)
     {
-        var (source, index, sequence, time) = driver.Use(_ => FindNextPlace(previous?.Pending));
+        var (source, index, sequence, time) = driver.Access.Read(_ => FindNextPlace(previous?.Pending));
         var version = driver.Table.ApplicationVersion;
         var entry = Decoder.DecodeAccepted(action.Kind, action.Payload, new Stamp(time, source), sequence, date, index, version);
         var header = new BatchHeader(
@@ -94,15 +94,11 @@ internal sealed class LentRound<TState>(StoreDriver<TState> driver, Authority<TS
         return (source, authority.Parts.Feeds.GetOrAdd(source).Index, sequence + 1, Math.Max(time + 1, authority.Parts.Own.NextTime(date)));
     }
 
-    private void Return(Round<TState>? round)
+    private void Return(Round<TState>? round) => driver.Access.Change(() =>
     {
-        driver.Use(_ =>
-        {
-            _confirmer.Return(round);
-            return _isReturned = true;
-        });
-        _ = driver.TakeTurnAsync();
-    }
+        _confirmer.Return(round);
+        _isReturned = true;
+    });
 }
 
 /// <summary>The verdicts on some updates, which are not written yet.</summary>

@@ -18,7 +18,7 @@ internal sealed class MirrorGuard<TState>
         _lender = lender;
         _mirrors = mirrors;
         _edited = edited;
-        lender.Log.Use(authority => authority.Confirmer.Judge.Refuse = Refuse);
+        lender.Log.Authority.Confirmer.Judge.Refuse = Refuse;
     }
 
     /// <summary>Whether an update of the host would be rejected in the present state.</summary>
@@ -26,7 +26,7 @@ internal sealed class MirrorGuard<TState>
     {
         var driver = _lender.Log.Driver;
         var states = new List<TState>();
-        return driver.Use(replica => replica.FindObstacle(ActionGroup.KindIndex, update, driver.WallClock, states)) is null
+        return driver.Access.Read(replica => replica.FindObstacle(ActionGroup.KindIndex, update, driver.WallClock, states)) is null
             && FindChanged(update, states, wanted: NeedsNoDecision) is not null;
     }
 

@@ -46,7 +46,7 @@ internal sealed class OwnEdits<TState, TKey, TRow>(
     public async Task<bool> IsNeededAsync(CancellationToken cancellationToken)
     {
         await _notes.LoadAsync(cancellationToken).ConfigureAwait(false);
-        return _notes.Exists || log.Use(static authority =>
+        return _notes.Exists || log.Read(static authority =>
             authority.Order.Pending.Ready.Values.Any(static feed => feed.Any(static update => IsConditional(update.Entry.Action))));
     }
 

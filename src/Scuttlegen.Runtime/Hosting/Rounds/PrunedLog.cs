@@ -14,10 +14,10 @@ internal sealed class PrunedLog<TState>(FinalLog<TState> log)
     private const uint SequencesAtOnce = 64;
 
     /// <summary>Changes with each cut that may have pruned updates; 0 if none has.</summary>
-    public ulong Revision => log.Driver.Use(static replica => replica.Cut?.Record is { Forgotten: > 0 } cut ? cut.Number : 0);
+    public ulong Revision => log.Access.Read(static replica => replica.Cut?.Record is { Forgotten: > 0 } cut ? cut.Number : 0);
 
     /// <summary>When the room has to make a checkpoint to keep its horizon; <see langword="null"/> if never.</summary>
-    public DateTimeOffset? NextCheckpoint => log.Driver.Use(static replica => replica.Checkpoints?.NextPruning) is { } time
+    public DateTimeOffset? NextCheckpoint => log.Access.Read(static replica => replica.Checkpoints?.NextPruning) is { } time
         ? DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(time, 0, BatchHeader.MaxWallClock))
         : null;
 
@@ -27,7 +27,7 @@ internal sealed class PrunedLog<TState>(FinalLog<TState> log)
     public async Task FollowAsync(Func<long, long, DateTimeOffset, Task> prune, CancellationToken cancellationToken)
     {
         var end = log.End.Updates;
-        await log.WaitUntilStoredAsync(cancellationToken).ConfigureAwait(false);
+        await log.Driver.WhenStoredAsync(cancellationToken).ConfigureAwait(false);
         if (FindFirstKept(end) is not var (before, date)) return;
         var stored = await log.Values.ReadValueAsync(ValueKey, cancellationToken).ConfigureAwait(false);
         var from = stored is { Length: sizeof(long) } ? BinaryPrimitives.ReadInt64BigEndian(stored) : 0;
@@ -67,7 +67,7 @@ internal sealed class PrunedLog<TState>(FinalLog<TState> log)
     private (long Position, DateTimeOffset Date)? FindFirstKept(long end)
     {
         if (log.Driver.Lookup is not { } storage) return null;
-        var (feeds, encryption) = log.Use(static authority => (ListFeeds(authority), authority.Context.Encryption.ForAnotherThread()));
+        var (feeds, encryption) = log.Read(static authority => (ListFeeds(authority), authority.Context.Encryption.ForAnotherThread()));
         var first = (Position: end, Date: log.Time.GetUtcNow());
         foreach (var (source, forgotten, last) in feeds)
         {

@@ -4,7 +4,7 @@ namespace Scuttlegen.Hosting;
 
 /// <summary>
 /// Lends the rounds of one room to its decisions, mirrors and schedules, in the order of their requests. It keeps the updates that need a
-/// decision out of ordinary rounds. It alone says whether the room is in doubt, and whether a mirror is reading.
+/// decision out of ordinary rounds. Its <see cref="State"/> alone says whether the room may decide.
 /// </summary>
 internal sealed class RoundLender<TState> : IRoundLender<TState>
 {
@@ -13,7 +13,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     private readonly IReadOnlyList<EffectRoute> _decided;
     private readonly DecisionOrder<TState> _order;
     private readonly List<Request> _requests = [];
-    private volatile bool _isInDoubt, _isMirrorReading, _isRefreshDue, _isRefreshQueued;
+    private volatile LenderState _state;
 
     /// <summary>Attaches itself to a store that has had no turn yet.</summary>
     /// <param name="log">The store.</param>
@@ -26,12 +26,14 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         Early = new EarlyDecisions<TState>(this);
         _authority = log.Authority;
         _order = new DecisionOrder<TState>(_authority, NeedsDecision);
-        _isInDoubt = wasInterrupted && decided.Count > 0;
+        _state = new LenderState(wasInterrupted && decided.Count > 0 ? DecisionHolds.Doubt : DecisionHolds.None);
         OpenedAt = (long)_authority.Order.Chain.End.Position;
         _authority.Confirmer.Lender = this;
     }
 
     public FinalLog<TState> Log => _log;
+
+    public LenderState State => _state;
 
     public EarlyDecisions<TState> Early { get; }
 
@@ -42,22 +44,20 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     public long OpenedAt { get; }
 
     /// <summary>Whether the database may hold a decision that the log lacks. Nothing else may be decided then.</summary>
-    public bool IsInDoubt => _isInDoubt;
+    public bool IsInDoubt => _state.Has(DecisionHolds.Doubt);
 
-    /// <summary>Whether a decision may begin. It waits while a mirror reads, or the older rows could overwrite its results.</summary>
-    public bool MayDecide => !_isInDoubt && !_isMirrorReading && !IsRefreshNext;
+    /// <summary>Whether a decision may begin.</summary>
+    public bool MayDecide => _state.Holds == DecisionHolds.None;
 
     /// <summary>The end of a restored log, with all that devices have returned; 0 if this opening has not resumed one.</summary>
     public long RestoredEnd { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
 
     /// <summary>Why the room decides nothing until an operator acts, if so.</summary>
-    public string? Pause => _log.Driver.Use(_ => _authority.Pause.FindReason());
+    public string? Pause => _log.Access.Read(_ => _authority.Pause.FindReason());
 
     /// <summary>The position of the log's cut, the id of its last term, and its end.</summary>
-    public (long Cut, ulong Term, long End) Extent => _log.Use(static authority =>
+    public (long Cut, ulong Term, long End) Extent => _log.Read(static authority =>
         ((long)authority.Order.Chain.First.Position, authority.Order.Shown.Terms.LastId, (long)authority.Order.Shown.End.Position));
-
-    private bool IsRefreshNext => _isRefreshDue && !_isRefreshQueued;
 
     bool IRoundLender<TState>.IsWanted => _requests.Exists(static request => request.IsReady());
 
@@ -90,47 +90,39 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     ];
 
     /// <inheritdoc cref="DecisionOrder{TState}.SetAside"/>
-    public void SetAside(HostUpdate update, IReadOnlySet<PeerId> user)
-    {
-        _log.Driver.Use(_ =>
-        {
-            _order.SetAside(update.Pending.Key, user);
-            return true;
-        });
-        _log.Wake();
-    }
+    public void SetAside(HostUpdate update, IReadOnlySet<PeerId> user) => _log.Change(() => _order.SetAside(update.Pending.Key, user));
 
     public long FindEndOfTerm(ulong id) =>
-        _log.Use(authority => (long)authority.Order.Shown.Terms.EndOf(id, authority.Order.Shown.End.Position));
+        _log.Read(authority => (long)authority.Order.Shown.Terms.EndOf(id, authority.Order.Shown.End.Position));
 
     /// <summary>Whether the log has decided an update, and lists no rejection. That is no proof, because cuts forget rejections.</summary>
-    public bool SeemsAccepted(StoredVerdict verdict) => _log.Use(authority =>
+    public bool SeemsAccepted(StoredVerdict verdict) => _log.Read(authority =>
         verdict.Decisions[0].Key is var key && authority.Order is var order && !order.Shown.Rejections.ContainsKey(verdict.Stamp)
         && (FeedlessSource.Is(key.Source) ? key.Sequence <= order.Decided.LastSequenceOf(key.Source) : order.Decided.Contains(key)));
 
-    public bool HasVerdict(HostUpdate update) => _log.Driver.Use(_ => _authority.Order.Decided.Contains(update.Pending.Key));
+    public bool HasVerdict(HostUpdate update) => _log.Access.Read(_ => _authority.Order.Decided.Contains(update.Pending.Key));
 
     /// <summary>Waits until an update is durable. Otherwise a crash could free its key for another update.</summary>
     /// <returns>Its author: a key, or the alias of the user for whom the host has dispatched it.</returns>
     public async Task<PeerId> FindAuthorAsync(HostUpdate update, CancellationToken cancellationToken)
     {
         var key = update.Pending.Key;
-        await _log.Driver.WatchAsync(
-            _ => key.Source != _authority.Self || _authority.Parts.Own.Outbox.LastDurable >= key.Sequence ? this : null, cancellationToken)
-            .ConfigureAwait(false);
+        var isDurable = () => key.Source != _authority.Self || _authority.Parts.Own.Outbox.LastDurable >= key.Sequence;
+        await _log.Access.WhenAsync(new("an update to be stored before its decision"), isDurable, cancellationToken).ConfigureAwait(false);
         return _log.History.AuthorOf(key);
     }
 
     /// <summary>Waits while the room is paused or in doubt, so that such a room has no running work and can close.</summary>
-    public async Task WhenAvailableAsync(CancellationToken stop) =>
-        await _log.Driver.WatchAsync(_ => _isInDoubt || Pause is not null ? null : this, stop).ConfigureAwait(false);
+    public Task WhenAvailableAsync(CancellationToken stop) =>
+        _log.Access.WhenAsync(new("the end of a pause or doubt"), () => !IsInDoubt && Pause is null, stop);
 
     /// <summary>Waits for a round. The condition is called with the lock, for the last time just before the round is lent.</summary>
-    public async Task<LentRound<TState>> BorrowAsync(Func<bool> isReady, CancellationToken stop)
+    public async Task<LentRound<TState>> BorrowAsync(string what, Func<bool> isReady, CancellationToken stop)
     {
         stop.ThrowIfCancellationRequested();
         var request = new Request(isReady, new(TaskCreationOptions.RunContinuationsAsynchronously));
-        if (_log.Driver.Use(_ => Add(request))) _log.Wake();
+        _log.Access.TryChange(() => Add(request));
+        using var listed = _log.Access.Waits.Add(what);
         using var cancelling = stop.Register(() => request.Round.TrySetCanceled(stop));
         try
         {
@@ -138,7 +130,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         }
         finally
         {
-            _log.Driver.Use(_ => _requests.Remove(request));
+            using (_log.Access.Gate.Enter()) _requests.Remove(request);
         }
     }
 
@@ -154,60 +146,61 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         try
         {
             var trial = await commit().ConfigureAwait(false);
-            _isInDoubt = true;
+            Set(DecisionHolds.Doubt, true);
             await lent.WriteAsync(trial, stop, EndDoubt).ConfigureAwait(false);
             return trial;
         }
         catch
         {
-            if (!abandon()) _isInDoubt = true;
+            if (!abandon()) Set(DecisionHolds.Doubt, true);
             throw;
         }
 
         void EndDoubt()
         {
             logged();
-            _isInDoubt = false;
+            Set(DecisionHolds.Doubt, false);
         }
     }
 
     /// <summary>Appends the next decision that only the database has. Without one, the doubt ends and the round stays usable.</summary>
     public async Task ReconcileAsync(LentRound<TState> lent, StoredVerdict? unlogged, CancellationToken cancellationToken)
     {
-        _isInDoubt = unlogged is not null;
+        Set(DecisionHolds.Doubt, unlogged is not null);
         if (unlogged is null) return;
         await lent.WriteAsync(lent.Repeat(unlogged), cancellationToken).ConfigureAwait(false);
         _log.Logger.DecisionRecovered(unlogged.Stamp);
     }
 
     /// <summary>Holds the next decisions back until a mirror has read. The caller must then ask for a refresh.</summary>
-    public void NoteRefreshDue() => _isRefreshDue = true;
+    public void NoteRefreshDue() => Set(DecisionHolds.DueRefresh, true);
 
-    /// <summary>Lets decisions go on while a refresh waits for the queries of other rooms.</summary>
-    public async Task WaitInQueueAsync(Task slot)
+    /// <summary>Call this during a mirror's read, when its rows are in the log or it has failed.</summary>
+    public void NoteRefreshEnded() => Set(DecisionHolds.DueRefresh, false);
+
+    /// <summary>Completes when decisions wait for a refresh.</summary>
+    public Task WhenRefreshDueAsync(CancellationToken stop) =>
+        _log.Access.WhenAsync(new("the queries of other rooms"), () => _state.Has(DecisionHolds.DueRefresh), stop);
+
+    /// <summary>The only way to change the <see cref="State"/>. A turn then offers a round to the requests that are ready.</summary>
+    public void Change(Func<LenderState, LenderState> change) => _log.Access.TryChange(() =>
     {
-        _isRefreshQueued = !slot.IsCompleted;
-        if (_isRefreshQueued) _log.Wake();
-        try
-        {
-            await slot.ConfigureAwait(false);
-        }
-        finally
-        {
-            _isRefreshQueued = false;
-        }
-    }
+        var before = _state;
+        _state = change(before);
+        return _state != before;
+    });
 
     /// <summary>Waits for the running decision, and holds the next ones back until the result is disposed.</summary>
     public async Task<IDisposable> BeginMirrorReadAsync(CancellationToken stop)
     {
         // No decision runs during a round. Other updates need not wait for the query, so return this round at once.
-        using (await BorrowAsync(() => !_isInDoubt, stop).ConfigureAwait(false)) _isMirrorReading = true;
+        using var lent = await BorrowAsync("a round to read its mirrors", () => !IsInDoubt, stop).ConfigureAwait(false);
+        Set(DecisionHolds.MirrorRead, true);
         return new MirrorRead(this);
     }
 
     IEnumerable<PendingUpdate> IRoundLender<TState>.Filter(IEnumerable<PendingUpdate> ready) =>
-        _isInDoubt ? [] : _order.Classify(ready).Where(static item => item.Turn == Turn.Ordinary).Select(static item => item.Update);
+        IsInDoubt ? [] : _order.Classify(ready).Where(static item => item.Turn == Turn.Ordinary).Select(static item => item.Update);
 
     bool IRoundLender<TState>.TryLend(Tip<TState> tip, ulong term, long date) =>
         _requests.Find(static request => request.IsReady()) is { } next
@@ -216,7 +209,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
 
     void IRoundLender<TState>.Resumed()
     {
-        _isInDoubt = _decided.Count > 0;
+        Set(DecisionHolds.Doubt, _decided.Count > 0);
 
         // A restored storage has a new source.
         if (_authority.Order.Chain.End is var end && end.Writer != _authority.Self) RestoredEnd = (long)end.Position;
@@ -225,6 +218,8 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
     private IEnumerable<(PendingUpdate Update, Turn Turn)> Classify() => _authority.Order.Pending.Ready.Count == 0
         ? []
         : _order.Classify(PendingOrder.Arrange(_authority.Order.Pending, _authority.Parts.Feeds, _authority.Order.Decided));
+
+    private void Set(DecisionHolds hold, bool applies) => Change(state => state.With(hold, applies));
 
     private bool Add(Request request)
     {
@@ -242,11 +237,6 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
 
     private sealed class MirrorRead(RoundLender<TState> lender) : IDisposable
     {
-        public void Dispose()
-        {
-            lender._isRefreshDue = false;
-            lender._isMirrorReading = false;
-            lender._log.Wake();
-        }
+        public void Dispose() => lender.Set(DecisionHolds.MirrorRead, false);
     }
 }

@@ -23,7 +23,7 @@ internal static class ScheduledKey
     public static bool HasSameAction(StoredVerdict verdict, HostUpdate update) =>
         verdict.Kind == update.Kind && verdict.Decisions[0].Payload.Span.SequenceEqual(update.Pending.Payload);
 
-    public static bool IsIn<TState>(FinalLog<TState> log, string key) => log.Use(authority =>
+    public static bool IsIn<TState>(FinalLog<TState> log, string key) => log.Read(authority =>
         Read(key, EntryDigits + NumberDigits)
         <= authority.Order.Decided.LastSequenceOf(FeedlessSource.With(authority.Self.Peer, Read(key, EntryDigits))));
 

@@ -32,7 +32,7 @@ internal sealed class VerdictCodec<TState>(FinalLog<TState> log)
     private const string Purpose = "decision";
     private const int Fields = 3;
 
-    private readonly RoomEncryption _encryption = log.Use(static authority => authority.Context.Encryption.ForAnotherThread());
+    private readonly RoomEncryption _encryption = log.Read(static authority => authority.Context.Encryption.ForAnotherThread());
 
     public byte[] Write(Trial<TState> trial)
     {
@@ -58,7 +58,7 @@ internal sealed class VerdictCodec<TState>(FinalLog<TState> log)
         var decisions = new Confirmation(reader.ReadBytes(), writer: default, date).ReadDecisions();
         if (decisions[0].Cause is { } cause)
             decisions[0] = decisions[0] with { Cause = cause with { GivenReason = EncodedReason.Read(ref reader) } };
-        return new StoredVerdict(decisions, log.Use(authority => decisions.TrueForAll(each => IsNew(each, authority.Order.Decided))));
+        return new StoredVerdict(decisions, log.Read(authority => decisions.TrueForAll(each => IsNew(each, authority.Order.Decided))));
     }
 
     private static bool IsNew(Decision decision, DecidedUpdates decided) =>
