@@ -67,7 +67,8 @@ internal sealed record Replacement(ExpressionSyntax Node, string Member, Argumen
             ArgumentPolicy.None => SyntaxFactory.InvocationExpression(replaced),
             ArgumentPolicy.Keep => SyntaxFactory.InvocationExpression(replaced, arguments),
             ArgumentPolicy.Unname => SyntaxFactory.InvocationExpression(replaced, arguments.ReplaceNodes(list, static (_, argument) => argument.WithNameColon(null))),
-            ArgumentPolicy.FromZero => SyntaxFactory.ParseExpression($"{context}{Indexer}.{Member}(0, {(list.Count == 0 ? "long.MaxValue" : list[0].Expression.ToString())})"),
+            ArgumentPolicy.FromZero => SyntaxFactory.ParseExpression(
+                $"{context}{Indexer}.{Member}(0, {(list.Count == 0 ? "long.MaxValue" : list[0].Expression.ToString())})"),
             ArgumentPolicy.SortKey => Shuffled((InvocationExpressionSyntax)rewritten, context),
             ArgumentPolicy.Version7 => Version7((InvocationExpressionSyntax)rewritten, context),
             _ => replaced,

@@ -63,7 +63,8 @@ internal sealed class FolderMove(string folder, Func<string, StoreId> findStore,
         {
             // A room that was never open has no file. One that has lost its file pauses, as it would have in the folder.
             if (SqliteFolder.PathOf(folder, room) is var path && File.Exists(path))
-                batches += await LogCopy.CopyAsync(to, room, path, findStore(path), isMoved: true, cancellationToken).ConfigureAwait(false);
+                batches += await LogImport.CopyAsync(to, room, path, findStore(path), isMoved: true, cancellationToken)
+                    .ConfigureAwait(false);
             report((index + 1.0) / rooms.Count);
         }
 

@@ -119,7 +119,7 @@ internal sealed class PostgresDatabase : Database
     public override IFeedStorage CreateLog(ListedRoom room, Action<Exception> lost) => new PostgresLog(this, room.Name, room.Epoch, lost);
 
     public override Task ImportAsync(string room, string path, StoreId store, CancellationToken cancellationToken) =>
-        InTransactionAsync([], connection => LogCopy.CopyAsync(connection, room, path, store, isMoved: false, cancellationToken));
+        InTransactionAsync([], connection => LogImport.CopyAsync(connection, room, path, store, isMoved: false, cancellationToken));
 
     // The log's own row goes first. That waits for running writes, and fences later ones.
     public override async Task DeleteLogAsync(DbConnection connection, string room)

@@ -4,14 +4,14 @@ namespace Scuttlegen.Upgrades;
 internal sealed class KindLayout
 {
     // By their places. A part comes after the one that holds it.
-    private readonly Dictionary<string, LayoutPart> _parts = [];
+    private readonly Dictionary<string, RecordedPart> _parts = [];
 
     /// <exception cref="InvalidDataException">The text is not that of a layout.</exception>
     public KindLayout(string text)
     {
         foreach (var line in text.Split(';', StringSplitOptions.RemoveEmptyEntries))
         {
-            var part = new LayoutPart(line);
+            var part = new RecordedPart(line);
             _parts[part.Place] = part;
         }
     }
@@ -49,9 +49,9 @@ internal sealed class KindLayout
 
     public override string ToString() => string.Join(';', _parts.Values);
 
-    private LayoutPart? At(string place) => _parts.GetValueOrDefault(place);
+    private RecordedPart? At(string place) => _parts.GetValueOrDefault(place);
 
-    private string? FindMisreading(LayoutPart now, KindLayout build, bool hasFailed)
+    private string? FindMisreading(RecordedPart now, KindLayout build, bool hasFailed)
     {
         var was = At(now.Place);
         var hasNewName = was?.WasCalled(now.Name) != true;
@@ -67,14 +67,14 @@ internal sealed class KindLayout
         return null;
     }
 
-    private static bool CanRead(LayoutPart now, LayoutPart was, bool hasFailed) =>
+    private static bool CanRead(RecordedPart now, RecordedPart was, bool hasFailed) =>
         hasFailed ? now.Type == was.Type || now.Type == was.Type + "?" : now.MayRead(was);
 
     // If 'Name' became 'Login' in an earlier build, and 'Login' is still at its place, a new member may be called 'Name'.
-    private LayoutPart? FindFormer(LayoutPart now, KindLayout build) => _parts.Values
+    private RecordedPart? FindFormer(RecordedPart now, KindLayout build) => _parts.Values
         .FirstOrDefault(was => was.Parent == now.Parent && was.WasCalled(now.Name) && build.At(was.Place)?.Name != was.Name);
 
     /// <summary>Whether a part of another layout has a counterpart here for each part around it.</summary>
-    private bool HasSameParents(LayoutPart part, KindLayout other) =>
+    private bool HasSameParents(RecordedPart part, KindLayout other) =>
         other.At(part.Parent) is not { } parent || (At(parent.Place)?.Family == parent.Family && HasSameParents(parent, other));
 }

@@ -1,7 +1,7 @@
 namespace Scuttlegen.Testing;
 
 /// <summary>Finds the innermost members in which the hashes of two states differ.</summary>
-internal sealed class ChangedMembers(RecordedLayout layout, byte[] recorded, byte[] present)
+internal sealed class ChangedMembers(PairedLayout layout, byte[] recorded, byte[] present)
 {
     // Types may contain themselves, and several members may have the same type.
     private readonly HashSet<int> _visited = [];

@@ -53,7 +53,7 @@ internal sealed class ReplayTest(LogLocation location, StoreOptions options, boo
         where TStore : ITableSource<TState>
     {
         var table = TStore.CreateTable();
-        var (history, cut) = LogCopy.Replay(location, table, options);
+        var (history, cut) = TemporaryLog.Replay(location, table, options);
         var localSlices = table.GetLocalSlices(table.InitialState).Select(static slice => slice.Key);
         return new ReplayedLog(history, cut, table.StateVersion, [.. localSlices]);
     }
@@ -61,7 +61,7 @@ internal sealed class ReplayTest(LogLocation location, StoreOptions options, boo
     private static Recording Record(ReplayedLog log)
     {
         var recording = Recording.Begin(log.StateVersion, log.Cut);
-        var hasher = new StateHasher(new RecordedLayout(recording, log.LocalSlices));
+        var hasher = new StateHasher(new PairedLayout(recording, log.LocalSlices));
         var final = hasher.Hash(log.History.StateAfter(log.Count));
         var ranges = (int)Math.Clamp(ValuesToHash / hasher.Values, MinRanges, MaxRanges);
         var start = 0;
@@ -101,7 +101,7 @@ internal sealed class ReplayTest(LogLocation location, StoreOptions options, boo
     /// <summary>Goes on after the first change, so that an intended one does not hide a later accident.</summary>
     private static IEnumerable<string> FindChanges(ReplayedLog log, Recording recording, List<RecordedState> states)
     {
-        var layout = new RecordedLayout(recording, log.LocalSlices);
+        var layout = new PairedLayout(recording, log.LocalSlices);
         var hasher = new StateHasher(layout);
         HashSet<string> reported = [];
         var start = 0;

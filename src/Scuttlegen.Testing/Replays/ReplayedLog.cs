@@ -10,12 +10,12 @@ internal sealed record ReplayedLog(HistoryInspection History, ulong Cut, int Sta
     /// <summary>The number of updates, without those that still wait for an authority.</summary>
     public int Count => History.ConfirmedCount ?? History.Count;
 
-    public ulong HashLastStamp(int count) => count == 0 ? 0 : StableHash.Of(History[count - 1].Stamp);
+    public ulong HashLastStamp(int count) => count == 0 ? 0 : ReplayHash.Of(History[count - 1].Stamp);
 
     public ulong HashStamps(int start, int end)
     {
         var hash = 0UL;
-        for (var index = start; index < end; index++) hash = StableHash.Add(hash, StableHash.Of(History[index].Stamp));
+        for (var index = start; index < end; index++) hash = ReplayHash.Add(hash, ReplayHash.Of(History[index].Stamp));
         return hash;
     }
 

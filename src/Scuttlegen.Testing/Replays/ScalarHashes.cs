@@ -12,21 +12,21 @@ internal static class ScalarHashes
 {
     private static readonly Dictionary<Type, Func<object, ulong>> Known = new()
     {
-        [typeof(string)] = static value => StableHash.Of((string)value),
-        [typeof(int)] = static value => StableHash.Of((int)value),
-        [typeof(long)] = static value => StableHash.Of((long)value),
+        [typeof(string)] = static value => ReplayHash.Of((string)value),
+        [typeof(int)] = static value => ReplayHash.Of((int)value),
+        [typeof(long)] = static value => ReplayHash.Of((long)value),
         [typeof(decimal)] = static value => OfFormatted(value, "0.############################"),
-        [typeof(Guid)] = static value => StableHash.Of(((Guid)value).ToByteArray()),
-        [typeof(DateTime)] = static value => StableHash.Add(StableHash.Of(((DateTime)value).Ticks), (ulong)((DateTime)value).Kind),
+        [typeof(Guid)] = static value => ReplayHash.Of(((Guid)value).ToByteArray()),
+        [typeof(DateTime)] = static value => ReplayHash.Add(ReplayHash.Of(((DateTime)value).Ticks), (ulong)((DateTime)value).Kind),
         [typeof(DateTimeOffset)] = static value => OfFormatted(value, "O"),
         [typeof(TimeOnly)] = static value => OfFormatted(value, "O"),
-        [typeof(TimeZoneInfo)] = static value => StableHash.Of(((TimeZoneInfo)value).Id),
-        [typeof(Uri)] = static value => StableHash.Of(((Uri)value).OriginalString),
-        [typeof(byte[])] = static value => StableHash.Of((byte[])value),
-        [typeof(ImmutableArray<byte>)] = static value => StableHash.Of(((ImmutableArray<byte>)value).AsSpan()),
-        [typeof(Stamp)] = static value => StableHash.Of((Stamp)value),
-        [typeof(Genesis)] = static value => StableHash.Of(((Genesis)value).Bytes.Span),
-        [typeof(ReplicatedText)] = static value => StableHash.Of(((ReplicatedText)value).ToString()),
+        [typeof(TimeZoneInfo)] = static value => ReplayHash.Of(((TimeZoneInfo)value).Id),
+        [typeof(Uri)] = static value => ReplayHash.Of(((Uri)value).OriginalString),
+        [typeof(byte[])] = static value => ReplayHash.Of((byte[])value),
+        [typeof(ImmutableArray<byte>)] = static value => ReplayHash.Of(((ImmutableArray<byte>)value).AsSpan()),
+        [typeof(Stamp)] = static value => ReplayHash.Of((Stamp)value),
+        [typeof(Genesis)] = static value => ReplayHash.Of(((Genesis)value).Bytes.Span),
+        [typeof(ReplicatedText)] = static value => ReplayHash.Of(((ReplicatedText)value).ToString()),
     };
 
     /// <returns><see langword="null"/> if the type is not such a scalar.</returns>
@@ -43,7 +43,7 @@ internal static class ScalarHashes
 
         if (TypeParts.HasMembers(type)) return null;
         var printsItself = type.GetMethod(nameof(ToString), [])!.DeclaringType == type;
-        return printsItself ? static value => StableHash.Of($"{value}") : null;
+        return printsItself ? static value => ReplayHash.Of($"{value}") : null;
     }
 
     /// <summary>A value of an enum keeps its hash if it keeps its name, or if it was renamed and keeps its number.</summary>
@@ -56,18 +56,18 @@ internal static class ScalarHashes
         return value =>
         {
             var name = $"{value}";
-            if (recorded.TryGetValue(name, out var former)) return StableHash.Of(former);
+            if (recorded.TryGetValue(name, out var former)) return ReplayHash.Of(former);
             var number = ((Enum)value).ToString("D");
-            return StableHash.Of(taken.Contains(number) ? name : number);
+            return ReplayHash.Of(taken.Contains(number) ? name : number);
         };
     }
 
     private static ulong OfFormatted(object value, string? format)
     {
         var text = ((IFormattable)value).ToString(format, CultureInfo.InvariantCulture);
-        return long.TryParse(text, CultureInfo.InvariantCulture, out var number) ? StableHash.Of(number) : StableHash.Of(text);
+        return long.TryParse(text, CultureInfo.InvariantCulture, out var number) ? ReplayHash.Of(number) : ReplayHash.Of(text);
     }
 
     private static ulong OfEncoded<T>(object value)
-        where T : ICborCodec<T> => StableHash.Of(CodecLaws.Encode((T)value));
+        where T : ICborCodec<T> => ReplayHash.Of(CodecLaws.Encode((T)value));
 }

@@ -7,7 +7,7 @@ namespace Scuttlegen.Testing;
 /// Hashes states member by member. The titles of all cards share one hash, so a recording does not grow with the state. Only recorded
 /// members are read, so an added one changes no hash.
 /// </summary>
-internal sealed class StateHasher(RecordedLayout layout)
+internal sealed class StateHasher(PairedLayout layout)
 {
     private readonly List<MemberHash> _sums = [];
     private readonly List<Dictionary<Type, Reader>> _readers = [];
@@ -34,7 +34,7 @@ internal sealed class StateHasher(RecordedLayout layout)
         var hash = Read(member, value, keys);
         while (_sums.Count <= member) _sums.Add(default);
         var sum = _sums[member];
-        _sums[member] = new MemberHash(sum.Own + StableHash.Add(keys, hash.Own), sum.Whole + StableHash.Add(keys, hash.Whole));
+        _sums[member] = new MemberHash(sum.Own + ReplayHash.Add(keys, hash.Own), sum.Whole + ReplayHash.Add(keys, hash.Whole));
         return hash.Whole;
     }
 
@@ -66,18 +66,18 @@ internal sealed class StateHasher(RecordedLayout layout)
         return (value, keys) =>
         {
             var hash = items(value, keys);
-            return hash with { Whole = StableHash.Add(hash.Whole, members(value, keys).Whole) };
+            return hash with { Whole = ReplayHash.Add(hash.Whole, members(value, keys).Whole) };
         };
     }
 
     private Reader ForMembers(int member, Type type)
     {
         var (index, getters) = layout.Pair(member, type);
-        var own = StableHash.Add(StableHash.Of("type"), (ulong)index);
+        var own = ReplayHash.Add(ReplayHash.Of("type"), (ulong)index);
         return (value, keys) =>
         {
             var whole = own;
-            foreach (var getter in getters) whole = StableHash.Add(whole, Add(getter.Member, getter.Get(value), keys));
+            foreach (var getter in getters) whole = ReplayHash.Add(whole, Add(getter.Member, getter.Get(value), keys));
             return new MemberHash(own, whole);
         };
     }
@@ -87,7 +87,7 @@ internal sealed class StateHasher(RecordedLayout layout)
         var isOrdered = TypeParts.IsOrdered(type);
         var unset = TypeParts.UnsetValueOf(type);
         var addItem = ForItem(member, type);
-        var seed = StableHash.Of("count");
+        var seed = ReplayHash.Of("count");
         return (value, keys) =>
         {
             if (Equals(unset, value)) return default;
@@ -95,12 +95,12 @@ internal sealed class StateHasher(RecordedLayout layout)
             var all = 0UL;
             foreach (var item in (IEnumerable)value)
             {
-                all += StableHash.Add(isOrdered ? count : 0, addItem(item, keys));
+                all += ReplayHash.Add(isOrdered ? count : 0, addItem(item, keys));
                 count++;
             }
 
-            var own = StableHash.Add(seed, count);
-            return new MemberHash(own, StableHash.Add(own, all));
+            var own = ReplayHash.Add(seed, count);
+            return new MemberHash(own, ReplayHash.Add(own, all));
         };
     }
 
@@ -114,7 +114,7 @@ internal sealed class StateHasher(RecordedLayout layout)
         return (entry, keys) =>
         {
             var key = Add(keysOfMap, keyProperty.GetValue(entry), keys);
-            return StableHash.Add(key, Add(items, valueProperty.GetValue(entry), StableHash.Add(keys, key)));
+            return ReplayHash.Add(key, Add(items, valueProperty.GetValue(entry), ReplayHash.Add(keys, key)));
         };
     }
 

@@ -201,7 +201,9 @@ public static class Simulate
     /// </remarks>
     /// <typeparam name="TStore">The store.</typeparam>
     /// <param name="log">A SQLite log, relative to the test's source file or project. Only a temporary copy of it is opened.</param>
-    /// <param name="configure">Sets the log's room, genesis and room keys, if it has any. Storage, transport and signer are ignored.</param>
+    /// <param name="configure">
+    /// Sets the log's room, genesis and room keys, if it has any. Storage, transport and signer are ignored.
+    /// </param>
     /// <param name="name">The name that <c>UseSqlite</c> was given, if several stores share the file.</param>
     /// <param name="testFile">Leave it out: the compiler passes the path of your source file.</param>
     /// <exception cref="SimulationException">A state differs. The message has the members, and the first range of updates.</exception>

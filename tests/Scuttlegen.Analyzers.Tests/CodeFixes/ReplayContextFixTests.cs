@@ -15,12 +15,24 @@ public sealed class ReplayContextFixTests
     [InlineData("state with { Id = {|SCUT1002:Guid.NewGuid()|} }", "state with { Id = context[\"Tally.Id\"].NewGuid() }")]
     [InlineData("state with { Value = {|SCUT1002:Random.Shared.Next()|} }", "state with { Value = context[\"Tally.Value\"].Next() }")]
     [InlineData("state with { Value = {|SCUT1002:Random.Shared.Next(6)|} }", "state with { Value = context[\"Tally.Value\"].Next(6) }")]
-    [InlineData("state with { Value = {|SCUT1002:new Random().Next(maxValue: 6, minValue: 1)|} }", "state with { Value = context[\"Tally.Value\"].Next(maxValue: 6, minValue: 1) }")]
-    [InlineData("state with { Value = {|SCUT1002:new Random().Next(1, 6)|} }", "state with { Value = context[\"Tally.Value\"].Next(1, 6) }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64(1, 6)|} }", "state with { Value = context[\"Tally.Value\"].NextInt64(1, 6) }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64(6)|} }", "state with { Value = context[\"Tally.Value\"].NextInt64(0, 6) }")]
-    [InlineData("state with { Value = {|SCUT1002:Random.Shared.NextInt64()|} }", "state with { Value = context[\"Tally.Value\"].NextInt64(0, long.MaxValue) }")]
-    [InlineData("state with { Value = Convert.ToInt64(6 * {|SCUT1002:Random.Shared.NextDouble()|}) }", "state with { Value = Convert.ToInt64(6 * context[\"Tally.Value\"].NextDouble()) }")]
+    [InlineData(
+        "state with { Value = {|SCUT1002:new Random().Next(maxValue: 6, minValue: 1)|} }",
+        "state with { Value = context[\"Tally.Value\"].Next(maxValue: 6, minValue: 1) }")]
+    [InlineData(
+        "state with { Value = {|SCUT1002:new Random().Next(1, 6)|} }",
+        "state with { Value = context[\"Tally.Value\"].Next(1, 6) }")]
+    [InlineData(
+        "state with { Value = {|SCUT1002:Random.Shared.NextInt64(1, 6)|} }",
+        "state with { Value = context[\"Tally.Value\"].NextInt64(1, 6) }")]
+    [InlineData(
+        "state with { Value = {|SCUT1002:Random.Shared.NextInt64(6)|} }",
+        "state with { Value = context[\"Tally.Value\"].NextInt64(0, 6) }")]
+    [InlineData(
+        "state with { Value = {|SCUT1002:Random.Shared.NextInt64()|} }",
+        "state with { Value = context[\"Tally.Value\"].NextInt64(0, long.MaxValue) }")]
+    [InlineData(
+        "state with { Value = Convert.ToInt64(6 * {|SCUT1002:Random.Shared.NextDouble()|}) }",
+        "state with { Value = Convert.ToInt64(6 * context[\"Tally.Value\"].NextDouble()) }")]
     [InlineData(
         "state with { Value = {|SCUT1002:System.Security.Cryptography.RandomNumberGenerator.GetInt32(fromInclusive: 1, toExclusive: 7)|} }",
         "state with { Value = context[\"Tally.Value\"].Next(1, 7) }")]
@@ -220,7 +232,8 @@ public sealed class ReplayContextFixTests
         public static class Reducers
         {
             [Reducer]
-            public static Tally Apply(Tally state, Bumped action) => state with { At = {|SCUT1001:DateTime.UtcNow|}, Id = {|SCUT1002:Guid.NewGuid()|} };
+            public static Tally Apply(Tally state, Bumped action) =>
+                state with { At = {|SCUT1001:DateTime.UtcNow|}, Id = {|SCUT1002:Guid.NewGuid()|} };
 
             [Reducer]
             public static Tally Apply(Tally state, Cleared action) => new(Id: {|SCUT1002:Guid.NewGuid()|});
@@ -235,7 +248,8 @@ public sealed class ReplayContextFixTests
         public static class Reducers
         {
             [Reducer]
-            public static Tally Apply(Tally state, Bumped action, ReplayContext context) => state with { At = context.Timestamp.UtcDateTime, Id = context["Tally.Id"].NewGuid() };
+            public static Tally Apply(Tally state, Bumped action, ReplayContext context) =>
+                state with { At = context.Timestamp.UtcDateTime, Id = context["Tally.Id"].NewGuid() };
 
             [Reducer]
             public static Tally Apply(Tally state, Cleared action, ReplayContext context) => new(Id: context["Tally.Id"].NewGuid());

@@ -205,7 +205,7 @@ public sealed class ReplayTests : IDisposable
     }
 
     private List<string> DescribeFiles() =>
-        [.. _folder.GetFiles().Select(file => $"{file.Name} {StableHash.Of(File.ReadAllBytes(file.FullName))}").Order()];
+        [.. _folder.GetFiles().Select(file => $"{file.Name} {ReplayHash.Of(File.ReadAllBytes(file.FullName))}").Order()];
 
     private void Record<TStore>(StoreOptions? options = null) => Refuses<TStore>("Recorded the states", options);
 

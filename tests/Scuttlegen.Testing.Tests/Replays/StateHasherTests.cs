@@ -41,8 +41,8 @@ public sealed class StateHasherTests
     [Fact]
     public void The_hashes_of_the_first_format_stay()
     {
-        var hashes = new StateHasher(new RecordedLayout(Recording.Begin(0, 0), [])).Hash(Samples.Select(sample => sample(1)).ToList());
-        Assert.Equal(14321006755228076907UL, StableHash.Of(hashes));
+        var hashes = new StateHasher(new PairedLayout(Recording.Begin(0, 0), [])).Hash(Samples.Select(sample => sample(1)).ToList());
+        Assert.Equal(14321006755228076907UL, ReplayHash.Of(hashes));
     }
 
     [Fact]
@@ -105,9 +105,9 @@ public sealed class StateHasherTests
     private static List<string> Compare(object? old, object? present)
     {
         var recording = Recording.Begin(0, 0);
-        var recorded = new StateHasher(new RecordedLayout(recording, ["Local"])).Hash(old);
+        var recorded = new StateHasher(new PairedLayout(recording, ["Local"])).Hash(old);
         var json = JsonSerializer.Serialize(recording, RecordingJson.Default.Recording);
-        var layout = new RecordedLayout(JsonSerializer.Deserialize(json, RecordingJson.Default.Recording)!, []);
+        var layout = new PairedLayout(JsonSerializer.Deserialize(json, RecordingJson.Default.Recording)!, []);
         return new ChangedMembers(layout, recorded, new StateHasher(layout).Hash(present)).Find();
     }
 

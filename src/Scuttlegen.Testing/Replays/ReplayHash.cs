@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Scuttlegen.Testing;
 
 /// <summary>Hashes that are equal in every process and release. They detect accidents, not attacks.</summary>
-internal static class StableHash
+internal static class ReplayHash
 {
     /// <summary>Appends a number to a hash, with the mixing function of SplitMix64.</summary>
     public static ulong Add(ulong hash, ulong value)

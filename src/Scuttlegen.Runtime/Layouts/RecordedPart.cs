@@ -1,14 +1,14 @@
 namespace Scuttlegen.Upgrades;
 
 /// <summary>A member, element, case or enum value in a <see cref="KindLayout"/>, such as <c>.1.0 Sku text required</c>.</summary>
-internal sealed class LayoutPart
+internal sealed class RecordedPart
 {
     private const string Codec = "codec";
 
     private readonly string[] _fields;
 
     /// <exception cref="InvalidDataException">The text is not that of a part.</exception>
-    public LayoutPart(string text)
+    public RecordedPart(string text)
     {
         _fields = text.Split(' ');
         if (_fields.Length < 3 || !text.StartsWith('.')) throw new InvalidDataException("A recorded layout is damaged.");
@@ -50,10 +50,10 @@ internal sealed class LayoutPart
     /// <summary>Notes the name that a build has for the part; <see langword="null"/> if it lacks the part.</summary>
     public void NoteName(string? name) => _fields[1] = string.Join('|', Names.Where(known => known != name).Append(name));
 
-    public void TakeNamesOf(LayoutPart earlier) => _fields[1] = earlier._fields[1];
+    public void TakeNamesOf(RecordedPart earlier) => _fields[1] = earlier._fields[1];
 
     /// <summary>Whether this part may read what the other one has written. An application's codec may read or write anything.</summary>
-    public bool MayRead(LayoutPart other) => Family == other.Family || Family == Codec || other.Family == Codec;
+    public bool MayRead(RecordedPart other) => Family == other.Family || Family == Codec || other.Family == Codec;
 
     public override string ToString() => string.Join(' ', _fields);
 }

@@ -3,7 +3,7 @@ namespace Scuttlegen.Testing;
 /// <summary>Pairs the types and members of this build with those of a recording. Types that the recording lacks are added to it.</summary>
 /// <param name="recording">The recording.</param>
 /// <param name="localSlices">The members of the state that no stored update writes.</param>
-internal sealed class RecordedLayout(Recording recording, IReadOnlyList<string> localSlices)
+internal sealed class PairedLayout(Recording recording, IReadOnlyList<string> localSlices)
 {
     private readonly int _recordedTypes = recording.Types.Count;
     private readonly Dictionary<Type, int> _addedTypes = [];

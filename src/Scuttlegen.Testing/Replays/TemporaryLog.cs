@@ -4,7 +4,7 @@ using Scuttlegen.Sqlite;
 namespace Scuttlegen.Testing;
 
 /// <summary>Replays a temporary copy of a log. No other class may use <c>Scuttlegen.Sqlite</c>, which a test project may lack.</summary>
-internal static class LogCopy
+internal static class TemporaryLog
 {
     public static (HistoryInspection History, ulong CutHash) Replay<TState>(
         LogLocation log, ReplayTable<TState> table, StoreOptions options)

@@ -5,7 +5,7 @@ using Scuttlegen.Storage;
 namespace Scuttlegen.Rooms;
 
 /// <summary>Copies a SQLite log into PostgreSQL.</summary>
-internal static class LogCopy
+internal static class LogImport
 {
     private const int BatchesPerWrite = 1024;
 
