@@ -45,7 +45,7 @@ internal sealed class LibraryCalls
         ]);
     }
 
-    /// <summary>What the code does with the objects that it is given.</summary>
+    /// <summary>Follows the objects that a library is given.</summary>
     public Objects.LibraryObjects Objects { get; }
 
     /// <inheritdoc cref="Answers.Steps"/>
@@ -112,10 +112,7 @@ internal sealed class LibraryCalls
             names.RemoveAll(one => one == name || one.Length == 0);
             if (names.Count > MaxShown)
                 names = [.. names.Take(2), "…", .. names.Skip(names.Count - 3)];
-            var advice = isCertain && chain.Category == EffectCategory.Culture
-                ? (isInvariant ? "it does not use the given culture there, so "
-                    : "pass CultureInfo.InvariantCulture if an overload takes a culture, or ") + "call it before Dispatch"
-                : "";
+            var advice = isCertain ? AdviceFor(chain, isInvariant) : "";
             var mayBeReplaced = isCertain && chain.OpenTypes.Any(type => _implemented.Value.Contains(type));
             return new Effect(isCertain ? chain.Category : EffectCategory.UnverifiedCall, api, api, advice, site, name, mayBeReplaced)
             {
@@ -140,6 +137,18 @@ internal sealed class LibraryCalls
         SourceOf(value) is IObjectCreationOperation { Type: var type }
         && Subtypes.Bases(type).Any(static parent => parent is { Name: nameof(Random), ContainingNamespace.Name: nameof(System) })
         && LibraryOf(type, cancellation) is not null;
+
+    /// <summary>Empty where the general advice of the rule applies.</summary>
+    private static string AdviceFor(Chain chain, bool isInvariant) => chain.Category switch
+    {
+        EffectCategory.Culture when isInvariant => "it does not use the given culture there, so call it before Dispatch",
+        EffectCategory.Culture => "pass CultureInfo.InvariantCulture if an overload takes a culture, or call it before Dispatch",
+        EffectCategory.Randomness when chain.ApiId is { } id => AdviceForDraw(id),
+        _ => "",
+    };
+
+    private static string AdviceForDraw(string id) =>
+        ApiTable.Instance.EntryFor(id, isFlow: false) is { Category: EffectCategory.Randomness } entry ? entry.Advice : "";
 
     private static bool IsInvariantCulture(IOperation value) =>
         SourceOf(value) is IPropertyReferenceOperation { Property: { Name: "InvariantCulture" or "InvariantInfo", IsStatic: true } };

@@ -21,6 +21,9 @@ internal sealed record Chain(EffectCategory Category, string Name, bool IsDoubtf
     /// <summary>The types for which the chain assumes a class of the libraries. The application may pass a class of its own.</summary>
     public ImmutableHashSet<string> OpenTypes { get; init; } = [];
 
+    /// <summary>The documentation id of the last member, if a table has judged it.</summary>
+    public string? ApiId { get; init; } = Rest?.ApiId;
+
     public IEnumerable<string> Names
     {
         get

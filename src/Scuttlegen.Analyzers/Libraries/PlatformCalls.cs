@@ -50,9 +50,12 @@ internal sealed class PlatformCalls(Exploration exploration, Tables tables)
         if (_text.Judge(callee, arguments, category == EffectCategory.Culture, caller) is { } text)
             outcome = outcome.Using(isDoubtful ? text.Doubted() : text);
         else if (category != EffectCategory.Pure)
-            outcome = outcome.Having(new Chain(Named.HasFlag(category) ? category : Undecided, callee.Title, isDoubtful));
+            outcome = outcome.Having(ChainOf(callee, category, isDoubtful));
         return WithCallbacks(outcome, callee, arguments, caller).And(FlowOf(callee, arguments, caller));
     }
+
+    private static Chain ChainOf(IlMember callee, EffectCategory category, bool isDoubtful) =>
+        new(Named.HasFlag(category) ? category : Undecided, callee.Title, isDoubtful) { ApiId = callee.Signature.Id };
 
     private static IlMember SampleOf(IlMember draw) =>
         new(draw.Owner, new Signature(Random, "Sample", false, true, 0, draw.Returns, []), []);

@@ -6,6 +6,22 @@ namespace Scuttlegen.Analyzers.Tests.Libraries;
 
 public sealed class LibraryCauseTests
 {
+    [Theory]
+    [InlineData("new Random().Next(6)", "'context[\"name\"].Next'")]
+    [InlineData("Guid.NewGuid()", "'context[\"id\"].NewGuid()'")]
+    public async Task A_draw_in_a_library_gets_the_same_advice_as_in_the_source(string draw, string advice)
+    {
+        var library = $$"""public static class Dice { public static object Roll() => Draw(); static object Draw() => {{draw}}; }""";
+        const string source = """
+            public sealed record Rolled;
+            public static class Game { [Reducer] public static bool Roll(bool state, Rolled action) => Dice.Roll() is 1; }
+            """;
+        using var folder = new LibraryFolder();
+        var program = Programs.Compile(("Test.cs", source)).AddReferences(folder.Add(LibraryFolder.Library("Dice", library)));
+        var found = Assert.Single(await Analysis.BuildAsync(program), static one => one.Id == "SCUT1002");
+        Assert.Contains(advice, found.GetMessage(null), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_build_reports_a_cause_in_a_library_once_and_an_editor_at_each_call()
     {
