@@ -59,7 +59,7 @@ internal sealed class EffectEngine
     /// <summary>Where the analysis begins.</summary>
     public EntryFinder Entries { get; }
 
-    /// <summary>What the code of libraries does with objects.</summary>
+    /// <summary>Follows objects through the code of libraries.</summary>
     public Libraries.Objects.LibraryObjects Libraries { get; }
 
     /// <summary>How many members were run and summaries looked at. It grows linearly with the members that are reached.</summary>

@@ -67,7 +67,7 @@ internal sealed class Summaries(
     /// <summary>Whether code with this keeper can run in an entry point. Code without a keeper always can.</summary>
     public bool Runs(ISymbol? keeper, CancellationToken cancellation) => keeper is null || program.Reads(keeper, cancellation);
 
-    /// <summary>What a solved root does with libraries, itself or through the members that it reaches.</summary>
+    /// <summary>A solved root's uses of libraries, directly or through the members that it reaches.</summary>
     public LibraryUse LibraryUseOf(Callee root, CancellationToken cancellation) => DepthFirst
         .From([root], callee => context.Calls.CalleesOf(callee, cancellation))
         .Aggregate(LibraryUse.None, (all, callee) => context.LibraryUses.TryGetValue(callee, out var use) ? all | use : all);

@@ -1,6 +1,6 @@
 namespace Scuttlegen.Analyzers.Flow;
 
-/// <summary>What a member does that decides whether objects have to be followed through the code of libraries.</summary>
+/// <summary>The facts about a member that decide whether objects have to be followed through the code of libraries.</summary>
 [Flags]
 internal enum LibraryUse
 {

@@ -15,14 +15,7 @@ internal static class FollowOnFindings
     public static void RemoveFrom(
         List<EntryFinding> findings, Func<EntryFinding, DiagnosticDescriptor> ruleOf, SymbolAnalysisContext context)
     {
-        var causes = findings
-            .Where(static found => found.Finding.Trace is { IsDoubtful: false, IsAdded: false, Effect.IsImplicit: false })
-            .GroupBy(static found => found.Finding.Effect, static (_, same) => same.First())
-            .ToLookup(MemberOf);
-        var pairs = findings
-            .SelectMany(found => causes[MemberOf(found)], static (found, cause) => (Found: found, Cause: cause))
-            .Where(static pair => Follows(pair.Found.Finding.Trace, pair.Cause.Finding.Trace))
-            .ToList();
+        var pairs = PairWithCauses(findings);
         if (pairs.Count == 0)
             return;
 
@@ -37,24 +30,51 @@ internal static class FollowOnFindings
             shown.TryGetValue((ruleOf(found), Sites.LocationOf(found.Finding.Site)), out var severity) ? severity : null;
     }
 
+    private static List<(EntryFinding Found, EntryFinding Cause)> PairWithCauses(List<EntryFinding> findings)
+    {
+        var causes = findings
+            .Where(CanBeCause)
+            .GroupBy(static found => found.Finding.Effect, static (_, same) => same.First())
+            .ToLookup(MemberOf);
+        var pairs =
+            from found in findings
+            from cause in causes[MemberOf(found)]
+            where Follows(found.Finding.Trace, cause.Finding.Trace)
+            select (found, cause);
+        return [.. pairs];
+    }
+
+    private static bool CanBeCause(EntryFinding found) =>
+        found.Finding.Trace is { IsDoubtful: false, IsAdded: false, Effect.IsImplicit: false };
+
     private static SyntaxNode? MemberOf(EntryFinding found) => found.Finding.Effect.Sink.FirstAncestorOrSelf<MemberDeclarationSyntax>();
 
     private static bool Follows(Trace trace, Trace cause) => trace.Effect.Category switch
     {
         EffectCategory.StaticRead => HoldsObjectOf(trace.Effect, cause.Effect),
         EffectCategory.TimeZone => ConvertsLocalClock(trace.Effect, cause.Effect),
-        var category when category != cause.Effect.Category => false,
-        EffectCategory.UnorderedEnumeration => trace.Target == cause.Target && IsCounterIn(trace.Effect, cause.Effect),
-        EffectCategory.Reflection when ArgumentsOf(cause.Effect.Sink).Contains(trace.Effect.Sink) => true,
-        var category => OfObjects.HasFlag(category) && UsesResultOf(trace.Effect, cause.Effect),
+        _ => FollowsInSameCategory(trace, cause),
     };
+
+    private static bool FollowsInSameCategory(Trace trace, Trace cause)
+    {
+        var category = trace.Effect.Category;
+        if (category != cause.Effect.Category)
+            return false;
+        if (category == EffectCategory.UnorderedEnumeration)
+            return trace.Target == cause.Target && IsCounterIn(trace.Effect, cause.Effect);
+        if (category == EffectCategory.Reflection && IsArgumentOf(trace.Effect, cause.Effect))
+            return true;
+        return OfObjects.HasFlag(category) && UsesResultOf(trace.Effect, cause.Effect);
+    }
 
     // Dice.Next() draws, and a logger does I/O. That the object is in a static adds nothing.
     private static bool HoldsObjectOf(Effect access, Effect use)
     {
         if (use.Category is not (EffectCategory.Clock or EffectCategory.Randomness or EffectCategory.InputOutput))
             return false;
-        if (use.Group is not ITypeSymbol && use.Api.ContainingType?.Name != nameof(Random))
+        var isEffectOfWholeType = use.Group is ITypeSymbol || use.Api.ContainingType?.Name == nameof(Random);
+        if (!isEffectOfWholeType)
             return false;
         return access.Sink == use.Sink || access.Sink == ReceiverOf(use.Sink);
     }
@@ -66,20 +86,35 @@ internal static class FollowOnFindings
         && conversion.Sink.Contains(clock.Sink);
 
     // tags.Select(tag => count++).ToList()
-    private static bool IsCounterIn(Effect counter, Effect query) => query.Sink.Contains(counter.Sink)
-        && (counter.IsImplicit || (counter.Api is ILocalSymbol && query.Api is not ILocalSymbol));
+    private static bool IsCounterIn(Effect counter, Effect query)
+    {
+        if (!query.Sink.Contains(counter.Sink))
+            return false;
+        var isVariableInCall = counter.Api is ILocalSymbol && query.Api is not ILocalSymbol;
+        return counter.IsImplicit || isVariableInCall;
+    }
 
     // var watch = Stopwatch.StartNew(); watch.Stop();
-    private static bool UsesResultOf(Effect use, Effect creation) =>
-        use.CauseInLibrary is null
-        && creation.Sink.Parent is EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable }
-        && ReceiverOf(use.Sink) is IdentifierNameSyntax receiver
-        && receiver.Identifier.ValueText == variable.Identifier.ValueText
-        && receiver.SpanStart > variable.Span.End
-        && variable.FirstAncestorOrSelf<BlockSyntax>()?.Contains(receiver) == true;
+    private static bool UsesResultOf(Effect use, Effect creation)
+    {
+        if (use.CauseInLibrary is not null)
+            return false;
+        if (creation.Sink.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable })
+            return false;
+        return ReceiverOf(use.Sink) is IdentifierNameSyntax receiver && RefersTo(receiver, variable);
+    }
 
-    private static IEnumerable<SyntaxNode> ArgumentsOf(SyntaxNode use) =>
-        (use as InvocationExpressionSyntax)?.ArgumentList.Arguments.Select(static argument => Bare(argument.Expression)) ?? [];
+    private static bool RefersTo(IdentifierNameSyntax name, VariableDeclaratorSyntax variable)
+    {
+        if (variable.FirstAncestorOrSelf<BlockSyntax>() is not { } block)
+            return false;
+        var isInScope = block.Contains(name) && name.SpanStart > variable.Span.End;
+        return isInScope && name.Identifier.ValueText == variable.Identifier.ValueText;
+    }
+
+    private static bool IsArgumentOf(Effect inner, Effect outer) =>
+        outer.Sink is InvocationExpressionSyntax call
+        && call.ArgumentList.Arguments.Any(argument => Bare(argument.Expression) == inner.Sink);
 
     private static ExpressionSyntax? ReceiverOf(SyntaxNode use) => use switch
     {

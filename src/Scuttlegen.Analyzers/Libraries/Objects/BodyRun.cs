@@ -116,9 +116,9 @@ internal sealed class BodyRun(CallRun call, LibraryMethod method, IlMember membe
         {
             ILOpCode.Ldloc => _heap.Load(Variable(operand)),
             ILOpCode.Ldloca => Variable(operand),
-            ILOpCode.Ldfld when !call.IsScalar(MemberOf(operand).Returns) => _heap.Load(FieldOf(taken[0], MemberOf(operand))),
+            ILOpCode.Ldfld when !call.Types.IsScalar(MemberOf(operand).Returns) => _heap.Load(FieldOf(taken[0], MemberOf(operand))),
             ILOpCode.Ldflda => FieldOf(taken[0], MemberOf(operand)),
-            ILOpCode.Ldelem when call.IsScalar(TypeOf(operand)) => ObjectSet.None,
+            ILOpCode.Ldelem when call.Types.IsScalar(TypeOf(operand)) => ObjectSet.None,
             ILOpCode.Ldelem or ILOpCode.Ldelem_ref => _heap.Read(taken[0], IlField.Elements),
             ILOpCode.Ldelema => _heap.AddressOf(taken[0], IlField.Elements),
             ILOpCode.Ldobj or ILOpCode.Ldind_ref => _heap.Load(taken[0]),
@@ -143,7 +143,7 @@ internal sealed class BodyRun(CallRun call, LibraryMethod method, IlMember membe
                 var isCache = taken[0].Any(static one => one.IsCallers) && Caches.IsFilled(method, field, index);
                 if (!isCache)
                     call.ChangeAt(address);
-                if (!call.IsScalar(field.Returns))
+                if (!call.Types.IsScalar(field.Returns))
                     _heap.Store(address, taken[1], replaces: isCache);
                 break;
             case ILOpCode.Stelem or (>= ILOpCode.Stelem_i and <= ILOpCode.Stelem_ref):

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using System.Reflection;
 using System.Reflection.Metadata;
 using Scuttlegen.Analyzers.Libraries.Metadata;
+using static Scuttlegen.Analyzers.Libraries.Objects.IlTypeFacts;
 
 namespace Scuttlegen.Analyzers.Libraries.Objects;
 
@@ -10,56 +10,36 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
 {
     private const int MaxSteps = 300_000;
     private const int MaxDepth = 32;
+    private const int MaxSiteDepth = 4 * MaxDepth;
+    private const int StepsPerClass = 8;
 
     private readonly List<ObjectChange> _changes = [];
     private readonly Dictionary<IlObject, ObjectSet[]> _callbacks = [];
-    private readonly Dictionary<LibraryType, bool> _immutable = [];
     private readonly List<IlMember> _running = [];
 
     public Linker Linker => linker;
+
+    public IlTypeFacts Types { get; } = new(linker);
 
     public Heap Heap { get; } = new();
 
     public bool IsOverdrawn => Heap.Steps > MaxSteps;
 
-    /// <summary>Whether the tables and the signature stand for the code of the type.</summary>
-    public static bool IsPlatform(IlType type) => type.Assembly.Length == 0 || type.Name.StartsWith("System.", StringComparison.Ordinal)
-        || type.Name.StartsWith("<PrivateImpl", StringComparison.Ordinal)
-        || type.Assembly.StartsWith("Scuttlegen.", StringComparison.Ordinal);
-
     public CallSummary Summarize(IlMember member, IlType receiver, bool isVirtual)
     {
-        var self = member.Owner.IsValueType && !member.Signature.IsConstructor ? IlType.Around(receiver, IlType.ReferenceName) : receiver;
-        var types = member.Signature.Parameters.Select(member.Close);
-        ObjectSet[] inputs = [.. (member.Signature.HasThis ? types.Prepend(self) : types).Select(InputOf)];
+        ObjectSet[] inputs = [.. InputTypesOf(member, receiver).Select(InputOf)];
         var site = Heap.Get(ObjectKind.Created, null, "call");
         var result = Call(member, inputs, isVirtual, site);
-        var sequences = result.Where(one => one.Kind == ObjectKind.Created || member.Name == "GetEnumerator");
-        foreach (var sequence in sequences.Select(ObjectSet.Of))
-            Heap.Write(sequence, IlField.Elements, ElementsOf(sequence, site));
+        EnumerateResult(member, result, site);
         if (IsOverdrawn)
             GiveAway(inputs, member);
 
-        var starts = Heap.Written.Keys.Select(static address => address.Parent!).Where(static holder => holder.IsCallers)
-            .Concat(result).Concat(_callbacks.Values.SelectMany(static arguments => arguments.SelectMany(static one => one)));
-        var reached = new HashSet<IlObject>(Heap.Reach(starts));
         return new CallSummary(
             result,
             [.. _changes.Distinct()],
-            [.. Heap.Written.Where(pair => reached.Contains(pair.Key.Parent!)).Select(static pair => (pair.Key, pair.Value))],
+            [.. StoresVisibleToCaller(result)],
             [.. _callbacks.Select(static pair => (pair.Key, pair.Value))]);
     }
-
-    /// <summary>Whether a value of the type leads to nothing that can change.</summary>
-    public bool IsScalar(IlType type) => type switch
-    {
-        { IsPrimitiveOrString: true } => true,
-        { Name: PlatformCalls.Nullable, Arguments: [var inner] } => IsScalar(inner),
-        { Arguments.IsEmpty: false } => false,
-        _ => DeclarationOf(type) is { Base.Name: not "System.Enum" } declared ? IsImmutable(declared) : type.IsValueType,
-    };
-
-    public LibraryType? DeclarationOf(IlType type) => IsPlatform(type) ? null : linker.Find(type);
 
     public ObjectSet Create(IlMember constructor, ObjectSet[] arguments, IlObject site)
     {
@@ -70,7 +50,7 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
             return arguments[1];
         }
 
-        if (PlatformObjects.IsPair(constructor.Owner))
+        if (IsPair(constructor.Owner))
             return ObjectSet.Of(arguments.SelectMany(static one => one));
         var created = Heap.Create(site, "new", constructor.Owner);
         Call(constructor, [created, .. arguments], isVirtual: false, site);
@@ -80,65 +60,29 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
     public ObjectSet Call(IlMember callee, ObjectSet[] arguments, bool isVirtual, IlObject site)
     {
         cancellation.ThrowIfCancellationRequested();
-        if (IsOverdrawn || (Array.TrueForAll(arguments, static one => one.Count == 0) && IsScalar(callee.Returns)))
+        if (IsOverdrawn || InvolvesNoObject(callee, arguments))
             return ObjectSet.None;
-        if (callee is { Name: "Invoke", Signature.HasThis: true } && IsDelegate(callee.Owner))
-            return arguments[0].Count == 0 ? GiveAway(arguments, callee) : Invoke(arguments[0], [.. arguments.Skip(1)], site);
+        if (Types.InvokesDelegate(callee))
+            return CallDelegate(callee, arguments, site);
         if (IsPlatform(callee.Owner) || tables.Lists(callee.Signature))
             return new PlatformObjects(this, tables, callee, arguments, site).Run();
         if (linker.Find(callee) is not var (method, member))
             return GiveAway(arguments, callee);
         if (isVirtual && method.IsVirtual)
             return Dispatch(member, arguments, site);
-        var isStub = method.Body is null or { Instructions: [{ Code: ILOpCode.Ldnull }, { Code: ILOpCode.Throw }] };
-        if (isStub || _running.Count >= MaxDepth || arguments.Length != method.Signature.Inputs)
+        if (!CanRun(method, arguments))
             return GiveAway(arguments, callee);
-
-        // Recursion is followed for one round.
-        if (_running.Count(member.Equals) > 1)
-            return ObjectSet.None;
-        if (member.Signature.HasThis && !method.Type.IsStruct)
-            arguments = [Heap.Load(arguments[0]), .. arguments.Skip(1)];
-        _running.Add(member);
-        var result = new BodyRun(this, method, member, Heap.Get(ObjectKind.Created, site, (member, "frame"))).Run(arguments);
-        _running.RemoveAt(_running.Count - 1);
-        return result;
+        return RunBody(method, member, arguments, site);
     }
 
-    public ObjectSet Invoke(ObjectSet delegates, ObjectSet[] arguments, IlObject site) => AnyOf(delegates, code =>
+    public ObjectSet Invoke(ObjectSet delegates, ObjectSet[] arguments, IlObject site) => AnyOf(delegates, code => code switch
     {
-        if (code.Key is IlMember { Name: not "Invoke", Signature: var signature } method)
-        {
-            ObjectSet[] given = arguments.Length == signature.Inputs
-                ? arguments
-                : [Heap.Read(ObjectSet.Of(code), IlField.Elements), .. arguments];
-            return given.Length == signature.Inputs && site.Depth < 4 * MaxDepth
-                ? Call(method, given, signature.HasThis, Heap.Get(ObjectKind.Created, site, "callback"))
-                : GiveAway(given, method);
-        }
-
-        if (!code.IsCallers)
-            return ObjectSet.None;
-        _callbacks[code] = _callbacks.TryGetValue(code, out var known) ? [.. known.Zip(arguments, static (a, b) => a.Or(b))] : arguments;
-        return ObjectSet.Of(Heap.Get(ObjectKind.Returned, code, ""));
+        { Key: IlMember { Name: not "Invoke" } method } => InvokeMethod(code, method, arguments, site),
+        { IsCallers: true } => NoteCallback(code, arguments),
+        _ => ObjectSet.None,
     });
 
-    /// <summary>The elements of sequences. Iterators and enumerators of a library are run to get them.</summary>
-    public ObjectSet ElementsOf(ObjectSet sequences, IlObject site) => sequences.Map(sequence =>
-    {
-        var known = Heap.Read(ObjectSet.Of(sequence), IlField.Elements);
-        if (DeclarationOf(sequence.Type) is not { IsInterface: false })
-            return known;
-        var enumerators = RunNamed(sequence, "GetEnumerator", site) ?? (sequence.IsCallers ? ObjectSet.None : ObjectSet.Of(sequence));
-        return known.Or(enumerators.Map(enumerator =>
-        {
-            // The second step sees the variables that the first has stored.
-            RunNamed(enumerator, "MoveNext", site);
-            return RunNamed(enumerator, "MoveNext", site) is null
-                ? Heap.Read(ObjectSet.Of(enumerator), IlField.Elements)
-                : RunNamed(enumerator, "get_Current", site) ?? ObjectSet.None;
-        }));
-    });
+    public ObjectSet ElementsOf(ObjectSet sequences, IlObject site) => sequences.Map(new SequenceReader(this, site).ElementsOf);
 
     /// <summary>Notes a write through addresses. A struct is part of the object that holds it.</summary>
     public void ChangeAt(ObjectSet addresses)
@@ -169,29 +113,103 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
     public ObjectSet Dispatch(IlMember slot, ObjectSet[] arguments, IlObject site)
     {
         var receivers = Heap.Load(arguments[0]);
-        var targets = (receivers.Count == 0 ? Heap.Create(site, "static") : receivers)
+        if (receivers.Count == 0)
+            receivers = Heap.Create(site, "static");
+        var targets = receivers
             .SelectMany(receiver => TargetsOf(slot, receiver), static (receiver, target) => (Receiver: receiver, Target: target))
             .ToLookup(static pair => pair.Target, static pair => pair.Receiver);
-        if (!IsPlatform(slot.Owner) && targets.Count == 0)
-            return GiveAway(arguments, slot);
-        if (!IsPlatform(slot.Owner) && receivers.Any(static one => one.IsCallers))
-            Change(arguments.SelectMany(Heap.Load), slot.Owner, slot.Title, ChangeKind.IfOverridden);
+        if (!IsPlatform(slot.Owner))
+        {
+            if (targets.Count == 0)
+                return GiveAway(arguments, slot);
+            if (receivers.Any(static one => one.IsCallers))
+                Change(arguments.SelectMany(Heap.Load), slot.Owner, slot.Title, ChangeKind.IfOverridden);
+        }
+
         return AnyOf(targets, target =>
         {
-            var receiver = DeclarationOf(target.Key.Owner) is { IsStruct: true } ? arguments[0] : ObjectSet.Of(target);
+            var takesAddress = Types.DeclarationOf(target.Key.Owner) is { IsStruct: true };
+            var receiver = takesAddress ? arguments[0] : ObjectSet.Of(target);
             return Call(target.Key, [receiver, .. arguments.Skip(1)], isVirtual: false, site);
         });
     }
 
     private IEnumerable<IlMember> TargetsOf(IlMember slot, IlObject receiver)
     {
-        var isKnown = DeclarationOf(receiver.Type) is not null && linker.Derives(receiver.Type, slot.Owner) != false;
-        var type = isKnown ? receiver.Type : slot.Owner;
-        if (DeclarationOf(type) is not { } declaration)
+        var classes = PossibleClassesOf(receiver, slot.Owner);
+        Heap.Steps += StepsPerClass * classes.Length;
+        return classes
+            .Select(one => linker.Override(one, slot) ?? slot)
+            .Where(static target => !IsPlatform(target.Owner));
+    }
+
+    private IlType[] PossibleClassesOf(IlObject receiver, IlType declared)
+    {
+        var isOfLibrary = Types.DeclarationOf(receiver.Type) is not null;
+        if (!isOfLibrary || linker.Derives(receiver.Type, declared) == false)
+            return ClassesOf(declared);
+        return receiver.IsCallers ? ClassesOf(receiver.Type) : [receiver.Type];
+    }
+
+    private IlType[] ClassesOf(IlType type)
+    {
+        if (Types.DeclarationOf(type) is not { } declaration)
             return [];
-        var classes = isKnown && !receiver.IsCallers ? [type] : Linker.ClassesOf(type, declaration, null) ?? [];
-        Heap.Steps += 8 * classes.Count;
-        return classes.Select(one => linker.Override(one, slot) ?? slot).Where(static target => !IsPlatform(target.Owner));
+        return [.. Linker.ClassesOf(type, declaration, null) ?? []];
+    }
+
+    private bool InvolvesNoObject(IlMember callee, ObjectSet[] arguments) =>
+        Array.TrueForAll(arguments, static one => one.Count == 0) && Types.IsScalar(callee.Returns);
+
+    private bool CanRun(LibraryMethod method, ObjectSet[] arguments)
+    {
+        var isStub = method.Body is null or { Instructions: [{ Code: ILOpCode.Ldnull }, { Code: ILOpCode.Throw }] };
+        return !isStub
+            && _running.Count < MaxDepth
+            && arguments.Length == method.Signature.Inputs;
+    }
+
+    private ObjectSet RunBody(LibraryMethod method, IlMember member, ObjectSet[] arguments, IlObject site)
+    {
+        // Recursion is followed for one round.
+        if (_running.Count(member.Equals) > 1)
+            return ObjectSet.None;
+        if (member.Signature.HasThis && !method.Type.IsStruct)
+            arguments = [Heap.Load(arguments[0]), .. arguments.Skip(1)];
+
+        var frame = Heap.Get(ObjectKind.Created, site, (member, "frame"));
+        _running.Add(member);
+        var result = new BodyRun(this, method, member, frame).Run(arguments);
+        _running.RemoveAt(_running.Count - 1);
+        return result;
+    }
+
+    private ObjectSet CallDelegate(IlMember invoke, ObjectSet[] arguments, IlObject site)
+    {
+        var delegates = arguments[0];
+        if (delegates.Count == 0)
+            return GiveAway(arguments, invoke);
+        return Invoke(delegates, [.. arguments.Skip(1)], site);
+    }
+
+    private ObjectSet InvokeMethod(IlObject code, IlMember method, ObjectSet[] arguments, IlObject site)
+    {
+        var signature = method.Signature;
+        var needsTarget = arguments.Length != signature.Inputs;
+        if (needsTarget)
+            arguments = [Heap.Read(ObjectSet.Of(code), IlField.Elements), .. arguments];
+        if (arguments.Length != signature.Inputs || site.Depth >= MaxSiteDepth)
+            return GiveAway(arguments, method);
+        return Call(method, arguments, isVirtual: signature.HasThis, Heap.Get(ObjectKind.Created, site, "callback"));
+    }
+
+    /// <summary>Notes the arguments for a delegate of the caller, and returns a placeholder for its result.</summary>
+    private ObjectSet NoteCallback(IlObject code, ObjectSet[] arguments)
+    {
+        if (_callbacks.TryGetValue(code, out var earlier))
+            arguments = [.. earlier.Zip(arguments, static (one, other) => one.Or(other))];
+        _callbacks[code] = arguments;
+        return ObjectSet.Of(Heap.Get(ObjectKind.Returned, code, ""));
     }
 
     /// <summary>Runs each alternative from the same state, and joins the results.</summary>
@@ -211,37 +229,43 @@ internal sealed class CallRun(Linker linker, Tables tables, CancellationToken ca
         return result;
     }
 
-    /// <returns><see langword="null"/> if the class has no such method without parameters.</returns>
-    private ObjectSet? RunNamed(IlObject receiver, string name, IlObject site) => linker.Lineage(receiver.Type)
-        .TakeWhile(static one => !IsPlatform(one.Type))
-        .SelectMany(one => (one.Declaration?.Methods.Where(named => named.Key.Split('.').Last() == name) ?? [])
-            .SelectMany(static named => named).Select(method => method.On(one.Type)))
-        .FirstOrDefault(static method => method.Signature is { HasThis: true, Inputs: 1 }) is { } found
-        ? Call(found, [ObjectSet.Of(receiver)], isVirtual: false, site)
-        : null;
-
-    private bool IsImmutable(LibraryType type)
+    /// <summary>Runs returned iterators at once, so that the summary has their elements and changes.</summary>
+    private void EnumerateResult(IlMember member, ObjectSet result, IlObject site)
     {
-        if (_immutable.TryGetValue(type, out var known))
-            return known;
-
-        // A type that holds itself is followed like any other.
-        _immutable[type] = false;
-        var isPlainRecord = type.Methods.Contains("<Clone>$") && !type.IsAbstract && !type.Library.DerivedFrom(type.Name.Name).Any();
-        return _immutable[type] = (type.IsSealed || isPlainRecord) && (type.IsStruct || type.Base.Name == "System.Object")
-            && type.Fields.SelectMany(static named => named)
-                .All(static one => (one & (FieldAttributes.InitOnly | FieldAttributes.Static)) != 0)
-            && type.FieldTypes.All(IsScalar);
+        var isEnumerator = member.Name == "GetEnumerator";
+        var sequences = result.Where(one => isEnumerator || one.Kind == ObjectKind.Created);
+        foreach (var sequence in sequences.Select(ObjectSet.Of))
+            Heap.Write(sequence, IlField.Elements, ElementsOf(sequence, site));
     }
 
-    private bool IsDelegate(IlType type) =>
-        DeclarationOf(type)?.IsDelegate ?? (IsPlatform(type) && !type.Name.StartsWith("System.Reflection", StringComparison.Ordinal));
+    private IEnumerable<(IlObject Address, ObjectSet Value)> StoresVisibleToCaller(ObjectSet result)
+    {
+        var writtenInputs = Heap.Written.Keys
+            .Select(static address => address.Parent!)
+            .Where(static holder => holder.IsCallers);
+        var givenToCallbacks = _callbacks.Values
+            .SelectMany(static arguments => arguments)
+            .SelectMany(static argument => argument);
+        var visible = new HashSet<IlObject>(Heap.Reach([.. writtenInputs, .. result, .. givenToCallbacks]));
+        return Heap.Written
+            .Where(pair => visible.Contains(pair.Key.Parent!))
+            .Select(static pair => (pair.Key, pair.Value));
+    }
+
+    private static IEnumerable<IlType> InputTypesOf(IlMember member, IlType receiver)
+    {
+        var parameters = member.Signature.Parameters.Select(member.Close);
+        if (!member.Signature.HasThis)
+            return parameters;
+        var isByReference = member.Owner.IsValueType && !member.Signature.IsConstructor;
+        return parameters.Prepend(isByReference ? IlType.Around(receiver, IlType.ReferenceName) : receiver);
+    }
 
     private ObjectSet InputOf(IlType type, int position)
     {
         var input = ObjectSet.Of(Heap.Get(ObjectKind.Input, null, position, type.Referent));
         if (type.Name == IlType.ReferenceName)
             return Heap.AddressOf(ObjectSet.Of(Heap.Get(ObjectKind.Place, null, position)), position);
-        return IsScalar(type) ? ObjectSet.None : input;
+        return Types.IsScalar(type) ? ObjectSet.None : input;
     }
 }

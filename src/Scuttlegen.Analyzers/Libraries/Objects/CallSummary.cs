@@ -2,10 +2,10 @@ using Scuttlegen.Analyzers.Libraries.Metadata;
 
 namespace Scuttlegen.Analyzers.Libraries.Objects;
 
-/// <summary>What a method of a library does with the objects that it is given. The receiver is the first input.</summary>
-/// <param name="Result">What it returns.</param>
+/// <summary>The effects of a library's method on the objects that it is given. The receiver is the first input.</summary>
+/// <param name="Result">The objects that it returns.</param>
 /// <param name="Changes">The caller's objects that it changes.</param>
-/// <param name="Stores">What it leaves in the caller's objects, and in the new objects that the caller can reach.</param>
+/// <param name="Stores">The values that it leaves in the caller's objects, and in the new objects that the caller can reach.</param>
 /// <param name="Callbacks">The caller's delegates that it runs.</param>
 internal sealed record CallSummary(
     ObjectSet Result, ObjectChange[] Changes, (IlObject Address, ObjectSet Value)[] Stores,

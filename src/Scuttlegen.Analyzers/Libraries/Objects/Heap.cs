@@ -54,7 +54,7 @@ internal sealed class Heap
         }
     }
 
-    /// <summary>What holds after either of two paths. It is <paramref name="known"/> itself if the current path adds nothing.</summary>
+    /// <summary>The values after either of two paths. Returns <paramref name="known"/> itself if this path adds nothing.</summary>
     public ImmutableDictionary<IlObject, ObjectSet> JoinedTo(ImmutableDictionary<IlObject, ObjectSet>? known)
     {
         if (known is null || known == Written)

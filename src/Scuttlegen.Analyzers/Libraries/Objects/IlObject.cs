@@ -7,13 +7,13 @@ internal enum ObjectKind
     /// <summary>An argument of the source's call.</summary>
     Input,
 
-    /// <summary>What a field of the caller's object held when the call began.</summary>
+    /// <summary>The value that a field of the caller's object had when the call began.</summary>
     Held,
 
     /// <summary>Any object inside the caller's object. It ends paths that grow too long.</summary>
     Inside,
 
-    /// <summary>What a delegate of the caller returns.</summary>
+    /// <summary>The result of one of the caller's delegates.</summary>
     Returned,
 
     /// <summary>The caller's variable or object that holds an argument which is passed by reference.</summary>
