@@ -82,12 +82,12 @@ internal static class ArchiveErrors
         var (problem, cause, advice) = exception switch
         {
             NatsJSApiException api => Explain(api.Error.ErrCode, api.Error.Description ?? "", subjects, options),
-            _ when session?.FindRefusal(errorsBefore, "$JS.", subjects.All[..^1]) is { } refusal => (
-                ArchiveProblem.NotPermitted, refusal,
+            _ when session?.FindRefusal(errorsBefore, ConcernsArchive) is { } refusal => (
+                ArchiveProblem.NotPermitted, refusal.Text,
                 "The peer's permissions must allow the subjects that docs/reference/nats-archive.md lists"),
-            _ when session?.FindRefusal(since: 0, $"Subscription to \"{session.InboxPrefix}.") is { } refusal => (
+            _ when session?.FindRefusal(since: 0, session.RefusesInbox) is { } refusal => (
                 ArchiveProblem.NotPermitted,
-                refusal,
+                refusal.Text,
                 $"The peer's permissions must allow it to subscribe to its inbox, which is {session.InboxPrefix}.>. Give it an inbox that "
                     + $"no other user may read: {nameof(NatsOpts.InboxPrefix)} in {nameof(NatsTransportOptions.ConfigureClient)}, or "
                     + "natsInbox in the configuration of scuttlegen serve"),
@@ -113,6 +113,9 @@ internal static class ArchiveErrors
             _ => (ArchiveProblem.Refused, exception.Message, TriedAgain),
         };
         return new ArchiveException(problem, $"This peer could not {what} {place}: {cause.Trim().TrimEnd('.')}. {advice}.", exception);
+
+        bool ConcernsArchive(ServerError error) => error.Subject.StartsWith("$JS.", StringComparison.Ordinal)
+            || error.Subject.StartsWith(subjects.All[..^1], StringComparison.Ordinal);
     }
 
     /// <summary>The server uses the code <see cref="MaximumBytes"/> for every failure to store a message. Only the text differs.</summary>

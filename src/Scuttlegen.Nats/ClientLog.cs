@@ -3,21 +3,23 @@ using Microsoft.Extensions.Logging;
 namespace Scuttlegen.Nats;
 
 /// <summary>
-/// The NATS client's log. Only here does the client say why an attempt to connect failed, so the reasons are remembered. The entries are
-/// lowered to debug level, because the transport reports an outage once, not at each attempt.
+/// The NATS client's log, which has two facts that its API lacks. One is why an attempt to connect failed. The other is the order of the
+/// server's errors: the client logs each before it reads on, while the answer to a later ping can overtake its event. These entries are
+/// lowered to debug level, because the transport reports an outage or an error only once.
 /// </summary>
 /// <param name="inner">The application's log.</param>
+/// <param name="onServerError">Called with each error of the server. The client reads nothing meanwhile.</param>
 /// <param name="closed">Cancelled when the session has ended. The client then fails to write its last commands, which is no problem.</param>
-internal sealed class ClientLog(ILoggerFactory inner, CancellationToken closed) : ILoggerFactory
+internal sealed class ClientLog(ILoggerFactory inner, Action<ServerError> onServerError, CancellationToken closed) : ILoggerFactory
 {
     private const string ConnectionCategory = "NATS.Client.Core.NatsConnection";
 
     private readonly Lock _gate = new();
     private readonly List<Exception> _failures = [];
-    private long _serverErrors;
+    private volatile bool _hasServerErrors;
 
-    /// <summary>How many errors the client has read from the server. It logs each at once, but raises its event later.</summary>
-    public long ServerErrors => Interlocked.Read(ref _serverErrors);
+    /// <summary>Whether an error of the server has been found in this log.</summary>
+    public bool HasServerErrors => _hasServerErrors;
 
     /// <summary>What the client logged as failed since the connection was created, oldest first.</summary>
     public IReadOnlyList<Exception> Failures
@@ -28,13 +30,7 @@ internal sealed class ClientLog(ILoggerFactory inner, CancellationToken closed) 
         }
     }
 
-    private bool IsClosed => closed.IsCancellationRequested;
-
-    public ILogger CreateLogger(string categoryName)
-    {
-        var logger = inner.CreateLogger(categoryName);
-        return categoryName == ConnectionCategory ? new ConnectionLogger(this, logger) : new ErrorCounter(this, logger);
-    }
+    public ILogger CreateLogger(string categoryName) => new Logger(this, categoryName, inner.CreateLogger(categoryName));
 
     public void AddProvider(ILoggerProvider provider) => inner.AddProvider(provider);
 
@@ -52,23 +48,23 @@ internal sealed class ClientLog(ILoggerFactory inner, CancellationToken closed) 
         }
     }
 
-    private sealed class ErrorCounter(ClientLog owner, ILogger inner) : ILogger
+    /// <returns>The level of the entry in the application's log.</returns>
+    private LogLevel Read<TState>(string category, LogLevel level, TState state, Exception? exception)
     {
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => inner.BeginScope(state);
-
-        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning || inner.IsEnabled(logLevel);
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        if (state is IReadOnlyList<KeyValuePair<string, object?>> and [{ Value: string line }, { Value: "Server error {Error}" }])
         {
-            if (logLevel >= LogLevel.Warning && formatter(state, exception).StartsWith("Server error", StringComparison.Ordinal))
-                Interlocked.Increment(ref owner._serverErrors);
-            inner.Log(owner.IsClosed && logLevel > LogLevel.Debug ? LogLevel.Debug : logLevel, eventId, state, exception, formatter);
+            _hasServerErrors = true;
+            onServerError(ServerError.Parse(line));
+            return LogLevel.Debug;
         }
+
+        if (level <= LogLevel.Debug) return level;
+        if (category != ConnectionCategory) return closed.IsCancellationRequested ? LogLevel.Debug : level;
+        if (exception is not null && level >= LogLevel.Warning) Remember(exception);
+        return LogLevel.Debug;
     }
 
-    private sealed class ConnectionLogger(ClientLog owner, ILogger inner) : ILogger
+    private sealed class Logger(ClientLog owner, string category, ILogger inner) : ILogger
     {
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => inner.BeginScope(state);
@@ -76,10 +72,7 @@ internal sealed class ClientLog(ILoggerFactory inner, CancellationToken closed) 
         public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning || inner.IsEnabled(logLevel);
 
         public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
-        {
-            if (exception is not null && logLevel >= LogLevel.Warning) owner.Remember(exception);
-            inner.Log(logLevel >= LogLevel.Information ? LogLevel.Debug : logLevel, eventId, state, exception, formatter);
-        }
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+            inner.Log(owner.Read(category, logLevel, state, exception), eventId, state, exception, formatter);
     }
 }

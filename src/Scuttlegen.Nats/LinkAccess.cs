@@ -1,33 +1,31 @@
-using System.Threading.Channels;
-
 namespace Scuttlegen.Nats;
 
 /// <summary>
-/// Subscribes one link on one connection, and retries refused subscriptions and direct frames with a backoff. A server does not announce
-/// that a permission is back. It has accepted a command if it answers the next ping without an error before it.
+/// Subscribes one link on one connection, and retries refused subscriptions and direct frames. The server has accepted a command if it
+/// answers the next ping without an error before it.
 /// </summary>
 /// <param name="link">The link.</param>
 /// <param name="session">The connection.</param>
+/// <param name="retry">Times the retries.</param>
 /// <param name="gate">The transport's lock, which guards the fields.</param>
 /// <param name="addresses">The servers, for messages.</param>
-internal sealed class LinkAccess(NatsLink link, NatsSession session, Lock gate, string addresses)
+internal sealed class LinkAccess(NatsLink link, NatsSession session, RetryTimer retry, Lock gate, string addresses)
 {
     private readonly HashSet<string> _missing = [.. link.ListensTo];
-    private readonly Channel<bool> _refused = Channel.CreateBounded<bool>(1);
 
     // The last refusal of a direct frame, and a subject that needs the same permission.
-    private (string Error, string Probe)? _direct;
+    private (ServerError Error, string Probe)? _direct;
     private bool _isInboxRefused;
 
     /// <summary>Called under the transport's lock with each error that the server reports.</summary>
-    public void NoteError(string error)
+    public void NoteError(ServerError error)
     {
-        if (error.Split('"') is not [var what, var subject, ..]) return;
-        if (what.Contains("Subscription", StringComparison.Ordinal))
+        var subject = error.Subject;
+        if (error.Kind == ServerErrorKind.SubscriptionRefused)
         {
             if (link.ListensTo.Contains(subject))
-                Refuse(subject, $"the subscription to {subject}: {what}\"{subject}\". The peer's permissions must allow it");
-            else if (subject.StartsWith($"{session.InboxPrefix}.", StringComparison.Ordinal))
+                Refuse(subject, $"the subscription to {subject}: {error}. The peer's permissions must allow it");
+            else if (session.RefusesInbox(error))
                 RefuseInbox();
         }
         else if (subject == link.Subjects.All)
@@ -39,23 +37,20 @@ internal sealed class LinkAccess(NatsLink link, NatsSession session, Lock gate, 
         else if (link.Subjects.ProbeFor(subject) is { } probe)
         {
             _direct = (error, probe);
-            _refused.Writer.TryWrite(true);
+            retry.NoteFailure();
         }
     }
 
     /// <summary>Runs until it is cancelled, or the server does not answer a subscription. It throws in both cases.</summary>
-    public async Task RunAsync(Backoff backoff, CancellationToken stop)
+    public async Task RunAsync(CancellationToken stop)
     {
         // At first all links subscribe at once. The server does not say which subscription exceeds its limit, so then they take turns.
         if (!await TrySubscribeAsync([.. link.ListensTo], stop).ConfigureAwait(false))
             await SubscribeInTurnAsync(stop).ConfigureAwait(false);
         TryGoUp();
-        for (var pause = backoff.First; ; pause = backoff.After(pause))
+        while (true)
         {
-            if (_refused.Reader.Count == 0) pause = backoff.First;
-            await _refused.Reader.WaitToReadAsync(stop).ConfigureAwait(false);
-            await Task.Delay(pause * (0.5 + (Random.Shared.NextDouble() / 2)), stop).ConfigureAwait(false);
-            _refused.Reader.TryRead(out _);
+            await retry.WhenDueAsync(stop).ConfigureAwait(false);
             await SubscribeInTurnAsync(stop).ConfigureAwait(false);
             TryGoUp();
             await ProbeInboxAsync(stop).ConfigureAwait(false);
@@ -75,7 +70,7 @@ internal sealed class LinkAccess(NatsLink link, NatsSession session, Lock gate, 
     public void RefuseInbox()
     {
         Volatile.Write(ref _isInboxRefused, true);
-        _refused.Writer.TryWrite(true);
+        retry.NoteFailure();
     }
 
     /// <summary>Under the lock: a link that lacks a subscription misses frames, so it counts as disconnected.</summary>
@@ -83,26 +78,20 @@ internal sealed class LinkAccess(NatsLink link, NatsSession session, Lock gate, 
     {
         _missing.Add(subject);
         link.GoDown($"NATS at {addresses} refuses {what}; it is tried again and again.");
-        _refused.Writer.TryWrite(true);
+        retry.NoteFailure();
     }
 
-    private async Task SubscribeInTurnAsync(CancellationToken stop)
+    private Task SubscribeInTurnAsync(CancellationToken stop) => session.InTurnAsync(() => SubscribeToMissingAsync(stop), stop);
+
+    private async Task SubscribeToMissingAsync(CancellationToken stop)
     {
-        await session.RetryTurn.WaitAsync(stop).ConfigureAwait(false);
-        try
+        string[] subjects;
+        lock (gate) subjects = [.. link.ListensTo.Where(_missing.Contains)];
+        foreach (var subject in subjects)
         {
-            string[] subjects;
-            lock (gate) subjects = [.. link.ListensTo.Where(_missing.Contains)];
-            foreach (var subject in subjects)
-            {
-                if (await TrySubscribeAsync([subject], stop).ConfigureAwait(false)) continue;
-                lock (gate) Refuse(subject, $"a subscription of store {link.Store}: {NatsSession.LimitError}. Each store needs two");
-                return;
-            }
-        }
-        finally
-        {
-            session.RetryTurn.Release();
+            if (await TrySubscribeAsync([subject], stop).ConfigureAwait(false)) continue;
+            lock (gate) Refuse(subject, $"a subscription of store {link.Store}: {ServerError.TooManySubscriptions}. Each store needs two");
+            return;
         }
     }
 

@@ -16,9 +16,6 @@ internal sealed class NatsSession : IAsyncDisposable
     /// <summary>What NATS servers carry unless they are told otherwise.</summary>
     public const int DefaultMaxFrameBytes = 1024 * 1024;
 
-    /// <summary>A server's error for a subscription beyond its limit.</summary>
-    public const string LimitError = "maximum subscriptions exceeded";
-
     private static readonly TimeSpan DisposeTimeout = TimeSpan.FromSeconds(5);
 
     // A server that answers within this time is not asked on other connections.
@@ -30,36 +27,33 @@ internal sealed class NatsSession : IAsyncDisposable
     private readonly NatsConnection _connection;
     private readonly ClientLog _log;
     private readonly ILogger _logger;
-    private readonly Action<string> _onServerError;
     private readonly TaskCompletionSource<string> _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _closing = new();
     private readonly Silence _silence = new();
     private readonly Lock _gate = new();
+    private readonly SemaphoreSlim _turn = new(1);
 
     // They must be held here, because the client only has weak references to them.
     private readonly List<Subscription> _subscriptions = [];
-    private long _errorsHandled, _limitErrors;
-    private TaskCompletionSource? _nextError;
+    private long _errors, _limitErrors;
     private Task _connecting = Task.CompletedTask;
-    private volatile string? _serverError;
+    private volatile ServerError? _serverError;
 
     // The server's permission errors, each with the ErrorCount of its last occurrence.
-    private readonly ConcurrentDictionary<string, long> _refusals = [];
+    private readonly ConcurrentDictionary<ServerError, long> _refusals = [];
     private volatile bool _disposing;
 
     /// <summary>Creates a session, which <see cref="ConnectAsync"/> connects.</summary>
     /// <param name="client">The client's options, for <paramref name="server"/> alone.</param>
     /// <param name="server">Where to connect to.</param>
     /// <param name="logger">Where to log.</param>
-    /// <param name="onServerError">Called with each error that the server reports.</param>
     /// <param name="limit">Limits the wait for credentials.</param>
-    public NatsSession(NatsOpts client, ServerAddress server, ILogger logger, Action<string> onServerError, CallbackLimit limit)
+    public NatsSession(NatsOpts client, ServerAddress server, ILogger logger, CallbackLimit limit)
     {
         Server = server;
         _logger = logger;
-        _onServerError = onServerError;
         ClosedToken = _closing.Token;
-        _log = new ClientLog(client.LoggerFactory, ClosedToken);
+        _log = new ClientLog(client.LoggerFactory, NoteError, ClosedToken);
         _connection = new NatsConnection(client with { LoggerFactory = _log, AuthOpts = limit.Apply(client, ClosedToken) })
         {
             OnConnectingAsync = AllowFirstConnection,
@@ -69,8 +63,8 @@ internal sealed class NatsSession : IAsyncDisposable
         _connection.ServerError += OnServerErrorAsync;
     }
 
-    /// <summary>Raised with each error that the server reports.</summary>
-    public event Action<string>? ErrorReported;
+    /// <summary>Raised with each error that the server reports. A handler must not wait: the client reads nothing meanwhile.</summary>
+    public event Action<ServerError>? ErrorReported;
 
     /// <summary>Completes when the connection is lost, with what ended it.</summary>
     public Task<string> Closed => _closed.Task;
@@ -112,10 +106,7 @@ internal sealed class NatsSession : IAsyncDisposable
     public bool HasReachedLimit => Interlocked.Read(ref _limitErrors) > 0;
 
     /// <summary>How many errors the server has reported.</summary>
-    public long ErrorCount => Interlocked.Read(ref _errorsHandled);
-
-    /// <summary>Lets one link at a time subscribe again.</summary>
-    public SemaphoreSlim RetryTurn { get; } = new(1);
+    public long ErrorCount => Interlocked.Read(ref _errors);
 
     /// <summary>Where it connects to.</summary>
     public ServerAddress Server { get; }
@@ -165,20 +156,28 @@ internal sealed class NatsSession : IAsyncDisposable
         bool IsOfThese(Subscription subscription) => subscription.Inbox == inbox && subjects.Contains(subscription.OfClient.Subject);
     }
 
-    /// <summary>What the server said when it did not allow this peer to use a subject that contains one of these texts.</summary>
-    /// <remarks>Only errors since that <see cref="ErrorCount"/> count, because a permission may be back.</remarks>
-    public string? FindRefusal(long since, params ReadOnlySpan<string> subjects)
+    /// <summary>Lets one subscriber at a time subscribe, because the server does not say whose subscription exceeds its limit.</summary>
+    public async Task InTurnAsync(Func<Task> subscribe, CancellationToken cancellationToken)
     {
-        foreach (var (refusal, _) in _refusals.Where(refusal => refusal.Value >= since))
+        await _turn.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
         {
-            foreach (var subject in subjects)
-            {
-                if (refusal.Contains(subject, StringComparison.OrdinalIgnoreCase)) return refusal;
-            }
+            await subscribe().ConfigureAwait(false);
         }
-
-        return null;
+        finally
+        {
+            _turn.Release();
+        }
     }
+
+    /// <summary>Finds an error about a missing permission.</summary>
+    /// <remarks>Only errors since that <see cref="ErrorCount"/> count, because a permission may be back.</remarks>
+    public ServerError? FindRefusal(long since, Func<ServerError, bool> fits) =>
+        _refusals.Where(refusal => refusal.Value >= since).Select(static refusal => refusal.Key).FirstOrDefault(fits);
+
+    /// <summary>Whether an error refuses the subscription to this connection's answers.</summary>
+    public bool RefusesInbox(ServerError error) =>
+        error.Kind == ServerErrorKind.SubscriptionRefused && error.Subject.StartsWith($"{InboxPrefix}.", StringComparison.Ordinal);
 
     /// <summary>Ends every subscription that fills <paramref name="inbox"/>.</summary>
     public Task UnsubscribeAsync(ISubscriber inbox) => UnsubscribeAsync(subscription => subscription.Inbox == inbox);
@@ -222,9 +221,9 @@ internal sealed class NatsSession : IAsyncDisposable
             subject, body, headers, serializer: NatsRawSerializer<byte[]>.Default, cancellationToken: cancellationToken);
 
     /// <summary>
-    /// Completes when the server has taken everything that was written before. If the server does not answer soon, it is asked on all other
-    /// connections of this process, too. So these learn at the same time that it hangs. Otherwise stores that are closed one after the
-    /// other would each wait for it.
+    /// Completes when the server has taken everything that was written before, and its errors about that have been reported. If the server
+    /// does not answer soon, it is asked on all other connections of this process, too. So these learn at the same time that it hangs.
+    /// Otherwise stores that are closed one after the other would each wait for it.
     /// </summary>
     public async Task PingAsync(CancellationToken cancellationToken)
     {
@@ -239,19 +238,6 @@ internal sealed class NatsSession : IAsyncDisposable
         }
 
         await answer.ConfigureAwait(false);
-
-        // The answer can overtake the events of errors that the server has sent before it.
-        for (var read = _log.ServerErrors; ;)
-        {
-            Task next;
-            lock (_gate)
-            {
-                if (_errorsHandled >= read) return;
-                next = (_nextError ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
-            }
-
-            await next.WaitAsync(_connection.Opts.CommandTimeout, cancellationToken).ConfigureAwait(false);
-        }
     }
 
     /// <summary>Declares the connection lost.</summary>
@@ -329,8 +315,8 @@ internal sealed class NatsSession : IAsyncDisposable
         return cause switch
         {
             NatsServerException { IsAuthError: true } server =>
-                $"the server refuses {NatsCredentials.Describe(_connection.Opts)}: {server.Error.Trim().Trim('\'')}",
-            NatsServerException server => $"the server says {server.Error.Trim().Trim('\'')}",
+                $"the server refuses {NatsCredentials.Describe(_connection.Opts)}: {ServerError.Parse(server.Error)}",
+            NatsServerException server => $"the server says {ServerError.Parse(server.Error)}",
             AuthenticationException =>
                 "the server's certificate is not trusted, "
                     + $"{NatsCredentials.DescribeTrust(_connection.Opts.TlsOpts, Server.CertificateName)}: "
@@ -366,26 +352,18 @@ internal sealed class NatsSession : IAsyncDisposable
 
     private ValueTask OnServerErrorAsync(object? sender, NatsServerErrorEventArgs args)
     {
-        var error = args.Error.Trim().Trim('\'');
-        if (error.Contains(LimitError, StringComparison.OrdinalIgnoreCase)) Interlocked.Increment(ref _limitErrors);
-        if (args.Kind != NatsServerErrorKind.PermissionsViolation) _serverError = error;
-        else if (_refusals.Count < 100 || _refusals.ContainsKey(error)) _refusals[error] = ErrorCount;
-        try
-        {
-            _onServerError(error);
-            ErrorReported?.Invoke(error);
-        }
-        finally
-        {
-            lock (_gate)
-            {
-                _errorsHandled++;
-                _nextError?.SetResult();
-                _nextError = null;
-            }
-        }
-
+        // An application may use a newer client, which logs in other words. Its errors then arrive late, but are not lost.
+        if (!_log.HasServerErrors) NoteError(ServerError.Parse(args.Error));
         return default;
+    }
+
+    private void NoteError(ServerError error)
+    {
+        if (error.Kind == ServerErrorKind.TooManySubscriptions) Interlocked.Increment(ref _limitErrors);
+        if (!error.IsRefusal) _serverError = error;
+        else if (_refusals.Count < 100 || _refusals.ContainsKey(error)) _refusals[error] = ErrorCount;
+        Interlocked.Increment(ref _errors);
+        ErrorReported?.Invoke(error);
     }
 
     private sealed record Subscription(ISubscriber Inbox, NatsSubBase OfClient);

@@ -19,6 +19,9 @@ internal sealed class NatsSubjects(string prefix, StoreId store)
 
     public string ToAny => $"{_toPrefix}*.*";
 
+    /// <summary>Removes the addressed peer from a subject, if it has one.</summary>
+    public static string WithoutPeer(string subject) => subject.Split(".to.")[0];
+
     /// <summary>
     /// For the subject of a peer of this store, returns that of its incarnation 0. It needs the same permission, and nobody listens to it.
     /// </summary>

@@ -181,18 +181,14 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
 
     private async Task RunAsync()
     {
-        var delay = _options.ReconnectDelayMin;
+        var retry = new RetryTimer(Backoff);
         while (!_stop.IsCancellationRequested)
         {
             var started = TimeProvider.System.GetTimestamp();
             await UseOneSessionAsync().ConfigureAwait(false);
-            if (TimeProvider.System.GetElapsedTime(started) >= _options.ReconnectDelayMax) delay = _options.ReconnectDelayMin;
-
-            // Only a new attempt shows whether a server can be reached again, so there is nothing to wait for but time. It is real time,
-            // because the network is real.
-            await Task.Delay(
-                delay * (0.5 + (Random.Shared.NextDouble() / 2)), _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            delay = Backoff.After(delay);
+            if (TimeProvider.System.GetElapsedTime(started) >= _options.ReconnectDelayMax) retry.Reset();
+            retry.NoteFailure();
+            await retry.WhenDueAsync(_stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -238,7 +234,8 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         foreach (var server in _servers.NextRound())
         {
             var client = _servers.OptionsFor(server) with { InboxPrefix = _inboxPrefix ?? _client.InboxPrefix };
-            var session = new NatsSession(client, server, _logger, OnServerError, _callbackLimit);
+            var session = new NatsSession(client, server, _logger, _callbackLimit);
+            session.ErrorReported += OnServerError;
             try
             {
                 await session.ConnectAsync(_stop.Token).ConfigureAwait(false);
@@ -294,14 +291,14 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
     /// <summary>Keeps a link subscribed until it leaves or the connection ends. Never throws.</summary>
     private async Task AttachAsync(NatsLink link, NatsSession session)
     {
-        var access = link.Access = new LinkAccess(link, session, _gate, _addresses);
+        var access = link.Access = new LinkAccess(link, session, new RetryTimer(Backoff), _gate, _addresses);
 
         // Yields first, because the caller holds the lock.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(session.ClosedToken, link.Leaving);
         try
         {
-            await access.RunAsync(Backoff, stop.Token).ConfigureAwait(false);
+            await access.RunAsync(stop.Token).ConfigureAwait(false);
         }
         catch (Exception) when (stop.IsCancellationRequested)
         {
@@ -314,21 +311,22 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
         }
     }
 
-    private void OnServerError(string error)
+    private void OnServerError(ServerError error)
     {
         lock (_gate)
         {
             foreach (var link in _links) link.Access?.NoteError(error);
 
             // The server repeats the error for each refused frame. Errors that differ only in the addressed peer count as one.
-            if (_reasonsLogged.Count >= 100 || !_reasonsLogged.Add(error.Split(".to.")[0]))
+            var reason = error.IsRefusal ? $"{error.Kind} {NatsSubjects.WithoutPeer(error.Subject)}" : error.Text;
+            if (_reasonsLogged.Count >= 100 || !_reasonsLogged.Add(reason))
             {
                 _errorsRepeated++;
                 return;
             }
         }
 
-        _logger.ServerReportsError(_addresses, error);
+        _logger.ServerReportsError(_addresses, error.Text);
     }
 
     /// <summary>Under the lock: tells the links of one store which others they reach without the server.</summary>

@@ -5,7 +5,7 @@ namespace Scuttlegen.Nats;
 
 /// <summary>
 /// Lets each warning and each error of the NATS client through once. The client repeats them for each frame; repetitions are lowered to
-/// debug level. So are the server's errors, which the transport logs itself.
+/// debug level.
 /// </summary>
 internal sealed class RareLog(ILoggerFactory inner) : ILoggerFactory
 {
@@ -26,7 +26,7 @@ internal sealed class RareLog(ILoggerFactory inner) : ILoggerFactory
         var template = state is IReadOnlyList<KeyValuePair<string, object?>> and [.., { Key: "{OriginalFormat}", Value: string text }]
             ? text
             : "";
-        return !template.StartsWith("Server error", StringComparison.Ordinal) && _told.TryAdd((category, template), true);
+        return _told.TryAdd((category, template), true);
     }
 
     private sealed class Logger(RareLog owner, string category, ILogger inner) : ILogger

@@ -10,6 +10,7 @@ public sealed class OldestServerTests
     {
         ["transport"] = new TransportRuleTests().It_keeps_the_rules_of_transports,
         ["permissions"] = new PermissionTests().Peers_converge_and_the_server_refuses_nothing_that_they_need,
+        ["errors"] = new ServerErrorTests().Errors_are_read_in_order_before_the_answer_to_a_ping,
         ["archive"] = new ArchiveTests().A_peer_that_returns_gets_what_it_missed,
         ["outage"] = new ArchiveTests().An_outage_is_told_once_and_made_up_for,
         ["archive permissions"] = static () => new ArchivePermissionTests().The_permissions_of_the_guide_are_enough(inbox: null),

@@ -81,13 +81,14 @@ internal sealed class NatsBridge<TState> : IAsyncDisposable
     {
         var values = _endpoints.Values.OfType<ValueEndpoint<TState>>()
             .ToDictionary(static value => value.ChangedSubject, value => (Func<BridgeReply>)(() => Read(value)));
-        var serving = new BridgeSession(session, _inbox, [$"{_subjects.Get}>", $"{_subjects.Do}>", .. _discovery.Subjects], values);
+        string[] subscriptions = [$"{_subjects.Get}>", $"{_subjects.Do}>", .. _discovery.Subjects];
+        var serving = new BridgeSession(session, new RetryTimer(_transport.Backoff), _inbox, subscriptions, values);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token, session.ClosedToken);
         using var changes = _store.Subscribe(_ => serving.Wake());
         session.ErrorReported += serving.NoteError;
         try
         {
-            await serving.RunAsync(_transport.Backoff, Report, stop.Token).ConfigureAwait(false);
+            await serving.RunAsync(Report, stop.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested && session.IsOpen)
         {
