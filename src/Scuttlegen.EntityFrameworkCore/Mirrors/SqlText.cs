@@ -34,12 +34,36 @@ internal static partial class SqlText
         + @"|LISTEN|NOTIFY|ANALYZE|VACUUM|REINDEX|CHECKPOINT|CREATE|ALTER|GRANT|COMMENT|SELECT\s+(1|set_config|pg_\w+)"
         + @"|EXEC(UTE)?\s+(sys\.)?sp_(set_session_context|getapplock|releaseapplock))(?!\w)",
         Options)]
-    private static partial Regex Harmless { get; }
+    private static partial Regex HarmlessStart { get; }
+
+    // These begin like harmless statements, but run another statement, or add, remove or replace the rows of a table.
+    [GeneratedRegex(
+        @"\A(SET\s+STATEMENT|CREATE\s+OR\s+REPLACE\s+TABLE|SELECT\b.*\bINTO(?!\s+[@#])"
+        + @"|ALTER\s+TABLE\b.*\b((TRUNCATE|DROP|EXCHANGE|ATTACH|DETACH|SWITCH)\s+PARTITION|SWITCH\s+TO))\b",
+        Options | RegexOptions.Singleline)]
+    private static partial Regex HiddenWrite { get; }
+
+    // The expressions that a statement with a harmless start evaluates at once.
+    [GeneratedRegex(@"\A(SELECT|SHOW|SET\b[^=]*=|CREATE\b.*?\b(SELECT|AS\s+VALUES)\b)(?<rest>.*)", Options | RegexOptions.Singleline)]
+    private static partial Regex Evaluated { get; }
+
+    // A name before a bracket, with its schema and its quotes.
+    [GeneratedRegex("""(?<![\w$."`])(?>[\w$."`]+)(?=\s*\()""", Options)]
+    private static partial Regex Calls { get; }
+
+    // Keywords, types and built-in functions that are usual in settings and locks. Any other function may write.
+    [GeneratedRegex(
+        @"\A(pg_catalog\.)?(SELECT|FROM|JOIN|ON|USING|WHERE|AND|OR|NOT|IN|ANY|ALL|EXISTS|AS|WITH|VALUES|TOP|BY|WHEN|THEN|ELSE"
+        + @"|cast|convert|bit|n?(var)?char|(var)?binary|decimal|numeric|coalesce|nullif|ifnull|isnull|count|min|max|sum|abs|unnest"
+        + @"|concat|replace|lower|upper|left|substr(ing)?|md5|hashtext(extended)?|now|getdate|uuid|last_insert_id|scope_identity|row_count"
+        + @"|set_config|current_setting|current_database|json_build_object|get_lock|release_lock|pg_\w+)\z",
+        Options)]
+    private static partial Regex HarmlessCall { get; }
 
     // The rest of such a statement is a body, which does not run now.
     [GeneratedRegex(
         @"\A(CREATE|ALTER)\s+((OR\s+\w+|TEMP\w*|CONSTRAINT|DEFINER\s*=[\s\S]*?)\s+)*"
-        + @"(PROC|PROCEDURE|FUNCTION|TRIGGER|RULE|EVENT(?!\s+(SESSION|NOTIFICATION)\b)|POLICY)\b",
+        + @"(PROC|PROCEDURE|FUNCTION|TRIGGER|VIEW|RULE|EVENT(?!\s+(SESSION|NOTIFICATION)\b)|POLICY)\b",
         Options)]
     private static partial Regex Definition { get; }
 
@@ -67,8 +91,7 @@ internal static partial class SqlText
     public static bool HasOnlyQueries(string sql) => Split(sql).TrueForAll(Query.IsMatch);
 
     /// <summary>Whether all statements of a text only set options, control transactions, or maintain the schema.</summary>
-    public static bool ChangesNoRows(string sql) => Split(sql).TrueForAll(static part => Harmless.IsMatch(part)
-        && (Definition.IsMatch(part) || FindLaterStarts(part).All(start => Harmless.IsMatch(part.AsSpan(start)))));
+    public static bool ChangesNoRows(string sql) => Split(sql).TrueForAll(IsHarmless);
 
     /// <summary>Finds the names that may be those of tables, views or functions, without their schemas.</summary>
     /// <returns>The names in their order, each with whether it stands where only a source or a target of rows can.</returns>
@@ -88,6 +111,17 @@ internal static partial class SqlText
                where follows || sql.AsSpan(0, match.Index).TrimEnd().EndsWith(',') || sql.AsSpan(match.Index + match.Length).StartsWith('(')
                select (name, follows && !BuiltIn.IsMatch(name) && !aliases.Contains(name)),
         ];
+    }
+
+    private static bool IsHarmless(string statement)
+    {
+        if (Definition.IsMatch(statement)) return true;
+        if (!HarmlessStart.IsMatch(statement)) return false;
+        if (HiddenWrite.IsMatch(statement)) return false;
+
+        var calls = Calls.Matches(Evaluated.Match(statement).Groups["rest"].Value);
+        return calls.All(static call => HarmlessCall.IsMatch(call.ValueSpan))
+            && FindLaterStarts(statement).All(start => HarmlessStart.IsMatch(statement.AsSpan(start)));
     }
 
     private static IEnumerable<int> FindLaterStarts(string sql) =>

@@ -83,6 +83,9 @@ public sealed class ConnectionTests(PostgreSqlServer postgres, MariaDbServer mar
     [InlineData(Engine.Sqlite, "PRAGMA query_only = 1", "PRAGMA cache_size = 100; SELECT abs(1)", true)]
     [InlineData(Engine.Sqlite, "PRAGMA query_only = 0", "SELECT abs(1)", false)]
     [InlineData(Engine.MariaDb, "START TRANSACTION READ ONLY", "SELECT abs(1)", true)]
+    [InlineData(Engine.MariaDb, "START TRANSACTION READ ONLY", "SET @x = sqrt(4)", true)]
+    [InlineData(Engine.Postgres, "SET TRANSACTION READ ONLY", "SELECT 1 FROM generate_series(1, 2)", false)]
+    [InlineData(Engine.Sqlite, "PRAGMA query_only = 1", "SELECT 1 FROM json_each('[1]')", false)]
     public async Task A_report_runs_in_its_transaction_and_stores_no_note(Engine engine, string first, string report, bool mayHaveWritten)
     {
         await OpenAsync(engine);
@@ -125,7 +128,8 @@ public sealed class ConnectionTests(PostgreSqlServer postgres, MariaDbServer mar
         using var transaction = inTransaction ? await Db.Database.BeginTransactionAsync(Soon) : null;
 
         // This server has no table for functions.
-        for (var call = 0; call < 2; call++) Run(engine is Engine.MariaDb ? $"BEGIN NOT ATOMIC {Insert}; END" : "SELECT fill()");
+        foreach (var query in (string[])["SELECT fill()", "SELECT 1, fill()"])
+            Run(engine is Engine.MariaDb ? $"BEGIN NOT ATOMIC {Insert}; END" : query);
 
         Assert.Equal(["all", "all"], Db.ListNotes());
     }

@@ -37,6 +37,35 @@ public sealed class ScriptTests
     public void Keywords_within_harmless_statements_are_no_writes(string sql) => Assert.True(SqlText.ChangesNoRows(sql));
 
     [Theory]
+    [InlineData("SELECT 1 FROM adjust_stock(7, -1)")]
+    [InlineData("select 1, shop.adjust_stock /* now */ (7, -1)")]
+    [InlineData("SELECT 1 FROM a\nWHERE \"AdjustStock\"(id, -1) FOR UPDATE")]
+    [InlineData("SELECT 1 FROM shop.replace(7)")]
+    [InlineData("SELECT set_config('a', adjust_stock(7, -1)::text, true)")]
+    [InlineData("SELECT pg_advisory_xact_lock(7), count_down(7)")]
+    [InlineData("SELECT 1 AS Id INTO Items")]
+    [InlineData("SET @x = adjust_stock(7, -1)")]
+    [InlineData("BEGIN; SET @a = 1, @x:=(SELECT `adjust stock`(7, -1)); COMMIT")]
+    [InlineData("SET STATEMENT max_statement_time = 1 FOR UPDATE Items SET Stock = 9")]
+    [InlineData("CREATE TEMP TABLE a AS SELECT adjust_stock(7, -1)")]
+    [InlineData("CREATE MATERIALIZED VIEW a AS VALUES (adjust_stock(7, -1))")]
+    [InlineData("CREATE OR REPLACE TABLE Items LIKE Old")]
+    [InlineData("ALTER TABLE Items TRUNCATE PARTITION old")]
+    public void A_harmless_start_hides_no_write(string sql) => Assert.False(SqlText.ChangesNoRows(sql));
+
+    [Theory]
+    [InlineData("SELECT 1")]
+    [InlineData("SELECT 1 FROM Items WITH (UPDLOCK) WHERE Id IN (@p0, @p1) AND (Stock > 0)")]
+    [InlineData("SELECT pg_advisory_xact_lock(hashtext(@p0))")]
+    [InlineData("SELECT pg_catalog.set_config('a', CAST(@p0 AS varchar(9)), true)")]
+    [InlineData("SET sql_mode = CONCAT(@@sql_mode, 'adjust_stock(7)')")]
+    [InlineData("SET NOCOUNT ON CREATE TABLE a (n int DEFAULT next_number())")]
+    [InlineData("CREATE OR REPLACE VIEW v AS SELECT price_of(7)")]
+    [InlineData("CREATE TABLE a (n) AS SELECT count(*) FROM b")]
+    [InlineData("PRAGMA wal_checkpoint(FULL)")]
+    public void Settings_locks_and_definitions_may_have_brackets(string sql) => Assert.True(SqlText.ChangesNoRows(sql));
+
+    [Theory]
     [InlineData("INSERT INTO a SELECT n FROM b ON CONFLICT (n) DO UPDATE SET n = 1")]
     [InlineData("INSERT INTO a VALUES (1) ON DUPLICATE KEY UPDATE n = 1")]
     [InlineData("MERGE a USING b ON 1 = 1 WHEN MATCHED THEN UPDATE SET n = 1 WHEN NOT MATCHED THEN INSERT VALUES (1);")]
