@@ -26,7 +26,7 @@ public ref partial struct CborWriter
     public void WriteDecimal(decimal value)
     {
         Span<int> parts = stackalloc int[4];
-        decimal.GetBits(value, parts);
+        decimal.GetBits(Normalizes ? WithoutTrailingZeros(value) : value, parts);
         Span<byte> integer = stackalloc byte[12];
         BinaryPrimitives.WriteInt32BigEndian(integer, parts[2]);
         BinaryPrimitives.WriteInt32BigEndian(integer[4..], parts[1]);
@@ -52,7 +52,7 @@ public ref partial struct CborWriter
     /// <summary>
     /// Writes a date and time as the unsigned integer <c>4 × ticks + kind</c> (1 to 9 bytes). Does not convert it to another time zone.
     /// </summary>
-    public void WriteDateTime(DateTime value) => WriteUInt64(((ulong)value.Ticks << 2) | (uint)value.Kind);
+    public void WriteDateTime(DateTime value) => WriteUInt64(((ulong)value.Ticks << 2) | (Normalizes ? 0 : (uint)value.Kind));
 
     /// <summary>Writes a date and time as an array of its UTC ticks and its offset from UTC in minutes (3 to 13 bytes).</summary>
     public void WriteDateTimeOffset(DateTimeOffset value)
@@ -91,5 +91,14 @@ public ref partial struct CborWriter
         WriteArrayHeader(2);
         WriteUInt64(value.Time);
         WriteSource(value.Source);
+    }
+
+    private static decimal WithoutTrailingZeros(decimal value)
+    {
+        // A zero may have a sign.
+        if (value == 0) return 0;
+        var digits = 0;
+        while (decimal.Round(value, digits) != value) digits++;
+        return decimal.Round(value, digits);
     }
 }

@@ -78,6 +78,9 @@ public ref partial struct CborWriter
     /// <summary>Whether the bytes only serve to compare states: see <see cref="NaNSign"/>.</summary>
     internal bool IsCompared { readonly get; init; }
 
+    /// <summary>Whether to omit a decimal's trailing zeros and a time's kind, which databases do not keep. Only for comparisons.</summary>
+    internal bool Normalizes { readonly get; init; }
+
     /// <summary>The present size of the buffer, in bytes.</summary>
     internal readonly int Capacity => _buffer.Length;
 

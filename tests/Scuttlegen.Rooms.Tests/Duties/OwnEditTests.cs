@@ -61,6 +61,17 @@ public sealed class OwnEditTests(PostgreSqlServer server) : AccountRig
     }
 
     [Fact]
+    public async Task Two_users_who_save_the_same_price_do_not_conflict()
+    {
+        var ann = await StartAsync();
+        var form = ann.State.Articles[1].Edit();
+        form.Price = 510;
+        Assert.Null(await DecideAsync(ann, form.PreparePatchIfUnchanged()));
+        await Host.RefreshAsync(Room, Soon);
+        Assert.Null(await DecideAsync(await OpenAsync("bob"), form.PreparePatchIfUnchanged()));
+    }
+
+    [Fact]
     public async Task Only_the_same_author_row_and_value_pass_and_other_members_do_not_matter()
     {
         var ann = await StartWithEditAsync();

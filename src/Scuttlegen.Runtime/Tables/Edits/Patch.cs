@@ -153,8 +153,9 @@ public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Pa
         _entries, entry => known.Find(entry.Member) ?? new Entry(entry.Member, entry.Member.Get(row))));
 
     /// <summary>The first member whose value in a row is neither the expected one nor that of this patch.</summary>
+    /// <remarks>Only stores with an authority ask this, and their replays keep its verdicts.</remarks>
     internal string? FindConflict(Patch<TRow> expected, TRow row) => expected._entries
-        .Where(entry => !entry.IsIn(row) && Find(entry.Member)?.IsIn(row) != true)
+        .Where(entry => !entry.Matches(row) && Find(entry.Member)?.Matches(row) != true)
         .Where(entry => expected._alternatives?.Find(entry.Member)?.IsIn(row) != true)
         .Select(static entry => entry.Member.Name).FirstOrDefault();
 
@@ -179,5 +180,7 @@ public sealed partial class Patch<TRow> : IEquatable<Patch<TRow>>, ICborCodec<Pa
     private readonly record struct Entry(RowMember<TRow> Member, object? Value)
     {
         public bool IsIn(TRow row) => Member.AreSame(Value, Member.Get(row));
+
+        public bool Matches(TRow row) => IsIn(row) || Member.AreEquivalent(Value, Member.Get(row));
     }
 }

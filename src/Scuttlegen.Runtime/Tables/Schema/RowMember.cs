@@ -22,6 +22,9 @@ internal abstract class RowMember<TRow>(string name, Type type, bool isEditable)
 
     public abstract bool AreSame(object? one, object? other);
 
+    /// <summary>Like <see cref="AreSame"/>, but 510 equals 510.0. A type's own <c>Equals</c> could overlook a real change.</summary>
+    public abstract bool AreEquivalent(object? one, object? other);
+
     public abstract bool IsSameIn(TRow one, TRow other);
 
     /// <summary>The rule that a new value breaks. A value that has not changed may be older than the rule, and passes.</summary>
@@ -64,6 +67,8 @@ internal sealed class RowMember<TRow, T>(
 
     public override bool AreSame(object? one, object? other) => HaveSameBytes((T)one!, (T)other!);
 
+    public override bool AreEquivalent(object? one, object? other) => HaveSameBytes((T)one!, (T)other!, normalizes: true);
+
     public override bool IsSameIn(TRow one, TRow other) => HaveSameBytes(get(one), get(other));
 
     public override string? FindBrokenRule(TRow? before, TRow after, bool isCorrected)
@@ -82,14 +87,14 @@ internal sealed class RowMember<TRow, T>(
 
     public override object? Read(ref CborReader reader) => read(ref reader);
 
-    private bool HaveSameBytes(T one, T other)
+    private bool HaveSameBytes(T one, T other, bool normalizes = false)
     {
         if (one is null || other is null) return one is null && other is null;
         if (!typeof(T).IsValueType && ReferenceEquals(one, other)) return true;
-        if (areSame is not null) return areSame(one, other);
+        if (areSame is not null && !normalizes) return areSame(one, other);
 
         using var buffer = new GrowingBuffer();
-        var writer = new CborWriter(buffer) { IsState = true };
+        var writer = new CborWriter(buffer) { IsState = true, Normalizes = normalizes };
         write(ref writer, one);
         var middle = writer.Length;
         write(ref writer, other);
