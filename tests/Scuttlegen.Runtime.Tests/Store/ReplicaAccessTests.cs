@@ -118,7 +118,7 @@ public sealed class ReplicaAccessTests
     [Fact]
     public async Task Tests_see_the_waits_of_a_store_and_any_use_of_it_without_the_lock()
     {
-        await using var store = await LedgerStore.OpenAsync(static o => o.UseTransport(new InMemoryNetwork().Connect()));
+        await using var store = await LedgerStore.OpenAsync(static o => o.AllowUnsigned().UseTransport(new InMemoryNetwork().Connect()));
         _ = store.Sync.WhenFirstSyncedAsync(Cancel);
         var replica = store.Driver.Access.Read(static replica => replica);
 
