@@ -26,10 +26,31 @@ internal sealed class Cuts(World world, Dispatches dispatches, IReadOnlyList<Sim
                 OlderThan = world.Chance(0.4) ? TimeSpan.Zero : world.Between(0, 10_000),
                 Remember = !mayForget || world.Chance(0.3) ? TimeSpan.FromDays(180) : world.Between(0, 5000),
             };
-            world.Schedule(world.Between(0, (int)until.TotalMilliseconds), () => peer.Cut(options, (cut, before, updates) =>
-                _covered[cut.Cut.Hash] = Of(before?.Cut).With(dispatches, updates, peer.Table.Version)));
+            world.Schedule(world.Between(0, (int)until.TotalMilliseconds), () => Cut(peer, options));
         }
     }
+
+    /// <summary>Lets the owner erase the whole log. No disk may then hold an action, unless its peer reports that.</summary>
+    public void CheckErasure(TimeSpan patience)
+    {
+        var hadEvidence = peers.Any(static peer => peer.Replica.EvidenceHash != 0);
+        Cut(peers[0], new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero });
+        world.RunUntil(world.Now + patience);
+        if (peers[0].Replica.Cut?.Record is not { Forgotten: > 0 }) return;
+        if (hadEvidence) world.See("an erasure after a fork");
+
+        var erased = Of(peers[0].Replica.Cut!.Cut).Numbers;
+        world.See("evidence kept by an erasure", peers.Count(static peer => peer.Replica.Eraser.Problem is not null));
+        foreach (var peer in peers.Where(static peer => peer.Replica.Eraser.Problem is null))
+        {
+            var left = peer.Disk.Batches.Where(batch => SimulatedDisk.NumbersIn(batch).Any(erased.Contains))
+                .Select(static batch => $"{batch.Source:S} {BatchHeader.Read(batch.Header.Span)}");
+            if (left.FirstOrDefault() is { } first) throw new InvalidOperationException($"{peer} still stores erased actions: {first}");
+        }
+    }
+
+    private void Cut(SimulatedPeer peer, CutOptions options) => peer.Cut(options, (cut, before, updates) =>
+        _covered[cut.Cut.Hash] = Of(before?.Cut).With(dispatches, updates, peer.Table.Version));
 }
 
 /// <summary>The updates that a cut covers, and the state after them.</summary>

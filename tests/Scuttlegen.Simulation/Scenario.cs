@@ -140,6 +140,7 @@ internal sealed class Scenario : IScenario
         CheckQuiet();
         _invariants.CheckStateHashes();
         Upgrade();
+        if (_withCuts && _withCopies) _cuts.CheckErasure(Peace);
     }
 
     /// <summary>The results of all peers, to compare two runs.</summary>

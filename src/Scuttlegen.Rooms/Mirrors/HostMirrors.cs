@@ -29,6 +29,8 @@ internal sealed class HostMirrors<TState>
 
     public IReadOnlyList<Mirror<TState>> All { get; }
 
+    public QuerySlots Slots => _slots;
+
     public bool AreChanged(TState before, TState after) => All.Any(mirror => !mirror.TableIn(before).Equals(mirror.TableIn(after)));
 
     public long ChecksumOf(TState state) => All.Aggregate(0L, (sum, mirror) => sum ^ mirror.ChecksumOf(mirror.TableIn(state)));

@@ -13,7 +13,12 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     private readonly Dictionary<Source, ulong> _proofPositions = [];
 
     public static ArchiveComparison Of<TState>(Replica<TState> replica) =>
-        new(replica.StoreId, replica.Parts.Feeds, replica.Parts.Own, replica.Parts.Gossip, replica.Snapshots);
+        new(replica.StoreId, replica.Parts.Feeds, replica.Parts.Own, replica.Parts.Gossip, replica.Snapshots)
+        {
+            Originals = new ArchivedOriginals(replica.Parts.Feeds, replica.Eraser),
+        };
+
+    public required ArchivedOriginals Originals { get; init; }
 
     /// <summary>The source under which this peer writes.</summary>
     public Source Self => own.Source;
@@ -85,28 +90,15 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
         if (!feeds.TryGet(entry.Info.Source, out var feed) || feed.Covered is not { } covered
             || entry.Info.FirstSequence > covered.Sequence)
             return entry.Frame;
-        try
-        {
-            var reader = new CborReader(entry.Frame.Span);
-            reader.ReadArrayHeader();
-            var (version, of, sender, type) = (reader.ReadUInt32(), reader.ReadStoreId(), reader.ReadSource(), reader.ReadUInt32());
-            if (version != Frame.ProtocolMajor || type != MessageType.Live || LiveMessage.Read(ref reader) is not [var section])
-                return entry.Frame;
+        if (ArchivedSection.Read(entry) is not var (of, sender, section)) return entry.Frame;
+        var rest = Array.FindAll(section.Batches, batch => batch.Header.FirstSequence > covered.Sequence);
 
-            var rest = Array.FindAll(section.Batches, batch => batch.Header.FirstSequence > covered.Sequence);
-
-            // If the remaining batches do not continue the covered part, they are on another branch. Then return the frame unchanged, so
-            // that they do not look as if they continued it.
-            var hash = rest.Aggregate(covered.Hash, static (before, batch) => before.Next(batch.HeaderBytes, batch.BodyBytes));
-            return hash.Prefix == entry.Info.Hash
-                ? LiveMessage.ToFrame(of, sender, new BatchSection(section.Source, covered.Hash.Prefix, rest))
-                : entry.Frame;
-        }
-        catch (WireFormatException)
-        {
-            // The store refuses the frame, and reports that.
-            return entry.Frame;
-        }
+        // If the remaining batches do not continue the covered part, they are on another branch. Then return the frame unchanged, so
+        // that they do not look as if they continued it.
+        var hash = rest.Aggregate(covered.Hash, static (before, batch) => before.Next(batch.HeaderBytes, batch.BodyBytes));
+        return hash.Prefix == entry.Info.Hash
+            ? LiveMessage.ToFrame(of, sender, new BatchSection(section.Source, covered.Hash.Prefix, rest))
+            : entry.Frame;
     }
 
     /// <summary>The sources about which this peer holds batches or a fork proof that the archive lacks.</summary>
@@ -159,10 +151,16 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
         // Add the last run again. Its archived signature may also cover batches that are too far ahead, and peers refuse such a run.
         var first = feeds.Signatures.AreRequired && archived.Sequence > feed.FrozenAt ? feed.BatchCount - 1 : -1;
         while (first > 0 && feed.FirstSignedFrom(first - 1) == feed.BatchCount - 1) first--;
-        var proof = feeds.Proofs.Of(feed.Source)!;
-        return EntryFrom(feed, first, archived, maxFrameBytes) ?? new ArchiveEntry(
-            new ArchiveEntryInfo(feed.Source, feed.FrozenAt + 1, feed.FrozenAt + 1, proof.Hash, archived.Position),
-            ProofMessage.ToFrame(store, own.Source, proof));
+        return EntryFrom(feed, first, archived, maxFrameBytes) ?? LastingProof(archived with { Source = feed.Source });
+    }
+
+    /// <summary>The proof of a fork as the next entry of its feed. It names the sequence after the feed, so no cut covers it.</summary>
+    public ArchiveEntry LastingProof(ArchiveEntryInfo last)
+    {
+        var proof = feeds.Proofs.Of(last.Source)!;
+        var sequence = feeds.GetOrAdd(last.Source).FrozenAt + 1;
+        var info = new ArchiveEntryInfo(last.Source, sequence, sequence, proof.Hash, last.Position);
+        return new ArchiveEntry(info, ProofMessage.ToFrame(store, own.Source, proof));
     }
 
     private bool IsRestampProof(ArchiveEntryInfo entry) => feeds.Proofs.Of(entry.Source)?.Hash == entry.Hash;
@@ -207,8 +205,8 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     }
 
     /// <summary>Whether an entry may hold updates that a cut has pruned. An erasing cut prunes all that it covers.</summary>
-    public bool IsPruned(ArchiveEntryInfo entry) =>
-        feeds.TryGet(entry.Source, out var feed) && feed.Covered is { Forgotten: > 0 } part && entry.FirstSequence <= part.Forgotten;
+    public bool IsPruned(ArchiveEntryInfo entry) => Originals.IsCutOff(entry)
+        || (feeds.TryGet(entry.Source, out var feed) && feed.Covered is { Forgotten: > 0 } part && entry.FirstSequence <= part.Forgotten);
 
     /// <summary>Whether a cut belongs to this store, and was made by a peer that has the right to cut.</summary>
     public bool IsValid(CutChain chain) => snapshots.FindFault(chain) is null;
@@ -260,7 +258,7 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     /// </summary>
     private ForkProof? ProofFor(Feed feed, ArchiveEntryInfo archived) =>
         feed.IsFrozen && archived.Sequence > feed.CoveredSequence && !Holds(feed, archived) && archived.Sequence >= feed.LastSequence
-        && !feeds.IsRestamped(feed.Source)
+        && !feeds.IsRestamped(feed.Source) && !IsRestampProof(archived)
             ? feeds.Proofs.Of(feed.Source)
             : null;
 

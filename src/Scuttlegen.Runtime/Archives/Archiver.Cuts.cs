@@ -173,13 +173,15 @@ internal sealed partial class Archiver
     {
         // Examine every entry, not only the first ones of each feed. A covered entry may come after uncovered ones, because a feed is added
         // again from its beginning if one of its entries is damaged.
-        var entries = await ListAsync().ConfigureAwait(false);
+        var entries = await _archive.ListAsync(cancellationToken).ConfigureAwait(false);
         await RemoveAsync([.. entries.Where(IsCovered)], cancellationToken).ConfigureAwait(false);
+        if (!await RemoveOriginalsAsync([.. entries.Where(entry => !IsCovered(entry))], cancellationToken).ConfigureAwait(false))
+            return false;
         if (!entries.Any(IsCoveredInPart)) return true;
 
         // This peer's feed grows during deletions. So list the entries again, and handle that feed before any further deletion.
         var self = _store.Read(static peer => peer.Self);
-        var feeds = (await ListAsync().ConfigureAwait(false)).ToLookup(static entry => entry.Source);
+        var feeds = (await _archive.ListAsync(cancellationToken).ConfigureAwait(false)).ToLookup(static entry => entry.Source);
         foreach (var feed in feeds.Where(feed => feed.Any(IsCoveredInPart)).OrderBy(feed => feed.Key != self))
         {
             // An entry of this feed holds both covered and uncovered batches. Add the uncovered part of the feed again, so that the entry
@@ -211,12 +213,10 @@ internal sealed partial class Archiver
 
         return true;
 
-        async ValueTask<IEnumerable<ArchiveEntryInfo>> ListAsync() =>
-            (await _archive.ListAsync(cancellationToken).ConfigureAwait(false)).Where(entry => covered.ContainsKey(entry.Source));
+        bool IsCovered(ArchiveEntryInfo entry) => covered.TryGetValue(entry.Source, out var last) && entry.Sequence <= last;
 
-        bool IsCovered(ArchiveEntryInfo entry) => entry.Sequence <= covered[entry.Source];
-
-        bool IsCoveredInPart(ArchiveEntryInfo entry) => entry.FirstSequence <= covered[entry.Source] && !IsCovered(entry);
+        bool IsCoveredInPart(ArchiveEntryInfo entry) =>
+            covered.TryGetValue(entry.Source, out var last) && entry.FirstSequence <= last && !IsCovered(entry);
     }
 
     /// <summary>

@@ -40,6 +40,9 @@ internal sealed record CutDraft<TState>(
     /// <summary>Chooses what to cover in a store with an authority; <see langword="null"/> in other stores.</summary>
     public ConfirmedCut? Confirmed { get; init; }
 
+    /// <summary>The latest logical time of the batches in <see cref="Feeds"/>.</summary>
+    public ulong LastTime { get; init; }
+
     /// <summary>Writes the snapshot.</summary>
     /// <param name="options">What to cover.</param>
     /// <param name="now">The current wall-clock time, in milliseconds since the Unix epoch.</param>
@@ -181,7 +184,8 @@ internal sealed record CutDraft<TState>(
             }
         }
 
-        return BetweenBatches(time);
+        // A re-issue with its former place has a later time in its feed than in the history. A cut up to now has to reach that too.
+        return BetweenBatches(date == long.MaxValue ? Math.Max(time, LastTime) : time);
     }
 
     /// <summary>The latest logical time, at or before <paramref name="time"/>, that does not divide a batch.</summary>

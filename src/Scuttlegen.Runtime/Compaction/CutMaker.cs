@@ -44,7 +44,7 @@ internal sealed class CutMaker<TState>(
     private bool HasCheckpoints => context.Options.Hosting?.Checkpoints is not null;
 
     /// <summary>Whether the storage keeps the batches that checkpoints forget, until the application cuts the log.</summary>
-    private bool KeepsForgotten => context.Options is { Hosting.Checkpoints: { Horizon: null }, Cuts: null };
+    public bool KeepsForgotten => context.Options is { Hosting.Checkpoints: { Horizon: null }, Cuts: null };
 
     /// <summary>
     /// The only peer that may make the next cut: the one that the last cut names or, before the first cut, the owner. It is
@@ -94,9 +94,11 @@ internal sealed class CutMaker<TState>(
     public CutDraft<TState> Copy()
     {
         var copies = ImmutableArray.CreateBuilder<FeedCopy>(_feeds.Count);
+        var lastTime = 0UL;
         for (var i = 0; i < _feeds.Count; i++)
         {
             var feed = _feeds[i];
+            if (feed.BatchCount > 0) lastTime = Math.Max(lastTime, feed.LastTime);
             copies.Add(new FeedCopy(feed.Source, feed.Covered, feed.HashBefore(0), feed.LastSequence, feed.Snapshot(feed.BatchCount)));
         }
 
@@ -112,6 +114,7 @@ internal sealed class CutMaker<TState>(
             context.Encryption.ForAnotherThread(without: _timeline.Decoder.Locked.Keys.Keys),
             completeness.Describe(ignored: StateGaps.LockedConfirmations))
         {
+            LastTime = lastTime,
             Confirmed = order is null ? null : CopyConfirmations(order),
         };
     }

@@ -246,6 +246,8 @@ internal readonly record struct CoveredEnd(long WallClock, ulong Sequence, int B
 /// <param name="Count">The number of updates.</param>
 internal readonly record struct CoveredReissue(ulong Batch, ulong FirstSequence, ulong Count)
 {
+    public ulong LastSequence => FirstSequence + Count - 1;
+
     /// <summary>
     /// Adds updates to a list, and sorts the list by batch and sequence. Consecutive updates of one batch become one item.
     /// </summary>

@@ -47,6 +47,7 @@ internal enum StoreCondition
     ArchiveFails,
     BridgeFails,
     CutFails,
+    EvidenceKept,
     PoisonUpdate,
     Disconnected,
 }
@@ -63,6 +64,8 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
 
     /// <summary>Whether releases before 0.6.0 did not know the condition. Waits then ignore it below the check level 0.6.</summary>
     public bool IsFrom06 { get; init; }
+
+    public bool IsLogged { get; init; } = Severity > Notice;
 
     /// <summary>Whether it is logged as an error, and not as a warning.</summary>
     public bool IsError { get; init; }
@@ -109,6 +112,7 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
         StoreCondition.ArchiveFails => new("archive", Degraded, Phase: null),
         StoreCondition.BridgeFails => new("bridge", Degraded, Phase: null),
         StoreCondition.CutFails => new("compaction", Degraded, Phase: null),
+        StoreCondition.EvidenceKept => new("erasure", Notice, Phase: null) { IsLogged = true, IsCounted = false },
         StoreCondition.PoisonUpdate => new("poison", Degraded, Phase: null) { IsCounted = false },
         StoreCondition.Disconnected => new("disconnection", Notice, Phase: null),
         _ => throw new ArgumentOutOfRangeException(nameof(condition), condition, "The condition has no rule."),

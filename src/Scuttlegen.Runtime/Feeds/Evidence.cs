@@ -48,6 +48,8 @@ internal sealed class Evidence(PeerId owner)
     /// <summary>The bytes of evidence that were accepted about other peers, with an overhead for each batch.</summary>
     public long AcceptedBytes => _accepted;
 
+    public int CountOf(Source source) => _held.TryGetValue(source, out var held) ? held.ByHash.Count : 0;
+
     /// <summary>Keeps a batch that was in the feed until now. It does not count towards the limits.</summary>
     public void Add(Source source, ChainedBatch batch) => Add(HeldOf(source), batch);
 

@@ -89,6 +89,18 @@ internal sealed partial class FeedIntake
         return true;
     }
 
+    /// <summary>The stored batches of a source that follow a gap.</summary>
+    public List<StoredBatch> AfterGap(Source source) => _detached.GetValueOrDefault(source) ?? [];
+
+    /// <summary>Forgets the batches of a pruned feed that the storage is about to delete, up to a sequence.</summary>
+    public void DropCutOff(Source source, ulong last)
+    {
+        _feeds.Evidence.Remove(source);
+        var detached = AfterGap(source);
+        detached.RemoveAll(batch => BatchHeader.Read(batch.Header.Span).LastSequence <= last);
+        if (detached is []) _detached.Remove(source);
+    }
+
     private bool FollowsGap(StoredBatch batch) =>
         BatchHeader.ReadFirstSequence(batch.Header.Span) - 1 > (_feeds.TryGet(batch.Source, out var feed) ? feed.LastSequence : 0);
 

@@ -309,8 +309,11 @@ internal sealed partial class FeedIntake
 
         // If the last batch of a feed is held without a signature and arrives again with one, add the signature and have the batch stored.
         var isSigned = outcome == BatchOutcome.Duplicate && _feeds.TryGet(source, out var held) && _feeds.TrySignLast(held, batch.Batch);
-        var isNew = outcome is BatchOutcome.Accepted or BatchOutcome.Evidence;
-        if ((isSigned || isNew) && !isStored) StoreOnceProvable(batch.Batch.ToStored(source, batch.Before.Prefix));
+        if (isStored) return;
+        if (isSigned || outcome == BatchOutcome.Accepted) StoreOnceProvable(batch.Batch.ToStored(source, batch.Before.Prefix));
+        if (outcome != BatchOutcome.Evidence) return;
+        foreach (var kept in _feeds.Originals.ChooseToStore(source, batch))
+            StoreOnceProvable(kept.Batch.ToStored(source, kept.Before.Prefix));
     }
 
     /// <summary>The verdict on a batch that another process has written under this peer's source.</summary>

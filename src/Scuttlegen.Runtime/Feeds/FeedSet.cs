@@ -39,6 +39,7 @@ internal sealed partial class FeedSet
     {
         Signatures = signatures ?? new Signatures(store, null);
         Evidence = new Evidence(owner);
+        Originals = new PrunedOriginals(this);
         _store = store;
         _sources = sources;
         _timeLimit = timeLimit;
@@ -100,6 +101,8 @@ internal sealed partial class FeedSet
 
     /// <summary>The batches beyond the ends of frozen feeds.</summary>
     public Evidence Evidence { get; }
+
+    public PrunedOriginals Originals { get; }
 
     /// <summary>Whether a batch has to wait because its logical time is too far ahead.</summary>
     /// <param name="time">The logical time of the batch.</param>
@@ -178,6 +181,7 @@ internal sealed partial class FeedSet
         var feed = GetOrAdd(proof.Source);
         RemoveFromDigest(feed);
         var beyond = Proofs.TryAdd(proof) ? feed.Freeze(proof.FirstSequence - 1) : null;
+        if (beyond is [_, ..]) Originals.DropUnstored(feed.Source);
         foreach (var batch in beyond ?? []) Evidence.Add(feed.Source, batch);
         AddToDigest(feed);
         return beyond;
@@ -197,6 +201,7 @@ internal sealed partial class FeedSet
     public List<(Feed Feed, List<ChainedBatch> Entered, List<ChainedBatch> Lost)> BeginAfter(
         SignedCut cut, ImmutableArray<CoveredFeed> covered, ILookup<Source, StoredBatch> stored)
     {
+        Originals.BeginWith(cut.Record);
         var changed = new List<(Feed, List<ChainedBatch>, List<ChainedBatch>)>();
         foreach (var part in covered.Concat(NoLongerCovered(covered).Select(source => CoveredFeed.Nothing(_store, source))))
         {

@@ -305,6 +305,7 @@ internal static class Pulls
         var isFull = false;
         foreach (var wanted in pull.Evidence)
         {
+            if (feeds.Originals.AreUnstored(wanted.Source)) continue;
             var (section, before, after) = (new List<Batch>(), 0UL, 0UL);
             var runs = feeds.Signatures.AreRequired
                 ? feeds.Evidence.MissingRuns(wanted.Source, wanted.Hashes)

@@ -47,6 +47,14 @@ internal sealed class TurnOutput
     /// <summary>The batches to store: this peer's own, and those that it accepted from others.</summary>
     public ChunkedList<StoredBatch> Batches => _batches ??= [];
 
+    /// <summary>Takes batches out again. They would be appended after the cut that deletes them.</summary>
+    public void RemoveBatchesOf(ICollection<Source> sources)
+    {
+        var all = Batches;
+        _batches = null;
+        foreach (var batch in all.Where(batch => !sources.Contains(batch.Source))) Batches.Add(batch);
+    }
+
     /// <summary>The frames to send, in order. Each goes to one peer, or to all if its peer is <see langword="null"/>.</summary>
     public List<(Source? Peer, byte[] Frame)> Frames => _frames ??= [];
 

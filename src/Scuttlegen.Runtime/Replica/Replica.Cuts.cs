@@ -10,6 +10,8 @@ internal sealed partial class Replica<TState>
 
     public Completeness<TState> Completeness { get; }
 
+    public EvidenceEraser Eraser { get; }
+
     /// <summary>Makes new cuts.</summary>
     public CutMaker<TState> CutMaker { get; }
 
@@ -41,10 +43,11 @@ internal sealed partial class Replica<TState>
         _own.Outbox.SetCut(cut.Chain.Hash.Prefix);
         Snapshots.Offer(cut.Chain, cut.Bytes, cut.Hashes, Now);
         if (cut.Patch is { } patch) Snapshots.OfferPatch(patch);
-        Output.Cut = new StoredCut(cut.Chain.ToBytes(), cut.Bytes, [.. covered.Select(_feeds.ToStored)]);
+        Output.Cut = ToStored(cut.Chain, cut.Bytes);
 
         // Pruning rewrites the whole storage. Checkpoints are frequent, and most forget nothing new.
         var prunes = cut.Prunes ?? (Order is null || Snapshot.CountForgotten(covered) != Snapshot.CountForgotten(former));
+        if (prunes) Eraser.NotePruning();
         foreach (var feed in covered.Where(feed => prunes && feed.Forgotten > 0 && !Context.Options.KeepsHistory))
             Output.Forgotten[feed.Source] = feed.Forgotten;
         foreach (var (source, sequence) in surplus.Where(feed => feed.Sequence > Output.Forgotten.GetValueOrDefault(feed.Source)))
@@ -52,6 +55,18 @@ internal sealed partial class Replica<TState>
         Output.Raise(cut.Chain.ToEvent());
         if (cut.Suspicion is { } suspicion) Output.Raise(suspicion);
     }
+
+    /// <summary>Deletes the originals of pruned updates. A storage deletes only with a cut, so this may store the cut again.</summary>
+    private void EraseOriginals()
+    {
+        // The author first reports its own updates that are left behind.
+        if (!Eraser.IsDue || _reissuer.IsDue || Completeness.LostCut is not null) return;
+        if (Snapshots.Offered is not var (chain, snapshot) || chain.Hash != Cut?.Hash) return;
+        if (Eraser.Review(Output)) Output.Cut ??= ToStored(chain, snapshot);
+    }
+
+    private StoredCut ToStored(CutChain chain, ReadOnlyMemory<byte> snapshot) =>
+        new(chain.ToBytes(), snapshot, [.. Cuts.Covered.Select(_feeds.ToStored)]);
 
     /// <summary>
     /// Reports, for each author, how many updates are lost by the change of the snapshot. These updates were forgotten under the former

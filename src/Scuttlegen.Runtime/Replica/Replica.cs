@@ -112,6 +112,7 @@ internal sealed partial class Replica<TState>
             Output,
             Context.Refusals,
             forks);
+        _feeds.Originals.AreKept = options.KeepsHistory;
         Restamper = new Restamper<TState>(Context, table, _feeds, _intake, _own, _timeline)
         {
             WallClock = ReadWallClock,
@@ -132,6 +133,10 @@ internal sealed partial class Replica<TState>
         CutMaker = new CutMaker<TState>(Context, table, Parts, _reissuer, Cuts, Completeness, Order)
         {
             FindPause = () => Authority?.Pause.FindReason(),
+        };
+        Eraser = new EvidenceEraser(_feeds, _intake, table.HasAuthority, origin => _timeline.Reissues.Exists(origin, withPlace: false))
+        {
+            KeepsForgotten = CutMaker.KeepsForgotten,
         };
         Authority = CreateAuthority(sources);
         Conditions = new Conditions<TState>(this);
@@ -281,6 +286,7 @@ internal sealed partial class Replica<TState>
         // If a fork has cut off updates of this peer, write them again, but not while a pull awaits its answer. The answer may show that
         // another process of this peer has done so already.
         if (_reissuer.IsDue && (hasTurnedBack || !_gossip.IsPulling)) _reissuer.ReissueAll(Now);
+        EraseOriginals();
         HandOutBatches();
 
         // The order knows an update by the hash of its batch, so it reads this peer's updates only now.

@@ -37,9 +37,11 @@ internal sealed class ConditionFinder<TState>
     /// <param name="disconnection">Why the transport is not connected, if it is not.</param>
     public ProblemList Find(TransportDisconnected? disconnection)
     {
-        // A keeper reads no update and knows no role, so it cannot tell a writer from a stranger.
-        if (_replica.Table.IsKeeper) return default;
         _found.Clear();
+        if (_replica.Eraser.Problem is { } kept) Add(StoreCondition.EvidenceKept, kept);
+
+        // A keeper reads no update and knows no role, so it cannot tell a writer from a stranger.
+        if (_replica.Table.IsKeeper) return new ProblemList([.. _found]);
         FindInAccess(disconnection);
         FindInState();
         FindInRefusals();

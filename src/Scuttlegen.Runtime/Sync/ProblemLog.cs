@@ -19,7 +19,7 @@ internal sealed class ProblemLog(ILogger logger)
 
     public void Note(StoreHealth health)
     {
-        var present = Array.FindAll(health.Found.Items, static problem => problem.Severity > ProblemSeverity.Notice);
+        var present = Array.FindAll(health.Found.Items, static problem => problem.Rule.IsLogged);
         foreach (var begun in Except(present, _logged))
         {
             if (begun.Rule.IsError) logger.SeriousProblemBegan(begun.Name, begun.Message);

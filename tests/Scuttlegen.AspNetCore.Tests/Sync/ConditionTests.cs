@@ -29,6 +29,7 @@ public sealed class ConditionTests : SyncTest
         [StoreCondition.ArchiveFails] = ("status", "Other peers may answer. Without them, or with SyncRequiresArchive, none is reached."),
         [StoreCondition.BridgeFails] = ("status", "Its clients are not peers."),
         [StoreCondition.CutFails] = ("status", "The state is complete."),
+        [StoreCondition.EvidenceKept] = ("status check metric", "If its author is gone for good, no operator could end the alarm."),
         [StoreCondition.PoisonUpdate] = ("status metric", "The update is rejected, and the room works on. Its event is counted."),
         [StoreCondition.Disconnected] = ("status check log", "A store works offline. The contact gives the phase, and an event is logged."),
     };

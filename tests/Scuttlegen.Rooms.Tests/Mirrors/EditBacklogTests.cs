@@ -156,16 +156,15 @@ public sealed class EditBacklogTests(PostgreSqlServer server) : AccountRig
         var ann = await OpenAsync("ann");
         await Host.RefreshAsync(cancellationToken: Soon);
         await WhenNotesAreReadAsync();
-        var slowQuery = new TaskCompletionSource<bool>();
         await Waiting.UntilAsync(() => Host.Rooms.List().TrueForAll(static room => room.State == WorkState.Idle));
-        for (var slot = 0; slot < Host.Parts.Options.MaxProjectionWrites; slot++)
-            _ = Host.Parts.Mirrors!.AskAsync(Other, (_, _, _) => slowQuery.Task, Soon);
+        var slots = Host.Parts.Mirrors!.Slots;
+        for (var slot = 0; slot < Host.Parts.Options.MaxProjectionWrites; slot++) await slots.TakeAsync(Soon);
         _arrived.SetResult();
 
         Assert.Null(await DecideAsync(ann, Rename(1, "first")));
         var second = DecideAsync(ann, Rename(2, "second"));
         await Waiting.UntilAsync(() => HostStore.State.Articles[2].Name == "second");
-        slowQuery.SetResult(true);
+        slots.Release();
 
         Assert.Equal("Article.Exists", (await second)?.DecidedBy);
         Assert.Equal(["first"], _asked);

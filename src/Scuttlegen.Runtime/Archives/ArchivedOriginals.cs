@@ -1,0 +1,35 @@
+using Scuttlegen.Wire;
+
+namespace Scuttlegen;
+
+/// <summary>Recognizes <see cref="PrunedOriginals"/> among the entries of an archive. Needs the lock.</summary>
+internal sealed class ArchivedOriginals(FeedSet feeds, EvidenceEraser eraser)
+{
+    /// <summary>Whether an entry lies beyond the end of a frozen feed that is pruned, and is not the proof of its fork.</summary>
+    public bool IsCutOff(ArchiveEntryInfo entry) =>
+        feeds.TryGet(entry.Source, out var feed)
+        && feed.LastSequence >= feed.FrozenAt
+        && entry.Sequence > feed.LastSequence
+        && feeds.Originals.IsPruned(feed)
+        && feeds.Proofs.Of(entry.Source)?.Hash != entry.Hash;
+
+    /// <summary>Whether a cut-off entry may be the last copy of an update. If so, the store's health reports it.</summary>
+    public bool MustKeep(ArchiveEntry entry)
+    {
+        if (ArchivedSection.Read(entry) is not { Section.Batches: [.. var earlier, var last] }) return true;
+        var source = entry.Info.Source;
+        eraser.NoteKept(source, last.Header, entry.Info.Hash);
+
+        // An entry names only the hash of its last batch. An author re-issues the earlier ones of a branch first.
+        return !feeds.Originals.IsCovered(source, last.Header, entry.Info.Hash)
+            || !Array.TrueForAll(earlier, batch => HasCoveredSequences(source, batch.Header));
+    }
+
+    private bool HasCoveredSequences(Source source, BatchHeader header)
+    {
+        var covered = feeds.GetOrAdd(source).Covered;
+        if (header.LastSequence <= covered?.Forgotten) return true;
+        if (header.Origin is not null) return feeds.Originals.IsCovered(source, header, chainAfter: 0);
+        return covered is not null && covered.Reissued.Any(range => range.LastSequence == header.LastSequence);
+    }
+}

@@ -1,0 +1,27 @@
+using Scuttlegen.Gossip;
+using Scuttlegen.Wire;
+
+namespace Scuttlegen;
+
+/// <summary>The batches in an entry of an archive, with the head of their frame.</summary>
+internal sealed record ArchivedSection(StoreId Store, Source Sender, BatchSection Section)
+{
+    /// <returns><see langword="null"/> if the entry holds something else, or is damaged. The store reports that when it gets it.</returns>
+    public static ArchivedSection? Read(ArchiveEntry entry)
+    {
+        try
+        {
+            var reader = new CborReader(entry.Frame.Span);
+            reader.ReadArrayHeader();
+            var version = reader.ReadUInt32();
+            var store = reader.ReadStoreId();
+            var sender = reader.ReadSource();
+            if (version != Frame.ProtocolMajor || reader.ReadUInt32() != MessageType.Live) return null;
+            return LiveMessage.Read(ref reader) is [var section] ? new ArchivedSection(store, sender, section) : null;
+        }
+        catch (WireFormatException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,48 @@
+namespace Scuttlegen;
+
+/// <content>Deletes the originals of re-issued updates, when a cut has pruned their feed.</content>
+internal sealed partial class Archiver
+{
+    /// <param name="entries">The entries that the cut does not cover.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <returns>Whether that is done. If not, the archive has changed meanwhile.</returns>
+    private async ValueTask<bool> RemoveOriginalsAsync(List<ArchiveEntryInfo> entries, CancellationToken cancellationToken)
+    {
+        var cutOff = _store.Read(peer => entries.FindAll(peer.Originals.IsCutOff));
+        if (cutOff is []) return true;
+        var needed = await FindNeededAsync(cutOff, cancellationToken).ConfigureAwait(false);
+        foreach (var feed in cutOff.GroupBy(static entry => entry.Source).Where(feed => !needed.Contains(feed.Key)))
+        {
+            var last = entries.FindLast(entry => entry.Source == feed.Key);
+            if (!await EndWithProofAsync(last, cancellationToken).ConfigureAwait(false)) return false;
+            await RemoveAsync([.. feed], cancellationToken).ConfigureAwait(false);
+        }
+
+        return true;
+    }
+
+    /// <summary>Finds the sources whose cut-off entries have to stay. An entry that was not read counts as needed.</summary>
+    private async ValueTask<HashSet<Source>> FindNeededAsync(List<ArchiveEntryInfo> cutOff, CancellationToken cancellationToken)
+    {
+        var needed = cutOff.ToDictionary(static entry => entry.Position, static entry => entry.Source);
+        await foreach (var entry in _archive.ReadAsync(cutOff[0].Position, cancellationToken).ConfigureAwait(false))
+        {
+            var position = entry.Info.Position;
+            if (needed.ContainsKey(position) && !_store.Read(peer => peer.Originals.MustKeep(entry))) needed.Remove(position);
+            if (position >= cutOff[^1].Position) break;
+        }
+
+        return [.. needed.Values];
+    }
+
+    /// <summary>Without the proof, a peer that still has the originals in its feed would add them again.</summary>
+    private async ValueTask<bool> EndWithProofAsync(ArchiveEntryInfo last, CancellationToken cancellationToken)
+    {
+        var proof = _store.Read(peer => peer.LastingProof(last));
+        if (proof.Info.Hash == last.Hash) return true;
+        var position = await _archive.AppendAsync(proof, cancellationToken).ConfigureAwait(false);
+        if (position == 0) return false;
+        lock (_archived) _archived[last.Source] = proof.Info with { Position = position };
+        return true;
+    }
+}

@@ -1,0 +1,154 @@
+using System.Text;
+
+namespace Scuttlegen.Tests;
+
+/// <summary>An erasure also deletes the originals of re-issued updates, but never the last copy of an update.</summary>
+public sealed class ErasedOriginalTests : IAsyncDisposable
+{
+    private const string Secret = "card 4111";
+
+    private readonly MemoryArchive _archive = new();
+    private readonly InMemoryNetwork _network = new();
+    private readonly RunningClock _clock = new();
+    private readonly InMemoryFeedStorage _boxDisk = new(), _otherDisk = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _archive.DisposeAsync();
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(2, 1)]
+    [InlineData(1, 2)]
+    public async Task After_restamps_neither_the_log_nor_the_archive_keeps_the_originals(int earlierNotes, int restamps)
+    {
+        await using var box = await OpenAsync(_boxDisk, new MemoryArchiveTransport(_archive));
+        for (var i = 0; i < earlierNotes; i++) await WriteAsync(box, "hello");
+        for (var i = 0; i < restamps; i++) await RestampSecretAsync(box);
+        await box.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero }, Cancel);
+        Assert.Equal(2 * restamps, await CountAsync(_boxDisk, Secret));
+
+        await EraseAsync(box);
+
+        Assert.Equal(0, await CountAsync(_boxDisk, Secret));
+        Assert.DoesNotContain(_archive.Entries, static entry => Has(entry.Frame, Secret));
+        Assert.Equal(restamps, (await _boxDisk.ReadProofsAsync(Cancel)).Count);
+        Assert.Equal(restamps, _archive.Entries.Count);
+    }
+
+    [Fact]
+    public async Task After_a_restored_disk_the_archive_keeps_only_the_proof()
+    {
+        await using var box = await ForkAsync(() => new MemoryArchiveTransport(_archive));
+        await Eventually.Holds(() => box.State.Notes.Count == 3);
+
+        await EraseAsync(box);
+
+        Assert.Equal(0, await CountAsync(_boxDisk, Secret));
+        Assert.False(Has(Assert.Single(_archive.Entries).Frame, Secret));
+        await using var reader = await OpenAsync(new InMemoryFeedStorage(), new MemoryArchiveTransport(_archive));
+        await Eventually.Holds(() => DigestOf(reader) == DigestOf(box));
+    }
+
+    [Fact]
+    public async Task Originals_do_not_come_back_from_a_peer_that_keeps_the_history()
+    {
+        await using var keeper = await OpenAsync(_otherDisk, _network.Connect(), keepsHistory: true);
+        await using (var before = await ForkAsync(_network.Connect, keeper))
+        {
+            await Eventually.Holds(() => before.State.Notes.Count == 3 && DigestOf(before) == DigestOf(keeper));
+            await EraseAsync(before);
+        }
+
+        await using var box = await OpenAsync(_boxDisk, _network.Connect());
+        await Eventually.Holds(() => box.Driver.Access.Read(static replica => replica.EvidenceHash) != 0);
+        await box.Sync.WhenUpToDateAsync(Cancel);
+
+        Assert.Equal(0, await CountAsync(_boxDisk, Secret));
+        Assert.Equal(2, await CountAsync(_otherDisk, Secret));
+        Assert.Equal(3, box.State.Notes.Count);
+    }
+
+    [Fact]
+    public async Task The_last_copy_of_an_update_stays_and_is_reported_until_its_author_has_written_it_again()
+    {
+        var elsewhere = new InMemoryNetwork();
+        await using var office = await OpenAsync(new InMemoryFeedStorage(), _network.Connect());
+        await using (var witness = await OpenAsync(_otherDisk, elsewhere.Connect()))
+        {
+            var networks = new Queue<InMemoryNetwork>([_network, elsewhere]);
+            await using var restored = await ForkAsync(() => networks.Dequeue().Connect(), office);
+            await Eventually.Holds(() => witness.State.Notes.Count == 2);
+        }
+
+        await using var back = await OpenAsync(_otherDisk, _network.Connect());
+        await Eventually.Holds(() => office.State.Notes.Count == 1);
+        await EraseAsync(office);
+        Assert.Contains(office.Health.Problems, static problem => problem.Name == "erasure");
+
+        await using var box = await OpenAsync(_boxDisk, _network.Connect());
+        await Eventually.Holds(() => office.State.Notes.Count == 3);
+        await EraseAsync(office);
+        Assert.Empty(office.Health.Problems);
+    }
+
+    private static ulong DigestOf(LedgerStore store) => store.Driver.Access.Read(static replica => replica.DigestHash);
+
+    private static bool Has(ReadOnlyMemory<byte> bytes, string text) => bytes.Span.IndexOf(Encoding.UTF8.GetBytes(text)) >= 0;
+
+    private static ValueTask<int> CountAsync(InMemoryFeedStorage disk, string text) =>
+        disk.ReadAsync(Cancel).CountAsync(batch => Has(batch.Body, text), Cancel);
+
+    private static async Task WriteAsync(LedgerStore store, string text)
+    {
+        store.Dispatch(new Noted(text));
+        await store.FlushAsync(Cancel);
+    }
+
+    private static async Task EraseAsync(LedgerStore store)
+    {
+        await store.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
+        await store.FlushAsync(Cancel);
+    }
+
+    private async Task RestampSecretAsync(LedgerStore box)
+    {
+        _clock.DaysAhead = 365;
+        await WriteAsync(box, Secret);
+        _clock.DaysAhead = 0;
+        await box.Sync.RestampAsync(Cancel);
+        await box.FlushAsync(Cancel);
+    }
+
+    /// <summary>Sends the secret from a copy of the box's disk. The box then writes something else in its place, and connects.</summary>
+    private async Task<LedgerStore> ForkAsync(Func<ITransport> connect, LedgerStore? listener = null)
+    {
+        var copy = new PlainStorage();
+        await using (var offline = await OpenAsync(_boxDisk, transport: null))
+        {
+            await WriteAsync(offline, "hello");
+            await copy.RecordAsync(offline.Source, [], Cancel);
+            await copy.AppendAsync(await _boxDisk.ReadAsync(Cancel).ToListAsync(Cancel), Cancel);
+            await WriteAsync(offline, "other");
+        }
+
+        await using (var twin = await OpenAsync(copy, connect()))
+        {
+            await WriteAsync(twin, Secret);
+            await Eventually.Holds(() => listener is null or { State.Notes.Count: 2 });
+        }
+
+        return await OpenAsync(_boxDisk, connect());
+    }
+
+    private async Task<LedgerStore> OpenAsync(IFeedStorage disk, ITransport? transport, bool keepsHistory = false)
+    {
+        return await LedgerStore.OpenAsync(Configure, new LedgerTable { IsOrderedByClock = true, HashesStates = true });
+
+        StoreOptions Configure(StoreOptions options)
+        {
+            options = options.AllowUnsigned() with { TimeProvider = _clock, StorageFactory = _ => disk, KeepsHistory = keepsHistory };
+            return transport is null ? options : options.UseTransport(transport);
+        }
+    }
+}
