@@ -20,7 +20,11 @@ public sealed class DrawAnalyzer : DiagnosticAnalyzer
     {
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.ReportDiagnostics);
         context.EnableConcurrentExecution();
-        context.RegisterCompilationAction(Analyze);
+
+        // An editor would run a plain compilation action after each key.
+#pragma warning disable RS1013
+        context.RegisterCompilationStartAction(static start => start.RegisterCompilationEndAction(Analyze));
+#pragma warning restore RS1013
     }
 
     private static void Analyze(CompilationAnalysisContext context)
