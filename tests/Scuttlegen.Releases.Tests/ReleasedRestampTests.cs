@@ -98,6 +98,25 @@ public sealed class ReleasedRestampTests : IDisposable
         await ReadArchiveAsync(version, "new");
     }
 
+    [Fact]
+    public async Task The_last_release_opens_a_log_and_an_archive_whose_originals_are_erased()
+    {
+        await using var server = await StartArchiveAsync();
+        await using (await OpenBoxAsync())
+        {
+            await WriteAroundWrongDateAsync();
+            await FlushAsync();
+            await RestampAsync();
+            await Box.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
+            await FlushAsync();
+        }
+
+        await ReadArchiveAsync("0.6.0", "new");
+        _nats = null;
+        await using var rolledBack = await OpenReaderAsync("0.6.0", "box");
+        Assert.Equal(Describe(_box!), Describe(rolledBack));
+    }
+
     private static string Describe(ReleasedBoardPeer peer) =>
         string.Join("; ", ((IEnumerable<dynamic>)peer.Store.State.Cards).Select(static card => $"{card.Title} {card.Id} {card.Since:O}"));
 
