@@ -16,6 +16,9 @@ internal static class ArchiveErrors
 
     private const string TriedAgain = "The store goes on without the archive, and tries again";
 
+    private const string MayBeFull =
+        $"{TriedAgain}. If this lasts, check whether JetStream's disk is full: the server then needs space and a restart";
+
     private const int NotEnabled = 10076, NotEnabledForAccount = 10039;
     private const int ReplicasNotSupported = 10074, NoSuitablePeers = 10005, InsufficientResources = 10023, SubjectOverlap = 10065;
     private const int StorageExceeded = 10047, MemoryExceeded = 10028, AccountResourcesExceeded = 10002, MaximumBytes = 10077;
@@ -96,7 +99,7 @@ internal static class ArchiveErrors
             NatsNoRespondersException when hasAnswered || options.Domain is not null => (
                 ArchiveProblem.Unreachable,
                 "JetStream does not answer. The uplink of a leaf node may be down, or a cluster may have no leader",
-                hasAnswered ? TriedAgain : $"{TriedAgain}. If this lasts, check {Options}.{nameof(NatsArchiveOptions.Domain)}"),
+                hasAnswered ? MayBeFull : $"{MayBeFull}. Also check {Options}.{nameof(NatsArchiveOptions.Domain)}"),
             NatsNoRespondersException => (
                 ArchiveProblem.NotEnabled,
                 "JetStream does not answer",
@@ -107,7 +110,7 @@ internal static class ArchiveErrors
             _ when IsUnanswered(exception) => (
                 ArchiveProblem.Unreachable,
                 string.Create(CultureInfo.InvariantCulture, $"there was no answer within {options.Timeout.TotalSeconds:0.###} s"),
-                session is { HasReachedLimit: true } ? "Raise the server's max_subscriptions: the archive needs two more" : TriedAgain),
+                session is { HasReachedLimit: true } ? "Raise the server's max_subscriptions: the archive needs two more" : MayBeFull),
             OperationCanceledException or ObjectDisposedException => (ArchiveProblem.Unreachable, "the connection was lost", TriedAgain),
             IOException => (ArchiveProblem.Unreachable, exception.Message, TriedAgain),
             _ => (ArchiveProblem.Refused, exception.Message, TriedAgain),

@@ -39,6 +39,9 @@ internal sealed class ArchiveReader
     // How many consumers to ask for within the timeout, while a server of the stream seems to be down.
     private const int MaxRequests = 20;
 
+    // The status of a direct get that finds no message.
+    private const int NotFound = 404;
+
     // The leader of a stream hears from the other servers every second.
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(2);
 
@@ -47,7 +50,7 @@ internal sealed class ArchiveReader
     private readonly ulong _last;
     private readonly bool _hasData;
     private readonly TimeSpan _timeout;
-    private ulong _received;
+    private ulong _received, _position;
     private bool _isAtEnd;
 
     private ArchiveReader(INatsJSStream stream, INatsJSConsumer consumer, bool hasData, TimeSpan timeout)
@@ -89,17 +92,44 @@ internal sealed class ArchiveReader
     /// <returns>The messages; an empty list after the last one.</returns>
     /// <exception cref="NatsJSException">Messages were lost on the way.</exception>
     /// <exception cref="NatsNoReplyException">The server sent nothing within the timeout.</exception>
-    public async ValueTask<List<ArchivedMessage>> FetchAsync(CancellationToken cancellationToken)
+    public ValueTask<List<ArchivedMessage>> FetchAsync(CancellationToken cancellationToken) => FetchAsync(ChoosePart(), cancellationToken);
+
+    /// <summary>Reads the next messages, but at most one more than all calls before.</summary>
+    /// <inheritdoc cref="FetchAsync(CancellationToken)"/>
+    public ValueTask<List<ArchivedMessage>> FetchFewAsync(CancellationToken cancellationToken)
+    {
+        var most = Math.Min(int.CreateSaturating(_received + 1), ChoosePart().MaxMsgs ?? EntriesPerFetch);
+        return FetchAsync(new NatsJSFetchOpts { MaxMsgs = most }, cancellationToken);
+    }
+
+    /// <summary>Deletes the consumer before the last message, and returns whether there was one.</summary>
+    public async ValueTask<bool> StopAsync(CancellationToken cancellationToken) =>
+        !_isAtEnd && await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
+
+    private async ValueTask<List<ArchivedMessage>> FetchAsync(NatsJSFetchOpts part, CancellationToken cancellationToken)
     {
         var messages = new List<ArchivedMessage>();
         if (_isAtEnd) return messages;
-        await FetchAsync(ChoosePart(), messages, cancellationToken).ConfigureAwait(false);
+        await FetchAsync(part, messages, cancellationToken).ConfigureAwait(false);
 
         // The next message alone may be larger.
         if (messages.Count == 0) await FetchAsync(new NatsJSFetchOpts { MaxMsgs = 1 }, messages, cancellationToken).ConfigureAwait(false);
-        _isAtEnd |= messages.Count == 0;
+        if (messages.Count == 0) await ConfirmEndAsync(cancellationToken).ConfigureAwait(false);
         if (_isAtEnd) await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
         return messages;
+    }
+
+    /// <summary>
+    /// A fetch is empty if the remaining messages were deleted. But the client also returns nothing after the status 503, as when an uplink
+    /// fails. So ask the stream for the next message. Peers have no permission to ask the consumer.
+    /// </summary>
+    private async ValueTask ConfirmEndAsync(CancellationToken cancellationToken)
+    {
+        var config = _consumer.Info.Config;
+        var request = new StreamMsgGetRequest { Seq = Math.Max(_position + 1, config.OptStartSeq), NextBySubj = config.FilterSubject };
+        var answer = await _stream.GetDirectAsync<byte[]>(request, cancellationToken: cancellationToken).ConfigureAwait(false);
+        _isAtEnd = answer.Headers?.Code == NotFound || ArchiveSubjects.ToMessage(answer).Position > _last;
+        if (!_isAtEnd) throw new NatsNoRespondersException();
     }
 
     /// <summary>
@@ -165,6 +195,7 @@ internal sealed class ArchiveReader
                 CultureInfo.InvariantCulture, $"Message {_received} was lost on the way: the next one was {metadata.Sequence.Consumer}"));
         }
 
+        _position = metadata.Sequence.Stream;
         _isAtEnd |= metadata.NumPending == 0 || metadata.Sequence.Stream >= _last;
         return new ArchivedMessage(message.Subject, message.Headers, metadata.Sequence.Stream, _hasData ? message.Data ?? [] : null)
         {

@@ -2,6 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using Scuttlegen.Simulation;
 
+var hostMode = Array.Find(["--archive", "--decisions", "--host"], mode => args.Contains(mode));
+
 // For the tests of a host's pinned seeds. A process for each would spend most of its time on compiling.
 if (args is [.., "--pinned", var pinned])
     return RunHost([.. pinned.Split(',').Select(static seed => int.Parse(seed, CultureInfo.InvariantCulture))]);
@@ -24,7 +26,7 @@ if (!TryRead("--seeds", searches ? int.MaxValue : 1000, out var seeds)
     Console.Error.WriteLine(
         "Usage: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
         + "[--search MINUTES] [--seeds N] [--first S] "
-        + "[--plain] [--copies] [--cuts] [--authority] [--status] [--host] [--decisions] [--trace]");
+        + "[--plain] [--copies] [--cuts] [--authority] [--status] [--host] [--decisions] [--archive] [--trace]");
     return 2;
 }
 
@@ -34,7 +36,7 @@ if (searches)
     return Search.Run(named.Count > 0 ? named : Search.Modes, first, seeds, TimeSpan.FromMinutes(minutes), Console.WriteLine) ? 0 : 1;
 }
 
-if (args.Contains("--host") || args.Contains("--decisions"))
+if (hostMode is not null)
     return RunHost([.. Enumerable.Range(first, seeds)]);
 var extras = (args.Contains("--copies") ? Extras.Copies : Extras.None) | (args.Contains("--cuts") ? Extras.Cuts : Extras.None);
 if (args.Contains("--authority")) extras = Extras.Authority;
@@ -79,7 +81,7 @@ if (failures.Count == 0)
 
 return failures.Count == 0 ? 0 : 1;
 
-int RunHost(int[] chosen) => Scuttlegen.Simulation.Host.HostRuns.Run(chosen, args.Contains("--trace"), args.Contains("--decisions"));
+int RunHost(int[] chosen) => Scuttlegen.Simulation.Host.HostRuns.Run(chosen, args.Contains("--trace"), hostMode ?? "--host");
 
 bool TryRead(string name, int otherwise, out int value)
 {

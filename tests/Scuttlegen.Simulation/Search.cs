@@ -15,8 +15,9 @@ internal static class Search
         Of("--cuts", Extras.Cuts),
         Of("--authority", Extras.Authority),
         Of("--status", Extras.Status),
-        new("--host", Threads: 1, static seed => HostRuns.Run(seed, decides: false, trace: null, out _)),
-        new("--decisions", Threads: 1, static seed => HostRuns.Run(seed, decides: true, trace: null, out _)),
+        new("--host", Threads: 1, static seed => HostRuns.Run(seed, "--host", trace: null, out _)),
+        new("--decisions", Threads: 1, static seed => HostRuns.Run(seed, "--decisions", trace: null, out _)),
+        new("--archive", Threads: 1, static seed => HostRuns.Run(seed, "--archive", trace: null, out _)),
     ];
 
     /// <summary>Runs the modes one after the other, each for the same share of the time.</summary>

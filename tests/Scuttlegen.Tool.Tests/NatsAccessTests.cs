@@ -39,7 +39,7 @@ public sealed class NatsAccessTests : IDisposable
     [Theory]
     [InlineData(3, "refuses the user bob", "peers nats://bob:s3cret@SERVER")]
     [InlineData(3, "No peer", "peers nats://ada:s3cret@SERVER --nats-wait 1")]
-    [InlineData(3, "NATS at", "peers nats://SERVER --nats-credentials FILE")]
+    [InlineData(3, "NATS at", "peers nats://SERVER --nats-credentials FILE --nats-timeout 1")]
     [InlineData(3, "Error", "log show nat://ada:s3cret@SERVER")]
     [InlineData(2, "Error", "log show one.db nats://ada:s3cret@SERVER")]
     [InlineData(2, "Percent-encode", "peers nats://ada:s3cret,x@SERVER")]
@@ -60,6 +60,19 @@ public sealed class NatsAccessTests : IDisposable
         var error = await ErrorOfAsync(code, [.. words, "--store", "board"]);
         Assert.Matches(expected, error);
         Assert.DoesNotMatch($"{Sites.Password}|tried again", error);
+    }
+
+    [Fact]
+    public async Task A_failed_attempt_to_connect_is_repeated()
+    {
+        await using var nats = NatsServer.Reserve();
+        using var starting = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, nats.Port);
+        starting.Start();
+        var error = ErrorOfAsync(ExitCode.Failure, "peers", nats.Url, "--store", "board", "--nats-timeout", "60", "--nats-wait", "1");
+        (await starting.AcceptSocketAsync(TestContext.Current.CancellationToken)).Dispose();
+        starting.Stop();
+        await nats.ComeUpAsync();
+        Assert.Matches("No peer of store", await error);
     }
 
     [Fact]

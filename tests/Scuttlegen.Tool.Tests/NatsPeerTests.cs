@@ -117,6 +117,17 @@ public sealed class NatsPeerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_updates_of_a_peer_with_a_future_date_are_counted()
+    {
+        await using var box = await LedgerStore.OpenAsync(
+            o => o.AllowUnsigned().UseNats(Url) with { TimeProvider = new RunningClock { DaysAhead = 365 } },
+            new LedgerTable { IsOrderedByClock = true });
+        await box.DispatchAsync(new Scuttlegen.Tests.Added(1), Cancel);
+        var peers = await LinesOfAsync("peers", box.At(Url), "--store", "Ledger", "--unsigned", "--json");
+        Assert.Matches("\"updates\":1,\"behind\":0", peers[0]);
+    }
+
+    [Fact]
     public async Task An_empty_room_is_a_failure() =>
         Assert.Matches("No peer of store", await ErrorOfAsync(ExitCode.Failure, ["peers", Url, .. Briefly]));
 

@@ -10,14 +10,13 @@ internal interface IArchivedStore
 
     ReplicaAccess Access { get; }
 
+    ArchiveBacklog Backlog { get; }
+
     /// <summary>How often another peer has joined.</summary>
     long Joins { get; }
 
     /// <summary>Calls a function that compares the feeds with the archive. No other thread uses the feeds meanwhile.</summary>
     T Read<T>(Func<ArchiveComparison, T> function);
-
-    /// <summary>The sources whose batches the store does not accept at the moment.</summary>
-    HashSet<Source> GetSourcesToSkip();
 
     /// <summary>Sets whether the store is reading missing updates from the archive. Meanwhile it does not ask other peers.</summary>
     void SetReading(bool isReading);
@@ -30,6 +29,9 @@ internal interface IArchivedStore
 
     /// <summary>Raises an event about the archive.</summary>
     void Tell(StoreEvent happened);
+
+    /// <inheritdoc cref="StoreDriver{TState}.UpdateHealth"/>
+    void UpdateHealth(StoreEvent happened);
 }
 
 /// <inheritdoc/>
@@ -43,11 +45,12 @@ internal sealed class ArchivedStore<TState>(StoreDriver<TState> driver) : IArchi
 
     public ReplicaAccess Access => driver.Access;
 
+    public ArchiveBacklog Backlog { get; } = driver.Access.Read(static replica =>
+        new ArchiveBacklog(replica.Parts.Feeds, replica.Parts.Intake, replica.Parts.Gossip, replica.Context, replica.NeedsUpdatesOf));
+
     public long Joins => driver.Access.Read(_ => driver.Notifier.CountOf(nameof(PeerJoined)));
 
     public T Read<T>(Func<ArchiveComparison, T> function) => driver.Access.Read(_ => function(_comparison));
-
-    public HashSet<Source> GetSourcesToSkip() => driver.Access.Read(static replica => replica.SourcesToSkip.ToHashSet());
 
     // If the reading has ended, the next turn sends the pull that was delayed.
     public void SetReading(bool isReading) => Access.TryChange(() =>
@@ -63,4 +66,6 @@ internal sealed class ArchivedStore<TState>(StoreDriver<TState> driver) : IArchi
         driver.ReceiveAsync(frames, cancellationToken);
 
     public void Tell(StoreEvent happened) => driver.Raise(happened);
+
+    public void UpdateHealth(StoreEvent happened) => driver.UpdateHealth(happened);
 }

@@ -16,6 +16,7 @@ internal sealed partial class Archiver
 
     /// <summary>Whether to list all entries: if there may be new gaps, or if a feed with a gap has changed.</summary>
     private bool MustFindGaps(ArchiveContent content) => _mustFindGaps |= content.MayHaveGaps
+        || content.Feeds.Any(IsNewlyHidden)
         || (content.IsComplete ? _gaps.Count > 0 : content.Feeds.Any(feed => _gaps.ContainsKey(feed.Source)));
 
     /// <summary>Looks at the whole archive. In the answer, each feed with a gap ends before that, but has its real last position.</summary>
@@ -39,38 +40,31 @@ internal sealed partial class Archiver
                 if (entry.FirstSequence <= reached + 1 && entry.Sequence > reached) (end, reached) = (entry, entry.Sequence);
             }
 
-            if (last.FirstSequence <= reached + 1) continue;
+            if (last.Sequence > 0 && last.FirstSequence <= reached + 1) continue;
 
             // If the feed has grown since the list, another peer may have filled the gap.
             _mustFindGaps |= ends[feed.Key].Position != last.Position;
             (_gaps[feed.Key], ends[feed.Key]) = (last, end with { Position = last.Position });
         }
 
+        _store.Access.Announce(() => Backlog.NoteGaps(_gaps.Values));
         return content with { Feeds = [.. ends.Values] };
     }
 
     /// <summary>Asks for a list of all entries if the store has not taken a feed because its next entry is missing.</summary>
-    private async ValueTask SuspectGapsAsync(CancellationToken cancellationToken)
+    private void SuspectGap(UntakenFeed feed)
     {
-        foreach (var feed in _notTaken.Where(feed => !_suspected.Contains(feed.Source)).Take(FirstEntriesPerLook))
-        {
-            var held = Math.Max(_store.Read(peer => peer.LastSequenceOf(feed.Source)), CoveredInArchive(feed.Source));
-            var next = await _archive.FindAsync(feed, held, cancellationToken).ConfigureAwait(false);
-            if (next is null || next.Value.FirstSequence <= held + 1) continue;
-            _suspected.Add(feed.Source);
-            _mustFindGaps = true;
-            LookAgain();
-        }
+        if (feed.Hindrance != Hindrance.Gap || !_suspected.Add(feed.End.Source)) return;
+        _mustFindGaps = true;
+        LookAgain();
     }
 
-    /// <summary>The failure to report if the store lacks updates because of a gap; otherwise <see langword="null"/>.</summary>
-    private ArchiveException? FindOpenGap() => _gaps.Values
-        .Where(last => !_skipped.Contains(last.Source) && _store.Read(peer => peer.Lacks(last)))
-        .Select(static last => new ArchiveException(
-            ArchiveProblem.Refused,
-            $"The archive lacks updates of {last.Source}, so this peer cannot use the later ones either. Connect a peer that has them. "
-            + "They are then added to the archive again."))
-        .FirstOrDefault();
+    /// <summary>Whether a feed's last entry has a damaged description, for the first time. It hides the earlier entries.</summary>
+    private bool IsNewlyHidden(ArchiveEntryInfo last) => last.Sequence == 0 && _suspected.Add(last.Source);
+
+    /// <summary>The failure to report if the store lacks a writer's updates because of a gap; otherwise <see langword="null"/>.</summary>
+    private ArchiveException? FindOpenGap() =>
+        _store.Read(_ => Backlog.FindGap()) is { } gap ? new ArchiveException(ArchiveProblem.Refused, gap) : null;
 
     private ulong CoveredInArchive(Source source) => _archivedCut?.Covered.GetValueOrDefault(source).Sequence ?? 0;
 }

@@ -6,21 +6,15 @@ namespace Scuttlegen;
 /// </content>
 internal sealed partial class Archiver
 {
-    // How many bytes to pass to the store together. While the store processes them, the next ones are read.
-    private const int BytesPerPart = 1024 * 1024;
-
     // If the store lacks batches of at most this many feeds, search each feed for its first missing entry. With more feeds, read all
     // entries after _readUpTo instead.
     private const int MaxSearches = 64;
 
-    // Up to this position in the archive, the store has taken all entries that it lacked, except those of the sources in _skipped.
+    // Up to this position in the archive, the store has taken all entries, except those of the Backlog and of the sources in _skipped.
     private ulong _readUpTo;
 
-    // The sources whose batches the store did not accept when FindLacking last asked it. They never count as lacking.
+    // The sources that the application had shut out when FindLacking last asked. They never count as lacking.
     private HashSet<Source> _skipped = [];
-
-    // The feeds of which the store still lacked batches after the archive was last read, each given by its last entry in the archive.
-    private HashSet<ArchiveEntryInfo> _notTaken = [];
 
     // The entries that ReadProofsAsync has read.
     private readonly HashSet<ArchiveEntryInfo> _triedAsProofs = [];
@@ -50,38 +44,36 @@ internal sealed partial class Archiver
     private async ValueTask ReadLackingAsync(CancellationToken cancellationToken)
     {
         var lacking = FindLacking();
-        if (lacking.Count == 0)
+        var unread = _store.Read(_ => lacking.FindAll(feed => Backlog.Find(feed.Source) is null));
+        if (unread.Count > 0) await ReadTogetherAsync(unread, cancellationToken).ConfigureAwait(false);
+        foreach (var feed in FindLacking()) await ReadFeedAsync(feed, cancellationToken).ConfigureAwait(false);
+        _readUpTo = _content.Position;
+    }
+
+    /// <summary>Reads feeds in one pass over the archive.</summary>
+    private async ValueTask ReadTogetherAsync(List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken)
+    {
+        // Only the updates of writers make this peer fall behind.
+        if (_store.Read(_ => feeds.Exists(feed => Backlog.Needs(feed.Source))))
         {
-            _readUpTo = _content.Position;
-            return;
+            _isRead = false;
+            Signal();
         }
 
         _store.SetReading(true);
-        var first = await FindFirstAsync(lacking, cancellationToken).ConfigureAwait(false);
-        var wanted = lacking.Select(static feed => feed.Source).ToHashSet();
-        var (part, bytes) = (new List<ReadOnlyMemory<byte>>(), 0);
-        var taking = ValueTask.CompletedTask;
+        if (await FindFirstAsync(feeds, cancellationToken).ConfigureAwait(false) is not { } first) return;
+        var wanted = feeds.Select(static feed => feed.Source).ToHashSet();
+        var offer = BeginOffer(feeds, cancellationToken);
         await foreach (var entry in _archive.ReadAsync(first, cancellationToken).ConfigureAwait(false))
         {
             // Skip an entry of a feed that is not wanted, but only if the entry existed at the last look. The wanted feeds were chosen from
             // that look, so the store may lack a newer entry of any feed.
             if (entry.Info.Position <= _content.Position && !wanted.Contains(entry.Info.Source)) continue;
-            if (!_store.Read(peer => peer.Lacks(entry.Info))) continue;
-            part.Add(_store.Read(peer => peer.UncoveredPartOf(entry)));
-            bytes += entry.Frame.Length;
-            if (bytes < BytesPerPart) continue;
-            await taking.ConfigureAwait(false);
-            taking = _store.TakeAsync(part, cancellationToken);
-            (part, bytes) = ([], 0);
+            await offer.TryAddAsync(entry).ConfigureAwait(false);
         }
 
-        await taking.ConfigureAwait(false);
-        if (part.Count > 0) await _store.TakeAsync(part, cancellationToken).ConfigureAwait(false);
-
-        // The store may refuse some of the batches, or take them only later. The next look shows whether it still lacks them.
-        _notTaken = [.. FindLacking()];
-        if (_notTaken.Count == 0) _readUpTo = _content.Position;
-        await SuspectGapsAsync(cancellationToken).ConfigureAwait(false);
+        await offer.FlushAsync().ConfigureAwait(false);
+        foreach (var feed in feeds) NoteIfUntaken(feed, offer, FeedReading.Lacking);
     }
 
     /// <summary>Reads the fork proofs that re-issues need. A proof is its feed's last entry, and may look like a held batch.</summary>
@@ -99,33 +91,47 @@ internal sealed partial class Archiver
         _triedAsProofs.UnionWith(ends);
     }
 
+    /// <summary>Lists the last entries of the feeds that the store lacks, and drops all other feeds from the backlog.</summary>
     private List<ArchiveEntryInfo> FindLacking()
     {
-        var skipped = _store.GetSourcesToSkip();
+        using var held = _store.Access.Gate.Enter();
+        var skipped = _archived.Keys.Where(Backlog.IsUnwanted).ToHashSet();
 
         // If a source is no longer skipped, reset _readUpTo, because the store may lack entries of that source before this position.
         if (!_skipped.IsSubsetOf(skipped)) _readUpTo = 0;
         _skipped = skipped;
-        return _store.Read(peer => _archived.Values.Where(feed => !skipped.Contains(feed.Source) && peer.Lacks(feed)).ToList());
+        var lacking = _store.Read(peer => _archived.Values.Where(feed => !skipped.Contains(feed.Source) && peer.Lacks(feed)).ToList());
+        Backlog.KeepOnly(lacking);
+        return lacking;
     }
 
-    /// <summary>Finds the position in the archive at which to begin reading the entries that the store lacks.</summary>
-    private async ValueTask<ulong> FindFirstAsync(List<ArchiveEntryInfo> lacking, CancellationToken cancellationToken)
+    /// <summary>
+    /// Finds the position at which to begin reading some feeds; <see langword="null"/> if there is none. Removes feeds from the list if the
+    /// store refuses them. Otherwise one old entry would make each start of this peer read all later ones.
+    /// </summary>
+    private async ValueTask<ulong?> FindFirstAsync(List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken)
     {
-        var first = _readUpTo + 1;
-        if (lacking.Count > MaxSearches || _store.Read(static peer => peer.IsEmpty)) return first;
-        var found = _content.Position + 1;
-        foreach (var feed in lacking)
+        if (feeds.Count > MaxSearches || _store.Read(static peer => peer.IsEmpty)) return _readUpTo + 1;
+        var starts = new List<(ArchiveEntryInfo Feed, ulong Position)>();
+        foreach (var feed in feeds)
         {
-            // Usually search after the last sequence that the store holds. But search a feed from its beginning if it may have forked,
-            // because the branches would part before that sequence. A feed may have forked if the store did not take its batches the last
-            // time. This peer's own feed may have forked too: the archive has batches of it that this peer lacks, and nobody else should
-            // write to it.
-            var held = _store.Read(peer => _notTaken.Contains(feed) || feed.Source == peer.Self ? 0 : peer.LastSequenceOf(feed.Source));
-            if (await _archive.FindAsync(feed, held, cancellationToken).ConfigureAwait(false) is { } entry)
-                found = Math.Min(found, entry.Position);
+            if (await FindNextAsync(feed, cancellationToken).ConfigureAwait(false) is { } position) starts.Add((feed, position));
         }
 
-        return found;
+        foreach (var (feed, position) in starts.OrderBy(static start => start.Position))
+        {
+            if (await ProbeAsync(feed, position, cancellationToken).ConfigureAwait(false)) return position;
+            feeds.Remove(feed);
+        }
+
+        return null;
+    }
+
+    /// <summary>Finds the position of the first entry of a feed that the store lacks.</summary>
+    private async ValueTask<ulong?> FindNextAsync(ArchiveEntryInfo feed, CancellationToken cancellationToken)
+    {
+        // Search this peer's own feed from its beginning. Nobody else should write to it, so it may have forked.
+        var held = _store.Read(peer => feed.Source == peer.Self ? 0 : peer.LastSequenceOf(feed.Source));
+        return (await _archive.FindAsync(feed, held, cancellationToken).ConfigureAwait(false))?.Position;
     }
 }

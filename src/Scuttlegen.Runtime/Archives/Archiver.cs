@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Microsoft.Extensions.Logging;
 
 namespace Scuttlegen;
 
@@ -19,14 +20,15 @@ internal sealed partial class Archiver : IStoreService
     // How long to wait after a failure. The wait doubles with each further one.
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(250), LongestRetry = TimeSpan.FromSeconds(30);
 
-    // The wait after a failed look while a caller waits for a sync, or once a peer has joined.
+    // The wait after a failed look while a caller waits for a sync, or once a peer has joined. Also while updates are delayed.
     private static readonly TimeSpan UrgentRetry = TimeSpan.FromSeconds(1);
 
     private readonly IArchive _archive;
     private readonly IArchivedStore _store;
     private readonly TimeProvider _time;
     private readonly long _startedAt;
-    private readonly Random _random = new(RandomNumberGenerator.GetInt32(int.MaxValue));
+    private readonly Random _random;
+    private readonly ArchiveReports _reports;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _loop;
 
@@ -34,7 +36,6 @@ internal sealed partial class Archiver : IStoreService
     private readonly Dictionary<Source, ArchiveEntryInfo> _archived = [];
 
     private ArchiveContent _content = new(0, []);
-    private readonly HashSet<ArchiveProblem> _problemsTold = [];
     private TimeSpan _lookedAt, _lookDue, _retryDelay = FirstRetry;
 
     // Whether this peer has to look at the archive before it adds further batches.
@@ -51,15 +52,14 @@ internal sealed partial class Archiver : IStoreService
     // Why the archive does not work, and in which round that was last seen.
     private volatile Failure? _failure;
 
-    // The ArchiveContent.WrongSetting that the application was last told.
-    private string? _wrongSettingTold;
-
     // Whether the loop has to look at the archive at once.
     private volatile bool _isLookWanted;
 
-    public Archiver(IArchive archive, IArchivedStore store, TimeProvider time)
+    public Archiver(IArchive archive, IArchivedStore store, TimeProvider time, ILogger logger)
     {
         (_archive, _store, _time) = (archive, store, time);
+        _reports = new ArchiveReports(store, logger);
+        _random = new Random(store.Options.Random?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue));
         _startedAt = time.GetTimestamp();
         _cutToFinish = _store.Read(static peer => peer.Cut?.Chain);
 
@@ -76,6 +76,9 @@ internal sealed partial class Archiver : IStoreService
 
     /// <summary>Whether the archive <see cref="Answers"/>, and the store was given all that it lacked of the archive.</summary>
     public bool IsRead => Answers && _isRead;
+
+    /// <inheritdoc cref="ArchiveBacklog" path="/summary"/>
+    public ArchiveBacklog Backlog => _store.Backlog;
 
     /// <summary>Whether the last look has failed although the transport is connected, as behind a leaf node without its uplink.</summary>
     private bool IsSilent => !_answers && !_isDisconnected && _failure is not null;
@@ -240,9 +243,12 @@ internal sealed partial class Archiver : IStoreService
         }
     }
 
+    private bool MustHurry() => _lookDue > _lookedAt + UrgentRetry && (MayBeBack() || HasDelayedUpdates());
+
+    private bool HasDelayedUpdates() => IsRead && _store.Read(_ => Backlog.IsDelayed(withLater: true));
+
     /// <summary>No new connection announces that an uplink is back. A peer that has joined may come from beyond it.</summary>
-    private bool MustHurry() =>
-        IsSilent && _lookDue > _lookedAt + UrgentRetry && (Volatile.Read(ref _waiters) > 0 || _store.Joins != _joinsAtLook);
+    private bool MayBeBack() => IsSilent && (Volatile.Read(ref _waiters) > 0 || _store.Joins != _joinsAtLook);
 
     /// <summary>Waits for a condition, but no longer than the given time, or until this object is disposed.</summary>
     private async ValueTask WaitAtMostAsync(TimeSpan longest, string what, Func<bool> condition)
@@ -257,19 +263,14 @@ internal sealed partial class Archiver : IStoreService
         if (waiting.IsFaulted) await waiting.ConfigureAwait(false);
     }
 
-    /// <summary>Tells the application that the archive can be used again, if it could not, or that it has a wrong setting.</summary>
     private void Succeeded()
     {
-        var wrong = _content.WrongSetting;
-        if (_failure is not null || wrong != _wrongSettingTold)
-            _store.Tell(wrong is null ? new ArchiveReached() : new ArchiveFailed(ArchiveProblem.WrongSettings, wrong));
-        _wrongSettingTold = wrong;
-        _problemsTold.Clear();
+        _reports.NoteSuccess(_content.WrongSetting);
         (_failure, _retryDelay) = (null, FirstRetry);
         Signal();
     }
 
-    /// <summary>Plans the next try. Tells the application about each kind of problem once, until the archive works again.</summary>
+    /// <summary>Plans the next try. Reports the failure.</summary>
     private void Failed(ArchiveException failure)
     {
         _lookDue = Now + _retryDelay;
@@ -277,7 +278,7 @@ internal sealed partial class Archiver : IStoreService
 
         // A store that is closing takes no more entries. That is no fault of the archive.
         var isClosing = failure.InnerException is ObjectDisposedException && !_store.IsUsable;
-        if (!isClosing && _problemsTold.Add(failure.Problem)) _store.Tell(new ArchiveFailed(failure.Problem, failure.Message));
+        if (!isClosing) _reports.NoteFailure(failure);
         _failure = new Failure(failure, _rounds, WasQuick: Now - _lookedAt < Patience);
         Signal();
     }

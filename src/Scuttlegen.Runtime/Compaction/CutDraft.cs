@@ -40,6 +40,9 @@ internal sealed record CutDraft<TState>(
     /// <summary>Chooses what to cover in a store with an authority; <see langword="null"/> in other stores.</summary>
     public ConfirmedCut? Confirmed { get; init; }
 
+    /// <summary>After writing: the authors whose unreadable updates were left out, because they could not write.</summary>
+    public HashSet<PeerId> PassedOver { get; } = [];
+
     /// <summary>Writes the snapshot.</summary>
     /// <param name="options">What to cover.</param>
     /// <param name="now">The current wall-clock time, in milliseconds since the Unix epoch.</param>
@@ -261,7 +264,7 @@ internal sealed record CutDraft<TState>(
     {
         if (Confirmed is not null) return MissingState ?? Confirmed.Loss ?? Confirmed.FindSkippedMembers(Table, Feeds, Encryption);
         var batches = Feeds.SelectMany(static (feed, index) => feed.Batches.Select(batch => (feed.Source, index, batch)));
-        return MissingState ?? new UnreadData<TState>(Table, History.InitialState, batches, Encryption).Find(time);
+        return MissingState ?? new UnreadData<TState>(Table, History, batches, Encryption).Find(time, PassedOver);
     }
 }
 

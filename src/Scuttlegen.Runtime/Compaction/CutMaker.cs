@@ -64,7 +64,7 @@ internal sealed class CutMaker<TState>(
         CutOptions options, long now, ulong written, Func<bool>? areVerdictsShown = null, CancellationToken cancellationToken = default)
     {
         if (Draft() is not { } draft || parts.Own.Outbox.DurableCount < written || areVerdictsShown?.Invoke() == false) return null;
-        var attempt = new CutAttempt(failure => Failure = failure?.Message);
+        var attempt = new CutAttempt(failure => Failure = failure?.Message) { PassedOver = draft.PassedOver };
         context.Jobs.Add(Write(draft, options, now, Finish(attempt, cuts.Current, options, now, cancellationToken), attempt.End));
         return attempt;
     }
@@ -263,6 +263,9 @@ internal sealed class CutAttempt(Action<Exception?> ended)
 
     /// <summary>Whether the log was cut while the snapshot was written. The snapshot does not continue that cut, so begin again.</summary>
     public bool IsOvertaken { get; set; }
+
+    /// <inheritdoc cref="CutDraft{TState}.PassedOver"/>
+    public required HashSet<PeerId> PassedOver { get; init; }
 
     public void End(Exception? failure = null)
     {

@@ -35,8 +35,10 @@ internal sealed partial class StoreDriver<TState>
             ThrowIfUnusable();
             return replica.CutMaker.Copy();
         });
-        return await Task.Run(() => draft.Export(giveUpUnreadable, lost => EventLog.Write(_logger, lost)), cancellationToken)
+        var exported = await Task.Run(() => draft.Export(giveUpUnreadable, lost => EventLog.Write(_logger, lost)), cancellationToken)
             .ConfigureAwait(false);
+        foreach (var author in draft.PassedOver) _logger.UnreadablePassedOver(author);
+        return exported;
     }
 
     /// <summary>Reads the updates that the snapshot covers, as far as the storage holds them.</summary>
@@ -85,6 +87,7 @@ internal sealed partial class StoreDriver<TState>
         while (attempt.IsOvertaken);
 
         if (attempt.Chain is not { } made) return null;
+        foreach (var author in attempt.PassedOver) _logger.UnreadablePassedOver(author);
         var cut = await Access.WhenAsync(new("a snapshot to be stored"), FindSettled, cancellationToken).ConfigureAwait(false);
         foreach (var service in _services) service.CutMade();
         return cut.ToEvent();

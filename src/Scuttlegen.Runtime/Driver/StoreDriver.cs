@@ -180,6 +180,9 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         _notifier.TellImmediateSubscribers();
     }
 
+    /// <summary>Changes the health as an event would, but does not raise the event.</summary>
+    public void UpdateHealth(StoreEvent happened) => Access.Announce(() => _health = _health.After(happened));
+
     /// <summary>Completes when a turn has stored all that the replica holds now. The running turn may have its output already.</summary>
     public Task WhenStoredAsync(CancellationToken cancellationToken)
     {

@@ -110,6 +110,10 @@ internal static partial class StoreLog
     public static partial void LayoutsNotKept(this ILogger logger, string reason);
 
     [LoggerMessage(
+        1132, LogLevel.Warning, "The snapshot passes over unreadable updates of peer {Author}, which had no right to write them.")]
+    public static partial void UnreadablePassedOver(this ILogger logger, PeerId author);
+
+    [LoggerMessage(
         1195,
         LogLevel.Information,
         "The store replays its log with the code that Hot Reload has edited. The analyzers check that code only in the next build.")]

@@ -35,6 +35,7 @@ internal enum StoreCondition
     NoVerdict,
     WriterOverQuota,
     WriterMuted,
+    ArchiveNotTaken,
     MirrorFails,
     RoomFull,
     PlainText,
@@ -61,8 +62,8 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
     /// <summary>Whether the state lacks data that other peers have, so that the first sync is not complete.</summary>
     public bool LacksData { get; init; }
 
-    /// <summary>Whether releases before 0.6.0 did not know the condition. Waits then ignore it below the check level 0.6.</summary>
-    public bool IsFrom06 { get; init; }
+    /// <summary>Below this check level, waits ignore the condition, because earlier releases did not know it.</summary>
+    public int WaitsFromLevel { get; init; }
 
     /// <summary>Whether it is logged as an error, and not as a warning.</summary>
     public bool IsError { get; init; }
@@ -78,7 +79,7 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
         StoreCondition.Fault => new("fault", Unhealthy, Phase: null),
         StoreCondition.BelowMinimumVersion => new("upgrade", Unhealthy, UpgradeRequired) { LacksData = true },
         StoreCondition.UnreadableUpdates => new("upgrade", Degraded, UpgradeRequired) { LacksData = true },
-        StoreCondition.LaterWriter => new("upgrade", Degraded, UpgradeRequired) { LacksData = true, IsFrom06 = true },
+        StoreCondition.LaterWriter => new("upgrade", Degraded, UpgradeRequired) { LacksData = true, WaitsFromLevel = 6 },
         StoreCondition.Halted => new("halt", Unhealthy, Stalled, SyncCause.Halted) { LacksData = true },
         StoreCondition.LockedSnapshot => new("key", Degraded, Stalled, SyncCause.MissingRoomKey) { LacksData = true },
         StoreCondition.UnreadableSnapshot => new("cut", Unhealthy, Stalled, SyncCause.MissingSnapshot) { LacksData = true },
@@ -87,16 +88,17 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
         StoreCondition.LockedUpdates => new("key", Degraded, Stalled, SyncCause.MissingRoomKey) { LacksData = true },
         StoreCondition.ClockBehind => new("clock", Degraded, Stalled, SyncCause.Clock) { LacksData = true },
         StoreCondition.AuthorityPaused => new("authority", Unhealthy, Stalled, SyncCause.ServerPaused),
-        StoreCondition.NoBeginning => new("cut", Degraded, Stalled, SyncCause.MissingSnapshot) { LacksData = true, IsFrom06 = true },
+        StoreCondition.NoBeginning => new("cut", Degraded, Stalled, SyncCause.MissingSnapshot) { LacksData = true, WaitsFromLevel = 6 },
         StoreCondition.ServerStalled => new("server", Degraded, Stalled, SyncCause.ServerFailure),
         StoreCondition.ReadOnly => new("access", Degraded, Stalled, SyncCause.ReadOnly),
-        StoreCondition.Muted => new("clock", Degraded, Stalled, SyncCause.Clock) { IsFrom06 = true },
+        StoreCondition.Muted => new("clock", Degraded, Stalled, SyncCause.Clock) { WaitsFromLevel = 6 },
         StoreCondition.StampsAhead => new("clock", Degraded, Stalled, SyncCause.Clock),
         StoreCondition.Throttled => new("server", Notice, Stalled, SyncCause.Throttled) { IsCounted = false },
         StoreCondition.DecisionFails => new("server", Degraded, Stalled, SyncCause.DecisionFailure),
         StoreCondition.NoVerdict => new("server", Degraded, Stalled, SyncCause.NoVerdict),
-        StoreCondition.WriterOverQuota => new("quota", Degraded, Stalled, SyncCause.Quota) { LacksData = true, IsFrom06 = true },
-        StoreCondition.WriterMuted => new("clock", Degraded, Stalled, SyncCause.Clock) { IsFrom06 = true },
+        StoreCondition.WriterOverQuota => new("quota", Degraded, Stalled, SyncCause.Quota) { LacksData = true, WaitsFromLevel = 6 },
+        StoreCondition.WriterMuted => new("clock", Degraded, Stalled, SyncCause.Clock) { WaitsFromLevel = 6 },
+        StoreCondition.ArchiveNotTaken => new("archive", Degraded, Stalled, SyncCause.Archive) { LacksData = true, WaitsFromLevel = 7 },
         StoreCondition.MirrorFails => new("server", Degraded, UpToDate, SyncCause.MirrorFailure),
         StoreCondition.RoomFull => new("server", Degraded, UpToDate, SyncCause.RoomFull),
         StoreCondition.PlainText => new("key", Degraded, Phase: null) { IsError = true },

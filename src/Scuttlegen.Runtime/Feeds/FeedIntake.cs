@@ -12,6 +12,9 @@ namespace Scuttlegen;
 /// </summary>
 internal sealed partial class FeedIntake
 {
+    // Anybody can make up sources.
+    private const int MostTooNew = 256;
+
     private readonly StoreId _store;
     private readonly FeedSet _feeds;
     private readonly SourceQuotas _quotas;
@@ -21,6 +24,7 @@ internal sealed partial class FeedIntake
     private readonly TimeSpan _retryAfter;
     private readonly PausedFeeds _paused = new();
     private readonly Dictionary<PeerId, string> _blocked = [];
+    private readonly List<Source> _tooNew = [];
 
     // For each feed, the batches at its end that no signature covers yet. They are stored once a signature covers them.
     private readonly Dictionary<Source, List<StoredBatch>> _unsigned = [];
@@ -88,6 +92,10 @@ internal sealed partial class FeedIntake
 
     public bool IsBlocked(PeerId author) => _blocked.ContainsKey(author);
 
+    /// <summary>Whether the application wants no updates of an author: it is blocked, or not among the listed authors.</summary>
+    public bool IsShutOut(PeerId author) =>
+        IsBlocked(author) || !(author == Self.Peer || author == Authority || _quotas.AcceptsAuthor(author));
+
     /// <summary>The changes of feeds, in order, since the last call of <see cref="ClearChanges"/>.</summary>
     public List<FeedChange> Changes { get; } = [];
 
@@ -102,8 +110,9 @@ internal sealed partial class FeedIntake
     public IEnumerable<Source> SourcesToSkip(TimeSpan now) =>
         (_waiting?.Sources ?? []).Concat(_paused.At(now)).Concat(_blocked.Keys.SelectMany(_feeds.SourcesOf));
 
-    /// <summary>Set once this peer has refused a batch that only a later version of Scuttlegen can read.</summary>
-    public UpgradeNeeded? UpgradeNeeded { get; private set; }
+    /// <summary>Finds an author, among the given ones, whose batch only a later version of Scuttlegen can read.</summary>
+    public UpgradeNeeded? FindLaterVersion(Predicate<Source> counts) =>
+        _tooNew.FindIndex(counts) is >= 0 and var index ? DescribeTooNew(_tooNew[index]) : null;
 
     /// <summary>Judges a run of batches that another peer offers. Changes no feed: pass the result to <see cref="Take"/>.</summary>
     /// <param name="source">The author.</param>
@@ -118,11 +127,7 @@ internal sealed partial class FeedIntake
         var judged = _feeds.JudgeRun(source, chainBefore, run, waiting);
         if (judged.Verdict is { Outcome: BatchOutcome.NotYet } notYet)
             NoteRefused(source, notYet == Verdict.TooNew ? RefusalKind.TooNew : RefusalKind.TooFarAhead, run, notYet.Why);
-        if (judged.Verdict == Verdict.TooNew && UpgradeNeeded is null)
-        {
-            UpgradeNeeded = new UpgradeNeeded($"Peer {source:S} has written updates that only a later version of Scuttlegen can read.");
-            _output.Raise(UpgradeNeeded);
-        }
+        if (judged.Verdict == Verdict.TooNew) NoteTooNew(source);
 
         if (source.Peer == Self.Peer)
         {
@@ -220,6 +225,15 @@ internal sealed partial class FeedIntake
         {
             if (_waiting?.Of(feed.Source) is not { Count: > 0 }) WithdrawUnsigned(feed, _feeds.ProvableEnd(feed).Sequence);
         }
+    }
+
+    private static UpgradeNeeded DescribeTooNew(Source source) =>
+        new($"Peer {source:S} has written updates that only a later version of Scuttlegen can read.");
+
+    private void NoteTooNew(Source source)
+    {
+        if (_tooNew.Count == 0) _output.Raise(DescribeTooNew(source));
+        if (_tooNew.Count < MostTooNew && !_tooNew.Contains(source)) _tooNew.Add(source);
     }
 
     private void NoteRefused(Source source, RefusalKind kind, ReadOnlySpan<Batch> run, string why) => Refused?.Invoke(

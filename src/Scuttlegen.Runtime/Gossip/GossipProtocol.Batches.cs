@@ -5,6 +5,9 @@ namespace Scuttlegen.Gossip;
 /// <content>Batches that arrive: in answers to pulls, or live, which means without being asked for.</content>
 internal sealed partial class GossipProtocol
 {
+    /// <summary>Raised with the author and the verdict if this peer does not keep a batch that it was offered.</summary>
+    public event Action<Source, Verdict>? NotTaken;
+
     private IEnumerable<WorkStep> ReceiveLive(BatchSection[] sections, Arrival arrival)
     {
         foreach (var step in BatchSection.ReadBatches(sections)) yield return step;
@@ -122,6 +125,7 @@ internal sealed partial class GossipProtocol
     private void HandleNotTaken(Source source, Verdict verdict, Arrival arrival)
     {
         var ((outcome, why, _), (from, now)) = (verdict, arrival);
+        NotTaken?.Invoke(source, verdict);
         switch (outcome)
         {
             case BatchOutcome.Beyond or BatchOutcome.Waiting or BatchOutcome.Covered:

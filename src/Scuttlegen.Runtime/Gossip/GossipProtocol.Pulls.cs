@@ -126,6 +126,7 @@ internal sealed partial class GossipProtocol
     private IEnumerable<WorkStep> ReceiveReply(ReplyMessage reply, Arrival arrival)
     {
         var (from, now) = arrival;
+        NoteAnswer(from);
         foreach (var step in BatchSection.ReadBatches(reply.Sections)) yield return step;
         var before = _feeds.DigestHash;
         var firstNew = _feeds.TryGet(from, out var feed) ? feed.BatchCount : 0;
@@ -200,8 +201,14 @@ internal sealed partial class GossipProtocol
         else if (!reply.More && _intake.WaitingCount == 0 && !_pullMayBeIncomplete) NoteCaughtUp(from);
     }
 
+    private void NoteAnswer(Source peer)
+    {
+        if (Members.TryGet(peer, out var member)) member!.OwesAnswer = false;
+    }
+
     private void NoteCaughtUp(Source peer)
     {
+        NoteAnswer(peer);
         _context.Output.ReconciledPeers.Add(peer);
         CaughtUp?.Invoke(peer);
     }

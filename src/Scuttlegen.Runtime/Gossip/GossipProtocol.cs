@@ -112,7 +112,7 @@ internal sealed partial class GossipProtocol : Module
         if (_pull is { } pull && now >= pull.SentAt + _window.Timeout)
         {
             _window.NoteMissed(pull.Request, pull.SentAt);
-            if (Members.TryGet(pull.From, out var asked)) asked!.HasNotAnswered = true;
+            if (Members.TryGet(pull.From, out var asked)) asked!.HasNotAnswered = asked.OwesAnswer = true;
             (_pull, Missing) = (null, 0);
             PlanPull(null, now);
         }

@@ -247,6 +247,22 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
         ? StateAfter(count - folded.Count, _later, _laterCheckpoints)
         : StateAfter(count, Log, Checkpoints);
 
+    /// <summary>Computes the state just before each stamp, in one pass. The stamps must ascend, and the store have no authority.</summary>
+    internal IEnumerable<TState> StatesBefore(IEnumerable<Stamp> stamps)
+    {
+        var state = InitialState;
+        int? folded = null;
+        foreach (var stamp in stamps)
+        {
+            var count = CountUpTo(stamp);
+            if (count > 0 && StampOf(in EntryAt(count - 1)) == stamp) count--;
+            if (folded is { } from) FoldRange(from, count, ref state, NewContext());
+            else state = StateAfter(count);
+            folded = count;
+            yield return state;
+        }
+    }
+
     /// <summary>Folds some updates that come after those in the saved state.</summary>
     /// <param name="state">The state after <paramref name="from"/> updates.</param>
     /// <param name="from">The index of the first update to fold.</param>

@@ -16,6 +16,9 @@ internal sealed class Member(Source source)
     /// </summary>
     public bool HasNotAnswered { get; set; }
 
+    /// <summary>Whether a pull from it has timed out, and no answer has come since. A heartbeat does not reset this.</summary>
+    public bool OwesAnswer { get; set; }
+
     /// <summary>
     /// The member's timeout is multiplied by at least this number. In a large room, each peer sends a heartbeat only every n intervals.
     /// This is the highest n that this peer itself has used since it last heard the member, because the member may send just as rarely.

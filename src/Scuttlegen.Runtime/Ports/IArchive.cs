@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using System.Runtime.CompilerServices;
 
 namespace Scuttlegen;
 
@@ -43,6 +44,23 @@ public interface IArchive : IAsyncDisposable
 
     /// <summary>Reads all entries from a position on, in order. Ends with the last entry that was there when the call began.</summary>
     IAsyncEnumerable<ArchiveEntry> ReadAsync(ulong first, CancellationToken cancellationToken = default);
+
+    /// <summary>
+    /// Reads the entries of one feed, in order. The store often stops after the first one, so do not fetch far ahead. The default filters
+    /// the result of <see cref="ReadAsync"/>.
+    /// </summary>
+    /// <param name="feed">The last entry of the feed, as <see cref="LookAsync"/> has returned it. Later entries may be left out.</param>
+    /// <param name="first">The position from which to read.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    async IAsyncEnumerable<ArchiveEntry> ReadFeedAsync(
+        ArchiveEntryInfo feed, ulong first, [EnumeratorCancellation] CancellationToken cancellationToken = default)
+    {
+        await foreach (var entry in ReadAsync(first, cancellationToken).ConfigureAwait(false))
+        {
+            if (entry.Info.Source == feed.Source) yield return entry;
+            if (entry.Info.Position >= feed.Position) yield break;
+        }
+    }
 
     /// <summary>
     /// Adds an entry, which is durable when the call completes. If another peer has added an entry to the same feed meanwhile, adds

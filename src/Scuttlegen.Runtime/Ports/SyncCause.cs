@@ -49,4 +49,7 @@ public enum SyncCause
 
     /// <summary>One of this peer's <see cref="Quotas"/>, such as the limit of sources, keeps out the updates of a writer.</summary>
     Quota = 14,
+
+    /// <summary>This peer cannot take a writer's updates from the archive, for example because an entry is missing or damaged.</summary>
+    Archive = 15,
 }

@@ -205,6 +205,16 @@ internal sealed partial class Replica<TState>
         BatchesWaiting = _intake.WaitingCount,
     });
 
+    /// <summary>Whether a source may write now. With an authority, a predicted role does not count.</summary>
+    public bool MayWrite(Source source) => Table.MayWriteIn(Order is null ? State : ConfirmedState, source.Peer);
+
+    /// <summary>
+    /// Whether new updates of a source could change the state. A device needs only the authority's feeds, because confirmations carry the
+    /// accepted updates.
+    /// </summary>
+    public bool NeedsUpdatesOf(Source source) =>
+        Order is not null && Authority is null && _feeds.TimeKeeper is { } authority ? source.Peer == authority : MayWrite(source);
+
     /// <summary>Says why this build is too old. Only owners and writers can cause that, or anybody could show it on all screens.</summary>
     public UpgradeNeeded? FindNeedOfUpgrade()
     {
@@ -227,8 +237,8 @@ internal sealed partial class Replica<TState>
             // In an encrypted room, a keeper never gets that state.
             MissingBeginning = Completeness.FindGaps().HasFlag(StateGaps.NoBeginning) && !Table.IsKeeper ? new BeginningMissing() : null,
             UnreadableCut = Cuts.Unreadable?.Event,
-            UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.UpgradeNeeded ?? Order?.Shown.Unreadable
-                ?? Authority?.Order.FindHeldBack(),
+            UpgradeNeeded = _minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? _intake.FindLaterVersion(MayWrite)
+                ?? Order?.Shown.Unreadable ?? Authority?.Order.FindHeldBack(),
             AuthorityPause = Authority?.Pause.Reported,
         };
         foreach (var module in Context.Modules) health = module.AddTo(health);

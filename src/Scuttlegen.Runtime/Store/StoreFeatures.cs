@@ -91,7 +91,7 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         Archiver? archiver = null;
         if ((transport as IArchiveTransport)?.OpenArchive(driver.StoreId) is { } archive)
         {
-            archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider);
+            archiver = new Archiver(archive, new ArchivedStore<TState>(driver), driver.Options.TimeProvider, logger);
             sync.Follow(archiver);
             yield return archiver;
         }

@@ -21,7 +21,10 @@ internal sealed class ConditionFinder<TState>
         (_replica, _contact, _pending) = (replica, contact, pending);
         var (feeds, _, _, _, gossip) = replica.Parts;
         var canBeMuted = replica.Table is { OrdersByClock: true, HasAuthority: false };
-        Refused = new RefusedFeeds<TState>(replica.Context, replica.Table, replica.Parts, Matters) { AnnouncesTimeLimit = canBeMuted };
+        Refused = new RefusedFeeds<TState>(replica.Context, replica.Table, replica.Parts, replica.NeedsUpdatesOf)
+        {
+            AnnouncesTimeLimit = canBeMuted,
+        };
         var marks = canBeMuted ? new HeldMarks(feeds, gossip, replica.Self.Peer, contact.Counts) : null;
         _muting = marks is null ? null : new MuteWatch(feeds, marks, source => replica.Table.RoleIn(State, source.Peer) != AccessRole.None);
         Modules = [Refused, marks, _muting];
@@ -78,7 +81,7 @@ internal sealed class ConditionFinder<TState>
             Add(StoreCondition.LockedConfirmations, "Confirmations are encrypted with a room key that this peer lacks.");
         foreach (var (source, key) in _replica.Parts.Timeline.Decoder.Locked.Sources)
         {
-            if (!MayWrite(_replica.Parts.Feeds[source].Source)) continue;
+            if (!_replica.MayWrite(_replica.Parts.Feeds[source].Source)) continue;
             Add(StoreCondition.LockedUpdates, $"Updates are encrypted with the room key {key}, which this peer does not hold.");
             return;
         }
@@ -94,15 +97,30 @@ internal sealed class ConditionFinder<TState>
             Add(condition, $"This peer lacks updates of the writer {over.Source:S}, because {over.Why}.");
         }
 
+        if (Refused.Archiver?.Backlog.FindProblem() is { } untaken)
+            Add(isAuthority ? StoreCondition.ArchiveFails : StoreCondition.ArchiveNotTaken, untaken);
+
         // The authority's state is right without a device's updates, and the device says why they wait.
         if (isAuthority) return;
         if (Refused.Find(RefusalKind.TooNew) is { } newer)
             Add(StoreCondition.LaterWriter, $"This peer lacks updates of the writer {newer.Source:S}, which need a later Scuttlegen.");
-        if (Refused.Find(RefusalKind.TooFarAhead) is not { } ahead) return;
+        if (Refused.Find(RefusalKind.TooFarAhead) is { } ahead) AddTooFarAhead(ahead);
+    }
+
+    private void AddTooFarAhead(LastingRefusal ahead)
+    {
         var lack = $"This peer lacks updates of the writer {ahead.Source:S}, whose times are too far ahead.";
-        if (!_replica.Table.OrdersByClock) Add(StoreCondition.WriterMuted, $"{lack} Compare its build and MaxClockLead with this one's.");
-        else if (IsAloneInRefusing(ahead)) Add(StoreCondition.ClockBehind, $"{lack} Check the date of this device, and of that one.");
-        else Add(StoreCondition.WriterMuted, $"{lack} Correct its date, and call Sync.RestampAsync there.");
+
+        // Only a peer that holds the updates can restamp them, and an archive would offer them for ever.
+        var orElse = Refused.Archiver?.Backlog.Find(ahead.Source) is { } archived
+            ? " If that writer has lost its storage, give these updates up: "
+                + $"delete the archive's entries of the feed {ahead.Source}, from entry {archived.Entry.Position} on."
+            : "";
+        if (!_replica.Table.OrdersByClock)
+            Add(StoreCondition.WriterMuted, $"{lack} Compare its build and MaxClockLead with this one's.{orElse}");
+        else if (IsAloneInRefusing(ahead))
+            Add(StoreCondition.ClockBehind, $"{lack} Check the date of this device, and of that one.{orElse}");
+        else Add(StoreCondition.WriterMuted, $"{lack} Correct its date, and call Sync.RestampAsync there.{orElse}");
     }
 
     private void FindOnServer()
@@ -155,7 +173,7 @@ internal sealed class ConditionFinder<TState>
         foreach (var (source, (time, kind)) in _replica.Parts.Timeline.Decoder.LastUnknown)
         {
             var isInLog = _replica.Parts.Feeds.TryGet(source, out var feed) && time > (feed.Covered?.Time ?? 0) && time <= feed.LastTime;
-            if (isInLog && MayWrite(source)) return kind;
+            if (isInLog && _replica.MayWrite(source)) return kind;
         }
 
         return null;
@@ -174,13 +192,6 @@ internal sealed class ConditionFinder<TState>
     private bool HasTrouble(HostTroubles trouble) => (_replica.Conditions.OfServer?.Troubles & trouble) == trouble;
 
     /// <summary>Whether updates wait in vain, because a host takes none from a reader.</summary>
-    private bool IsReadOnly() => _contact.IsProved && !MayWrite(_replica.Self)
+    private bool IsReadOnly() => _contact.IsProved && !_replica.MayWrite(_replica.Self)
         && _replica.Context.Members.All.Any(static member => member.Asks is not null);
-
-    /// <summary>A device needs only the authority's feeds, because confirmations carry the accepted updates.</summary>
-    private bool Matters(Source source) => _replica is { Order: not null, Authority: null, Parts.Feeds.TimeKeeper: { } authority }
-        ? source.Peer == authority
-        : MayWrite(source);
-
-    private bool MayWrite(Source source) => _replica.Table.MayWriteIn(State, source.Peer);
 }

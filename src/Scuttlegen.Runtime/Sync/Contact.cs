@@ -19,7 +19,11 @@ internal sealed class Contact<TState> : Module
 
     // The members that count, and that were heard since the transport connected.
     private readonly HashSet<Source> _heard = [];
+
+    // The members whose news has expired, because they answer no pull. They are not the other side meanwhile.
+    private readonly HashSet<Source> _silent = [];
     private bool _archiveAnswers, _isArchiveRead;
+    private ArchiveBacklog? _backlog;
 
     // Whether a heartbeat or a pull has shown that this peer has all that another one has.
     private bool _hasCompared;
@@ -57,8 +61,8 @@ internal sealed class Contact<TState> : Module
     /// <summary>Whether this peer has caught up since it last reached the other side.</summary>
     public bool HasCaughtUpOnce { get; private set; }
 
-    /// <summary>Whether an archive answers, and this peer has all that it holds.</summary>
-    public bool IsArchiveRead => _isArchiveRead;
+    /// <summary>Whether an archive answers, and this peer has all of it that it can take.</summary>
+    public bool IsArchiveRead => _isArchiveRead && !IsArchiveDelayed;
 
     public bool IsCatchingUp { get; private set; } = true;
 
@@ -74,6 +78,12 @@ internal sealed class Contact<TState> : Module
     /// <inheritdoc cref="SyncStatus.LastContact"/>
     public DateTimeOffset? LastContact { get; set; }
 
+    // Below the check level 0.7, a wait has to end even if a writer stays faster than this peer's quota.
+    private bool IsArchiveDelayed => _archiveAnswers && _backlog!.IsDelayed(withLater: _replica.Table.RefusesMistakes);
+
+    // Reading a stranger's entries, or refused ones again, leaves the archive read.
+    private bool IsReadingArchive => (_gossip.ReadsElsewhere && !_isArchiveRead) || IsArchiveDelayed;
+
     /// <summary>
     /// Whether a peer is the other side. A peer with this peer's key is not: it may be another tab on this device. The same goes for all
     /// peers that are heard without a connection, because tabs without a signer have different keys.
@@ -82,7 +92,8 @@ internal sealed class Contact<TState> : Module
 
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {
-        if (!Counts(member.Source)) return;
+        if (!member.OwesAnswer || !_gossip.HasNews(heartbeat.DigestHash, now)) _silent.Remove(member.Source);
+        if (!Counts(member.Source) || _silent.Contains(member.Source)) return;
         if (!RequiresArchive) LastContact = _context.Options.TimeProvider.GetUtcNow();
         if (Proof?.IsCutOff(member.Source) == true)
         {
@@ -99,20 +110,22 @@ internal sealed class Contact<TState> : Module
     public override void PeerLeft(Member member, TimeSpan now)
     {
         _heard.Remove(member.Source);
+        _silent.Remove(member.Source);
         if (_news?.From == member.Source) (_news, _hasCompared) = (null, false);
     }
 
     /// <summary>Updates that a new key decrypts have yet to be applied.</summary>
     public override void KeysAdded() => IsCatchingUp = true;
 
-    public void NoteArchive(bool answers, bool isRead)
+    public void NoteArchive(bool answers, bool isRead, ArchiveBacklog backlog)
     {
+        _backlog = backlog;
         (_archiveAnswers, _isArchiveRead) = (answers, isRead);
         if (answers) LastContact = _context.Options.TimeProvider.GetUtcNow();
     }
 
     /// <summary>Whether a pull has brought all that a peer had, and was not among the first <paramref name="started"/> pulls.</summary>
-    public bool HasPulledAfter(long started) => _lastPull > started || (_heard.Count == 0 && _isArchiveRead);
+    public bool HasPulledAfter(long started) => _lastPull > started || (IsArchiveRead && _news is null && _heard.All(OwesAnswer));
 
     /// <summary>Plans a pull from the authority or the member heard last, unless such a pull may still be under way.</summary>
     public bool TryPlanPull()
@@ -137,6 +150,7 @@ internal sealed class Contact<TState> : Module
     {
         var now = _context.Now;
         if (_news is { } news && !_gossip.HasNews(news.Digest, now)) NoteCompared(news.From);
+        ExpireNews(now);
         if (!_context.IsConnected)
         {
             _heard.Clear();
@@ -145,7 +159,7 @@ internal sealed class Contact<TState> : Module
 
         var changes = _replica.HistoryChanges;
         _replay = _replica.Rewriting is null ? null : _replay?.Changes == changes ? _replay : (changes, now);
-        var isFetching = _gossip.Missing > 0 || _gossip.ReadsElsewhere || _replica.Snapshots.IsConverging || _replica.Cuts.IsConverging;
+        var isFetching = _gossip.Missing > 0 || IsReadingArchive || _replica.Snapshots.IsConverging || _replica.Cuts.IsConverging;
         if (isFetching) _hasCompared = false;
         var hasAll = (_hasCompared && !NeedsAnswer && !RequiresArchive) || _isArchiveRead;
         var hasCaughtUp = !isFetching && hasAll && _news is null && IsApplied;
@@ -155,6 +169,19 @@ internal sealed class Contact<TState> : Module
         HasCaughtUpOnce = IsReached && (HasCaughtUpOnce || !IsCatchingUp);
         return hasCaughtUp;
     }
+
+    /// <summary>Stops waiting for a peer that announces updates and does not answer. No other peer may be there to end the wait.</summary>
+    private void ExpireNews(TimeSpan now)
+    {
+        if (_news is not { } news || now - news.Since <= _context.Options.Gossip.PeerTimeout || !OwesAnswer(news.From)) return;
+        _heard.Remove(news.From);
+        _silent.Add(news.From);
+        _news = null;
+    }
+
+    /// <summary>Whether a member has let a pull time out. Hosts and the authority are awaited however slow they are.</summary>
+    private bool OwesAnswer(Source peer) => _context.Members.TryGet(peer, out var member)
+        && member is { OwesAnswer: true, Asks: null } && Proof?.IsAuthorityItself(peer) != true;
 
     private void NoteCaughtUp(Source peer)
     {

@@ -207,7 +207,7 @@ internal sealed class SyncTracker<TState> : Module
     {
         _archiver = archiver;
         _finder.Refused.Archiver = archiver;
-        Contact.NoteArchive(archiver.Answers, archiver.IsRead);
+        Contact.NoteArchive(archiver.Answers, archiver.IsRead, archiver.Backlog);
         if (archiver.Answers) _marks?.NoteArchive(archiver.EndOf);
         Update();
     }
@@ -319,7 +319,7 @@ internal sealed class SyncTracker<TState> : Module
 
     private bool LacksData() => _replica.AddTo(new StoreHealth()).ListConditions().Exists(each => each.Rule.LacksData && HoldsWaits(each));
 
-    private bool HoldsWaits(StoreProblem problem) => !problem.Rule.IsFrom06 || _replica.Table.RefusesLosses;
+    private bool HoldsWaits(StoreProblem problem) => _replica.Table.CheckLevel >= problem.Rule.WaitsFromLevel;
 
     /// <summary>Logs the conditions, and notes whether this peer is in sync: up to date, while its pending updates advance.</summary>
     private void Sample()
@@ -331,6 +331,9 @@ internal sealed class SyncTracker<TState> : Module
         var conditions = health.ListConditions();
         conditions.RemoveAll(each =>
             each.Condition == StoreCondition.WriterMuted || (each.Condition == StoreCondition.ClockBehind && _replica.Members.Count < 2));
+
+        // The time since the last sync can make a store unhealthy, so a new cause needs its check level.
+        conditions.RemoveAll(each => each.Condition == StoreCondition.ArchiveNotTaken && !HoldsWaits(each));
         var advances = _marks is null || _marks.Changes != _sampled.Marks || _pending.Count == 0;
         _ages.Note(Contact.LastContact, advances && ChoosePhase(conditions, health, isOpen: true).Phase == SyncPhase.UpToDate);
         _sampled = (_replica.Context.Now, _marks?.Changes ?? 0);

@@ -43,6 +43,9 @@ internal static class PeerSession
         StoreOptions Configure(StoreOptions options)
         {
             options = connection.Configure(keys.Configure(settings.Configure(options))).UseSqlite(path);
+
+            // The copy has to show all that the peer holds, also updates with a future date.
+            options = options with { MaxClockLead = settings.MaxClockLead ?? ulong.MaxValue };
             return settings.Unsigned ? options.AllowUnsigned() : options.UseEd25519(key);
         }
     }

@@ -15,7 +15,7 @@ internal sealed class RoomListener : ITransportReceiver
 
     private readonly ConcurrentDictionary<Source, HeartbeatMessage> _heard = new();
     private volatile bool _isConnected;
-    private volatile string? _failure;
+    private volatile string? _failure, _lastAttempt;
 
     // In a large room, a peer pauses for up to 1.5 times the intervals that its heartbeats name.
     private double DefaultSeconds => 1.5 * (1 + Math.Min(MostIntervals, _heard.Values.Max(static heartbeat => heartbeat.Intervals) ?? 1));
@@ -33,7 +33,7 @@ internal sealed class RoomListener : ITransportReceiver
         var link = await transport.JoinAsync(settings.RequireStoreId(), self, room, cancellationToken).ConfigureAwait(false);
         await using var __ = link.ConfigureAwait(false);
         await WaitAsync(seconds => room._isConnected || seconds > settings.NatsTimeout).ConfigureAwait(false);
-        if (!room._isConnected) throw new IOException($"NATS at {NatsPeer.Describe(options)} does not answer.");
+        if (!room._isConnected) throw new IOException(room._lastAttempt ?? $"NATS at {NatsPeer.Describe(options)} does not answer.");
         await WaitAsync(seconds => seconds > (settings.NatsWait ?? room.DefaultSeconds)
             || (Source.TryParse(wanted, null, out var source) && room._heard.ContainsKey(source))).ConfigureAwait(false);
         return
@@ -66,9 +66,16 @@ internal sealed class RoomListener : ITransportReceiver
 
     public void OnConnected() => _isConnected = true;
 
-    // The transport promises further attempts, but the command ends.
-    public void OnDisconnected(string reason) => _failure = reason.Split(" It is tried again")[0]
-        .Replace("it is tried again and again", "see 'scuttlegen permissions --tool'", StringComparison.Ordinal);
+    public void OnDisconnected(string reason)
+    {
+        // The transport promises further attempts, but the command has ended when it prints this.
+        _lastAttempt = reason.Split(" It is tried again")[0]
+            .Replace("it is tried again and again", "see 'scuttlegen permissions --tool'", StringComparison.Ordinal);
+
+        // Another attempt may reach a slow or starting server. But it mends neither a refusal nor the loss of heartbeats.
+        var isRefused = reason.Contains(" refuses ", StringComparison.Ordinal) || reason.Contains(" certificate", StringComparison.Ordinal);
+        if (isRefused || _isConnected) _failure = _lastAttempt;
+    }
 
     public void OnFramesLost(string reason) => _failure = reason;
 }

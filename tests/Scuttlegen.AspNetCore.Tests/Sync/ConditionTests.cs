@@ -23,7 +23,7 @@ public sealed class ConditionTests : SyncTest
         [StoreCondition.NoOwner] = ("status", "The state is complete, and equal on all peers."),
         [StoreCondition.Misreading] = ("status", "No update is missing. Only another build can mend it."),
         [StoreCondition.DeviceOverQuota] = ("status", "The authority's state is right. The device shows that it gets no verdict."),
-        [StoreCondition.UpgradeAdvised] = ("status", "A stranger can cause it. The updates of a writer give a condition of their own."),
+        [StoreCondition.UpgradeAdvised] = ("status", "The updates that this peer lacks give a condition of their own."),
         [StoreCondition.Diverged] = ("status", "Any peer can claim another state, and the report stays until a restart."),
         [StoreCondition.DirectFramesRefused] = ("status", "Broadcasts or an archive may still bring all updates."),
         [StoreCondition.ArchiveFails] = ("status", "Other peers may answer. Without them, or with SyncRequiresArchive, none is reached."),

@@ -32,9 +32,26 @@ internal sealed class MemoryArchive : IArchive
     /// <summary>Whether looks and appends fail, for all peers.</summary>
     public bool IsDown { get => _shared.IsDown; set => _shared.IsDown = value; }
 
+    /// <summary>Why the archive is down.</summary>
+    public string Outage { get => _shared.Outage; set => _shared.Outage = value; }
+
+    public bool MayHaveGaps { get => _shared.MayHaveGaps; set => _shared.MayHaveGaps = value; }
+
+    /// <summary>The size of the entries that one peer has read.</summary>
+    public int BytesRead { get; private set; }
+
     private IEnumerable<ArchiveEntryInfo> Infos => Entries.Select(static entry => entry.Info);
 
     public MemoryArchive Share() => new() { _shared = _shared };
+
+    /// <summary>Flips a bit in one byte of an entry.</summary>
+    public void Damage(ulong position, Index at)
+    {
+        var entry = Entries.Single(entry => entry.Info.Position == position);
+        var frame = entry.Frame.ToArray();
+        frame[at] ^= 1;
+        lock (_shared) _shared.Entries = Entries.Replace(entry, entry with { Frame = frame });
+    }
 
     public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken)
     {
@@ -43,7 +60,7 @@ internal sealed class MemoryArchive : IArchive
         lock (_shared)
         {
             var ends = Infos.Reverse().DistinctBy(static entry => entry.Source);
-            return new(new ArchiveContent(_shared.Position, [.. ends]) { Cut = _shared.Cut });
+            return new(new ArchiveContent(_shared.Position, [.. ends]) { Cut = _shared.Cut, MayHaveGaps = MayHaveGaps });
         }
     }
 
@@ -53,7 +70,7 @@ internal sealed class MemoryArchive : IArchive
     public IAsyncEnumerable<ArchiveEntry> ReadAsync(ulong first, CancellationToken cancellationToken)
     {
         lock (_shared) _shared.Reads++;
-        return Entries.Where(entry => entry.Info.Position >= first).ToAsyncEnumerable();
+        return Entries.Where(entry => entry.Info.Position >= first).Select(CountBytes).ToAsyncEnumerable();
     }
 
     public ValueTask<ulong> AppendAsync(ArchiveEntry entry, CancellationToken cancellationToken)
@@ -91,14 +108,24 @@ internal sealed class MemoryArchive : IArchive
 
     public ValueTask DisposeAsync() => default;
 
+    private ArchiveEntry CountBytes(ArchiveEntry entry)
+    {
+        BytesRead += entry.Frame.Length;
+        return entry;
+    }
+
     private void ThrowIfDown()
     {
-        if (IsDown) throw new ArchiveException(ArchiveProblem.Unreachable, "The uplink is cut.");
+        if (IsDown) throw new ArchiveException(ArchiveProblem.Unreachable, Outage);
     }
 
     private sealed class Content
     {
         public bool IsDown { get; set; }
+
+        public string Outage { get; set; } = "The uplink is cut.";
+
+        public bool MayHaveGaps { get; set; }
 
         public ImmutableList<ArchiveEntry> Entries { get; set; } = [];
 

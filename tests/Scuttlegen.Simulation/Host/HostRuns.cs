@@ -14,12 +14,12 @@ internal static class HostRuns
     private static readonly TimeSpan Longest = TimeSpan.FromHours(2);
 
     /// <returns>The exit code.</returns>
-    public static int Run(IReadOnlyList<int> seeds, bool traces, bool decides)
+    public static int Run(IReadOnlyList<int> seeds, bool traces, string mode)
     {
         var seen = new SortedDictionary<string, long>(StringComparer.Ordinal);
         foreach (var seed in seeds)
         {
-            if (Run(seed, decides, traces ? Console.WriteLine : null, out var world) is { } failure)
+            if (Run(seed, mode, traces ? Console.WriteLine : null, out var world) is { } failure)
             {
                 Console.WriteLine(failure);
                 return 1;
@@ -35,19 +35,19 @@ internal static class HostRuns
 
     /// <summary>Runs one seed.</summary>
     /// <returns>The failure; <see langword="null"/> if the seed passed.</returns>
-    public static string? Run(int seed, bool decides, Action<string>? trace, out World world)
+    public static string? Run(int seed, string mode, Action<string>? trace, out World world)
     {
         if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
             throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
         var created = world = new World(seed, trace);
         try
         {
-            Task.Run(() => RunAsync(created, seed, decides)).GetAwaiter().GetResult();
+            Task.Run(() => RunAsync(created, seed, mode)).GetAwaiter().GetResult();
             return null;
         }
         catch (Exception failure)
         {
-            return Describe(seed, decides, $"{failure}");
+            return Describe(seed, mode, $"{failure}");
         }
         finally
         {
@@ -66,15 +66,16 @@ internal static class HostRuns
         listener.Start();
     }
 
-    private static string Describe(int seed, bool decides, string failure) =>
+    private static string Describe(int seed, string mode, string failure) =>
         $"Seed {seed} failed: {failure}\nTo replay it: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
-        + $"{(decides ? "--decisions" : "--host")} --first {seed} --seeds 1 --trace";
+        + $"{mode} --first {seed} --seeds 1 --trace";
 
-    private static async Task RunAsync(World world, int seed, bool decides)
+    private static async Task RunAsync(World world, int seed, string mode)
     {
         MissedWaits.Watch();
-        using var scenario = decides ? null : new HostScenario(world, seed);
-        var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world, seed);
+        using var scenario = mode == "--host" ? new HostScenario(world, seed) : null;
+        var running = scenario?.RunAsync()
+            ?? (mode == "--archive" ? ArchiveScenario.RunAsync(world) : Decisions.DecisionScenario.RunAsync(world, seed));
         while (true)
         {
             var hadWork = ThreadPool.PendingWorkItemCount > 0;
@@ -84,7 +85,7 @@ internal static class HostRuns
                 if (work < MostWorkAtOneTime) continue;
 
                 // Nothing can stop such work, and it would keep the time of all later seeds from passing.
-                Console.WriteLine(Describe(seed, decides, $"At {world.Now}, work goes on for ever. No further seed can run here."));
+                Console.WriteLine(Describe(seed, mode, $"At {world.Now}, work goes on for ever. No further seed can run here."));
                 Environment.Exit(1);
             }
 

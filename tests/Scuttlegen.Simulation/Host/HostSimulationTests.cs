@@ -11,6 +11,18 @@ public sealed class HostSimulationTests
         Assert.Equal(2, report.Split('\n').Count(static line => line.Contains(" 0 of 1 failed", StringComparison.Ordinal)));
     }
 
+    [Fact]
+    public async Task The_status_beside_an_archive_is_true_and_strangers_cost_little()
+    {
+        var report = await RunAsync("--archive", "--seeds", "20");
+        string[] faults =
+        [
+            "a deleted entry", "a damaged entry", "a restamp", "a future date on a lost disk", "an unsigned program", "a stranger's date",
+            "a stranger's gap", "a stranger's damage", "a silent stranger", "a peer that is CatchingUp",
+        ];
+        Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
+    }
+
     [Fact, Slow]
     public async Task Effects_tables_and_health_are_right_under_random_faults()
     {

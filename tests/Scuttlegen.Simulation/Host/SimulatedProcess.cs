@@ -25,6 +25,9 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
     /// <summary>Whether its timers are held back, as if it had got SIGSTOP.</summary>
     public bool IsFrozen { get; set; }
 
+    /// <summary>How wrong its date is.</summary>
+    public int DaysAhead { get; set; }
+
     /// <summary>Called before and after each write. It may kill or freeze the process.</summary>
     public Action? Working { get; set; }
 
@@ -51,7 +54,7 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
         Random = new Random(world.Random.Next()),
     };
 
-    public override DateTimeOffset GetUtcNow() => Epoch + world.Now + TimeSpan.FromDays(world.SkippedDays);
+    public override DateTimeOffset GetUtcNow() => Epoch + world.Now + TimeSpan.FromDays(world.SkippedDays + DaysAhead);
 
     public override long GetTimestamp() => world.Now.Ticks;
 

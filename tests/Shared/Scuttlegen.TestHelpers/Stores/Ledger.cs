@@ -83,6 +83,13 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
 
     public override bool OrdersByClock => IsOrderedByClock;
 
+    /// <summary>The authors that the status regards as having no role. Their updates are applied all the same.</summary>
+    public HashSet<PeerId> Strangers { get; init; } = [];
+
+    public override bool MayWriteIn(Ledger state, PeerId peer) => !Strangers.Contains(peer);
+
+    public override AccessRole RoleIn(Ledger state, PeerId peer) => Strangers.Contains(peer) ? AccessRole.None : AccessRole.Writer;
+
     public int Level { get; init; }
 
     public override int CheckLevel => Level;

@@ -1,0 +1,145 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Sync;
+
+namespace Scuttlegen.Tests;
+
+/// <summary>A lone peer, and entries of the archive that it takes late or never.</summary>
+public sealed class UntakenEntryTests : IAsyncDisposable
+{
+    private const int Written = 12;
+
+    private readonly MemoryArchive _archive = new();
+    private readonly LogRecorder _log = new();
+    private readonly RunningClock _clock = new() { Speed = 20 };
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync()
+    {
+        _log.Dispose();
+        return _archive.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData(true, 6)]
+    [InlineData(true, 7)]
+    [InlineData(false, 6)]
+    [InlineData(false, 7)]
+    public async Task A_lost_entry_stalls_a_peer_and_holds_its_waits_from_level_7(bool isDeleted, int level)
+    {
+        await WriteAsync();
+        if (isDeleted) await _archive.RemoveAsync([4], Cancel);
+        else _archive.Damage(4, ^10);
+        await using var reader = await OpenAsync(table: new LedgerTable { Level = level });
+
+        var obstacle = await reader.Sync.TryCatchUpAsync(Cancel);
+
+        Assert.Equal((SyncPhase.Stalled, SyncCause.Archive), (obstacle?.Phase, obstacle?.Cause));
+        Assert.Contains(isDeleted ? "The archive lacks" : "entry 4 of the archive", Assert.Single(reader.Health.Problems).Message);
+        Assert.Equal((level < 7, level < 7), (obstacle!.HasSynced, obstacle.EndsWaits));
+        _clock.Jump(TimeSpan.FromDays(1));
+        await reader.DispatchAsync(new Added(1), Cancel);
+        await reader.FlushAsync(Cancel);
+        await Eventually.Holds(() => reader.Sync.TimeSinceSync < TimeSpan.FromDays(1) == level < 7);
+    }
+
+    [Fact]
+    public async Task A_wait_lasts_until_a_quota_has_let_all_updates_in()
+    {
+        await WriteAsync();
+        await using var reader = await OpenAsync(
+            static o => o with { Quotas = new Quotas { UpdatesPerSecond = 2, Burst = TimeSpan.FromSeconds(1) } });
+        Assert.Null(await reader.Sync.TryCatchUpAsync(Cancel));
+        Assert.Equal(Written, reader.History.Count);
+    }
+
+    [Fact]
+    public async Task An_admission_that_refuses_ends_a_wait_and_is_asked_again()
+    {
+        await WriteAsync();
+        var agrees = false;
+        await using var reader = await OpenAsync(table: new LedgerTable { Admitting = (_, _, _) => new(Volatile.Read(ref agrees)) });
+        await reader.Sync.WhenUpToDateAsync(Cancel);
+        Assert.Contains("[Admission]", reader.Sync.Status.Detail);
+        Volatile.Write(ref agrees, true);
+        await Eventually.Holds(() => reader.History.Count == Written && reader.Health.Problems.IsEmpty);
+    }
+
+    [Fact]
+    public async Task A_damaged_description_does_not_hide_the_earlier_entries()
+    {
+        var author = await WriteAsync();
+        await _archive.AppendAsync(new ArchiveEntry(new ArchiveEntryInfo(author, 0, 0, 0, Written), new byte[1]), Cancel);
+        await using var reader = await OpenAsync();
+        await reader.Sync.WhenUpToDateAsync(Cancel);
+        Assert.Equal(Written, reader.History.Count);
+    }
+
+    [Fact]
+    public async Task A_blocked_author_is_read_only_once_it_is_unblocked()
+    {
+        var author = await WriteAsync();
+        await using var reader = await OpenAsync(o => o with { Blocked = [author.Peer] });
+        Assert.Null(await reader.Sync.TryCatchUpAsync(Cancel));
+        Assert.Equal(0, _archive.Reads);
+        reader.Unblock(author.Peer);
+        _clock.Jump(TimeSpan.FromMinutes(1));
+        await Eventually.Holds(() => reader.History.Count == Written);
+    }
+
+    [Fact]
+    public async Task A_restart_names_an_unsigned_entry_and_reads_no_other()
+    {
+        await using (var test = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(new MemoryArchiveTransport(_archive))))
+            await test.DispatchAsync(new Added(1), Cancel);
+        var key = PeerId.NewRandom();
+        var disk = new InMemoryFeedStorage(key);
+        await WriteAsync(Configure);
+        _log.Entries.Clear();
+
+        var transport = new MemoryArchiveTransport(_archive);
+        await using var peer = await LedgerStore.OpenAsync(o => Configure(o).UseTransport(transport) with { LoggerFactory = _log });
+
+        Assert.Null(await peer.Sync.TryCatchUpAsync(Cancel));
+        Assert.InRange(transport.Archive.BytesRead, 1, 2 * _archive.Entries[0].Frame.Length);
+        Assert.Equal(1, _log.Count(LogLevel.Warning, "does not take entry 1 of the archive"));
+
+        StoreOptions Configure(StoreOptions o) => o with { SignerFactory = _ => new TestSigner(key), StorageFactory = _ => disk };
+    }
+
+    [Fact]
+    public async Task The_health_has_the_latest_cause_of_an_outage()
+    {
+        _archive.IsDown = true;
+        await using var box = await OpenAsync();
+        await Eventually.Holds(() => box.Health.ArchiveFailure is not null);
+        _archive.Outage = "The hub is down.";
+        await Eventually.Holds(() => _log.Count(LogLevel.Warning, "another reason: The hub is down.") == 1);
+        Assert.Equal("The hub is down.", box.Health.ArchiveFailure?.Reason);
+    }
+
+    private async Task<Source> WriteAsync(Func<StoreOptions, StoreOptions>? configure = null)
+    {
+        await using var author = await OpenAsync(configure);
+        for (var i = 0; i < Written; i++)
+        {
+            author.Dispatch(new Added(1));
+            await author.FlushAsync(Cancel);
+        }
+
+        return author.Source;
+    }
+
+    private ValueTask<LedgerStore> OpenAsync(Func<StoreOptions, StoreOptions>? configure = null, LedgerTable? table = null)
+    {
+        var key = PeerId.NewRandom();
+        return LedgerStore.OpenAsync(Configure, table);
+
+        StoreOptions Configure(StoreOptions options)
+        {
+            options = options.UseSigner(_ => new TestSigner(key)).UseTransport(new MemoryArchiveTransport(_archive));
+            options = options with { TimeProvider = _clock, LoggerFactory = _log, CloseTimeout = TimeSpan.FromMinutes(10) };
+            return configure?.Invoke(options) ?? options;
+        }
+    }
+}
