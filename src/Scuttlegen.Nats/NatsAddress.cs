@@ -23,10 +23,42 @@ internal static class NatsAddress
     {
         var at = text.LastIndexOf('@');
         if (at < 0) return text;
-        var scheme = text.IndexOf("://", StringComparison.Ordinal);
-        return scheme >= 0 && scheme < at ? string.Concat(text.AsSpan(0, scheme + 3), text.AsSpan(at + 1)) : text[(at + 1)..];
+        return string.Concat(text.AsSpan(0, SchemeLength(text)), text.AsSpan(at + 1));
     }
 
     /// <summary>All addresses of a comma-separated list, to be shown.</summary>
-    public static string Describe(string url) => string.Join(", ", url.Split(',').Select(Redact));
+    public static string Describe(string url) => FindInvalid(url) is null ? string.Join(", ", url.Split(',').Select(Redact)) : Redact(url);
+
+    /// <summary>Returns the first invalid address of a comma-separated list. It may be a part of a password.</summary>
+    public static string? FindInvalid(string url)
+    {
+        var parts = url.Split(',');
+        for (var i = 0; i < parts.Length; i++)
+        {
+            if (!TryParse(parts[i], out var address) || HasHostInPath(address)) return parts[i];
+
+            // nats://box:12,ab@hub would name the servers box and hub.
+            var mayContinuePassword = i > 0 && SchemeLength(parts[i]) == 0 && HasToken(parts[i]);
+            if (mayContinuePassword && !HasToken(parts[i - 1])) return parts[i];
+        }
+
+        return null;
+    }
+
+    // nats://box:12/ab@hub would name the server box. The path of a WebSocket may contain @, unless a host and a port follow.
+    private static bool HasHostInPath(Uri address)
+    {
+        var rest = address.PathAndQuery + address.Fragment;
+        var at = rest.LastIndexOf('@');
+        if (at < 0) return false;
+        return address.Scheme is "nats" or "tls" || rest.AsSpan(at).Contains(':');
+    }
+
+    private static bool HasToken(string text) => Parse(text).UserInfo is { Length: > 0 } user && !user.AsSpan().Contains(':');
+
+    private static int SchemeLength(string text)
+    {
+        var end = text.IndexOf("://", StringComparison.Ordinal);
+        return end >= 0 && text[..end].All(char.IsAsciiLetter) ? end + "://".Length : 0;
+    }
 }

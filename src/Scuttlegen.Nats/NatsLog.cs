@@ -70,4 +70,7 @@ internal static partial class NatsLog
 
     [LoggerMessage(3020, LogLevel.Debug, "The bridge at {Subject} could not send a reply")]
     public static partial void ReplyLost(this ILogger logger, Exception exception, string subject);
+
+    [LoggerMessage(3021, LogLevel.Warning, "The command {Subject} may lose data. {Problem} ScuttlegenCheckLevel 0.7 refuses this.")]
+    public static partial void CommandMayLoseData(this ILogger logger, string subject, string problem);
 }

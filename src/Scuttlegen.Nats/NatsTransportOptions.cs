@@ -147,10 +147,11 @@ public sealed record NatsTransportOptions
         const string takes = "takes one or more addresses of NATS servers, separated by commas, such as nats://127.0.0.1:4222 "
             + "(schemes: nats, tls, ws, wss)";
         Check(!string.IsNullOrWhiteSpace(url), nameof(Url), takes, "empty");
-        foreach (var address in url!.Split(','))
-        {
-            Check(NatsAddress.TryParse(address, out _), nameof(Url), takes, $"\"{NatsAddress.Redact(address)}\"");
-        }
+        if (NatsAddress.FindInvalid(url!) is not { } invalid) return;
+        const string advice = "without its credentials. Percent-encode the user, password or token: a comma is %2C, / is %2F, "
+            + "? is %3F, # is %23, and @ is %40. In a list, begin each address with its scheme";
+        var shown = url!.Contains('@', StringComparison.Ordinal) ? $"\"{NatsAddress.Redact(url)}\", {advice}" : $"\"{invalid}\"";
+        Check(valid: false, nameof(Url), takes, shown);
     }
 
     private static void CheckSubjectPrefix(string? prefix)

@@ -50,7 +50,6 @@ internal readonly record struct NatsAccess(string? NKey, string? Credentials, st
         }
         catch (ArgumentException wrong) when (wrong.ParamName == nameof(options.Url) && servers.Contains('@', StringComparison.Ordinal))
         {
-            // The library would quote the part of a password that precedes a comma.
             throw new UsageException("The NATS address is not valid. Percent-encode special characters in its user and password.");
         }
     }

@@ -59,6 +59,27 @@ public sealed class OptionsTests
     public void Null_after_the_address_means_no_further_options() =>
         Assert.NotNull(new StoreOptions().UseNats("nats://127.0.0.1:4222", null).TransportFactory);
 
+    [Theory]
+    [InlineData("Wombat,pie")]
+    [InlineData("Wombat/pie")]
+    [InlineData("Wombat://pie")]
+    [InlineData("pie@Wombat,pie")]
+    [InlineData("987,Wombat,pie")]
+    [InlineData("987/Wombat")]
+    [InlineData("987?Wombat")]
+    [InlineData("#Wombat")]
+    public void A_raw_password_gets_advice_and_is_not_shown(string password)
+    {
+        foreach (var scheme in (string[])["nats://", "ws://", ""])
+        {
+            var url = $"{scheme}box:{password}@127.0.0.1:23001";
+            var refused = Assert.Throws<ArgumentException>(() => new StoreOptions().UseNats(url));
+            Assert.Contains("Percent-encode", refused.Message, StringComparison.Ordinal);
+            Assert.DoesNotMatch("Wombat|pie|987", $"{refused.Message} {new NatsTransportOptions { Url = url }}");
+            Assert.NotNull(new StoreOptions().UseNats($"{scheme}box:{Uri.EscapeDataString(password)}@127.0.0.1:23001").TransportFactory);
+        }
+    }
+
     [Fact]
     public void Secrets_of_an_invalid_address_are_not_repeated()
     {
@@ -108,6 +129,9 @@ public sealed class OptionsTests
     [InlineData("host:4222,tls://other:4223")]
     [InlineData("ws://127.0.0.1:8080/path")]
     [InlineData("nats://[::1]:4222")]
+    [InlineData("nats://token@one,token@two")]
+    [InlineData("nats://one:4222,user:pass@two,nats://token@three")]
+    [InlineData("wss://host:443/@team")]
     public void Addresses_of_every_form_are_taken(string url) => Assert.NotNull(new StoreOptions().UseNats(url).TransportFactory);
 
     [Fact]

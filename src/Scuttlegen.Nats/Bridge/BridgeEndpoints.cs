@@ -1,5 +1,3 @@
-using System.Text;
-using System.Text.Json;
 using Scuttlegen.Monitoring;
 using Scuttlegen.Runtime;
 
@@ -53,45 +51,4 @@ internal sealed class ValueEndpoint<TState>(BridgedStore<TState> store, BridgeSu
         json.WritePropertyName("value");
         json.WriteRawValue(value, skipInputValidation: true);
     });
-}
-
-/// <summary>Dispatches one kind of command.</summary>
-internal sealed class CommandEndpoint<TState>(
-    BridgedStore<TState> store, BridgeSubjects subjects, string name, Func<byte[], Func<TState, IGossipAction>> parse)
-    : Endpoint($"do-{name}", subjects.Do + name)
-{
-    private readonly byte[] _name = Encoding.ASCII.GetBytes($"{name} ");
-
-    public override async ValueTask<BridgeReply> AnswerAsync(string? id, byte[] body)
-    {
-        if (string.IsNullOrEmpty(id))
-            return BridgeReply.Of(BridgeError.Malformed, $"Give the command one header {BridgeRequest.IdHeader}, such as a new UUID.");
-        try
-        {
-            // A repeated command is not parsed again: after an upgrade, that could report an error for a stored command.
-            byte[] request = [.. _name, .. body];
-            var (isRepeated, isConflict, refusal) =
-                await store.DispatchOnceAsync(id, request, state => parse(body)(state)).ConfigureAwait(false);
-            if (refusal is not null) return BridgeReply.Of(BridgeError.Refused, refusal.Message, refusal);
-            if (isConflict) return BridgeReply.Of(BridgeError.Conflict, "Another request has used this id. Give each command its own.");
-            return BridgeReply.Of(json =>
-            {
-                json.WriteString("peer", store.Peer.ToString());
-                json.WriteBoolean("durable", store.IsDurable);
-                json.WriteBoolean("repeated", isRepeated);
-            });
-        }
-        catch (JsonException malformed)
-        {
-            return BridgeReply.Of(BridgeError.Malformed, malformed.Message);
-        }
-        catch (StoreBusyException busy)
-        {
-            return BridgeReply.Of(BridgeError.Unavailable, busy.Message);
-        }
-        catch (Exception stopped) when (stopped is StoreFaultedException or HistoryHaltedException or ObjectDisposedException)
-        {
-            return BridgeReply.Of(BridgeError.Unavailable, "The store has stopped. Repeat the command later, with the same id.");
-        }
-    }
 }

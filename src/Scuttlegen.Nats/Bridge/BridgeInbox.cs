@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Concurrent;
 using System.Numerics;
 using System.Text;
 using System.Threading.Channels;
@@ -30,13 +31,23 @@ internal sealed class BridgeInbox(BridgeSubjects subjects, int maxRequestBytes, 
 
     private readonly Channel<BridgeRequest> _requests = Channel.CreateUnbounded<BridgeRequest>();
     private readonly TaskCompletionSource _drained = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ConcurrentDictionary<string, Subscription> _subscriptions = [];
+    private readonly ConcurrentDictionary<string, bool> _loggedReasons = [];
     private long _bytes, _dropped;
     private volatile bool _isClosed;
 
     public IAsyncEnumerable<BridgeRequest> Requests => _requests.Reader.ReadAllAsync();
 
-    public NatsSubBase Subscribe(INatsConnection connection, string subject) =>
-        new Subscription(connection, subject, subject.StartsWith('$') ? null : QueueGroup, this);
+    public NatsSubBase Subscribe(INatsConnection connection, string subject)
+    {
+        var subscription = new Subscription(connection, subject, subject.StartsWith('$') ? null : QueueGroup, this);
+        _subscriptions[subject] = subscription;
+        return subscription;
+    }
+
+    /// <summary>Unsubscribes, and completes when the requests that were on their way have arrived.</summary>
+    public Task DrainAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(_subscriptions.Values.Select(subscription => subscription.DrainAsync(cancellationToken).AsTask()));
 
     /// <summary>Call it once for each request, when that is answered.</summary>
     public void Release(BridgeRequest request) => Release(request.Size);
@@ -59,7 +70,9 @@ internal sealed class BridgeInbox(BridgeSubjects subjects, int maxRequestBytes, 
     {
         if (replyTo is null || !subjects.MayReplyTo(replyTo))
         {
-            Drop("it has no reply subject below one of the InboxPrefixes");
+            Drop(replyTo?.StartsWith("_R_.", StringComparison.Ordinal) == true
+                ? "it comes from another NATS account, whose replies go below _R_. To serve it, add \"_R_\" to the InboxPrefixes"
+                : "it has no reply subject below one of the InboxPrefixes");
         }
         else if (Interlocked.Read(ref _bytes) >= MaxBytes)
         {
@@ -88,7 +101,7 @@ internal sealed class BridgeInbox(BridgeSubjects subjects, int maxRequestBytes, 
     private void Drop(string reason)
     {
         var count = Interlocked.Increment(ref _dropped);
-        if (BitOperations.IsPow2(count)) logger.RequestDropped(subjects.Root, reason, count);
+        if (_loggedReasons.TryAdd(reason, true) || BitOperations.IsPow2(count)) logger.RequestDropped(subjects.Root, reason, count);
     }
 
     private sealed class Subscription(INatsConnection connection, string subject, string? queueGroup, BridgeInbox inbox)

@@ -8,6 +8,7 @@ namespace Scuttlegen.Nats.Bridge;
 internal sealed class NatsBridge<TState> : IAsyncDisposable
 {
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(3);
 
     private readonly BridgedStore<TState> _store;
     private readonly NatsTransport _transport;
@@ -42,8 +43,9 @@ internal sealed class NatsBridge<TState> : IAsyncDisposable
         Endpoint[] endpoints =
         [
             .. options.Values.Select(value => new ValueEndpoint<TState>(store, _subjects, value.Key, value.Value)),
-            .. options.Commands.Select(command => new CommandEndpoint<TState>(store, _subjects, command.Key, command.Value)),
+            .. options.Commands.Select(command => new CommandEndpoint<TState>(store, _subjects, command.Key, command.Value, _logger)),
         ];
+        foreach (var command in endpoints.OfType<CommandEndpoint<TState>>()) command.CheckType();
         _endpoints = endpoints.ToDictionary(static endpoint => endpoint.Subject);
         _discovery = new ServiceDiscovery(options.Subject, store.Peer, store.Options.TimeProvider.GetUtcNow(), endpoints);
         _run = Task.Run(RunAsync);
@@ -52,11 +54,30 @@ internal sealed class NatsBridge<TState> : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (_session is { IsOpen: true, IsSilent: false } session) await DrainAsync(session).ConfigureAwait(false);
+
         // A sender that gets no reply repeats its command.
         await _inbox.CloseAsync().WaitAsync(CloseTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _stop.CancelAsync().ConfigureAwait(false);
         await _run.ConfigureAwait(false);
         _stop.Dispose();
+    }
+
+    /// <summary>Answers all requests that the server has passed on, and waits until the server has the replies.</summary>
+    private async Task DrainAsync(NatsSession session)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(session.ClosedToken);
+        limit.CancelAfter(DrainTimeout);
+        try
+        {
+            await _inbox.DrainAsync(limit.Token).WaitAsync(limit.Token).ConfigureAwait(false);
+            await _inbox.CloseAsync().WaitAsync(limit.Token).ConfigureAwait(false);
+            await session.PingAsync(limit.Token).ConfigureAwait(false);
+        }
+        catch (Exception exception)
+        {
+            _logger.ReplyLost(exception, _subjects.Root);
+        }
     }
 
     private async Task RunAsync()

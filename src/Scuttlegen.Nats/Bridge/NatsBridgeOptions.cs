@@ -26,10 +26,14 @@ public sealed record NatsBridgeOptions<TState>
         _ofRequests = new JsonSerializerOptions(json.Options)
         {
             AllowDuplicateProperties = false,
+            AllowOutOfOrderMetadataProperties = true,
             RespectNullableAnnotations = true,
             RespectRequiredConstructorParameters = true,
             UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         };
+
+        // The application's own converters come first.
+        _ofRequests.Converters.Add(new UtcDateTimeConverter());
         _ofRequests.MakeReadOnly();
     }
 
@@ -52,8 +56,7 @@ public sealed record NatsBridgeOptions<TState>
 
     internal ImmutableDictionary<string, Func<TState, byte[]>> Values { get; private init; } = [];
 
-    /// <summary>Each function parses a request, and returns the function that makes its action.</summary>
-    internal ImmutableDictionary<string, Func<byte[], Func<TState, IGossipAction>>> Commands { get; private init; } = [];
+    internal ImmutableDictionary<string, BridgeCommand<TState>> Commands { get; private init; } = [];
 
     /// <summary>Offers a part of the state at <c>SUBJECT.get.NAME</c>, and publishes it at <c>SUBJECT.changed.NAME</c>.</summary>
     /// <param name="name">The last token of the subjects.</param>
@@ -70,21 +73,19 @@ public sealed record NatsBridgeOptions<TState>
     /// <param name="name">The last token of the subject.</param>
     /// <inheritdoc cref="WithValue" path="/exception"/>
     public NatsBridgeOptions<TState> WithCommand<TAction>(string name)
-        where TAction : IGossipAction => WithCommand<TAction>(name, static (_, action) => action);
+        where TAction : IGossipAction => AddCommand<TAction>(name, static (_, action) => action, readsState: false);
 
     /// <summary>Dispatches an action for each request to <c>SUBJECT.do.NAME</c>.</summary>
     /// <param name="name">The last token of the subject.</param>
-    /// <param name="prepare">Makes the action from the current state and the request, for example with an observation of a set.</param>
+    /// <param name="prepare">
+    /// Makes the action from the current state and the request, for example with an observation of a set. With
+    /// <c>ScuttlegenCheckLevel</c> 0.7, it runs under the store's lock, and must not call the store.
+    /// </param>
     /// <inheritdoc cref="WithValue" path="/exception"/>
     public NatsBridgeOptions<TState> WithCommand<TRequest>(string name, Func<TState, TRequest, IGossipAction> prepare)
     {
         ArgumentNullException.ThrowIfNull(prepare);
-        var json = FindType<TRequest>(_ofRequests);
-        return this with { Commands = Add(Commands, name, Parse) };
-
-        Func<TState, IGossipAction> Parse(byte[] body) => JsonSerializer.Deserialize(body, json) is { } request
-            ? state => prepare(state, request)
-            : throw new JsonException("The request is null.");
+        return AddCommand(name, prepare, readsState: true);
     }
 
     internal void Validate()
@@ -96,6 +97,13 @@ public sealed record NatsBridgeOptions<TState>
         foreach (var prefix in InboxPrefixes) BridgeSubjects.Check(prefix, nameof(InboxPrefixes));
         if (Values.IsEmpty && Commands.IsEmpty)
             throw new ArgumentException($"The bridge offers nothing. Use the results of {nameof(WithValue)} and {nameof(WithCommand)}.");
+    }
+
+    private NatsBridgeOptions<TState> AddCommand<TRequest>(string name, Func<TState, TRequest, IGossipAction> prepare, bool readsState)
+    {
+        var json = FindType<TRequest>(_ofRequests);
+        var command = new BridgeCommand<TState>(json, (state, request) => prepare(state, (TRequest)request), readsState);
+        return this with { Commands = Add(Commands, name, command) };
     }
 
     private static ImmutableDictionary<string, T> Add<T>(ImmutableDictionary<string, T> all, string name, T item) =>

@@ -16,7 +16,14 @@ internal sealed class BridgeModule(CommandReceipts receipts, long run, bool isDu
 
     public string? Problem { get; set; }
 
-    public override StoreHealth AddTo(StoreHealth health) => health with { BridgeFailure = Problem };
+    public override TimeSpan Deadline => receipts.ProblemDeadline;
+
+    public override void Tick(TimeSpan now) => receipts.Expire();
+
+    public override StoreHealth AddTo(StoreHealth health) => health with
+    {
+        BridgeFailure = receipts.Problem is { } ofIds ? $"The bridge refuses new commands. {ofIds} {Problem}".TrimEnd() : Problem,
+    };
 }
 
 /// <summary>The value of <see cref="StoreOptions.Bridge"/>. It is an interface, so that other applications trim the bridge.</summary>
@@ -40,7 +47,8 @@ internal sealed class BridgeOpening<TState>(TimeSpan window, Func<BridgedStore<T
         await receipts.LoadAsync(values, point => WasStored(replica, point), cancellationToken).ConfigureAwait(false);
 
         // The stored number covers a clock that went back. The clock covers a storage that was lost or restored.
-        var stored = await values.ReadValueAsync(RunKey, cancellationToken).ConfigureAwait(false) ?? new byte[sizeof(long)];
+        var stored = await values.ReadValueAsync(RunKey, cancellationToken).ConfigureAwait(false);
+        if (stored is not { Length: sizeof(long) }) stored = new byte[sizeof(long)];
         var now = replica.Context.Options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
         var run = Math.Max(now, BinaryPrimitives.ReadInt64BigEndian(stored) + 1);
         BinaryPrimitives.WriteInt64BigEndian(stored, run);

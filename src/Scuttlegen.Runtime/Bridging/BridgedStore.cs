@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
@@ -14,6 +15,8 @@ public sealed class BridgedStore<TState>
     private readonly StoreDriver<TState> _driver;
     private readonly BridgeModule _module;
     private readonly ActionKinds<TState> _kinds;
+    private readonly CarefulLogger _logger;
+    private readonly ConcurrentDictionary<string, bool> _staleKinds = [];
 
     // The commands whose updates are not durable yet. The store's lock guards it.
     private readonly Dictionary<UInt128, Task> _running = [];
@@ -21,6 +24,7 @@ public sealed class BridgedStore<TState>
     internal BridgedStore(StoreDriver<TState> driver, ITransport? transport, BridgeModule module)
     {
         (_driver, _module, _kinds) = (driver, module, new ActionKinds<TState>(driver.Table));
+        _logger = new CarefulLogger(driver.Options.LoggerFactory.CreateLogger($"Scuttlegen.{driver.Table.StoreName}"));
         Transports = [.. Flatten(transport)];
         Peer = driver.Self.Peer;
 
@@ -42,6 +46,9 @@ public sealed class BridgedStore<TState>
 
     /// <summary>Whether the storage outlasts the process.</summary>
     public bool IsDurable => _module.IsDurable;
+
+    /// <summary>The property <c>ScuttlegenCheckLevel</c> of the store's project: 7 for 0.7, and 0 if it is not set.</summary>
+    public int CheckLevel => _driver.Table.CheckLevel;
 
     /// <inheritdoc cref="Store{TState}.State"/>
     public TState State => _driver.State;
@@ -72,17 +79,32 @@ public sealed class BridgedStore<TState>
     /// <summary>Dispatches a command, unless its id is known, and completes when its update is durable.</summary>
     /// <param name="id">The id that the sender has chosen.</param>
     /// <param name="request">The bytes of the request. Only a checksum is kept.</param>
-    /// <param name="prepare">Makes the action from the current state.</param>
+    /// <param name="prepare">Makes the action from the current state. At the check level 0.7, it runs under the store's lock.</param>
     /// <returns>
     /// Whether the id was known, and whether it belongs to another request. With a refusal, neither an update nor the id was stored.
     /// </returns>
-    /// <exception cref="StoreBusyException">Too many ids are kept.</exception>
+    /// <exception cref="StoreBusyException">The store is unhealthy, keeps too many ids, or has lost some.</exception>
     /// <exception cref="StoreFaultedException">The store stopped. The update may be stored nevertheless.</exception>
     /// <exception cref="ObjectDisposedException">The store was disposed. The update may be stored nevertheless.</exception>
     public async Task<(bool IsRepeated, bool IsConflict, UnappliedCause? Refusal)> DispatchOnceAsync(
         string id, ReadOnlyMemory<byte> request, Func<TState, IGossipAction> prepare)
     {
         ArgumentNullException.ThrowIfNull(prepare);
+        var result = await ParseAndDispatchOnceAsync(id, request, () => prepare, readsState: true).ConfigureAwait(false);
+        return (result.IsRepeated, result.IsConflict, result.Refusal);
+    }
+
+    /// <summary>Does the same as <see cref="DispatchOnceAsync"/>, but first parses a new command outside the store's lock.</summary>
+    /// <param name="id">The id that the sender has chosen.</param>
+    /// <param name="request">The bytes of the request. Only a checksum is kept.</param>
+    /// <param name="parse">Returns the function that makes the action.</param>
+    /// <param name="readsState">Whether that function may depend on the state.</param>
+    /// <returns>The same, and whether a refused action is too large for an update.</returns>
+    /// <inheritdoc cref="DispatchOnceAsync" path="/exception"/>
+    public async Task<(bool IsRepeated, bool IsConflict, bool IsTooLarge, UnappliedCause? Refusal)> ParseAndDispatchOnceAsync(
+        string id, ReadOnlyMemory<byte> request, Func<Func<TState, IGossipAction>> parse, bool readsState)
+    {
+        ArgumentNullException.ThrowIfNull(parse);
         var key = Encoding.UTF8.GetBytes(id);
         var receipt = new CommandReceipt(
             BinaryPrimitives.ReadUInt128BigEndian(SHA256.HashData(key)),
@@ -90,28 +112,26 @@ public sealed class BridgedStore<TState>
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         while (_driver.Access.Read(_ => _running.TryAdd(receipt.Id, ended.Task) ? null : _running[receipt.Id]) is { } earlier)
             await earlier.ConfigureAwait(false);
-        UnappliedCause? refusal = null;
+        var command = new CommandDispatch<TState>(_driver, _kinds, _module.Receipts, receipt);
         try
         {
-            if (_driver.Access.Read(_ => FindContent(receipt.Id)) is { } content) return (true, content != receipt.Content, null);
-            var command = new ActionGroup(_kinds.Join([prepare(State)]).Parts) { Judged = Note };
-            await _driver.DispatchJoinedAsync(command, CancellationToken.None).ConfigureAwait(false);
+            if (_driver.Access.Read(_ => FindContent(receipt.Id)) is { } content) return (true, content != receipt.Content, false, null);
+            command.ThrowIfUnhealthy();
+
+            // Below the level, the function may call the store.
+            await command.RunAsync(parse(), preparesUnderLock: readsState && _driver.Table.RefusesMistakes).ConfigureAwait(false);
+            if (readsState && command.StaleKind is { } kind && _staleKinds.TryAdd(kind, true)) _logger.PreparedFromOutdatedState(kind);
             return default;
         }
         catch (ActionRefusedException refused)
         {
-            return (false, false, refusal ?? new UnappliedCause(UnappliedReason.NotLogged, refused.Kind, Detail: refused.Message));
+            var refusal = command.Refusal ?? new UnappliedCause(UnappliedReason.NotLogged, refused.Kind, Detail: refused.Message);
+            return (false, false, command.IsTooLarge(), refusal);
         }
         finally
         {
             using (_driver.Access.Gate.Enter()) _running.Remove(receipt.Id);
             ended.SetResult();
-        }
-
-        void Note(UnappliedCause? cause)
-        {
-            if (cause is null) _module.Receipts.Add(receipt);
-            refusal = cause;
         }
     }
 
@@ -120,8 +140,6 @@ public sealed class BridgedStore<TState>
         // A store that has stopped may hold receipts of updates that it could not store.
         _driver.ThrowIfUnusable();
         var content = _module.Receipts.Find(id);
-        return content is null && _module.Receipts.IsFull
-            ? throw new StoreBusyException($"The ids of {CommandReceipts.MaxCount} commands are kept. Shorten the duplicate window.")
-            : content;
+        return content is null && _module.Receipts.Problem is { } problem ? throw new StoreBusyException(problem) : content;
     }
 }

@@ -1,5 +1,6 @@
 using Scuttlegen.Gossip;
 using Scuttlegen.Storage;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Bridging;
 
@@ -11,7 +12,10 @@ namespace Scuttlegen.Bridging;
 internal sealed class CommandReceipts(ModuleContext context, OwnFeed own, TimeSpan window)
 {
     /// <summary>So many receipts take about 100 MB.</summary>
-    public const int MaxCount = 1_000_000;
+    private const int MaxCount = 1_000_000;
+
+    // An empty page with the time at which damage was found. So a restart neither ends nor prolongs the refusals.
+    private const string LossKey = "bridge-ids-lost";
 
     private readonly Dictionary<UInt128, uint> _contents = [];
     private readonly List<CommandReceipt> _unstored = [];
@@ -20,7 +24,22 @@ internal sealed class CommandReceipts(ModuleContext context, OwnFeed own, TimeSp
     private ReceiptPage? _open;
     private ulong _lastNumber;
 
-    public bool IsFull => _contents.Count >= MaxCount;
+    // When the ids of a damaged page have certainly expired.
+    private TimeSpan? _lossDeadline;
+
+    /// <summary>Why commands with unknown ids are refused; <see langword="null"/> if they are accepted.</summary>
+    public string? Problem => this switch
+    {
+        { _lossDeadline: not null } =>
+            $"Stored ids were damaged, so a repeated command could count twice. This ends after one duplicate window ({window:c}).",
+        { IsFull: true } => $"The ids of {MaxCount} commands are kept. Shorten the duplicate window.",
+        _ => null,
+    };
+
+    /// <summary>When <see cref="Expire"/> may end the problem.</summary>
+    public TimeSpan ProblemDeadline => _lossDeadline ?? (IsFull && _pages.TryPeek(out var oldest) ? oldest.Deadline : TimeSpan.MaxValue);
+
+    private bool IsFull => _contents.Count >= MaxCount;
 
     private long WallClock => context.Options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -29,9 +48,10 @@ internal sealed class CommandReceipts(ModuleContext context, OwnFeed own, TimeSp
     {
         foreach (var key in await storage.ListKeysAsync(ReceiptPage.Prefix, cancellationToken).ConfigureAwait(false))
         {
-            if (await storage.ReadValueAsync(key, cancellationToken).ConfigureAwait(false) is { } value)
-                _pages.Enqueue(ReceiptPage.Read(value));
+            if (await ReadPageAsync(storage, key, cancellationToken).ConfigureAwait(false) is { } page) _pages.Enqueue(page);
         }
+
+        if (await ReadPageAsync(storage, LossKey, cancellationToken).ConfigureAwait(false) is { } loss) _lossDeadline = DeadlineOf(loss);
 
         // A store stops if storing fails, so only the last turn can be incomplete.
         var last = _pages.SelectMany(static page => page.Receipts).LastOrDefault().StoredAt;
@@ -40,11 +60,13 @@ internal sealed class CommandReceipts(ModuleContext context, OwnFeed own, TimeSp
         {
             if (isLost && page.Receipts.RemoveAll(receipt => receipt.StoredAt == last) > 0)
                 await storage.WriteValueAsync(page.Key, page.ToBytes(), cancellationToken).ConfigureAwait(false);
-            (page.Deadline, _lastNumber) = (window - TimeSpan.FromMilliseconds(Math.Max(0, WallClock - page.WrittenAt)), page.Number);
+            page.Deadline = DeadlineOf(page);
+            _lastNumber = page.Number;
         }
 
         // An expired id may have been used again before its page was deleted. Its last use counts.
         foreach (var page in _pages.Reverse()) page.Receipts.RemoveAll(receipt => !_contents.TryAdd(receipt.Id, receipt.Content));
+        Expire();
         own.HandedOut = Store;
     }
 
@@ -60,6 +82,30 @@ internal sealed class CommandReceipts(ModuleContext context, OwnFeed own, TimeSp
     {
         _contents[receipt.Id] = receipt.Content;
         _unstored.Add(receipt);
+    }
+
+    private TimeSpan DeadlineOf(ReceiptPage page) => window - TimeSpan.FromMilliseconds(Math.Max(0, WallClock - page.WrittenAt));
+
+    /// <summary>Reads a page. If it is damaged, replaces it by a record of the loss.</summary>
+    private async ValueTask<ReceiptPage?> ReadPageAsync(IKeyValueStorage storage, string key, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (await storage.ReadValueAsync(key, cancellationToken).ConfigureAwait(false) is not { } value) return null;
+            var page = ReceiptPage.Read(value);
+            var isInPlace = key == page.Key || key == LossKey;
+            if (isInPlace && page.WrittenAt is >= 0 and <= BatchHeader.MaxWallClock) return page;
+        }
+        catch (Exception damage) when (damage is WireFormatException or IOException)
+        {
+            // The store's health reports the loss.
+        }
+
+        _lossDeadline = window;
+        var loss = new ReceiptPage(0) { WrittenAt = WallClock };
+        await storage.WriteValueAsync(LossKey, loss.ToBytes(), cancellationToken).ConfigureAwait(false);
+        if (key != LossKey) await storage.DeleteValueAsync(key, cancellationToken).ConfigureAwait(false);
+        return null;
     }
 
     private void Store(TurnOutput output)
@@ -83,9 +129,15 @@ internal sealed class CommandReceipts(ModuleContext context, OwnFeed own, TimeSp
             output.ForgottenValues = [.. output.ForgottenValues, key];
     }
 
-    private void Expire()
+    public void Expire()
     {
-        while (_pages.TryPeek(out var page) && page.Deadline < context.Now)
+        if (_lossDeadline <= context.Now)
+        {
+            _lossDeadline = null;
+            _expiredKeys.Enqueue(LossKey);
+        }
+
+        while (_pages.TryPeek(out var page) && page.Deadline <= context.Now)
         {
             _expiredKeys.Enqueue(_pages.Dequeue().Key);
             foreach (var receipt in page.Receipts) _contents.Remove(receipt.Id);

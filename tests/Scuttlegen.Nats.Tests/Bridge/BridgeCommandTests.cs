@@ -77,6 +77,7 @@ public sealed class BridgeCommandTests : BridgeTest
         Assert.Equal("Unknown", await SendAsync("id", "Multiplied", """{"factor":2}"""));
         Assert.Equal("Unknown", await SendAsync("id", "add.more"));
         Assert.Equal("TooLarge", await SendAsync("id", body: Five.PadRight(70_000)));
+        Assert.Equal("TooLarge", await SendAsync("id", "note", $$"""{"text":"{{new string('x', 40_000)}}"}"""));
         Assert.Equal("Refused", await SendAsync("id", "fail", "{}"));
         Assert.Equal("Refused", await SendAsync("id", body: """{"amount":13}"""));
         Assert.True((await AskAsync("do.add", """{"amount":13}""", "id")).TryGetProperty("decidedBy", out _));

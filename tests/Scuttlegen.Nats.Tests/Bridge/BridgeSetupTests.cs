@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microsoft.Extensions.Logging;
 using Scuttlegen.Nats.Bridge;
 
 namespace Scuttlegen.Nats.Tests.Bridge;
@@ -38,9 +39,47 @@ public sealed class BridgeSetupTests : BridgeTest
     public async Task The_official_JavaScript_client_discovers_reads_and_writes()
     {
         await RunAsync(OperatingSystem.IsWindows() ? "npm.cmd" : "npm", "ci", "--no-audit", "--no-fund");
-        await using var store = await OpenAsync();
-        await RunAsync("node", "client.mjs", Server.Url);
-        Assert.Equal(11, store.State.Value);
+        await using (var store = await OpenAsync())
+        {
+            await RunAsync("node", "client.mjs", Server.Url);
+            Assert.Equal(11, store.State.Value);
+        }
+
+        await using var strict = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = 7 });
+        await RunAsync("node", "requests.mjs", Server.Url);
+        Assert.Equal(3, strict.History.Count);
+    }
+
+    [Fact]
+    public async Task Members_that_JSON_cannot_set_are_logged_and_at_the_level_refused()
+    {
+        const string members = "cannot set Basket.Count, Basket.Items, Basket.Tags, Basket.Weight. ";
+        var offer = RequestJson.Echo<Basket[]>();
+        var refused = await Assert.ThrowsAsync<ArgumentException>(() => OpenAsync(offer: offer, table: new LedgerTable { Level = 7 }));
+        Assert.Contains(members, refused.Message, StringComparison.Ordinal);
+
+        await using var store = await OpenAsync(offer: offer, table: new LedgerTable { Level = 6 });
+        Assert.Equal(1, Log.Count(LogLevel.Warning, members));
+    }
+
+    [Fact]
+    public async Task Another_account_is_served_once_the_logged_prefix_is_added()
+    {
+        await Server.StopAsync();
+        await Server.ComeUpAsync("""
+            accounts {
+              SITE { users: [ { user: peer, password: test } ], exports: [ { service: "ledger.north.do.*" } ] }
+              SHOP { users: [ { user: till, password: test } ], imports: [ { service: { account: SITE, subject: "ledger.north.do.*" } } ] }
+            }
+            """);
+        await using (await OpenAsync())
+        {
+            await Client.PublishAsync("ledger.north.do.add", Five, replyTo: "_INBOX.till", cancellationToken: Stop);
+            await Log.UntilAsync(LogLevel.Warning, "add \"_R_\" to the InboxPrefixes", 1);
+        }
+
+        await using var store = await OpenAsync(offer: Offer with { InboxPrefixes = ["_INBOX", "_R_"] });
+        Assert.Equal("new", await SendAsync("id"));
     }
 
     private static async Task RefusesAsync(string message, Func<StoreOptions, StoreOptions> configure)

@@ -24,6 +24,8 @@ public abstract class BridgeTest : IAsyncLifetime
 
     private protected NatsConnection Client { get; private set; } = null!;
 
+    private protected LogRecorder Log { get; } = new();
+
     public async ValueTask InitializeAsync()
     {
         Server = await NatsServer.StartAsync($$"""
@@ -62,6 +64,7 @@ public abstract class BridgeTest : IAsyncLifetime
             o => Connect(o).UseNatsBridge(offer ?? Offer) with
             {
                 StorageFactory = _ => disk ?? new InMemoryFeedStorage(),
+                LoggerFactory = Log,
                 TimeProvider = clock ?? TimeProvider.System,
             },
             table ?? new LedgerTable { HashesStates = true });

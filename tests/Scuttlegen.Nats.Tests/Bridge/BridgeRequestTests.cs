@@ -1,0 +1,117 @@
+using System.Text.Json.Nodes;
+using Microsoft.Extensions.Logging;
+
+namespace Scuttlegen.Nats.Tests.Bridge;
+
+public sealed class BridgeRequestTests : BridgeTest
+{
+    private const string Same = "same";
+
+    // The case of the union, its members as they are sent, and as they read back or null for a refusal. @ stands for another shape.
+    private static readonly (string Case, string Sent, string? Read)[] Samples =
+    [
+        ("record", "'value':@", Same),
+        ("record", "'value':{'value':1}", null),
+        ("struct", "'value':{'part':@,'cents':0,'count':0}", Same),
+        ("struct", "'value':{'part':@,'CENTS':4}", "'value':{'part':@,'cents':4,'count':1}"),
+        ("struct", "'value':{'part':@,'count':2}", null),
+        ("mutable", "'value':{'part':@,'cents':4}", "'value':{'part':@,'cents':4,'count':1}"),
+        ("mutable", "'value':{'part':@}", null),
+        ("mutable", "'value':null", Same),
+        ("init", "'value':@,'stock':3", Same),
+        ("init", "'stock':3", "'value':null,'stock':3"),
+        ("set", "'value':@,'stock':3,'twice':6", Same),
+        ("set", "'value':@,'twice':0", "'value':@,'stock':40,'twice':80"),
+        ("list", "'value':[@,@]", Same),
+        ("list", "'value':[@,null]", null),
+        ("map", "'value':{'a':[@],'A':[]}", Same),
+        ("map", "'value':{'a':[null]}", null),
+        ("map", "'value':{'a':null}", null),
+        ("gaps", "'value':['a',null]", Same),
+        ("filled", "'value':[1,2]", Same),
+        ("double", "'value':'1.5'", "'value':1.5"),
+        ("double", "'value':'NaN'", null),
+        ("double", "'value':1e999", null),
+        ("float", "'value':1e39", null),
+        ("float", "'value':'-Infinity'", null),
+        ("nan", "'value':'NaN'", Same),
+        ("nan", "'value':1e999", null),
+        ("enum", "'value':6", Same),
+        ("enum", "'value':7", null),
+        ("name", "'value':'Monday'", Same),
+        ("name", "'value':'Monday, Tuesday'", null),
+        ("name", "'value':9", null),
+        ("flags", "'value':21", Same),
+        ("flags", "'value':9", null),
+        ("byEnum", "'value':{'Monday':1}", Same),
+        ("byEnum", "'value':{'9':1}", null),
+        ("time", "'value':'2026-06-01T10:00:00'", Same),
+        ("time", "'value':'2026-06-01T10:00:00+02:00'", "'value':'2026-06-01T08:00:00Z'"),
+        ("time", "'value':'noon'", null),
+        ("byTime", "'value':{'2026-06-01T10:00:00+00:00':1}", "'value':{'2026-06-01T10:00:00Z':1}"),
+        ("offset", "'value':'2026-06-01T10:00:00+02:00'", Same),
+    ];
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(7)]
+    public async Task A_request_of_any_shape_reads_back_as_it_was_sent_or_is_malformed(int level)
+    {
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
+        for (var seed = 0; seed < 10 * Samples.Length; seed++)
+        {
+            var (sent, expected) = Nest(new Random(seed), Samples[seed % Samples.Length]);
+            var before = store.State;
+            var reply = await SendAsync($"{seed}", "echo", sent);
+            var read = RequestJson.Last(store.State);
+            var isRight = expected is null
+                ? reply == "Malformed" && ReferenceEquals(before, store.State)
+                : reply == "new" && JsonNode.DeepEquals(JsonNode.Parse(expected), JsonNode.Parse(read));
+            Assert.True(isRight, $"Seed {seed}: {reply} for {sent}. Last stored: {read}");
+        }
+
+        Assert.Equal(0, Log.Count(LogLevel.Warning, "may lose data"));
+        Assert.Equal(0, Log.Count(LogLevel.Warning, "outdated state"));
+    }
+
+    [Theory]
+    [InlineData(6, "new", 1)]
+    [InlineData(7, "Malformed", 0)]
+    public async Task A_missing_init_property_is_logged_once_and_at_the_level_refused(int level, string expected, int warnings)
+    {
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
+        Assert.Equal(expected, await SendAsync("a", "echo", """{"$type":"init"}"""));
+        Assert.Equal(expected, await SendAsync("b", "echo", """{"$type":"init"}"""));
+        Assert.Equal(warnings, Log.Count(LogLevel.Warning, "lacks WithInit.Stock"));
+    }
+
+    [Fact]
+    public async Task A_member_that_JSON_cannot_set_is_refused_only_if_its_value_would_be_lost()
+    {
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Basket[]>());
+        string[] lost = ["""[{"count":3}]""", """[{"items":[1]}]""", """[{"tags":["a"]}]""", """[{"discount":5}]"""];
+        foreach (var body in lost) Assert.Equal((body, "Malformed"), (body, await SendAsync("id", "echo", body)));
+        Assert.Equal("new", await SendAsync("id", "echo", """[{},{"count":"0","items":null,"tags":[],"isEmpty":true,"discount":0}]"""));
+    }
+
+    /// <summary>Puts a sample into up to four valid shapes.</summary>
+    private static (string Sent, string? Read) Nest(Random random, (string Case, string Sent, string? Read) sample)
+    {
+        var holders = Array.FindAll(Samples, static each => each.Read is not null && each.Sent.Contains('@', StringComparison.Ordinal));
+        var sent = "{'$type':'enum','value':1}";
+        var read = sent;
+        foreach (var each in random.GetItems(holders, random.Next(5)).Prepend(sample))
+        {
+            sent = Wrap(each.Case, each.Sent, sent);
+            read = Wrap(each.Case, each.Read is Same or null ? each.Sent : each.Read, read);
+        }
+
+        return (sent, sample.Read is null ? null : read);
+
+        string Wrap(string name, string members, string inner)
+        {
+            var json = random.Next(2) == 0 ? $"{{'$type':'{name}',{members}}}" : $"{{{members},'$type':'{name}'}}";
+            return json.Replace("@", inner, StringComparison.Ordinal).Replace('\'', '"');
+        }
+    }
+}
