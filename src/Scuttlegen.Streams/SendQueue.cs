@@ -77,9 +77,9 @@ internal sealed class SendQueue(int limit)
         }
     }
 
-    /// <summary>Waits for something to write and takes all of it; empty after the last.</summary>
+    /// <summary>Waits for something to write and takes all of it; empty after the last, and after <see cref="Close"/>.</summary>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    public async ValueTask<ReadOnlyMemory<byte>> TakeAsync(CancellationToken cancellationToken)
+    public async ValueTask<ReadOnlyMemory<byte>> TakeAsync()
     {
         while (true)
         {
@@ -96,7 +96,8 @@ internal sealed class SendQueue(int limit)
                 if (_isComplete) return default;
             }
 
-            await _news.Reader.ReadAsync(cancellationToken).ConfigureAwait(false);
+            // With a cancellation token, the channel would allocate for each wait.
+            await _news.Reader.ReadAsync().ConfigureAwait(false);
         }
     }
 
@@ -136,6 +137,7 @@ internal sealed class SendQueue(int limit)
             _writing = new Buffer();
             foreach (var (_, written) in _flushes) written.TrySetException(Unwritten());
             _flushes.Clear();
+            _news.Writer.TryWrite(true);
         }
     }
 

@@ -152,7 +152,7 @@ public sealed partial class StreamConnection : IAsyncDisposable
     {
         try
         {
-            while (await _queue.TakeAsync(_stop.Token).ConfigureAwait(false) is { IsEmpty: false } bytes)
+            while (await _queue.TakeAsync().ConfigureAwait(false) is { IsEmpty: false } bytes)
             {
                 // A WebSocket and its server each copy a write, and keep the copy for as long as the other side does not read.
                 const int MostBytes = 60 * 1024;
@@ -165,7 +165,7 @@ public sealed partial class StreamConnection : IAsyncDisposable
 
             // Closing a socket that holds unread bytes would reset the connection, and the other side would lose what it has not read yet.
             // So only this direction is closed, and the reading loop goes on until the other side closes its own.
-            if (_raw is NetworkStream tcp) tcp.Socket.Shutdown(SocketShutdown.Send);
+            if (_raw is NetworkStream tcp && !_stop.IsCancellationRequested) tcp.Socket.Shutdown(SocketShutdown.Send);
         }
         catch (Exception exception)
         {

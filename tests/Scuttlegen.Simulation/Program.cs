@@ -6,6 +6,12 @@ using Scuttlegen.Simulation;
 if (args is [.., "--pinned", var pinned])
     return RunHost([.. pinned.Split(',').Select(static seed => int.Parse(seed, CultureInfo.InvariantCulture))]);
 
+if (args is ["--costs"])
+{
+    Scuttlegen.Simulation.Host.HostRuns.PrintCosts();
+    return 0;
+}
+
 // Without --seeds, --first or --search, run the tests like any other test project.
 var searches = args.Contains("--search");
 if (!args.Contains("--seeds") && !args.Contains("--first") && !searches)

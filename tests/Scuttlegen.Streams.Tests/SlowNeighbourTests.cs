@@ -67,12 +67,21 @@ public class SlowNeighbourTests
     {
         var queue = new SendQueue(4096);
         queue.TryAddFrame(Peer.Store, null, new byte[4000]);
-        var first = await queue.TakeAsync(TestContext.Current.CancellationToken);
+        var first = await queue.TakeAsync();
         Assert.False(queue.TryAddFrame(Peer.Store, null, new byte[4000]));
         Assert.Equal(4000 + 21, first.Length);
         queue.Written();
-        var second = await queue.TakeAsync(TestContext.Current.CancellationToken);
+        var second = await queue.TakeAsync();
         Assert.Equal(Packet.About(Packet.Lost, Peer.Store), second.ToArray());
+    }
+
+    [Fact]
+    public async Task Closing_the_queue_ends_the_wait_for_bytes()
+    {
+        var queue = new SendQueue(4096);
+        var taking = queue.TakeAsync().AsTask();
+        queue.Close();
+        Assert.True((await taking.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken)).IsEmpty);
     }
 
     [Fact]
@@ -80,6 +89,6 @@ public class SlowNeighbourTests
     {
         var queue = new SendQueue(4096);
         for (var i = 0; i < 10; i++) queue.TryAddFrame(Peer.Store, null, new byte[10]);
-        Assert.Equal(310, (await queue.TakeAsync(TestContext.Current.CancellationToken)).Length);
+        Assert.Equal(310, (await queue.TakeAsync()).Length);
     }
 }

@@ -34,7 +34,8 @@ internal static class Servers
 
         static void Report()
         {
-            while (Console.ReadLine() is not null) Console.WriteLine(GC.GetTotalAllocatedBytes());
+            while (Console.ReadLine() is not null)
+                Console.WriteLine($"{GC.GetTotalAllocatedBytes()} {(long)GC.GetTotalPauseDuration().TotalMilliseconds} {GC.CollectionCount(0)}");
         }
     }
 

@@ -37,8 +37,11 @@ internal sealed class PageServer : Module
 
     public override void TurnStored(TimeSpan now)
     {
-        if (_waiting.Count == 0 || !_lane.MayStart()) return;
+        if (_waiting.Count > 0 && _lane.MayStart()) AnswerNext();
+    }
 
+    private void AnswerNext()
+    {
         var (device, request) = _waiting.GetAt(0);
         _waiting.RemoveAt(0);
         _lane.Start(new Job<IEnumerable<Batch>>(

@@ -92,8 +92,12 @@ internal sealed class StateConsent<TState> : Module
         var isDue = _written is not { } last
             || last.Cut != CutHash
             || (last.Position != position && (isClosing || last.Position < saved || now - last.At >= Interval));
-        if (!isDue || !_lane.MayWrite()) return;
-        var (state, cut) = (timeline.Confirmed!.State, CutHash);
+        if (isDue && _lane.MayWrite()) StartWriting(position, timeline.Confirmed!.State, now);
+    }
+
+    private void StartWriting(ulong position, TState state, TimeSpan now)
+    {
+        var cut = CutHash;
         _written = (position, cut, now);
         _lane.Start(new Job<bool>(WriteAsync, static _ => { }, Failed) { WritesToStorage = true });
 

@@ -49,6 +49,11 @@ internal sealed class WaitSaver : Module
     {
         if ((now < _due && !_context.IsClosing) || _lane.IsRunning) return;
         _due = now + Interval;
+        WriteIfChanged();
+    }
+
+    private void WriteIfChanged()
+    {
         var bytes = _waits.ToBytes();
         if ((_stored is not null && bytes.AsSpan().SequenceEqual(_stored)) || !_lane.MayWrite()) return;
         _lane.Start(new Job<bool>(WriteAsync, _ => _stored = bytes, Failed) { WritesToStorage = true });

@@ -112,7 +112,11 @@ internal sealed class CutChoice<TState>(
         _durable = Current?.Chain;
         if (!_decoding.IsRunning && (transfer.TakeFetched() ?? _locked) is var (chain, snapshot)) Decode(chain, snapshot);
         if (_next is null || _reloading.IsRunning || StoredFeedsWanted is not { Count: > 0 } wanted) return;
+        StartReloading(wanted);
+    }
 
+    private void StartReloading(HashSet<Source> wanted)
+    {
         // If the log begins with another cut by the time of the result, more batches may have left the memory. Then read them again.
         var current = Current;
         _reloading.Start(new Job<List<StoredBatch>>(

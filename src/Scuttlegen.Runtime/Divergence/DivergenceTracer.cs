@@ -67,7 +67,11 @@ internal sealed class DivergenceTracer<TState> : Module
     /// <summary>Starts to compute the next probe, if it is this peer's move.</summary>
     public override void TurnStored(TimeSpan now)
     {
-        if (_search is not { } search) return;
+        if (_search is { } search) Advance(search);
+    }
+
+    private void Advance(Search search)
+    {
         if (search.Bisection is null && search.Basis != _states.Basis) End("New updates have arrived before it began.");
         else if (search.Bisection is null && _settledHistory() is { } history) search.Bisection = new(history, search.Peer, search.Basis);
         if (search is not { Phase: Phase.MustAnswer, Bisection: { } bisection } || !_lane.MayStart()) return;

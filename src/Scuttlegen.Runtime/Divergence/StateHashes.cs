@@ -78,6 +78,11 @@ internal sealed class StateHashes<TState>(
 
         // Predictions may differ: a peer shows its own updates even if those that they depend on are missing.
         if (!_isWanted || !isSettled() || timeline.PendingCount > 0 || !_lane.MayStart()) return;
+        StartHashing();
+    }
+
+    private void StartHashing()
+    {
         var (state, basis) = (timeline.State, Basis);
         (_hashed, _isWanted) = ((basis, null), false);
         _lane.Start(new Job<ulong>(_ => new(StateHash.Of(table, state).Prefix), hash => _hashed = (basis, hash), ReportFailure));

@@ -10,23 +10,12 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
     private readonly SemaphoreSlim _oneCall = new(1, 1);
 
     /// <summary>Stores the output of a turn. The source and the fork proofs come first, because batches may depend on them.</summary>
-    public ValueTask StoreAsync(TurnOutput output, CancellationToken cancellationToken) => !output.HasDataToStore ? default : UseAsync(
-        async () =>
-        {
-            if (output.Self is { } self) await storage.RecordAsync(self, output.Proofs, cancellationToken).ConfigureAwait(false);
-            foreach (var (key, value) in output.Values)
-                await ((IKeyValueStorage)storage).WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
-            foreach (var prefix in output.ForgottenValues) await DeleteValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
-            if (output.Cut is { } cut && storage is ICutStorage cuts)
-                await cuts.WriteCutAsync(cut, output.Forgotten, cancellationToken).ConfigureAwait(false);
-            if (output.Batches.Count > 0) await storage.AppendAsync(output.Batches, cancellationToken).ConfigureAwait(false);
-        },
-        cancellationToken);
+    public ValueTask StoreAsync(TurnOutput output, CancellationToken cancellationToken) =>
+        output.HasDataToStore ? WriteAsync(output, cancellationToken) : default;
 
     /// <inheritdoc cref="RestoreDetector.WriteMarkAsync"/>
-    public ValueTask WriteMarkAsync(Source self, ulong stored, CancellationToken cancellationToken) => restores.NeedsMark(self, stored)
-        ? UseAsync(() => restores.WriteMarkAsync(self, stored, cancellationToken), CancellationToken.None)
-        : default;
+    public ValueTask WriteMarkAsync(Source self, ulong stored, CancellationToken cancellationToken) =>
+        restores.NeedsMark(self, stored) ? WriteNeededMarkAsync(self, stored, cancellationToken) : default;
 
     /// <inheritdoc cref="IJobContext.ReadLogAsync"/>
     public async ValueTask<List<StoredBatch>> ReadAsync(Func<StoredBatch, bool> filter, CancellationToken cancellationToken)
@@ -45,6 +34,22 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
     public IBatchLookup? Lookup => storage as IBatchLookup;
 
     public ValueTask DisposeAsync() => storage.DisposeAsync();
+
+    private ValueTask WriteAsync(TurnOutput output, CancellationToken cancellationToken) => UseAsync(
+        async () =>
+        {
+            if (output.Self is { } self) await storage.RecordAsync(self, output.Proofs, cancellationToken).ConfigureAwait(false);
+            foreach (var (key, value) in output.Values)
+                await ((IKeyValueStorage)storage).WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
+            foreach (var prefix in output.ForgottenValues) await DeleteValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
+            if (output.Cut is { } cut && storage is ICutStorage cuts)
+                await cuts.WriteCutAsync(cut, output.Forgotten, cancellationToken).ConfigureAwait(false);
+            if (output.Batches.Count > 0) await storage.AppendAsync(output.Batches, cancellationToken).ConfigureAwait(false);
+        },
+        cancellationToken);
+
+    private ValueTask WriteNeededMarkAsync(Source self, ulong stored, CancellationToken cancellationToken) =>
+        UseAsync(() => restores.WriteMarkAsync(self, stored, cancellationToken), CancellationToken.None);
 
     // A key comes before the longer ones, so a split value loses its head before its parts.
     private async ValueTask DeleteValuesAsync(string prefix, CancellationToken cancellationToken)

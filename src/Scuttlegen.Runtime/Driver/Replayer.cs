@@ -40,6 +40,11 @@ internal sealed class Replayer<TState>(Replica<TState> replica, Gate gate, TimeP
     {
         if (_isReplaying || replica.Rewriting is not { } rewrite) return;
         if (!rewrite.IsFirstStepLong && TryReplayAndShow(rewrite, LongestHold)) return;
+        StartLongReplay(rewrite);
+    }
+
+    private void StartLongReplay(Rewrite<TState> rewrite)
+    {
         _isReplaying = true;
         _ = Task.Run(() => ReplayAsync(rewrite), CancellationToken.None);
     }

@@ -22,7 +22,7 @@ internal sealed class UpdateWaiters
     {
         var waiter = new Waiter(number) { Stamp = stamp };
         _waiting.Enqueue(waiter);
-        return waiter.Completion.Task;
+        return waiter.Task;
     }
 
     /// <summary>Replaces the stamps of updates that this peer has moved to its new source.</summary>
@@ -38,22 +38,20 @@ internal sealed class UpdateWaiters
         while (_waiting.TryPeek(out var next) && next.Number <= last)
         {
             _waiting.Dequeue();
-            next.Completion.SetResult(next.Stamp);
+            next.SetResult(next.Stamp);
         }
     }
 
     /// <summary>Fails all tasks that still wait.</summary>
     public void Fail(Exception exception)
     {
-        while (_waiting.TryDequeue(out var next)) next.Completion.SetException(exception);
+        while (_waiting.TryDequeue(out var next)) next.SetException(exception);
     }
 
-    private sealed class Waiter(ulong number)
+    private sealed class Waiter(ulong number) : TaskCompletionSource<Stamp>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public ulong Number { get; } = number;
 
         public Stamp Stamp { get; set; }
-
-        public TaskCompletionSource<Stamp> Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }

@@ -20,7 +20,7 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
 
     /// <summary>The kinds of actions that the store does not know. Each comes with a source that has used it.</summary>
     public ImmutableArray<(Source Source, string Kind)> UnknownKinds =>
-        [.. _unknownKinds.SelectMany(static item => item.Value.Select(kind => (item.Key, kind)))];
+        _unknownKinds.Count == 0 ? [] : [.. _unknownKinds.SelectMany(static item => item.Value.Select(kind => (item.Key, kind)))];
 
     /// <summary>The limits of a host, whose rate counts for all devices and rooms of a person.</summary>
     public IRoomLimits? Room { get; init; }

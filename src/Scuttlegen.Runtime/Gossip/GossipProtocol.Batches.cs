@@ -31,8 +31,9 @@ internal sealed partial class GossipProtocol
         if (Filter?.IsPrivate(feed.Source) == true)
         {
             // The author's other tabs need the originals, to show rejected work.
-            foreach (var tab in Members.All.Where(member => member.Source != feed.Source && member.Source.Peer == feed.Source.Peer))
+            foreach (var tab in Members.All)
             {
+                if (tab.Source == feed.Source || tab.Source.Peer != feed.Source.Peer) continue;
                 foreach (var frame in ToLiveFrames(feed, firstBatch)) Send(tab.Source, frame);
             }
             return;

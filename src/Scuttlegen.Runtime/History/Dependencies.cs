@@ -16,21 +16,22 @@ internal sealed class Dependencies(ImmutableArray<KindFacts> kinds, Dependencies
 {
     private const int MaxGroups = 64;
 
-    private bool[] _hasThrown = new bool[kinds.Length];
+    // Copies share all arrays, so a change replaces the array.
+    private bool[] _hasThrown = original?._hasThrown ?? new bool[kinds.Length];
 
     // A group is an update that holds several actions. This list says which slices the groups read and write; groups with the same slices
     // share one item. Once the list has MaxGroups items, the slices of further groups are added to the last item. A group also counts as
     // reading all slices that it writes, so it does not matter whether it has thrown.
-    private List<KindFacts> _groups = [];
+    private KindFacts[] _groups = original?._groups ?? [];
 
     // For each kind: whether the application's developer promises that its updates commute, and no check has refuted this promise.
-    private readonly bool[] _promises = [.. original?._promises ?? PromisesOf(kinds)];
+    private bool[] _promises = original?._promises ?? PromisesOf(kinds);
 
     // For each kind: whether its updates commute with those of all other kinds.
     private bool[] _commutes = original?._commutes ?? FindCommuting(kinds, PromisesOf(kinds));
 
     /// <summary>A copy that can be changed independently.</summary>
-    public Dependencies Copy() => new(kinds, this) { _hasThrown = [.. _hasThrown], _groups = [.. _groups] };
+    public Dependencies Copy() => new(kinds, this);
 
     /// <summary>
     /// The slices that an update of the log writes. If the update holds several actions, this method also remembers which slices they read
@@ -49,7 +50,7 @@ internal sealed class Dependencies(ImmutableArray<KindFacts> kinds, Dependencies
     /// Adds what <paramref name="other"/> remembers about updates with several actions. Call this method when the updates of its log are
     /// inserted into this log.
     /// </summary>
-    public void Join(Dependencies other) => other._groups.ForEach(NoteGroup);
+    public void Join(Dependencies other) => Array.ForEach(other._groups, NoteGroup);
 
     /// <summary>
     /// Whether late updates of <paramref name="kind"/> may be applied without a replay, because the order does not matter. They must
@@ -64,6 +65,7 @@ internal sealed class Dependencies(ImmutableArray<KindFacts> kinds, Dependencies
     /// </summary>
     public void RefutePromise(int kind)
     {
+        _promises = [.. _promises];
         _promises[kind] = false;
         _commutes = FindCommuting(kinds, _promises);
     }
@@ -73,6 +75,7 @@ internal sealed class Dependencies(ImmutableArray<KindFacts> kinds, Dependencies
     public bool NoteThrown(int kind)
     {
         if (_hasThrown[kind]) return false;
+        _hasThrown = [.. _hasThrown];
         _hasThrown[kind] = true;
         return true;
     }
@@ -138,8 +141,14 @@ internal sealed class Dependencies(ImmutableArray<KindFacts> kinds, Dependencies
     private void NoteGroup(KindFacts facts)
     {
         if (_groups.Contains(facts)) return;
-        if (_groups.Count < MaxGroups) _groups.Add(facts);
-        else _groups[^1] = new KindFacts(_groups[^1].Reads | facts.Reads, _groups[^1].Writes | facts.Writes);
+        if (_groups.Length < MaxGroups)
+        {
+            _groups = [.. _groups, facts];
+            return;
+        }
+
+        var widened = new KindFacts(_groups[^1].Reads | facts.Reads, _groups[^1].Writes | facts.Writes);
+        if (widened != _groups[^1]) _groups = [.. _groups[..^1], widened];
     }
 
     /// <summary>

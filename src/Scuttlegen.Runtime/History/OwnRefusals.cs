@@ -32,7 +32,10 @@ internal sealed class OwnRefusals(SourceTable sources, PeerId self)
     /// Call this on a copy before it replaces <paramref name="original"/>. The copy learns what the original has reported meanwhile, so
     /// that <see cref="TakeChanged"/> reports only what differs from that.
     /// </summary>
-    public void CatchUpWith(OwnRefusals original) => _refused = [.. original._refused];
+    public void CatchUpWith(OwnRefusals original)
+    {
+        if (_refused.Count > 0 || original._refused.Count > 0) _refused = [.. original._refused];
+    }
 
     /// <summary>Whether this peer wrote an update.</summary>
     public bool IsOwn(in LogEntry entry) => sources[entry.Source].Peer == self;

@@ -295,10 +295,10 @@ internal sealed partial class ReplayLog<TState>
     /// not stored yet are never folded into that state, so removing them does not count.
     /// </summary>
     private bool ConcernsFolded(LogChange<TState> change) =>
-        _folded is { } folded
+        _folded is not null
         && (change.ReplaysAll
             || (change.Removed is not null && !change.RemovesOnlyUnstored)
-            || change.Incoming.Any(entry => _order.Compare(in entry, folded.Last) < 0));
+            || change.Incoming.Any(entry => _order.Compare(in entry, _folded.Last) < 0));
 
     /// <summary>
     /// Stops using the saved state: puts the updates that are folded into it back into the log, which then begins with the first update of

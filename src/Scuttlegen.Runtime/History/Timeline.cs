@@ -214,7 +214,9 @@ internal sealed partial class Timeline<TState>
         if (Rewriting is not null)
             throw new InvalidOperationException("Another change of the history is not finished. Finish it before this one begins.");
 
-        var (refusals, reports) = (_refusals.Copy(), new HeldReports(ReportThrown, ReportCommutationBroken));
+        // Only guards note refusals during the replay.
+        var refusals = _table.HasGuards ? _refusals.Copy() : _refusals;
+        var reports = new HeldReports(ReportThrown, ReportCommutationBroken);
         var log = _log.Copy(Watched(refusals), NewReportingContext(), reports.ReducerThrew, reports.CommutationBroken);
         Rewriting = new Rewrite<TState>(change, log, refusals, reports, _log.LaterCount);
     }

@@ -7,7 +7,7 @@ namespace Scuttlegen;
 /// </summary>
 internal sealed class UpdateLog(StampOrder order, Dependencies dependencies)
 {
-    private const int FirstChunkCapacity = 16;
+    private const int FirstChunkCapacity = 2;
 
     private List<LogChunk> _chunks = [];
 

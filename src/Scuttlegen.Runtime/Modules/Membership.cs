@@ -22,7 +22,7 @@ internal sealed class Membership(GossipOptions options, Random random)
 
     public int Count => _members.Count;
 
-    public IEnumerable<Member> All => _members.Values;
+    public Dictionary<Source, Member>.ValueCollection All => _members.Values;
 
     /// <summary>Whether to record which updates each member lacks (<see cref="Member.Lacks"/>). Only development tools need that.</summary>
     public bool NotesLacks { get; set; }
@@ -85,8 +85,13 @@ internal sealed class Membership(GossipOptions options, Random random)
     /// <param name="intervals">The number of intervals from one heartbeat of this peer to the next.</param>
     public List<Member> Expire(TimeSpan now, int intervals)
     {
-        foreach (var member in _members.Values) member.MostOwnIntervals = Math.Max(member.MostOwnIntervals, intervals);
-        var expired = _members.Values.Where(member => now - member.LastHeard > TimeoutOf(member)).ToList();
+        List<Member> expired = [];
+        foreach (var member in _members.Values)
+        {
+            member.MostOwnIntervals = Math.Max(member.MostOwnIntervals, intervals);
+            if (now - member.LastHeard > TimeoutOf(member)) expired.Add(member);
+        }
+
         foreach (var member in expired) _members.Remove(member.Source);
         return expired;
 

@@ -6,6 +6,10 @@ namespace Scuttlegen.Gossip;
 /// A feature of a peer, with its own messages, timers and jobs. Its constructor registers the messages that it receives
 /// (<see cref="ModuleContext.Messages"/>). All members are called with the store's lock, for one module after the other.
 /// </summary>
+/// <remarks>
+/// Most turns have no work for a module. Keep lambdas that capture variables in a method of their own, because C# allocates their closure
+/// when a method begins, even if it returns early.
+/// </remarks>
 internal abstract class Module
 {
     /// <summary>When <see cref="Tick"/> has to be called at the latest.</summary>

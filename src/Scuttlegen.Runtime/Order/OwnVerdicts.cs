@@ -51,6 +51,7 @@ internal sealed class OwnVerdicts
     /// <returns>The function to call when the history shows that change.</returns>
     public Action Take()
     {
+        if (_next.Count == 0) return static () => { };
         var taken = _next;
         _next = [];
         return () =>

@@ -53,14 +53,25 @@ internal sealed class PendingUpdates<TState>(
 
     /// <summary>The updates that hold their feeds back because this build cannot read them.</summary>
     public IEnumerable<PendingUpdate> Unreadable =>
-        _unfinished.SelectMany(feed => CursorOf(feed).Waiting.Take(1)).Where(IsUnreadable);
+        _unfinished.Count == 0 ? [] : _unfinished.SelectMany(feed => CursorOf(feed).Waiting.Take(1)).Where(IsUnreadable);
 
     /// <summary>Whether any undecided update that was looked at cannot be read.</summary>
     public bool HasUnreadable => Unreadable.Any() || _ready.Values.Any(updates => updates.Any(IsUnreadable));
 
     /// <summary>Whether all ready updates keep their own stamps and sequences. That is so unless a feed has forked.</summary>
-    public bool KeepTheirIds =>
-        _reissues == 0 && _ready.All(feed => feed.Value.Peek().Entry.Sequence > decided.LastSequenceOf(feed.Key.Source));
+    public bool KeepTheirIds
+    {
+        get
+        {
+            if (_reissues != 0) return false;
+            foreach (var (feed, updates) in _ready)
+            {
+                if (updates.Peek().Entry.Sequence <= decided.LastSequenceOf(feed.Source)) return false;
+            }
+
+            return true;
+        }
+    }
 
     /// <summary>Whether an author has an undecided update with this logical time, or with an earlier one.</summary>
     public bool Has(PeerId author, ulong time) => _ready.Keys.Concat(_unfinished).Any(feed =>

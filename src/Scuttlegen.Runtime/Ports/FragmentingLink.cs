@@ -96,7 +96,11 @@ internal sealed class FragmentingLink : ITransportLink, ITransportReceiver
         var limit = MaxFrameBytes;
         if (frame.Length <= limit || frame.Length > Fragments.MaxFrameBytes) return null;
         if (limit is < WireLimits.MinFragmentedFrameBytes or >= WireLimits.MinFrameBytes) return null;
-        var size = limit - FragmentMessage.Overhead;
+        return Split(frame, size: limit - FragmentMessage.Overhead);
+    }
+
+    private List<byte[]> Split(ReadOnlyMemory<byte> frame, int size)
+    {
         var (number, count) = (Interlocked.Increment(ref _split), (frame.Length + size - 1) / size);
         var fragments = Enumerable.Range(0, count).Select(index => new FragmentMessage(number, index, count, Piece(index)));
         return [.. fragments.Select(fragment => fragment.ToFrame(_store, _self))];

@@ -75,7 +75,11 @@ internal sealed class ReasonServer : Module
 
     public override void TurnStored(TimeSpan now)
     {
-        if (_waiting.Count == 0 || !_lane.MayStart()) return;
+        if (_waiting.Count > 0 && _lane.MayStart()) AnswerNext();
+    }
+
+    private void AnswerNext()
+    {
         var (device, asked) = _waiting.GetAt(0);
         _waiting.RemoveAt(0);
         var encryption = _context.Encryption.ForAnotherThread();

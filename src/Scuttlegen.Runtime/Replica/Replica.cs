@@ -263,7 +263,7 @@ internal sealed partial class Replica<TState>
         PassOnFeedChanges();
 
         // The next cut waits while a replay runs, or while the history has yet to begin with the previous cut.
-        if (Rewriting is null && !_timeline.WillBeginWithCut) BeginWithNextCut();
+        if (Cuts.HasNext && Rewriting is null && !_timeline.WillBeginWithCut) BeginWithNextCut();
         if (Output.Cut is not null)
         {
             foreach (var module in Context.Modules) module.CutBegun();

@@ -100,7 +100,7 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
     public TurnFrames Stored()
     {
         var output = _storing ?? throw new InvalidOperationException("No turn has ended since the last one was stored.");
-        output.Frames.InsertRange(0, TakeEarlyFrames());
+        if (output.HasEarlyFrames) output.Frames.InsertRange(0, TakeEarlyFrames());
         _storing = null;
         replica.Stored();
         StartJobs();

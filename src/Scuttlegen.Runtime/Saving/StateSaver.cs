@@ -163,8 +163,11 @@ internal sealed class StateSaver<TState> : Module
         _offered = null;
         _offeredBytes = 0;
         _isOff = isClosing;
-        _lane.Start(new Job<string?>(job => SaveAsync(state, end, job.CancellationToken), Saved, Failed) { WritesToStorage = true });
+        StartSaving(state, end);
     }
+
+    private void StartSaving(SavedState<TState> state, long? end) =>
+        _lane.Start(new Job<string?>(job => SaveAsync(state, end, job.CancellationToken), Saved, Failed) { WritesToStorage = true });
 
     /// <returns>Why the state would not be the same after reading it; <see langword="null"/> if it was saved.</returns>
     private async ValueTask<string?> SaveAsync(SavedState<TState> state, long? end, CancellationToken cancellationToken)

@@ -59,7 +59,7 @@ internal sealed class AuthorityProof<TState> : Module
     public bool IsAnswered => _answer?.Number >= _firstOfContact;
 
     public override TimeSpan Deadline =>
-        _hasStored && ListAnswers().Any() ? _context.Now
+        MayAnswer && ListAnswers().Any() ? _context.Now
         : !MustAsk ? TimeSpan.MaxValue
         : _sent < _wanted || _asked is null ? _context.Now : _asked.Value.Until;
 
@@ -69,6 +69,8 @@ internal sealed class AuthorityProof<TState> : Module
     private bool HasAuthoritysKey => _order.Authority == _context.Self.Peer;
 
     private bool MustAsk => !IsAuthority && !Covers(_wanted) && _peers.Values.Any(static peer => Answers(peer.Link));
+
+    private bool MayAnswer => _hasStored && _askers.Count > 0;
 
     private AuthorityLink OwnLink => IsAuthority ? AuthorityLink.IsAuthority
         : IsProved && (!_hasPlainPeer || (_contact.HasCaughtUpOnce && !HasAuthoritysKey)) && _context.IsConnected ? AuthorityLink.Relays
@@ -102,8 +104,7 @@ internal sealed class AuthorityProof<TState> : Module
 
         // A transfer that has ended with the connection still counts.
         if (!_contact.IsReached) return;
-        _hasPlainPeer = !_peers.Values.Any(static peer => peer.Link == AuthorityLink.IsAuthority)
-            && (_contact.ArchiveAnswers || _peers.Values.Any(static peer => peer.Link == AuthorityLink.Unknown));
+        _hasPlainPeer = !HasPeer(AuthorityLink.IsAuthority) && (_contact.ArchiveAnswers || HasPeer(AuthorityLink.Unknown));
     }
 
     public override HeartbeatMessage AddTo(HeartbeatMessage heartbeat) =>
@@ -130,13 +131,22 @@ internal sealed class AuthorityProof<TState> : Module
 
     public override void Tick(TimeSpan now)
     {
-        foreach (var (asker, answer) in _hasStored ? ListAnswers().ToList() : [])
+        if (MayAnswer) SendAnswers();
+        var awaitsAnswer = _sent >= _wanted && now < _asked?.Until;
+        if (MustAsk && !awaitsAnswer) SendQuestion(now);
+    }
+
+    private void SendAnswers()
+    {
+        foreach (var (asker, answer) in ListAnswers().ToList())
         {
             _askers.Remove(asker);
             _context.Send(asker, answer.ToFrame(_context.Store, _context.Self));
         }
+    }
 
-        if (!MustAsk || (_sent >= _wanted && now < _asked?.Until)) return;
+    private void SendQuestion(TimeSpan now)
+    {
         if (_sent < _wanted) _least = _order.Chain.End.Rank;
 
         // After a silence, another relay gets its turn.
@@ -162,10 +172,19 @@ internal sealed class AuthorityProof<TState> : Module
 
     private static bool Answers(AuthorityLink link) => link is AuthorityLink.IsAuthority or AuthorityLink.Relays;
 
+    private bool HasPeer(AuthorityLink link)
+    {
+        foreach (var peer in _peers.Values)
+        {
+            if (peer.Link == link) return true;
+        }
+
+        return false;
+    }
+
     /// <summary>An authority is silent while it may lack updates or the first rows of a mirror.</summary>
     private IEnumerable<(Source Asker, PositionMessage Answer)> ListAnswers()
     {
-        if (_askers.Count == 0) return [];
         var isSure = IsAuthority
             ? _replica.Authority!.Pause.FindReason() is null && _context.Options.Hosting?.IsFilled() != false
             : OwnLink == AuthorityLink.Relays;

@@ -76,6 +76,7 @@ internal sealed class ConditionFinder<TState>
             Add(StoreCondition.LockedSnapshot, "The snapshot of the log is encrypted with a room key that this peer does not hold.");
         if (gaps.HasFlag(StateGaps.LockedConfirmations))
             Add(StoreCondition.LockedConfirmations, "Confirmations are encrypted with a room key that this peer lacks.");
+        if (_replica.Parts.Timeline.Decoder.Locked.Count == 0) return;
         foreach (var (source, key) in _replica.Parts.Timeline.Decoder.Locked.Sources)
         {
             if (!MayWrite(_replica.Parts.Feeds[source].Source)) continue;

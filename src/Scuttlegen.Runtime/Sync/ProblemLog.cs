@@ -19,6 +19,7 @@ internal sealed class ProblemLog(ILogger logger)
 
     public void Note(StoreHealth health)
     {
+        if (health.Found.Items.Length == 0 && _logged.Length == 0) return;
         var present = Array.FindAll(health.Found.Items, static problem => problem.Severity > ProblemSeverity.Notice);
         foreach (var begun in Except(present, _logged))
         {

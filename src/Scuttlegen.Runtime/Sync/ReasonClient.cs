@@ -73,6 +73,11 @@ internal sealed class ReasonClient<TState> : Module
 
         if (now < _asked?.Next) return;
         _asked = (_asked?.First ?? now, now + (IsFetching ? ShortPause : LongPause));
+        Ask(server);
+    }
+
+    private void Ask(Source server)
+    {
         var source = Missing[0].Source;
         var stamps = Missing.Where(stamp => stamp.Source == source).Take(ReasonList.MostInMessage);
         var request = new ReasonList(source, [.. stamps.Select(static stamp => (stamp.Time, (EncodedReason?)null))]);

@@ -52,7 +52,11 @@ internal sealed class RefusedFeeds<TState> : Module
     /// <summary>Forgets batches that nobody offers any more. Otherwise one visitor with a wrong clock would stall this peer.</summary>
     public override void TurnStored(TimeSpan now)
     {
-        if (_refused.Count == 0) return;
+        if (_refused.Count > 0) Review(now);
+    }
+
+    private void Review(TimeSpan now)
+    {
         var mayBeOffered = _context.Members.All.Any(member => member.DigestHash is not { } digest || _parts.Gossip.HasNews(digest, now));
         RemoveAll((refusal, at) => !IsLacking(refusal)
             || !(mayBeOffered || now - at < _context.Options.Gossip.PeerTimeout || IsArchived(refusal)));

@@ -56,7 +56,11 @@ internal sealed class SideWriter(ModuleContext context, IKeyValueStorage? storag
 
     public override void TurnStored(TimeSpan now)
     {
-        if (_unwritten.Count == 0 || !_lane.MayWrite()) return;
+        if (_unwritten.Count > 0 && _lane.MayWrite()) StartWriting();
+    }
+
+    private void StartWriting()
+    {
         Write[] writes = [.. _unwritten.Values.OrderBy(static write => (!write.IsUrgent, write.Number)).Take(WritesPerJob)];
         _lane.Start(new Job<Write[]>(job => WriteAsync(writes, job.CancellationToken), Written, Failed) { WritesToStorage = true });
     }

@@ -338,7 +338,7 @@ internal sealed class SyncTracker<TState> : Module
     private (SyncPhase Phase, SyncCause Cause, string Detail) ChoosePhase(List<StoreProblem> conditions, StoreHealth health, bool isOpen)
     {
         var (phase, detail) = ChooseByContact(conditions, health, isOpen);
-        var first = conditions.Where(static each => each.Rule.Phase is not null).MinBy(static each => each.Rule.Phase);
+        var first = FindEarliestPhase(conditions);
         if (first?.Rule.Phase is { } given && given < phase) return (given, first.Cause, first.Message);
         if (phase == SyncPhase.UpToDate && !Contact.IsProved)
             (phase, detail) = (SyncPhase.CatchingUp, "This peer is waiting for the authority's answer, or for the updates that it names.");
@@ -351,6 +351,19 @@ internal sealed class SyncTracker<TState> : Module
             _ => SyncCause.None,
         };
         return (phase, cause, detail);
+    }
+
+    /// <summary>Returns the first of the conditions that give the earliest phase, if any gives one.</summary>
+    private static StoreProblem? FindEarliestPhase(List<StoreProblem> conditions)
+    {
+        StoreProblem? first = null;
+        foreach (var condition in conditions)
+        {
+            if (condition.Rule.Phase is not { } phase) continue;
+            if (first is null || phase < first.Rule.Phase) first = condition;
+        }
+
+        return first;
     }
 
     /// <summary>The phase that applies unless a condition gives an earlier one.</summary>

@@ -13,19 +13,30 @@ internal sealed class UnheldUpdates<TState>(Replica<TState> replica, HeldMarks m
     private PendingList _pending = PendingList.None;
     private Reader? _reader;
 
-    public int Count => (int)Math.Min(Ranges.Sum(static range => (long)(range.Last - range.After)), int.MaxValue);
+    public int Count
+    {
+        get
+        {
+            var count = 0UL;
+            for (var i = 0; i < marks.Own.Count; i++)
+            {
+                var range = RangeOf(marks.Own[i]);
+                if (range.After < range.Last) count += range.Last - range.After;
+            }
+
+            return (int)Math.Min(count, int.MaxValue);
+        }
+    }
 
     // The history no longer has the updates that a cut covers.
-    private IEnumerable<(Feed Feed, ulong After, ulong Last)> Ranges => marks.Own
-        .Select(item => (
-            item.Feed,
-            After: Math.Max(item.Mark.Sequence, item.Feed.CoveredSequence),
-            Last: item.Feed == replica.Parts.Own.Feed ? replica.Parts.Own.Outbox.LastSequence : item.Feed.LastSequence))
-        .Where(static range => range.After < range.Last);
+    private (Feed Feed, ulong After, ulong Last) RangeOf((Feed Feed, HeldMark Mark) own) => (
+        own.Feed,
+        After: Math.Max(own.Mark.Sequence, own.Feed.CoveredSequence),
+        Last: own.Feed == replica.Parts.Own.Feed ? replica.Parts.Own.Outbox.LastSequence : own.Feed.LastSequence);
 
     public PendingList GetPending()
     {
-        var ranges = Ranges.ToArray();
+        var ranges = marks.Own.Select(RangeOf).Where(static range => range.After < range.Last).ToArray();
         if (ranges.SequenceEqual(_ranges)) return _pending;
         (_ranges, _reader) = (ranges, ranges.Length == 0 ? null : _reader ?? new Reader(replica));
         if (_reader is not { } reader) return _pending = PendingList.None;

@@ -75,6 +75,9 @@ internal readonly record struct HeartbeatMessage(
 
     private const int RequiredFields = 4;
 
+    // Enough for a heartbeat with an Ed25519 signature and a few throttled keys.
+    private const int MaxStackBytes = 1280;
+
     public static HeartbeatMessage Read(ref CborReader reader)
     {
         var optionalFields = reader.ReadMessageHeader(RequiredFields);
@@ -111,8 +114,8 @@ internal readonly record struct HeartbeatMessage(
     {
         // The peer's name, the build's name and the build's version each take at most 3 bytes per character. The other fields, except the
         // signature and the throttled keys, fit into 192 bytes.
-        var buffer = new byte[Frame.MaxHeadBytes + 192 + (3 * 3 * MaxNameLength) + Signature.Length + (Condition?.ThrottledBytes ?? 0)];
-        var writer = new CborWriter(buffer);
+        var size = Frame.MaxHeadBytes + 192 + (3 * 3 * MaxNameLength) + Signature.Length + (Condition?.ThrottledBytes ?? 0);
+        var writer = new CborWriter(size <= MaxStackBytes ? stackalloc byte[MaxStackBytes] : new byte[size]);
         Frame.WriteHead(ref writer, store, sender, MessageType.Heartbeat);
 
         // Each flag says whether to write a group of fields. If a later group is written, all earlier ones must be written, too. Without a

@@ -37,8 +37,7 @@ internal static class HostRuns
     /// <returns>The failure; <see langword="null"/> if the seed passed.</returns>
     public static string? Run(int seed, bool decides, Action<string>? trace, out World world)
     {
-        if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
-            throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
+        LeaveOneThread();
         var created = world = new World(seed, trace);
         try
         {
@@ -53,6 +52,19 @@ internal static class HostRuns
         {
             ReleaseHosts();
         }
+    }
+
+    public static void PrintCosts()
+    {
+        LeaveOneThread();
+        var world = new World(seed: 0, trace: null);
+        Task.Run(() => AdvanceAsync(world, new Costs.CostScenario(world).RunAsync(), static failure => failure)).GetAwaiter().GetResult();
+    }
+
+    private static void LeaveOneThread()
+    {
+        if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
+            throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
     }
 
     /// <summary>A killed host disposes nothing, so its meter would keep the whole world of its seed in memory.</summary>
@@ -74,6 +86,11 @@ internal static class HostRuns
     {
         using var scenario = decides ? null : new HostScenario(world, seed);
         var running = scenario?.RunAsync() ?? Decisions.DecisionScenario.RunAsync(world, seed);
+        await AdvanceAsync(world, running, failure => Describe(seed, decides, failure));
+    }
+
+    private static async Task AdvanceAsync(World world, Task running, Func<string, string> describe)
+    {
         while (true)
         {
             for (var work = 0; ThreadPool.PendingWorkItemCount > 0; work++)
@@ -82,7 +99,7 @@ internal static class HostRuns
                 if (work < MostWorkAtOneTime) continue;
 
                 // Nothing can stop such work, and it would keep the time of all later seeds from passing.
-                Console.WriteLine(Describe(seed, decides, $"At {world.Now}, work goes on for ever. No further seed can run here."));
+                Console.WriteLine(describe($"At {world.Now}, work goes on for ever. No further seed can run here."));
                 Environment.Exit(1);
             }
 

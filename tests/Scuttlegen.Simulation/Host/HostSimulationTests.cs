@@ -82,9 +82,11 @@ public sealed class HostSimulationTests
         Assert.Contains($"{seeds.Length} seeds passed", report, StringComparison.Ordinal);
     }
 
-    private static async Task<string> RunAsync(params string[] options)
+    private static Task<string> RunAsync(params string[] options) =>
+        RunAsync(new ProcessStartInfo("dotnet", [typeof(HostRuns).Assembly.Location, "--host", .. options]));
+
+    internal static async Task<string> RunAsync(ProcessStartInfo start)
     {
-        var start = new ProcessStartInfo("dotnet", [typeof(HostRuns).Assembly.Location, "--host", .. options]);
         start.RedirectStandardOutput = true;
         using var process = Process.Start(start)!;
         await using var killing = TestContext.Current.CancellationToken.Register(process.Kill);

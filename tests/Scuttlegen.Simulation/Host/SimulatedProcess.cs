@@ -25,6 +25,9 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
     /// <summary>Whether its timers are held back, as if it had got SIGSTOP.</summary>
     public bool IsFrozen { get; set; }
 
+    /// <summary>Whether its disk and its services take no time.</summary>
+    public bool WorksAtOnce { get; init; }
+
     /// <summary>Called before and after each write. It may kill or freeze the process.</summary>
     public Action? Working { get; set; }
 
@@ -41,7 +44,7 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
     public Task WorkAsync()
     {
         Working?.Invoke();
-        return Killed.IsCompleted || IsFrozen || world.Chance(0.5) ? WaitAsync(0.1) : Task.CompletedTask;
+        return Killed.IsCompleted || IsFrozen || (!WorksAtOnce && world.Chance(0.5)) ? WaitAsync(0.1) : Task.CompletedTask;
     }
 
     public StoreOptions Configure(StoreOptions options) => options.UseSigner(_ => new TestSigner(KeyOf(name))) with
