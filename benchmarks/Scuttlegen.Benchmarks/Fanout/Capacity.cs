@@ -6,7 +6,7 @@ namespace Scuttlegen.Benchmarks.Fanout;
 /// <summary>Finds the most keys a second that a server passes on in time, in many rooms of two. The clients share its machine.</summary>
 internal static class Capacity
 {
-    private const int Rooms = 500, Seconds = 3, MostDelay = 50, Attempts = 2;
+    private const int Rooms = 500, Seconds = FanoutFigures.SecondsInManyRooms, MostDelay = 50, Attempts = 2;
 
     // The milliseconds between two keys of a room.
     private static readonly int[] Intervals = [1000, 500, 333, 250, 200, 166, 125, 100, 83, 66, 50, 40, 33, 25];

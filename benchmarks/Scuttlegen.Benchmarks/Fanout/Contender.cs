@@ -34,6 +34,7 @@ internal sealed class Contender : IDisposable
             start.RedirectStandardInput = start.RedirectStandardOutput = true;
             if (role == "type" || name == kind) start.Environment["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0";
             if (role == "type") start.Environment["DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS"] = "1";
+            if (role == "serve") CollectLikeTheTemplate(start.Environment);
             return Process.Start(start)!;
         }
     }
@@ -99,6 +100,14 @@ internal sealed class Contender : IDisposable
         }
 
         _folder.Delete(recursive: true);
+    }
+
+    /// <summary>Sets up the garbage collector as in the template <c>offline</c>, unless the caller's variables say otherwise.</summary>
+    private static void CollectLikeTheTemplate(IDictionary<string, string?> variables)
+    {
+        variables.TryAdd("DOTNET_gcServer", "1");
+        variables.TryAdd("DOTNET_GCDGen0GrowthPercent", $"{400:x}");
+        variables.TryAdd("DOTNET_GCDTargetTCP", "1");
     }
 
     private ILookup<bool, ThreadUse> UseSince(Dictionary<string, ThreadUse> before) =>

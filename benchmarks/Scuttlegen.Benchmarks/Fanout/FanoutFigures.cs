@@ -9,6 +9,9 @@ namespace Scuttlegen.Benchmarks.Fanout;
 /// </summary>
 internal static class FanoutFigures
 {
+    /// <summary>Long enough for several garbage collections, whose pauses grow with the number of busy rooms.</summary>
+    public const int SecondsInManyRooms = 30;
+
     private const int Seconds = 4;
 
     private static readonly string[] Kinds = ["hocuspocus", "relay", "floor", "memory", "sqlite", "host", "checkpoints"];
@@ -80,7 +83,7 @@ internal static class FanoutFigures
     {
         await contender.JoinAsync(load);
         await contender.SettleAsync(load);
-        var cost = await contender.TypeAsync(load, seconds);
+        var cost = await contender.TypeAsync(load, load.Rooms > 1 ? SecondsInManyRooms : seconds);
         var idle = await contender.RestAsync(seconds);
         await contender.LeaveAsync();
         return (cost, idle);

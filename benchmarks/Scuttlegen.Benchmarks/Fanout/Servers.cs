@@ -34,8 +34,7 @@ internal static class Servers
 
         static void Report()
         {
-            while (Console.ReadLine() is not null)
-                Console.WriteLine($"{GC.GetTotalAllocatedBytes()} {(long)GC.GetTotalPauseDuration().TotalMilliseconds} {GC.CollectionCount(0)}");
+            while (Console.ReadLine() is not null) Console.WriteLine(GC.GetTotalAllocatedBytes());
         }
     }
 

@@ -38,8 +38,12 @@ internal sealed partial class StoreDriver<TState>
     /// <summary>Dispatches an action, and completes when its update is durable.</summary>
     public ValueTask<Stamp> DispatchAsync<TAction>(int kind, Func<TState, TAction> prepare, CancellationToken cancellationToken) =>
         StoreTracing.IsOn
-            ? TraceDispatchAsync(kind, () => DispatchUntilDurableAsync(kind, prepare, cancellationToken))
+            ? DispatchTracedAsync(kind, prepare, cancellationToken)
             : DispatchUntilDurableAsync(kind, prepare, cancellationToken);
+
+    // Apart from its caller, so that only a traced dispatch allocates the closure.
+    private ValueTask<Stamp> DispatchTracedAsync<TAction>(int kind, Func<TState, TAction> prepare, CancellationToken cancellationToken) =>
+        TraceDispatchAsync(kind, () => DispatchUntilDurableAsync(kind, prepare, cancellationToken));
 
     private async ValueTask<Stamp> DispatchUntilDurableAsync<TAction>(
         int kind, Func<TState, TAction> prepare, CancellationToken cancellationToken)

@@ -60,6 +60,11 @@ internal sealed partial class StoreDriver<TState> : IMeteredStore
         if (!MetricsSupport.IsOn) return;
         while (_verdictDelays.TryDequeue(out var delay)) ReportVerdict(delay);
         if (!output.HasDataToStore || !(StoreMetrics.StorageDuration.Enabled || StoreMetrics.UpdateDelay.Enabled)) return;
+        ReportDurations(output, self, duration);
+    }
+
+    private void ReportDurations(TurnOutput output, PeerId self, TimeSpan duration)
+    {
         Report(() =>
         {
             var store = KeyValuePair.Create<string, object?>(StoreTelemetry.StoreName, StoreName);

@@ -98,7 +98,7 @@ internal sealed class CostScenario(World world)
     private async Task MeasureAsync<TState>(string name, Store<TState> store, Action eachSecond)
     {
         using var clock = new SimulatedProcess(world, "user");
-        var counter = store.Driver.Use(static replica => replica.Context.Modules.GetOrAdd(static () => new TurnCounter()));
+        var counter = store.Driver.Access.Change(static replica => replica.Context.Modules.GetOrAdd(static () => new TurnCounter()));
         await PassAsync(SecondsToSettle);
         counter.Turns = 0;
         var before = GC.GetTotalAllocatedBytes(precise: true);
@@ -110,8 +110,10 @@ internal sealed class CostScenario(World world)
         {
             for (var second = 0; second < seconds; second++)
             {
+                // Not at a full second, where the update would share the turn of a heartbeat.
+                await clock.WaitAsync(0.4);
                 eachSecond();
-                await clock.WaitAsync(1);
+                await clock.WaitAsync(0.6);
             }
         }
     }

@@ -9,7 +9,8 @@ internal static class MissedWaits
     /// <summary>Call this only while no thread has work.</summary>
     public static void AssertNone(World world)
     {
-        foreach (var (access, store) in AccessChecks.Stores!)
+        if (AccessChecks.Stores is not { } stores) return;
+        foreach (var (access, store) in stores)
         {
             // A turn checks the waits when its storage has answered.
             var waits = access.Waits.ToList();
