@@ -313,7 +313,7 @@ public class PullTests
             Assert.Contains(replica.Members.All, member => member.Source == New(i).Self);
         }
 
-        Assert.Equal(3, replica.Members.All.Count());
+        Assert.Equal(3, replica.Members.All.Count);
         Assert.Equal(
             (50, 47),
             (
