@@ -17,7 +17,7 @@ internal sealed class CostScenario(World world)
     private const int SecondsToSettle = 30, Seconds = 100;
     private const string Room = "shop";
 
-    private static readonly Tallied Update = new("x");
+    private static readonly ClickerPressed Update = new("x");
 
     public async Task RunAsync()
     {
@@ -46,7 +46,7 @@ internal sealed class CostScenario(World world)
         var options = new StreamTransportOptions { TimeProvider = clock };
         var centre = new StreamTransport(options);
         await using var relay = await OpenAsync("relay", centre);
-        List<TallyStore> peers = [];
+        List<ClickerStore> peers = [];
         for (var i = 0; i < 5; i++)
         {
             var transport = new StreamTransport(options);
@@ -92,8 +92,8 @@ internal sealed class CostScenario(World world)
         }
     }
 
-    private ValueTask<TallyStore> OpenAsync(string name, ITransport transport) =>
-        TallyStore.OpenAsync(options => new SimulatedProcess(world, name).Configure(options).UseTransport(transport));
+    private ValueTask<ClickerStore> OpenAsync(string name, ITransport transport) =>
+        ClickerStore.OpenAsync(options => new SimulatedProcess(world, name).Configure(options).UseTransport(transport));
 
     private async Task MeasureAsync<TState>(string name, Store<TState> store, Action eachSecond)
     {
