@@ -102,19 +102,29 @@ public sealed class ReleasedRestampTests : IDisposable
     public async Task The_last_release_opens_a_log_and_an_archive_whose_originals_are_erased()
     {
         await using var server = await StartArchiveAsync();
-        await using (await OpenBoxAsync())
+        await using (var box = await OpenChoresAsync(release: null, "box", _nats))
         {
-            await WriteAroundWrongDateAsync();
-            await FlushAsync();
-            await RestampAsync();
-            await Box.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
-            await FlushAsync();
+            TimedChoreStore store = box.Store;
+            _clock.DaysAhead = 365;
+            store.Dispatch(new ChoreAdded("early"));
+            await NatsServer.UntilAsync(() => ArchiveTests.TryFlushAsync(store.FlushAsync(Cancel).AsTask()));
+            _clock.DaysAhead = 0;
+            Assert.Equal(1, await store.Sync.RestampAsync(Cancel));
+            await store.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
+            await store.FlushAsync(Cancel);
         }
 
-        await ReadArchiveAsync("0.6.0", "new");
-        _nats = null;
-        await using var rolledBack = await OpenReaderAsync("0.6.0", "box");
-        Assert.Equal(Describe(_box!), Describe(rolledBack));
+        await using var rolledBack = await OpenChoresAsync(new Release("0.6.0"), "box", nats: null);
+        await using var joined = await OpenChoresAsync(new Release("0.6.0"), "new", _nats);
+        Assert.Equal(1, (int)rolledBack.Store.State.Items.Count);
+        await Eventually.Holds(() => joined.Store.State.Items.Count == 1);
+
+        async Task<ReleasedBoardPeer> OpenChoresAsync(Release? release, string name, string? nats)
+        {
+            var peer = new ReleasedBoardPeer(release, static _ => { }) { Nats = nats, Clock = _clock };
+            await peer.OpenAsync(typeof(TimedChoreStore), Path.Combine(_folder.FullName, $"{name}.sqlite"));
+            return peer;
+        }
     }
 
     private static string Describe(ReleasedBoardPeer peer) =>

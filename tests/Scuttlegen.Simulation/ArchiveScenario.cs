@@ -6,12 +6,14 @@ namespace Scuttlegen.Simulation;
 
 /// <summary>
 /// The status of whole stores that share an archive. A peer that is up to date has the updates of all writers. Authors who may not write
-/// change nobody's phase or health, and entries that are not taken cause little traffic.
+/// change nobody's phase or health, and entries that are not taken cause little traffic. An erasure leaves no copy.
 /// </summary>
 internal sealed class ArchiveScenario(World world) : IAsyncDisposable
 {
     // What a look costs an idle peer on NATS.
     private const int BytesPerLook = 1000;
+
+    private static readonly Genesis Genesis = Genesis.Create(SimulatedProcess.KeyOf("owner"), nonce: new byte[Genesis.NonceSize]);
 
     private readonly SimulatedProcess _clock = new(world, "the operator");
     private readonly MemoryArchive _archive = new();
@@ -55,6 +57,23 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
 
         await WatchTrafficAsync(AssertFine);
         foreach (var site in _watched) Assert.Null(await site.Store.Sync.TryCatchUpAsync());
+        await CheckErasureAsync();
+    }
+
+    private async Task CheckErasureAsync()
+    {
+        var owner = (await OpenAsync(_network, static o => o, name: "owner")).Store;
+        await _clock.WaitAsync(60);
+        await owner.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero });
+        await owner.FlushAsync();
+        await _clock.WaitAsync(90);
+        Assert.DoesNotContain(_archive.Entries, static entry => HasWork(entry.Frame));
+        foreach (var store in _sites.Select(static site => site.Store).Where(IsPresentWriter))
+            await store.Driver.VisitLogAsync(static batch => Assert.False(HasWork(batch.Body)), default);
+
+        bool IsPresentWriter(LedgerStore store) => store.Driver.IsUsable && !_strangers.Contains(store.Source.Peer);
+
+        static bool HasWork(ReadOnlyMemory<byte> bytes) => bytes.Span.IndexOf("work"u8) >= 0;
     }
 
     private StoreOptions ChooseOptions(StoreOptions options) => options with
@@ -186,14 +205,14 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
     {
         var process = new SimulatedProcess(world, name ?? $"site {_sites.Count}");
         var transport = new MemoryArchiveTransport(_archive, network);
-        var table = new LedgerTable { IsOrderedByClock = true, Level = world.Any([0, 7]), Strangers = _strangers };
+        var table = new LedgerTable { IsOrderedByClock = true, HashesStates = true, Level = world.Any([0, 7]), Strangers = _strangers };
         var store = await LedgerStore.OpenAsync(Configure, table);
         _sites.Add(new Site(store, process, transport.Archive));
         return _sites[^1];
 
         StoreOptions Configure(StoreOptions options)
         {
-            options = configure(process.Configure(options));
+            options = configure(process.Configure(options) with { Genesis = Genesis });
             return options.TransportFactory is null ? options.UseTransport(transport) : options;
         }
     }

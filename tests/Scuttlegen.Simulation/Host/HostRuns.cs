@@ -37,8 +37,7 @@ internal static class HostRuns
     /// <returns>The failure; <see langword="null"/> if the seed passed.</returns>
     public static string? Run(int seed, string mode, Action<string>? trace, out World world)
     {
-        if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
-            throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
+        LeaveOneThread();
         var created = world = new World(seed, trace);
         try
         {
@@ -53,6 +52,19 @@ internal static class HostRuns
         {
             ReleaseHosts();
         }
+    }
+
+    public static void PrintCosts()
+    {
+        LeaveOneThread();
+        var world = new World(seed: 0, trace: null);
+        Task.Run(() => AdvanceAsync(world, new Costs.CostScenario(world).RunAsync(), static failure => failure)).GetAwaiter().GetResult();
+    }
+
+    private static void LeaveOneThread()
+    {
+        if (!ThreadPool.SetMinThreads(1, 1) || !ThreadPool.SetMaxThreads(1, 1))
+            throw new InvalidOperationException("The thread pool cannot be limited to one thread.");
     }
 
     /// <summary>A killed host disposes nothing, so its meter would keep the whole world of its seed in memory.</summary>
@@ -76,6 +88,11 @@ internal static class HostRuns
         using var scenario = mode == "--host" ? new HostScenario(world, seed) : null;
         var running = scenario?.RunAsync()
             ?? (mode == "--archive" ? ArchiveScenario.RunAsync(world) : Decisions.DecisionScenario.RunAsync(world, seed));
+        await AdvanceAsync(world, running, failure => Describe(seed, mode, failure));
+    }
+
+    private static async Task AdvanceAsync(World world, Task running, Func<string, string> describe)
+    {
         while (true)
         {
             var hadWork = ThreadPool.PendingWorkItemCount > 0;
@@ -85,7 +102,7 @@ internal static class HostRuns
                 if (work < MostWorkAtOneTime) continue;
 
                 // Nothing can stop such work, and it would keep the time of all later seeds from passing.
-                Console.WriteLine(Describe(seed, mode, $"At {world.Now}, work goes on for ever. No further seed can run here."));
+                Console.WriteLine(describe($"At {world.Now}, work goes on for ever. No further seed can run here."));
                 Environment.Exit(1);
             }
 
