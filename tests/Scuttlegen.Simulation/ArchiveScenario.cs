@@ -53,6 +53,8 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
             await WatchAsync(seconds: 40, AssertFine);
         }
 
+        // A quota lets the updates of strangers in only at the regular looks.
+        await WatchAsync(seconds: 60, AssertFine);
         await WatchTrafficAsync(AssertFine);
         foreach (var site in _watched) Assert.Null(await site.Store.Sync.TryCatchUpAsync());
     }
@@ -102,6 +104,8 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
             await _archive.RemoveAsync([entry], default);
             _archive.MayHaveGaps = true;
             await OpenWriterAsync();
+            await _clock.WaitAsync(1);
+            _archive.MayHaveGaps = false;
         }
     }
 
@@ -123,8 +127,9 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
 
         var isSigned = kind != "an unsigned program";
         var stranger = await OpenAsync(network: null, o => isSigned ? o : (o with { SignerFactory = null }).AllowUnsigned(), name);
+        _strangers.Add(stranger.Store.Source.Peer);
         if (kind == "a stranger's date") stranger.Process.DaysAhead = 365;
-        await WriteAsync(stranger, text: "strange");
+        await WriteAsync(stranger, text: "strange", most: 4);
         if (kind == "a stranger's gap") await _archive.RemoveAsync([PickEntryOf(stranger)], default);
         if (kind == "a stranger's damage") _archive.Damage(PickEntryOf(stranger), ^10);
         await stranger.Store.DisposeAsync();
@@ -170,12 +175,12 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
     }
 
     /// <summary>Writes some updates, each as an entry of its own, and returns how many.</summary>
-    private async Task<int> WriteAsync(Site site, string text = "work")
+    private async Task<int> WriteAsync(Site site, string text = "work", int most = 20)
     {
-        var count = world.Random.Next(2, 20);
+        var count = world.Random.Next(2, most + 1);
         for (var i = 0; i < count; i++)
         {
-            site.Store.Dispatch(new Noted(text.PadRight(world.Random.Next(2000))));
+            site.Store.Dispatch(new Tests.Noted(text.PadRight(world.Random.Next(2000))));
             await site.Store.FlushAsync();
         }
 
@@ -208,7 +213,7 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
     {
         var choice = world.Any(choices);
         world.See(choice);
-        world.Trace(choice);
+        world.Trace($"{choice}");
         return choice;
     }
 

@@ -87,9 +87,9 @@ internal sealed class ArchiveBacklog(
         if (Find(end.Source) is not { } known) return FeedReading.Lacking;
         var held = HeldOf(end.Source);
         if (known.Hindrance == Hindrance.Unclear || held.FrozenAt != known.Held.FrozenAt) return FeedReading.Whole;
-        if (known.Hindrance == Hindrance.Rate) return Verdicts.IsPaused(end.Source) ? FeedReading.None : FeedReading.Lacking;
+        if (known.Hindrance == Hindrance.Rate && Verdicts.IsPaused(end.Source)) return FeedReading.None;
         if (held != known.Held || known.EarlyTime <= feeds.LatestAcceptedTime) return FeedReading.Lacking;
-        if (known.Hindrance == Hindrance.Admission) return FeedReading.Retry;
+        if (known.IsDelayed) return FeedReading.Retry;
         var hasGrown = end.Position > known.End.Position;
         if (!hasGrown && end != known.End) return FeedReading.Lacking;
         if (now >= RetryTimeOf(known)) return FeedReading.Retry;
@@ -112,7 +112,7 @@ internal sealed class ArchiveBacklog(
         var found = Verdicts.Explain(end, untaken.Info, held.Last) with
         {
             // A failed retry has not read the entries that were added since the last reading.
-            End = reading == FeedReading.Retry ? known!.End : end,
+            End = reading == FeedReading.Retry && same is not null ? same.End : end,
             Held = held,
             Since = same?.Since ?? now,
             FirstTarget = known is { IsDelayed: true } ? known.FirstTarget : end.Sequence,

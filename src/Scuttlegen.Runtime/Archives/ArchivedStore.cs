@@ -60,7 +60,8 @@ internal sealed class ArchivedStore<TState>(StoreDriver<TState> driver) : IArchi
         return wasReading != isReading;
     });
 
-    public void TakeSnapshot(CutChain chain, ReadOnlyMemory<byte> snapshot) => Access.Change(() => _comparison.TakeSnapshot(chain, snapshot));
+    public void TakeSnapshot(CutChain chain, ReadOnlyMemory<byte> snapshot) =>
+        Access.Change(() => _comparison.TakeSnapshot(chain, snapshot));
 
     public ValueTask TakeAsync(IReadOnlyList<ReadOnlyMemory<byte>> frames, CancellationToken cancellationToken) =>
         driver.ReceiveAsync(frames, cancellationToken);

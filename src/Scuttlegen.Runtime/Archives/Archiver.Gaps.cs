@@ -8,6 +8,7 @@ internal sealed partial class Archiver
 {
     // The feeds that had a gap when all entries were last listed, with their last entries.
     private readonly Dictionary<Source, ArchiveEntryInfo> _gaps = [];
+    private Dictionary<Source, ArchiveEntryInfo> _endsBeforeGaps = [];
 
     // The feeds in which this peer has met a gap while reading. Each of them makes it list all entries only once.
     private readonly HashSet<Source> _suspected = [];
@@ -17,7 +18,14 @@ internal sealed partial class Archiver
     /// <summary>Whether to list all entries: if there may be new gaps, or if a feed with a gap has changed.</summary>
     private bool MustFindGaps(ArchiveContent content) => _mustFindGaps |= content.MayHaveGaps
         || content.Feeds.Any(IsNewlyHidden)
-        || (content.IsComplete ? _gaps.Count > 0 : content.Feeds.Any(feed => _gaps.ContainsKey(feed.Source)));
+        || (content.IsComplete ? HaveGapsChanged(content) : content.Feeds.Any(feed => _gaps.ContainsKey(feed.Source)));
+
+    private bool HaveGapsChanged(ArchiveContent all) =>
+        _gaps.Count > 0 && !(all.Cut.Span.SequenceEqual(_content.Cut.Span) && _gaps.Values.All(all.Feeds.Contains));
+
+    /// <summary>Lets the feeds whose gaps have not changed end where they did before.</summary>
+    private ArchiveContent KeepGaps(ArchiveContent content) =>
+        content with { Feeds = [.. content.Feeds.Select(feed => _gaps.ContainsKey(feed.Source) ? _endsBeforeGaps[feed.Source] : feed)] };
 
     /// <summary>Looks at the whole archive. In the answer, each feed with a gap ends before that, but has its real last position.</summary>
     private async ValueTask<ArchiveContent> LookForGapsAsync(CancellationToken cancellationToken)
@@ -47,6 +55,7 @@ internal sealed partial class Archiver
             (_gaps[feed.Key], ends[feed.Key]) = (last, end with { Position = last.Position });
         }
 
+        _endsBeforeGaps = ends;
         _store.Access.Announce(() => Backlog.NoteGaps(_gaps.Values));
         return content with { Feeds = [.. ends.Values] };
     }

@@ -120,7 +120,8 @@ internal sealed partial class Archiver
 
         foreach (var (feed, position) in starts.OrderBy(static start => start.Position))
         {
-            if (await ProbeAsync(feed, position, cancellationToken).ConfigureAwait(false)) return position;
+            var isRecent = _readUpTo > 0 && position > _readUpTo;
+            if (isRecent || await ProbeAsync(feed, position, cancellationToken).ConfigureAwait(false)) return position;
             feeds.Remove(feed);
         }
 

@@ -27,10 +27,12 @@ internal sealed partial class Archiver
     private async ValueTask<ulong> FindStartAsync(ArchiveEntryInfo end, FeedReading reading, CancellationToken cancellationToken)
     {
         var known = _store.Read(_ => Backlog.Find(end.Source));
-        if (reading == FeedReading.Whole) return 1;
         if (reading == FeedReading.Added) return known!.End.Position + 1;
         if (reading == FeedReading.Retry) return known!.Entry.Position;
-        return await FindNextAsync(end, cancellationToken).ConfigureAwait(false) ?? end.Position;
+        var start = reading == FeedReading.Whole
+            ? (await _archive.FindAsync(end, 0, cancellationToken).ConfigureAwait(false))?.Position
+            : await FindNextAsync(end, cancellationToken).ConfigureAwait(false);
+        return start ?? end.Position;
     }
 
     /// <summary>Passes a single entry to the store, and returns whether the store has taken it.</summary>

@@ -182,7 +182,7 @@ internal sealed partial class Archiver : IStoreService
         if (!looking.IsCompleted) _store.SetReading(false);
         var content = await looking.ConfigureAwait(false);
         NoteCut(content);
-        if (MustFindGaps(content)) content = await LookForGapsAsync(cancellationToken).ConfigureAwait(false);
+        content = MustFindGaps(content) ? await LookForGapsAsync(cancellationToken).ConfigureAwait(false) : KeepGaps(content);
         lock (_archived)
         {
             if (content.IsComplete) _archived.Clear();

@@ -112,9 +112,10 @@ internal sealed class ConditionFinder<TState>
         var lack = $"This peer lacks updates of the writer {ahead.Source:S}, whose times are too far ahead.";
 
         // Only a peer that holds the updates can restamp them, and an archive would offer them for ever.
-        var orElse = Refused.Archiver?.Backlog.Find(ahead.Source) is { } archived
+        var entry = Refused.Archiver?.Backlog.Find(ahead.Source) is { } read ? $"entry {read.Entry.Position}" : "the first refused one";
+        var orElse = Refused.Archiver is not null
             ? " If that writer has lost its storage, give these updates up: "
-                + $"delete the archive's entries of the feed {ahead.Source}, from entry {archived.Entry.Position} on."
+                + $"delete the archive's entries of the feed {ahead.Source}, from {entry} on."
             : "";
         if (!_replica.Table.OrdersByClock)
             Add(StoreCondition.WriterMuted, $"{lack} Compare its build and MaxClockLead with this one's.{orElse}");

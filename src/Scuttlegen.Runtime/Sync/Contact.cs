@@ -132,7 +132,7 @@ internal sealed class Contact<TState> : Module
     {
         if (_heard.Count == 0 || _context.Now - _plannedAt < _context.Options.Gossip.PullTimeout) return false;
         var member = _context.Members.All.Where(member => _heard.Contains(member.Source))
-            .MaxBy(member => (Proof?.IsAuthorityItself(member.Source), member.LastHeard))!;
+            .MaxBy(member => (Proof?.IsAuthorityItself(member.Source), !OwesAnswer(member.Source), member.LastHeard))!;
         _gossip.PlanPull(member.Source, _context.Now);
         _plannedAt = _context.Now;
         return true;

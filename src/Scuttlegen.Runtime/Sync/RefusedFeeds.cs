@@ -21,6 +21,9 @@ internal sealed class RefusedFeeds<TState> : Module
     // Whether an author could write at the place of its refused update. That update counts even if the author has lost its role since.
     private readonly Dictionary<Source, bool> _couldWrite = [];
 
+    // The sources whose refused batches the archive has offered.
+    private readonly HashSet<Source> _archived = [];
+
     /// <param name="context">The peer.</param>
     /// <param name="table">Reads the roles in a state.</param>
     /// <param name="parts">Its feeds and gossip.</param>
@@ -55,7 +58,9 @@ internal sealed class RefusedFeeds<TState> : Module
         if (_refused.Count == 0) return;
         var mayBeOffered = _context.Members.All.Any(member => member.DigestHash is not { } digest || _parts.Gossip.HasNews(digest, now));
         RemoveAll((refusal, at) => !IsLacking(refusal)
+            || WasDeleted(refusal)
             || !(mayBeOffered || now - at < _context.Options.Gossip.PeerTimeout || IsArchived(refusal)));
+        _archived.UnionWith(_refused.Keys.Where(source => IsArchived(_refused[source].Refusal)));
         if (!_table.HasAuthority && _parts.Timeline is { HasUnmerged: false, Rewriting: null, Halt: null }) LookUpFormerRole();
     }
 
@@ -92,6 +97,9 @@ internal sealed class RefusedFeeds<TState> : Module
                 || _table.RoleIn(_parts.Timeline.State, refusal.Source.Peer) != AccessRole.None);
     }
 
+    /// <summary>Whether a batch has left the archive. If a peer still has it, that peer offers it again.</summary>
+    private bool WasDeleted(LastingRefusal refusal) => _archived.Contains(refusal.Source) && !IsArchived(refusal);
+
     private bool IsArchived(LastingRefusal refusal) => Archiver?.EndOf(refusal.Source).Sequence >= refusal.Sequence;
 
     private bool IsLacking(LastingRefusal refusal) => !_parts.Intake.IsBlocked(refusal.Source.Peer)
@@ -108,7 +116,10 @@ internal sealed class RefusedFeeds<TState> : Module
     {
         foreach (var (source, (refusal, at)) in _refused)
         {
-            if (isOver(refusal, at) && _refused.Remove(source)) _couldWrite.Remove(source);
+            if (!isOver(refusal, at)) continue;
+            _refused.Remove(source);
+            _couldWrite.Remove(source);
+            _archived.Remove(source);
         }
     }
 }

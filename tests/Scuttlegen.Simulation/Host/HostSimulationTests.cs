@@ -11,7 +11,7 @@ public sealed class HostSimulationTests
         Assert.Equal(2, report.Split('\n').Count(static line => line.Contains(" 0 of 1 failed", StringComparison.Ordinal)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task The_status_beside_an_archive_is_true_and_strangers_cost_little()
     {
         var report = await RunAsync("--archive", "--seeds", "20");
