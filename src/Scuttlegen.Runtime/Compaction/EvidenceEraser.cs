@@ -9,16 +9,11 @@ namespace Scuttlegen;
 /// <param name="isReissued">Says whether the history has a re-issue of an update.</param>
 internal sealed class EvidenceEraser(FeedSet feeds, FeedIntake intake, bool hasAuthority, Func<Origin, bool> isReissued)
 {
-    // The sources whose evidence the last pruning has left, in the storage or in an archive.
-    private readonly HashSet<Source> _kept = [];
     private ulong _reviewedEvidence;
     private bool _hasPruned;
 
-    /// <summary>Says which updates pruning has left; <see langword="null"/> if none.</summary>
-    public string? Problem => _kept.Count == 0
-        ? null
-        : $"Pruning has kept updates that a fork cut off from source {_kept.Min()}, so erased data may be left in them. They may be the "
-            + "last copy. Connect their author, which writes them again, and then erase once more.";
+    /// <summary>Says where erased data may be left; <see langword="null"/> if nothing is known.</summary>
+    public string? Problem { get; private set; }
 
     /// <summary>Whether a review is needed. A fork may also become known after the cut.</summary>
     public bool IsDue => !feeds.Originals.AreKept && (_hasPruned || (!KeepsForgotten && feeds.Evidence.Hash != _reviewedEvidence));
@@ -32,14 +27,28 @@ internal sealed class EvidenceEraser(FeedSet feeds, FeedIntake intake, bool hasA
     public void NotePruning()
     {
         _hasPruned = true;
-        _kept.Clear();
+        Problem = null;
+    }
+
+    /// <summary>Sets the <see cref="Problem"/> until the next pruning, unless there is one.</summary>
+    public void Report(string problem) => Problem ??= problem;
+
+    /// <summary>Reports a second re-issue of pruned updates. A restored peer may write one before it hears of the cut.</summary>
+    public void Follow(List<FeedChange> changes)
+    {
+        foreach (var change in changes)
+        {
+            if (change.Entered?.Header is not { Origin: { } origin } header || !feeds.TryGet(origin.Source, out var former)) continue;
+            if (feeds.Originals.IsPruned(former) && feeds.Originals.IsCovered(change.Feed.Source, header, change.ChainAfter))
+                Report($"Source {change.Feed.Source} has sent pruned updates again, so erased data may be back. Erase once more.");
+        }
     }
 
     /// <summary>Reports a cut-off batch that stays, unless it was written again. A later pruning deletes it with its re-issue.</summary>
     public void NoteKept(Source source, BatchHeader header, ulong chainAfter)
     {
         var origin = header.Origin ?? new Origin(source, chainAfter, header.FirstSequence);
-        if (!isReissued(origin) && !feeds.Originals.IsCovered(source, header, chainAfter)) _kept.Add(source);
+        if (!isReissued(origin) && !feeds.Originals.IsCovered(source, header, chainAfter)) ReportKept(source);
     }
 
     /// <summary>Puts the originals into the output, to be deleted when the cut is stored.</summary>
@@ -54,11 +63,15 @@ internal sealed class EvidenceEraser(FeedSet feeds, FeedIntake intake, bool hasA
         }
 
         if (ends.Count > 0) Delete(ends, output);
-        if (_hasPruned) _kept.UnionWith(All.Where(HasUnloadedBranch).Select(static feed => feed.Source));
+        if (_hasPruned && All.FirstOrDefault(HasUnloadedBranch) is { } forked) ReportKept(forked.Source);
         _hasPruned = false;
         _reviewedEvidence = feeds.Evidence.Hash;
         return ends.Count > 0;
     }
+
+    private void ReportKept(Source source) => Report(
+        $"Pruning has kept updates that a fork cut off from source {source}, so erased data may be left in them. They may be the last "
+        + "copy. Connect their author, which writes them again, and then erase once more.");
 
     private void NoteKept(Source source)
     {

@@ -8,10 +8,10 @@ internal static class AccessChecks
     /// <summary>The stores that have started since a test has set this, with their names. They assert that their locks are held.</summary>
     public static ConditionalWeakTable<ReplicaAccess, string>? Stores { get; set; }
 
-    public static void Add<TState>(ReplicaAccess access, Replica<TState> replica, StoreOptions options)
+    public static void Add<TState>(StoreDriver<TState> driver, TurnSequence<TState> turns)
     {
         if (Stores is not { } stores) return;
-        stores.Add(access, $"{replica.Table.StoreName}/{options.Room} of {replica.Self:S}");
-        replica.Context.Lock = access;
+        stores.Add(driver.Access, $"{driver.Table.StoreName}/{driver.Options.Room} of {driver.Self:S}");
+        turns.RequireLock(driver.Access);
     }
 }

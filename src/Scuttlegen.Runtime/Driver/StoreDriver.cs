@@ -150,7 +150,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
 
         // The size of the first batches depends on how large a frame may be.
         if (_connection.Link is { } link) _turns.NoteLink(link.MaxFrameBytes, link.ReachesEveryPeer);
-        AccessChecks.Add(Access, _replica, Options);
+        AccessChecks.Add(this, _turns);
         _sending = _sender.RunAsync(() => _connection.Link, NoteSenderDone, _abandoned.Token);
         try
         {

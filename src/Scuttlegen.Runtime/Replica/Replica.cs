@@ -167,9 +167,8 @@ internal sealed partial class Replica<TState>
     {
         get
         {
-            // EndTurn writes again the updates that a fork has cut off, but only while no pull awaits its answer. If it can do so now,
-            // begin the next turn at once.
-            if ((_reissuer.IsDue && !_gossip.IsPulling) || Restamper.IsDue) return Now;
+            // EndTurn writes again the updates that a fork has cut off. If it can do so now, begin the next turn at once.
+            if ((_reissuer.IsDue && MayReissue) || Restamper.IsDue) return Now;
             var due = _timeline.HasUnmerged && Rewriting is null ? _timeline.UnmergedSince + LongestWaitForPull : TimeSpan.MaxValue;
             if (Context.Jobs.Deadline < due) due = Context.Jobs.Deadline;
             foreach (var module in Context.Modules)
@@ -181,6 +180,12 @@ internal sealed partial class Replica<TState>
             return due;
         }
     }
+
+    /// <summary>
+    /// Whether to write cut-off updates again now. An awaited answer or snapshot may show that another process of this peer has done so
+    /// already. A second copy would have no effect, but could bring erased data back into all logs.
+    /// </summary>
+    private bool MayReissue => !_gossip.IsPulling && !Snapshots.IsConverging && !Cuts.IsConverging;
 
     /// <inheritdoc cref="OwnActions{TState}.Dispatch"/>
     public Stamp Dispatch(int kind, object action, long wallClock)
@@ -283,9 +288,7 @@ internal sealed partial class Replica<TState>
             Restamper.FollowAuthority(Order, limit);
         var hasTurnedBack = Table.OrdersByClock && Order is null && Restamper.EndTurn();
 
-        // If a fork has cut off updates of this peer, write them again, but not while a pull awaits its answer. The answer may show that
-        // another process of this peer has done so already.
-        if (_reissuer.IsDue && (hasTurnedBack || !_gossip.IsPulling)) _reissuer.ReissueAll(Now);
+        if (_reissuer.IsDue && (hasTurnedBack || MayReissue)) _reissuer.ReissueAll(Now);
         EraseOriginals();
         HandOutBatches();
 
@@ -386,6 +389,7 @@ internal sealed partial class Replica<TState>
         {
             _reissuer.Follow(_intake.Changes);
             Restamper.Follow(_intake.Changes);
+            Eraser.Follow(_intake.Changes);
             _timeline.Follow(_intake.Changes, Now);
         }
         finally

@@ -36,6 +36,9 @@ internal sealed class TurnSequence<TState>(Replica<TState> replica, IJobRunner r
     /// <summary>After how many bytes of frames the next turn leaves the others in the inbox.</summary>
     public int MaxInputBytes => replica.Context.MaxInputBytes;
 
+    /// <summary>Lets the core assert from now on that a lock is held.</summary>
+    public void RequireLock(Gossip.IReplicaLock required) => replica.Context.Lock = required;
+
     /// <inheritdoc cref="Gossip.Farewell.Begin"/>
     public void BeginFarewell() => replica.Farewell.Begin();
 

@@ -72,8 +72,8 @@ public sealed class FolderTests
         ["Telemetry"] = ["Events"],
         ["Driver"] =
         [
-            "Actions", "Authority", "Compaction", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Logging", "Options",
-            "Output", "Ports", "Replica", "Telemetry", "Wire", "Writing",
+            "Actions", "Authority", "Compaction", "Cuts", "Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Logging", "Modules",
+            "Options", "Output", "Ports", "Replica", "Telemetry", "Wire", "Writing",
         ],
         ["Bridging"] =
         [
@@ -81,8 +81,8 @@ public sealed class FolderTests
         ],
         ["Archives"] =
         [
-            "Cuts", "Driver", "Events", "Feeds", "Gossip", "Ids", "Jobs", "Modules", "Options", "Ports", "Replica", "SnapshotTransfer",
-            "Wire", "Writing",
+            "Compaction", "Cuts", "Driver", "Events", "Feeds", "Gossip", "Ids", "Jobs", "Modules", "Options", "Ports", "Replica",
+            "SnapshotTransfer", "Wire", "Writing",
         ],
         ["Sync"] =
         [

@@ -92,6 +92,31 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         Assert.Empty(office.Health.Problems);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_backup_from_before_the_restamp_brings_nothing_back_without_a_report(bool restampsOffline)
+    {
+        var backup = new PlainStorage();
+        await using var office = await OpenAsync(_otherDisk, _network.Connect());
+        await using (var offline = await OpenAsync(_boxDisk, transport: null))
+            await RestampSecretAsync(offline, meanwhile: () => CopyAsync(offline, backup));
+        await using (await OpenAsync(_boxDisk, _network.Connect())) await Eventually.Holds(() => office.State.Notes.Count == 1);
+        await EraseAsync(office);
+
+        await using (var offline = await OpenAsync(backup, transport: null))
+        {
+            if (restampsOffline) await offline.Sync.RestampAsync(Cancel);
+        }
+
+        await using var restored = await OpenAsync(backup, _network.Connect());
+        await Eventually.Holds(() => DigestOf(restored) == DigestOf(office));
+        await office.Driver.WhenStoredAsync(Cancel);
+
+        Assert.Equal(restampsOffline ? 1 : 0, await CountAsync(_otherDisk, Secret));
+        Assert.Equal(restampsOffline, office.Health.Problems.Any(static problem => problem.Name == "erasure"));
+    }
+
     private static ulong DigestOf(LedgerStore store) => store.Driver.Access.Read(static replica => replica.DigestHash);
 
     private static bool Has(ReadOnlyMemory<byte> bytes, string text) => bytes.Span.IndexOf(Encoding.UTF8.GetBytes(text)) >= 0;
@@ -111,11 +136,18 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         await store.FlushAsync(Cancel);
     }
 
-    private async Task RestampSecretAsync(LedgerStore box)
+    private async Task CopyAsync(LedgerStore box, PlainStorage copy)
+    {
+        await copy.RecordAsync(box.Source, [], Cancel);
+        await copy.AppendAsync(await _boxDisk.ReadAsync(Cancel).ToListAsync(Cancel), Cancel);
+    }
+
+    private async Task RestampSecretAsync(LedgerStore box, Func<Task>? meanwhile = null)
     {
         _clock.DaysAhead = 365;
         await WriteAsync(box, Secret);
         _clock.DaysAhead = 0;
+        if (meanwhile is not null) await meanwhile();
         await box.Sync.RestampAsync(Cancel);
         await box.FlushAsync(Cancel);
     }
@@ -127,8 +159,7 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         await using (var offline = await OpenAsync(_boxDisk, transport: null))
         {
             await WriteAsync(offline, "hello");
-            await copy.RecordAsync(offline.Source, [], Cancel);
-            await copy.AppendAsync(await _boxDisk.ReadAsync(Cancel).ToListAsync(Cancel), Cancel);
+            await CopyAsync(offline, copy);
             await WriteAsync(offline, "other");
         }
 
