@@ -7,8 +7,8 @@ using System.Text.Json.Serialization.Metadata;
 namespace Scuttlegen.Nats.Bridge;
 
 /// <summary>
-/// The members of a class or struct in a request. Native AOT keeps the metadata of its properties, because a generated context refers to
-/// them. It may remove that of constructors and fields, and the checks are stricter then.
+/// The members of a class or struct in a request. Native AOT keeps the metadata of its properties and constructors, because a generated
+/// context refers to them. It may remove that of private fields, so any property may hold data there.
 /// </summary>
 internal sealed class RequestShape
 {
@@ -21,7 +21,6 @@ internal sealed class RequestShape
 
     // The fields that belong to no member of the JSON.
     private readonly FieldInfo[] _otherFields;
-    private readonly bool _mayHideConstructor;
 
     private RequestShape(JsonTypeInfo type)
     {
@@ -32,7 +31,6 @@ internal sealed class RequestShape
         if (!type.Type.IsValueType || Members.Any(static member => member.IsParameter)) return;
 
         var constructors = ListConstructors(type.Type);
-        _mayHideConstructor = constructors.Length == 0 && !RuntimeFeature.IsDynamicCodeSupported;
         if (constructors.Any(static each => each.GetParameters().Length == 0)) return;
         SkippedConstructor = constructors.Where(TakesMembers).MaxBy(static each => each.GetParameters().Length);
         foreach (var parameter in SkippedConstructor?.GetParameters() ?? []) _parameters[Find(parameter)!] = parameter;
@@ -80,17 +78,16 @@ internal sealed class RequestShape
         !member.IsIgnored && _parameters.GetValueOrDefault(member) is { HasDefaultValue: false };
 
     /// <summary>Whether the member would become zero or null if it were left out, although its declaration may not say so.</summary>
-    public bool Expects(RequestMember member)
-    {
-        if (!member.IsSettable || member.IsNullable || _parameters.ContainsKey(member)) return false;
-        return member.IsInit || _mayHideConstructor;
-    }
+    public bool Expects(RequestMember member) =>
+        member is { IsSettable: true, IsInit: true, IsNullable: false } && !_parameters.ContainsKey(member);
 
     /// <summary>Whether a value that is sent for the member may be lost. That of a computed member carries no data.</summary>
     public bool MayLose(RequestMember member)
     {
         if (member.IsSettable || member is { IsPopulated: true, Type.Kind: JsonTypeInfoKind.Object }) return false;
-        return member.HasStorage || _otherFields.Length > 0 || !RuntimeFeature.IsDynamicCodeSupported;
+        if (member.HasStorage) return true;
+        if (member.IsIgnored) return false;
+        return _otherFields.Length > 0 || !RuntimeFeature.IsDynamicCodeSupported;
     }
 
     private static bool IsStoredIn(JsonPropertyInfo property, FieldInfo field) =>

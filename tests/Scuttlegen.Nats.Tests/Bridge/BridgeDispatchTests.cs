@@ -82,7 +82,7 @@ public sealed class BridgeDispatchTests : BridgeTest
         await using (await OpenAsync(disk, clock))
             Assert.Equal(("repeated", "Unavailable"), (await SendAsync("kept"), await SendAsync("lost")));
 
-        clock.Jump(TimeSpan.FromMinutes(40));
+        clock.DaysAhead = TimeSpan.FromMinutes(40).TotalDays;
         await RefusesForAsync(TimeSpan.FromMinutes(21), "damaged", disk, clock);
     }
 
@@ -125,6 +125,7 @@ public sealed class BridgeDispatchTests : BridgeTest
         Assert.NotEqual(0, Log.Count(LogLevel.Warning, reason));
 
         clock.Jump(time);
+        await store.DispatchAsync(new Added(0), Stop);
         await Eventually.Holds(() => store.Health.Problems.All(static problem => problem.Name != "bridge"));
         Assert.Equal("new", await SendAsync("unknown"));
     }
