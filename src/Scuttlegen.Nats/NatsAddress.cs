@@ -27,32 +27,35 @@ internal static class NatsAddress
     }
 
     /// <summary>All addresses of a comma-separated list, to be shown.</summary>
-    public static string Describe(string url) => FindInvalid(url) is null ? string.Join(", ", url.Split(',').Select(Redact)) : Redact(url);
+    public static string Describe(string url)
+    {
+        if (FindInvalid(url) is not null) return Redact(url);
+        var parts = url.Split(',');
+        return MayHaveRawPassword(parts)
+            ? $"{Redact(url)} (the text before @ is hidden; in a password or token, write a comma as %2C and / as %2F)"
+            : string.Join(", ", parts.Select(Redact));
+    }
 
     /// <summary>Returns the first invalid address of a comma-separated list. It may be a part of a password.</summary>
-    public static string? FindInvalid(string url)
-    {
-        var parts = url.Split(',');
-        for (var i = 0; i < parts.Length; i++)
-        {
-            if (!TryParse(parts[i], out var address) || HasHostInPath(address)) return parts[i];
+    public static string? FindInvalid(string url) => Array.Find(url.Split(','), static part => !IsValid(part));
 
-            // nats://box:12,ab@hub would name the servers box and hub.
-            var mayContinuePassword = i > 0 && SchemeLength(parts[i]) == 0 && HasToken(parts[i]);
-            if (mayContinuePassword && !HasToken(parts[i - 1])) return parts[i];
+    // nats://box:12/ab@hub would name the server box. Only a WebSocket has a use for a path.
+    private static bool IsValid(string text) =>
+        TryParse(text, out var address) && (address.Scheme is "ws" or "wss" || !HasAtSignAfterHost(address));
+
+    // nats://box:12,ab@hub is a valid list of the servers box and hub, but its author may mean the password "12,ab".
+    private static bool MayHaveRawPassword(string[] parts)
+    {
+        for (var i = 1; i < parts.Length; i++)
+        {
+            var mayContinuePassword = SchemeLength(parts[i]) == 0 && HasToken(parts[i]);
+            if (mayContinuePassword && !HasToken(parts[i - 1])) return true;
         }
 
-        return null;
+        return parts.Select(Parse).Any(HasAtSignAfterHost);
     }
 
-    // nats://box:12/ab@hub would name the server box. The path of a WebSocket may contain @, unless a host and a port follow.
-    private static bool HasHostInPath(Uri address)
-    {
-        var rest = address.PathAndQuery + address.Fragment;
-        var at = rest.LastIndexOf('@');
-        if (at < 0) return false;
-        return address.Scheme is "nats" or "tls" || rest.AsSpan(at).Contains(':');
-    }
+    private static bool HasAtSignAfterHost(Uri address) => (address.PathAndQuery + address.Fragment).AsSpan().Contains('@');
 
     private static bool HasToken(string text) => Parse(text).UserInfo is { Length: > 0 } user && !user.AsSpan().Contains(':');
 

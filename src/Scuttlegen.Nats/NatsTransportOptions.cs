@@ -149,7 +149,7 @@ public sealed record NatsTransportOptions
         Check(!string.IsNullOrWhiteSpace(url), nameof(Url), takes, "empty");
         if (NatsAddress.FindInvalid(url!) is not { } invalid) return;
         const string advice = "without its credentials. Percent-encode the user, password or token: a comma is %2C, / is %2F, "
-            + "? is %3F, # is %23, and @ is %40. In a list, begin each address with its scheme";
+            + "? is %3F, # is %23, and @ is %40. Put no spaces into a list";
         var shown = url!.Contains('@', StringComparison.Ordinal) ? $"\"{NatsAddress.Redact(url)}\", {advice}" : $"\"{invalid}\"";
         Check(valid: false, nameof(Url), takes, shown);
     }

@@ -63,14 +63,12 @@ public sealed class OptionsTests
     [InlineData("Wombat,pie")]
     [InlineData("Wombat/pie")]
     [InlineData("Wombat://pie")]
-    [InlineData("pie@Wombat,pie")]
-    [InlineData("987,Wombat,pie")]
     [InlineData("987/Wombat")]
     [InlineData("987?Wombat")]
     [InlineData("#Wombat")]
     public void A_raw_password_gets_advice_and_is_not_shown(string password)
     {
-        foreach (var scheme in (string[])["nats://", "ws://", ""])
+        foreach (var scheme in (string[])["nats://", "tls://", ""])
         {
             var url = $"{scheme}box:{password}@127.0.0.1:23001";
             var refused = Assert.Throws<ArgumentException>(() => new StoreOptions().UseNats(url));
@@ -78,6 +76,18 @@ public sealed class OptionsTests
             Assert.DoesNotMatch("Wombat|pie|987", $"{refused.Message} {new NatsTransportOptions { Url = url }}");
             Assert.NotNull(new StoreOptions().UseNats($"{scheme}box:{Uri.EscapeDataString(password)}@127.0.0.1:23001").TransportFactory);
         }
+    }
+
+    [Theory]
+    [InlineData("nats://box:pie@Wombat,pie@hub")]
+    [InlineData("nats://box:987,Wombat,pie@hub")]
+    [InlineData("ws://box:987/Wombat@hub:80")]
+    public void A_valid_address_that_may_have_a_raw_password_is_shown_with_advice_and_without_it(string url)
+    {
+        Assert.NotNull(new StoreOptions().UseNats(url).TransportFactory);
+        var shown = new NatsTransportOptions { Url = url }.ToString();
+        Assert.Contains("%2C", shown, StringComparison.Ordinal);
+        Assert.DoesNotMatch("Wombat|pie|987", shown);
     }
 
     [Fact]
@@ -132,6 +142,9 @@ public sealed class OptionsTests
     [InlineData("nats://token@one,token@two")]
     [InlineData("nats://one:4222,user:pass@two,nats://token@three")]
     [InlineData("wss://host:443/@team")]
+    [InlineData("wss://host/nats?user=ann@shop&since=10:00")]
+    [InlineData("nats://a:4222,token@b")]
+    [InlineData("user:pass@a,token@b")]
     public void Addresses_of_every_form_are_taken(string url) => Assert.NotNull(new StoreOptions().UseNats(url).TransportFactory);
 
     [Fact]

@@ -28,9 +28,12 @@ internal sealed class RequestMember(JsonTypeInfo owner, JsonPropertyInfo propert
 
     public bool IsNullable => property.IsGetNullable;
 
-    public bool IsIgnored => property.Get is null && property.Set is null;
+    public bool IsIgnored { get; } = property is { Get: null, Set: null } || IsIgnoredWhenReading(property);
 
-    public bool IsSettable => property.Set is not null || (property.AssociatedParameter is not null && !IsIgnored);
+    public bool IsSettable => !IsIgnored && (property.Set is not null || property.AssociatedParameter is not null);
+
+    /// <summary>Whether the property has a setter, even a private one.</summary>
+    public bool HasSetter => property.AttributeProvider is PropertyInfo { CanWrite: true };
 
     public bool IsParameter => property.AssociatedParameter is { IsMemberInitializer: false };
 
@@ -40,7 +43,7 @@ internal sealed class RequestMember(JsonTypeInfo owner, JsonPropertyInfo propert
     public bool IsPopulated =>
         !IsIgnored && Creation == JsonObjectCreationHandling.Populate && Type is { Kind: not JsonTypeInfoKind.None };
 
-    /// <summary>Whether the declaration shows that the member is not computed.</summary>
+    /// <summary>Whether the declaration shows that the member stores its value.</summary>
     public bool HasStorage { get; } = property.AttributeProvider switch
     {
         PropertyInfo { CanWrite: false, GetMethod: { } getter } => getter.IsDefined(typeof(CompilerGeneratedAttribute)),
@@ -78,6 +81,10 @@ internal sealed class RequestMember(JsonTypeInfo owner, JsonPropertyInfo propert
     }
 
     public override string ToString() => $"{owner.Type.Name}.{Name}";
+
+    private static bool IsIgnoredWhenReading(JsonPropertyInfo property) =>
+        property.AttributeProvider is MemberInfo declared
+        && declared.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.WhenReading };
 
     private static bool HasInitAccessor(JsonPropertyInfo property) =>
         property.AttributeProvider is PropertyInfo { SetMethod: { } setter }

@@ -101,11 +101,8 @@ internal sealed class RequestReader(bool isStrict, Action<string> warn)
     private void CheckOffset(JsonNode json, string text, JsonTypeInfo type)
     {
         if (!RequestScalars.LacksOffset(text, type)) return;
-
-        // Machines in UTC agree with each other, so their clients keep working below the level.
-        var isInUtc = TimeZoneInfo.Local is { BaseUtcOffset.Ticks: 0, SupportsDaylightSavingTime: false };
-        if (isStrict || !isInUtc) throw Malformed(json, "has a time without an offset. Append Z, or an offset such as +02:00");
-        warn("A request has a DateTimeOffset without an offset, which is read as UTC. Let the client send the offset.");
+        if (isStrict) throw Malformed(json, "has a time without an offset. Append Z, or an offset such as +02:00");
+        warn("A request has a DateTimeOffset without an offset, and is read in this machine's time zone. Let the client send the offset.");
     }
 
     private void CheckKeys(JsonObject json, JsonTypeInfo type)
@@ -129,6 +126,9 @@ internal sealed class RequestReader(bool isStrict, Action<string> warn)
         var ofElements = type.Options.GetTypeInfo(type.ElementType!);
         var nullability = ofCollection?.ElementType ?? ofCollection?.GenericTypeArguments.LastOrDefault();
         if (nullability?.Type != ofElements.Type) nullability = null;
+
+        // Dictionary<string, object> stands for any JSON, including null.
+        if (ofElements.Type == typeof(object)) return;
         foreach (var element in elements)
         {
             // A converter may turn null into a value.
@@ -157,8 +157,29 @@ internal sealed class RequestReader(bool isStrict, Action<string> warn)
         foreach (var member in sent.Keys.Where(shape.MayLose))
         {
             instance ??= json.Deserialize(type)!;
-            if (!member.Holds(instance, sent[member])) throw Malformed(json, $"would lose '{member.JsonName}', which JSON cannot set");
+            if (IsLost(shape, member, instance, sent[member]))
+                throw Malformed(json, $"would lose '{member.JsonName}', which JSON cannot set. Leave it out");
         }
+    }
+
+    /// <summary>Whether a sent value is lost. Below the level, a member that may be computed is only logged.</summary>
+    private bool IsLost(RequestShape shape, RequestMember member, object instance, JsonNode? sent)
+    {
+        if (isStrict || shape.IsData(member)) return !member.Holds(instance, sent);
+        const string advice = "Give the member a public setter, or mark it with [JsonIgnore] if it is computed.";
+        try
+        {
+            if (member.Holds(instance, sent)) return false;
+            if (shape.KeepsList(member, instance)) return true;
+            warn($"A request has another value for {member}, which is ignored. {advice}");
+        }
+        catch (Exception failure)
+        {
+            // Only this comparison needs the getter and the sent value, so their failure must not fail the command.
+            warn($"A request has a value for {member}, which is ignored. Comparing it threw {failure.GetType().Name}. {advice}");
+        }
+
+        return false;
     }
 
     private void CheckMissing(JsonObject json, RequestShape shape, RequestMember member)

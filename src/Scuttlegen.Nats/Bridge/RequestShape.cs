@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -18,6 +19,7 @@ internal sealed class RequestShape
 
     private readonly Dictionary<string, RequestMember> _byJsonName;
     private readonly Dictionary<RequestMember, ParameterInfo> _parameters = [];
+    private readonly ParameterInfo[] _ofAllConstructors;
 
     // The fields that belong to no member of the JSON.
     private readonly FieldInfo[] _otherFields;
@@ -28,9 +30,10 @@ internal sealed class RequestShape
         var names = type.Options.PropertyNameCaseInsensitive ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
         _byJsonName = Members.ToDictionary(static member => member.JsonName, names);
         _otherFields = [.. ListFields(type.Type).Where(field => !type.Properties.Any(property => IsStoredIn(property, field)))];
+        var constructors = ListConstructors(type.Type);
+        _ofAllConstructors = [.. constructors.SelectMany(static each => each.GetParameters())];
         if (!type.Type.IsValueType || Members.Any(static member => member.IsParameter)) return;
 
-        var constructors = ListConstructors(type.Type);
         if (constructors.Any(static each => each.GetParameters().Length == 0)) return;
         SkippedConstructor = constructors.Where(TakesMembers).MaxBy(static each => each.GetParameters().Length);
         foreach (var parameter in SkippedConstructor?.GetParameters() ?? []) _parameters[Find(parameter)!] = parameter;
@@ -85,10 +88,34 @@ internal sealed class RequestShape
     public bool MayLose(RequestMember member)
     {
         if (member.IsSettable || member is { IsPopulated: true, Type.Kind: JsonTypeInfoKind.Object }) return false;
-        if (member.HasStorage) return true;
         if (member.IsIgnored) return false;
+        if (member.HasStorage) return true;
         return _otherFields.Length > 0 || !RuntimeFeature.IsDynamicCodeSupported;
     }
+
+    /// <summary>Whether the member is certainly meant for data. A stored value may be computed: <c>Sum { get; } = a + b</c>.</summary>
+    public bool IsData(RequestMember member)
+    {
+        if (member.HasSetter) return true;
+        if (!member.HasStorage && !HasReadOnlyField(member)) return false;
+        return CanBeFilled(member.Type) || _ofAllConstructors.Any(member.Matches);
+    }
+
+    /// <summary>Whether the member always returns the same mutable list of its own. This needs no metadata of fields.</summary>
+    public bool KeepsList(RequestMember member, object instance)
+    {
+        if (member.GetValue(instance) is not IList { IsFixedSize: false } list) return false;
+        return ReturnsList(member) && !Members.Where(IsRead).Any(ReturnsList);
+
+        bool ReturnsList(RequestMember each) => ReferenceEquals(list, each.GetValue(instance));
+    }
+
+    private static bool CanBeFilled(JsonTypeInfo? type) => type?.Kind switch
+    {
+        JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary => true,
+        JsonTypeInfoKind.Object => !type.Type.IsValueType && type.CreateObject is not null,
+        _ => false,
+    };
 
     private static bool IsStoredIn(JsonPropertyInfo property, FieldInfo field) =>
         property.AttributeProvider is MemberInfo { Name: var name } && (field.Name == name || field.Name == $"<{name}>k__BackingField");

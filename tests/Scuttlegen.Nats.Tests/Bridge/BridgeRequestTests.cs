@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging;
+using Scuttlegen.Nats.Bridge;
 
 namespace Scuttlegen.Nats.Tests.Bridge;
 
@@ -28,6 +29,7 @@ public sealed class BridgeRequestTests : BridgeTest
         ("map", "'value':{'a':[null]}", null),
         ("map", "'value':{'a':null}", null),
         ("gaps", "'value':['a',null]", Same),
+        ("any", "'value':{'a':null}", Same),
         ("filled", "'value':[1,2]", Same),
         ("double", "'value':'1.5'", "'value':1.5"),
         ("double", "'value':'NaN'", null),
@@ -51,6 +53,9 @@ public sealed class BridgeRequestTests : BridgeTest
         ("byTime", "'value':{'2026-06-01T10:00:00+00:00':1}", "'value':{'2026-06-01T10:00:00Z':1}"),
         ("offset", "'value':'2026-06-01T10:00:00+02:00'", Same),
     ];
+
+    private static NatsBridgeOptions<Ledger> Rate => new NatsBridgeOptions<Ledger>("ledger.north", RequestJson.Default)
+        .WithCommand<Rating>("rate", static (_, rating) => new Added(rating.Votes + rating.Bonus + rating.Rank));
 
     [Theory]
     [InlineData(0)]
@@ -89,9 +94,63 @@ public sealed class BridgeRequestTests : BridgeTest
     public async Task A_member_that_JSON_cannot_set_is_refused_only_if_its_value_would_be_lost()
     {
         await using var store = await OpenAsync(offer: RequestJson.Echo<Basket[]>());
-        string[] lost = ["""[{"count":3}]""", """[{"items":[1]}]""", """[{"tags":["a"]}]""", """[{"discount":5}]"""];
+        string[] lost = ["""[{"count":3}]""", """[{"items":[1]}]""", """[{"tags":["a"]}]"""];
         foreach (var body in lost) Assert.Equal((body, "Malformed"), (body, await SendAsync("id", "echo", body)));
-        Assert.Equal("new", await SendAsync("id", "echo", """[{},{"count":"0","items":null,"tags":[],"isEmpty":true,"discount":0}]"""));
+        Assert.Equal("new", await SendAsync("id", "echo", """[{},{"count":"0","items":null,"tags":[],"isEmpty":true,"discount":5}]"""));
+    }
+
+    [Theory]
+    [InlineData(6, "new", 1)]
+    [InlineData(7, "Malformed", 0)]
+    public async Task A_time_without_its_offset_is_logged_once_and_at_the_level_refused(int level, string expected, int warnings)
+    {
+        const string body = """{"$type":"offset","value":"2026-06-01T10:00:00"}""";
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
+        Assert.Equal(expected, await SendAsync("a", "echo", body));
+        Assert.Equal(expected, await SendAsync("b", "echo", body));
+        Assert.Equal(warnings, Log.Count(LogLevel.Warning, "without an offset"));
+    }
+
+    [Theory]
+    [InlineData(6, "new", 1)]
+    [InlineData(7, "Malformed", 0)]
+    public async Task A_value_that_may_be_computed_is_logged_once_and_at_the_level_refused(int level, string expected, int warnings)
+    {
+        await using var store = await OpenAsync(offer: Rate, table: new LedgerTable { Level = level });
+        Assert.Equal("new", await SendAsync("a", "rate", """{"votes":2,"share":50}"""));
+        Assert.Equal(expected, await SendAsync("b", "rate", """{"votes":2,"share":0}"""));
+        Assert.Equal(expected, await SendAsync("c", "rate", """{"votes":2,"share":1,"counts":[]}"""));
+        Assert.Equal(warnings, Log.Count(LogLevel.Warning, "another value for Rating.Share"));
+    }
+
+    [Theory]
+    [InlineData("""{"votes":0,"share":0}""", "DivideByZeroException")]
+    [InlineData("""{"votes":2,"share":"half"}""", "JsonException")]
+    public async Task A_computed_value_that_cannot_be_compared_is_logged(string body, string cause)
+    {
+        await using var store = await OpenAsync(offer: Rate);
+        Assert.Equal("new", await SendAsync("id", "rate", body));
+        Assert.Equal(1, Log.Count(LogLevel.Warning, cause));
+    }
+
+    [Fact]
+    public async Task Below_the_level_a_get_only_property_is_refused_only_if_it_is_certainly_data()
+    {
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Parcel>());
+        string[] lost = ["""{"stops":[1]}""", """{"content":{"stock":1}}""", """{"width":{"meters":2}}"""];
+        foreach (var body in lost) Assert.Equal((body, "Malformed"), (body, await SendAsync("id", "echo", body)));
+        Assert.Equal("new", await SendAsync("id", "echo", """{"postage":0}"""));
+    }
+
+    [Theory]
+    [InlineData(6)]
+    [InlineData(7)]
+    public async Task A_member_with_JsonIgnore_is_ignored(int level)
+    {
+        await using var store = await OpenAsync(offer: Rate, table: new LedgerTable { Level = level });
+        Assert.Equal("new", await SendAsync("id", "rate", """{"votes":2,"bonus":10,"rank":100}"""));
+        Assert.Equal(3, store.State.Value);
+        Assert.Equal(0, Log.Count(LogLevel.Warning, "may lose data"));
     }
 
     /// <summary>Puts a sample into up to four valid shapes.</summary>

@@ -8,6 +8,8 @@ namespace Scuttlegen.Nats.Tests.Bridge;
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(Shape))]
 [JsonSerializable(typeof(Basket[]))]
+[JsonSerializable(typeof(Rating))]
+[JsonSerializable(typeof(Parcel))]
 internal sealed partial class RequestJson : JsonSerializerContext
 {
     /// <summary>Offers the command "echo", which stores a request as it was read, and the value "last" with that JSON.</summary>
@@ -27,6 +29,7 @@ internal sealed partial class RequestJson : JsonSerializerContext
 [JsonDerivedType(typeof(WithList), "list")]
 [JsonDerivedType(typeof(WithMap), "map")]
 [JsonDerivedType(typeof(WithGaps), "gaps")]
+[JsonDerivedType(typeof(WithAny), "any")]
 [JsonDerivedType(typeof(WithNaN), "nan")]
 [JsonDerivedType(typeof(WithName), "name")]
 [JsonDerivedType(typeof(WithFilledList), "filled")]
@@ -47,6 +50,8 @@ internal abstract record Shape
     internal sealed record WithMap(Dictionary<string, Shape[]> Value) : Shape;
 
     internal sealed record WithGaps(List<string?> Value) : Shape;
+
+    internal sealed record WithAny(Dictionary<string, object> Value) : Shape;
 
     internal sealed record WithNaN([property: JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)] double Value) : Shape;
 
@@ -98,4 +103,37 @@ internal sealed class Basket
 
     [JsonIgnore]
     public int Discount { get; set; }
+}
+
+internal sealed class Rating
+{
+    private int _votes;
+
+    public int Votes { get => _votes; set => _votes = Math.Max(0, value); }
+
+    public int Share => 100 / _votes;
+
+    public List<int> Counts => [_votes];
+
+    [JsonIgnore]
+    public int Bonus { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenReading)]
+    public int Rank { get; set; }
+}
+
+internal sealed record Parcel(int Grams = 1, Parcel.Length Width = default)
+{
+    private readonly List<int> _route = [];
+
+    public int Postage { get; } = 2 * Grams;
+
+    public IReadOnlyList<int> Stops => _route;
+
+    public Shape.WithSet Content { get; } = new();
+
+    internal readonly struct Length(int meters)
+    {
+        public int Meters { get; } = meters;
+    }
 }
