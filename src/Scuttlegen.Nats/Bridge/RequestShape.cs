@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -7,8 +8,8 @@ using System.Text.Json.Serialization.Metadata;
 namespace Scuttlegen.Nats.Bridge;
 
 /// <summary>
-/// The members of a class or struct in a request. Native AOT keeps the metadata of its properties, because a generated context refers to
-/// them. It may remove that of constructors and fields, and the checks are stricter then.
+/// The members of a class or struct in a request. Native AOT keeps the metadata of its properties and constructors, because a generated
+/// context refers to them. It may remove that of private fields, so any property may hold data there.
 /// </summary>
 internal sealed class RequestShape
 {
@@ -18,10 +19,10 @@ internal sealed class RequestShape
 
     private readonly Dictionary<string, RequestMember> _byJsonName;
     private readonly Dictionary<RequestMember, ParameterInfo> _parameters = [];
+    private readonly ParameterInfo[] _ofAllConstructors;
 
     // The fields that belong to no member of the JSON.
     private readonly FieldInfo[] _otherFields;
-    private readonly bool _mayHideConstructor;
 
     private RequestShape(JsonTypeInfo type)
     {
@@ -29,10 +30,10 @@ internal sealed class RequestShape
         var names = type.Options.PropertyNameCaseInsensitive ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
         _byJsonName = Members.ToDictionary(static member => member.JsonName, names);
         _otherFields = [.. ListFields(type.Type).Where(field => !type.Properties.Any(property => IsStoredIn(property, field)))];
+        var constructors = ListConstructors(type.Type);
+        _ofAllConstructors = [.. constructors.SelectMany(static each => each.GetParameters())];
         if (!type.Type.IsValueType || Members.Any(static member => member.IsParameter)) return;
 
-        var constructors = ListConstructors(type.Type);
-        _mayHideConstructor = constructors.Length == 0 && !RuntimeFeature.IsDynamicCodeSupported;
         if (constructors.Any(static each => each.GetParameters().Length == 0)) return;
         SkippedConstructor = constructors.Where(TakesMembers).MaxBy(static each => each.GetParameters().Length);
         foreach (var parameter in SkippedConstructor?.GetParameters() ?? []) _parameters[Find(parameter)!] = parameter;
@@ -80,18 +81,41 @@ internal sealed class RequestShape
         !member.IsIgnored && _parameters.GetValueOrDefault(member) is { HasDefaultValue: false };
 
     /// <summary>Whether the member would become zero or null if it were left out, although its declaration may not say so.</summary>
-    public bool Expects(RequestMember member)
-    {
-        if (!member.IsSettable || member.IsNullable || _parameters.ContainsKey(member)) return false;
-        return member.IsInit || _mayHideConstructor;
-    }
+    public bool Expects(RequestMember member) =>
+        member is { IsSettable: true, IsInit: true, IsNullable: false } && !_parameters.ContainsKey(member);
 
     /// <summary>Whether a value that is sent for the member may be lost. That of a computed member carries no data.</summary>
     public bool MayLose(RequestMember member)
     {
         if (member.IsSettable || member is { IsPopulated: true, Type.Kind: JsonTypeInfoKind.Object }) return false;
-        return member.HasStorage || _otherFields.Length > 0 || !RuntimeFeature.IsDynamicCodeSupported;
+        if (member.IsIgnored) return false;
+        if (member.HasStorage) return true;
+        return _otherFields.Length > 0 || !RuntimeFeature.IsDynamicCodeSupported;
     }
+
+    /// <summary>Whether the member is certainly meant for data. A stored value may be computed: <c>Sum { get; } = a + b</c>.</summary>
+    public bool IsData(RequestMember member)
+    {
+        if (member.HasSetter) return true;
+        if (!member.HasStorage && !HasReadOnlyField(member)) return false;
+        return CanBeFilled(member.Type) || _ofAllConstructors.Any(member.Matches);
+    }
+
+    /// <summary>Whether the member always returns the same mutable list of its own. This needs no metadata of fields.</summary>
+    public bool KeepsList(RequestMember member, object instance)
+    {
+        if (member.GetValue(instance) is not IList { IsFixedSize: false } list) return false;
+        return ReturnsList(member) && !Members.Where(IsRead).Any(ReturnsList);
+
+        bool ReturnsList(RequestMember each) => ReferenceEquals(list, each.GetValue(instance));
+    }
+
+    private static bool CanBeFilled(JsonTypeInfo? type) => type?.Kind switch
+    {
+        JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary => true,
+        JsonTypeInfoKind.Object => !type.Type.IsValueType && type.CreateObject is not null,
+        _ => false,
+    };
 
     private static bool IsStoredIn(JsonPropertyInfo property, FieldInfo field) =>
         property.AttributeProvider is MemberInfo { Name: var name } && (field.Name == name || field.Name == $"<{name}>k__BackingField");
