@@ -247,7 +247,7 @@ public sealed record IncarnationChanged(Source Old, Source New, string Reason, I
     /// <inheritdoc/>
     public override string Message =>
         $"This peer writes as {New:S} from now on, no longer as {Old:S}, because {Reason}. "
-        + "That follows a copy or a restore of its storage, or a restamp; no stored update is lost."
+        + "That follows a copy or a restore of its storage, or a restamp."
         + (Moved.IsEmpty ? "" : $" {Moved.Length} updates that were not stored yet have new stamps.");
 }
 

@@ -185,7 +185,7 @@ internal sealed partial class Replica<TState>
     /// Whether to write cut-off updates again now. An awaited answer or snapshot may show that another process of this peer has done so
     /// already. A second copy would have no effect, but could bring erased data back into all logs.
     /// </summary>
-    private bool MayReissue => !_gossip.IsPulling && !Snapshots.IsConverging && !Cuts.IsConverging;
+    private bool MayReissue => !_gossip.IsPulling && !Snapshots.IsComing && !Cuts.IsConverging;
 
     /// <inheritdoc cref="OwnActions{TState}.Dispatch"/>
     public Stamp Dispatch(int kind, object action, long wallClock)

@@ -53,6 +53,9 @@ internal sealed class SnapshotTransfer : Module
     /// <summary>Whether this peer waits for a part of the snapshot of a better cut, or applies a patch.</summary>
     public override bool IsConverging => _fetch is { IsComplete: false, From: not null } or { IsComplete: true, Patch: not null };
 
+    /// <summary>Whether a snapshot is on its way, or has arrived and is not taken yet.</summary>
+    public bool IsComing => IsConverging || _fetch is { IsComplete: true };
+
     /// <summary>Hashes chunks in a browser.</summary>
     public IAsyncHasher? Hasher { get; init; }
 
