@@ -185,7 +185,9 @@ internal sealed partial class Replica<TState>
     /// Whether to write cut-off updates again now. An awaited answer or snapshot may show that another process of this peer has done so
     /// already. A second copy would have no effect, but could bring erased data back into all logs.
     /// </summary>
-    private bool MayReissue => !_gossip.IsPulling && !Snapshots.IsComing && !Cuts.IsConverging;
+    private bool MayReissue => !_gossip.IsPulling && !AwaitsSnapshot;
+
+    private bool AwaitsSnapshot => Snapshots.IsComing || Cuts.IsConverging;
 
     /// <inheritdoc cref="OwnActions{TState}.Dispatch"/>
     public Stamp Dispatch(int kind, object action, long wallClock)
@@ -284,11 +286,13 @@ internal sealed partial class Replica<TState>
         }
 
         LoadAfterClosedGaps();
-        if (Table.OrdersByClock && Order is not null && !_gossip.IsPulling && Conditions.TimeLimit is { } limit)
+        if (Table.OrdersByClock && Order is not null && MayReissue && Conditions.TimeLimit is { } limit)
             Restamper.FollowAuthority(Order, limit);
+        var isRestampAsked = Restamper.IsDue;
         var hasTurnedBack = Table.OrdersByClock && Order is null && Restamper.EndTurn();
 
-        if (_reissuer.IsDue && (hasTurnedBack || MayReissue)) _reissuer.ReissueAll(Now);
+        var mustReissue = hasTurnedBack && (isRestampAsked || !AwaitsSnapshot);
+        if (_reissuer.IsDue && (mustReissue || MayReissue)) _reissuer.ReissueAll(Now);
         EraseOriginals();
         HandOutBatches();
 

@@ -41,6 +41,8 @@ internal sealed class SnapshotFetch(CutChain chain, PatchOffer? patch = null)
     /// <summary>Whether all chunks have arrived.</summary>
     public bool IsComplete => _length == Length;
 
+    public bool IsTaken => _isTaken;
+
     /// <summary>The peer that was asked for the next chunks; <see langword="null"/> if no peer is asked at the moment.</summary>
     public Source? From { get; set; }
 

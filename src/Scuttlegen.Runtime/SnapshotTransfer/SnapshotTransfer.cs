@@ -54,7 +54,7 @@ internal sealed class SnapshotTransfer : Module
     public override bool IsConverging => _fetch is { IsComplete: false, From: not null } or { IsComplete: true, Patch: not null };
 
     /// <summary>Whether a snapshot is on its way, or has arrived and is not taken yet.</summary>
-    public bool IsComing => IsConverging || _fetch is { IsComplete: true };
+    public bool IsComing => IsConverging || _fetch is { IsComplete: true, IsTaken: false };
 
     /// <summary>Hashes chunks in a browser.</summary>
     public IAsyncHasher? Hasher { get; init; }
