@@ -3,11 +3,11 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
-/// <summary>The batches in an entry of an archive, with the head of their frame.</summary>
-internal sealed record ArchivedSection(StoreId Store, Source Sender, BatchSection Section)
+/// <summary>Reads the batches in an entry of an archive, with the head of their frame.</summary>
+internal static class ArchivedSection
 {
     /// <returns><see langword="null"/> if the entry holds something else, or is damaged. The store reports that when it gets it.</returns>
-    public static ArchivedSection? Read(ArchiveEntry entry)
+    public static (StoreId Store, Source Sender, BatchSection Section)? Read(ArchiveEntry entry)
     {
         try
         {
@@ -17,7 +17,7 @@ internal sealed record ArchivedSection(StoreId Store, Source Sender, BatchSectio
             var store = reader.ReadStoreId();
             var sender = reader.ReadSource();
             if (version != Frame.ProtocolMajor || reader.ReadUInt32() != MessageType.Live) return null;
-            return LiveMessage.Read(ref reader) is [var section] ? new ArchivedSection(store, sender, section) : null;
+            return LiveMessage.Read(ref reader) is [var section] ? (store, sender, section) : null;
         }
         catch (WireFormatException)
         {

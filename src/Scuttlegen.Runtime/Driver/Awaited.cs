@@ -1,9 +1,11 @@
 namespace Scuttlegen;
 
 /// <summary>Describes a wait for the replica.</summary>
-/// <param name="What">Completes the sentence "The store waits for …".</param>
-internal readonly record struct Awaited(string What)
+internal readonly struct Awaited(string what)
 {
+    /// <summary>Completes the sentence "The store waits for …".</summary>
+    public string What => what;
+
     /// <summary>
     /// Whether there may be thousands of such waits. They share one signal, and each checks its condition on its own thread, so that no
     /// turn has to go through them all.

@@ -54,19 +54,27 @@ internal enum StoreCondition
 }
 
 /// <summary>How a condition is shown. <c>ConditionTests</c> has the reason for each place that ignores one.</summary>
-/// <param name="Name">Its label in metrics.</param>
-/// <param name="Severity">Its effect on the health check. A new cause of <see cref="Unhealthy"/> needs an option.</param>
-/// <param name="Phase">The phase that it gives; <see langword="null"/> if the phase ignores it.</param>
-/// <param name="Cause">The cause that goes with the phase.</param>
-internal readonly record struct ConditionRule(string Name, ProblemSeverity Severity, SyncPhase? Phase, SyncCause Cause = SyncCause.None)
+internal readonly struct ConditionRule(string name, ProblemSeverity severity, SyncPhase? phase, SyncCause cause = SyncCause.None)
 {
+    /// <summary>Its label in metrics.</summary>
+    public string Name => name;
+
+    /// <summary>Its effect on the health check. A new cause of <see cref="Unhealthy"/> needs an option.</summary>
+    public ProblemSeverity Severity { get; } = severity;
+
+    /// <summary>The phase that it gives; <see langword="null"/> if the phase ignores it.</summary>
+    public SyncPhase? Phase => phase;
+
+    /// <summary>The cause that goes with the phase.</summary>
+    public SyncCause Cause => cause;
+
     /// <summary>Whether the state lacks data that other peers have, so that the first sync is not complete.</summary>
     public bool LacksData { get; init; }
 
     /// <summary>Below this check level, waits ignore the condition, because earlier releases did not know it.</summary>
     public int WaitsFromLevel { get; init; }
 
-    public bool IsLogged { get; init; } = Severity > Notice;
+    public bool IsLogged { get; init; } = severity > Notice;
 
     /// <summary>Whether it is logged as an error, and not as a warning.</summary>
     public bool IsError { get; init; }
@@ -79,7 +87,7 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
         StoreCondition.Forbidden => new("access", Degraded, LockedOut),
         StoreCondition.Revoked => new("access", Degraded, LockedOut),
         StoreCondition.Unauthenticated => new("access", Degraded, SignedOut),
-        StoreCondition.Fault => new("fault", Unhealthy, Phase: null),
+        StoreCondition.Fault => new("fault", Unhealthy, phase: null),
         StoreCondition.BelowMinimumVersion => new("upgrade", Unhealthy, UpgradeRequired) { LacksData = true },
         StoreCondition.UnreadableUpdates => new("upgrade", Degraded, UpgradeRequired) { LacksData = true },
         StoreCondition.LaterWriter => new("upgrade", Degraded, UpgradeRequired) { LacksData = true, WaitsFromLevel = 6 },
@@ -104,19 +112,19 @@ internal readonly record struct ConditionRule(string Name, ProblemSeverity Sever
         StoreCondition.ArchiveNotTaken => new("archive", Degraded, Stalled, SyncCause.Archive) { LacksData = true, WaitsFromLevel = 7 },
         StoreCondition.MirrorFails => new("server", Degraded, UpToDate, SyncCause.MirrorFailure),
         StoreCondition.RoomFull => new("server", Degraded, UpToDate, SyncCause.RoomFull),
-        StoreCondition.PlainText => new("key", Degraded, Phase: null) { IsError = true },
-        StoreCondition.NoOwner => new("access", Degraded, Phase: null) { IsError = true },
-        StoreCondition.Misreading => new("upgrade", Degraded, Phase: null),
-        StoreCondition.DeviceOverQuota => new("quota", Degraded, Phase: null),
-        StoreCondition.UpgradeAdvised => new("upgrade", Degraded, Phase: null),
-        StoreCondition.Diverged => new("divergence", Degraded, Phase: null),
-        StoreCondition.DirectFramesRefused => new("access", Degraded, Phase: null),
-        StoreCondition.ArchiveFails => new("archive", Degraded, Phase: null),
-        StoreCondition.BridgeFails => new("bridge", Degraded, Phase: null),
-        StoreCondition.CutFails => new("compaction", Degraded, Phase: null),
-        StoreCondition.EvidenceKept => new("erasure", Notice, Phase: null) { IsLogged = true, IsCounted = false },
-        StoreCondition.PoisonUpdate => new("poison", Degraded, Phase: null) { IsCounted = false },
-        StoreCondition.Disconnected => new("disconnection", Notice, Phase: null),
+        StoreCondition.PlainText => new("key", Degraded, phase: null) { IsError = true },
+        StoreCondition.NoOwner => new("access", Degraded, phase: null) { IsError = true },
+        StoreCondition.Misreading => new("upgrade", Degraded, phase: null),
+        StoreCondition.DeviceOverQuota => new("quota", Degraded, phase: null),
+        StoreCondition.UpgradeAdvised => new("upgrade", Degraded, phase: null),
+        StoreCondition.Diverged => new("divergence", Degraded, phase: null),
+        StoreCondition.DirectFramesRefused => new("access", Degraded, phase: null),
+        StoreCondition.ArchiveFails => new("archive", Degraded, phase: null),
+        StoreCondition.BridgeFails => new("bridge", Degraded, phase: null),
+        StoreCondition.CutFails => new("compaction", Degraded, phase: null),
+        StoreCondition.EvidenceKept => new("erasure", Notice, phase: null) { IsLogged = true, IsCounted = false },
+        StoreCondition.PoisonUpdate => new("poison", Degraded, phase: null) { IsCounted = false },
+        StoreCondition.Disconnected => new("disconnection", Notice, phase: null),
         _ => throw new ArgumentOutOfRangeException(nameof(condition), condition, "The condition has no rule."),
     };
 }

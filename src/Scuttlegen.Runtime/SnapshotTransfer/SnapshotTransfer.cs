@@ -53,8 +53,8 @@ internal sealed class SnapshotTransfer : Module
     /// <summary>Whether this peer waits for a part of the snapshot of a better cut, or applies a patch.</summary>
     public override bool IsConverging => _fetch is { IsComplete: false, From: not null } or { IsComplete: true, Patch: not null };
 
-    /// <summary>Whether a snapshot is on its way, or has arrived and is not taken yet.</summary>
-    public bool IsComing => IsConverging || _fetch is { IsComplete: true, IsTaken: false };
+    /// <summary>Whether a snapshot is on its way, also between two attempts to fetch it, or has arrived and is not taken yet.</summary>
+    public bool IsComing => _fetch is { IsTaken: false } fetch && (IsConverging || fetch.IsComplete || WasAskedForLately(fetch));
 
     /// <summary>Hashes chunks in a browser.</summary>
     public IAsyncHasher? Hasher { get; init; }
@@ -176,7 +176,7 @@ internal sealed class SnapshotTransfer : Module
             // Keep the present fetch if its cut is better and a peer was asked for its chunks. Otherwise fetch the snapshot of the received
             // cut.
             if (_fetch is { From: not null } && !chain.IsBetterThan(_fetch.Chain)) return;
-            _fetch = new SnapshotFetch(chain, patch);
+            _fetch = new SnapshotFetch(chain, patch) { AskedAt = now };
             _window.Reset();
         }
 
@@ -193,6 +193,9 @@ internal sealed class SnapshotTransfer : Module
         !_feeds.Signatures.AreRequired && !_feeds.FollowsTimeKeeper && _feeds.IsTooFarAhead(record.Time, _feeds.LastTime)
             ? $"its logical time {record.Time} is too far ahead of {_feeds.LastTime}"
             : null;
+
+    private bool WasAskedForLately(SnapshotFetch fetch) =>
+        _context.Now - fetch.AskedAt < _context.Options.Gossip.PullTimeout + _context.Options.Gossip.PeerTimeout;
 
     private void AskForChunks(SnapshotFetch fetch, Source from, TimeSpan now)
     {
