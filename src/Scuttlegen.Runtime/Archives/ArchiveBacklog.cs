@@ -60,6 +60,7 @@ internal sealed class ArchiveBacklog(
     /// <summary>Describes a known gap that keeps a writer's updates from the store; <see langword="null"/> if there is none.</summary>
     public string? FindGap() => _gaps
         .Where(last => Misses(last.Source, last.Sequence))
+        .Where(last => Find(last.Source)?.Hindrance != Hindrance.Damaged) // A damaged entry has to be deleted first.
         .Select(static last => UntakenFeed.DescribeGap(last.Source))
         .FirstOrDefault();
 
@@ -71,7 +72,12 @@ internal sealed class ArchiveBacklog(
     /// <summary>Whether the application has shut out the author of a feed.</summary>
     public bool IsUnwanted(Source source) => intake.IsShutOut(source.Peer);
 
-    /// <summary>Sets the last entries of the feeds that have gaps.</summary>
+    /// <summary>Whether the store leaves entries of a feed untaken, for another reason than a passing delay.</summary>
+    public bool IsStuck(Source source) => IsUnwanted(source)
+        || Find(source) is { Hindrance: not (Hindrance.Rate or Hindrance.Admission) }
+        || _gaps.Any(last => last.Source == source);
+
+    /// <summary>Sets the last entry after the gap, for each feed that has one.</summary>
     public void NoteGaps(IEnumerable<ArchiveEntryInfo> ends) => _gaps = [.. ends];
 
     /// <summary>Forgets the feeds that the store has taken meanwhile, or that the archive no longer has.</summary>

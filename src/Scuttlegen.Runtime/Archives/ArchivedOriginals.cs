@@ -25,6 +25,11 @@ internal sealed class ArchivedOriginals(FeedSet feeds, EvidenceEraser eraser)
             || !Array.TrueForAll(earlier, batch => HasCoveredSequences(source, batch.Header));
     }
 
+    /// <summary>Lets the store's health name an entry that an erasure could not cover.</summary>
+    public void ReportUntaken(ArchiveEntryInfo entry) => eraser.Report(
+        $"This peer has not accepted entry {entry.Position} of the archive, so erased data may be left in it. Remove the cause, or delete "
+        + $"the entries of the feed {entry.Source} from that one on. Then erase once more.");
+
     private bool HasCoveredSequences(Source source, BatchHeader header)
     {
         var covered = feeds.GetOrAdd(source).Covered;

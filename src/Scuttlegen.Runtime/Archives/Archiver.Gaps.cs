@@ -37,6 +37,7 @@ internal sealed partial class Archiver
 
         var ends = content.Feeds.ToDictionary(static feed => feed.Source);
         var covered = _store.Read(static peer => peer.GetCovered());
+        var stranded = new List<ArchiveEntryInfo>();
         _mustFindGaps = false;
         _gaps.Clear();
         foreach (var feed in entries.GroupBy(static entry => entry.Source).Where(feed => ends.ContainsKey(feed.Key)))
@@ -45,20 +46,30 @@ internal sealed partial class Archiver
             var reached = Math.Max(covered.GetValueOrDefault(feed.Key).Sequence, CoveredInArchive(feed.Key));
             foreach (var entry in feed)
             {
-                if (entry.FirstSequence <= reached + 1 && entry.Sequence > reached) (end, reached) = (entry, entry.Sequence);
+                if (Continues(entry, reached)) (end, reached) = (entry, entry.Sequence);
             }
 
-            if (last.Sequence > 0 && last.FirstSequence <= reached + 1) continue;
+            // If the feed goes on in order after a stray entry, ignore that entry: its author may never have written it.
+            var isLastReached = last.Sequence > 0 && last.FirstSequence <= reached + 1;
+            var isInOrder = isLastReached && last.Sequence >= end.Sequence && !feed.Any(entry => Continues(entry, reached));
+            var beyond = feed.Where(entry => !isInOrder && entry.Sequence > reached).ToList();
+            if (isLastReached && beyond is []) continue;
+            if (beyond is [.., var furthest]) stranded.Add(furthest);
 
             // If the feed has grown since the list, another peer may have filled the gap.
             _mustFindGaps |= ends[feed.Key].Position != last.Position;
-            (_gaps[feed.Key], ends[feed.Key]) = (last, end with { Position = last.Position });
+            _gaps[feed.Key] = last;
+
+            // A last entry within reach stays the end. It may be a fork's proof, which peers would otherwise add again and again.
+            if (!isLastReached) ends[feed.Key] = end with { Position = last.Position };
         }
 
         _endsBeforeGaps = ends;
-        _store.Access.Announce(() => Backlog.NoteGaps(_gaps.Values));
+        _store.Access.Announce(() => Backlog.NoteGaps(stranded));
         return content with { Feeds = [.. ends.Values] };
     }
+
+    private static bool Continues(ArchiveEntryInfo entry, ulong reached) => entry.FirstSequence <= reached + 1 && entry.Sequence > reached;
 
     /// <summary>Asks for a list of all entries if the store has not taken a feed because its next entry is missing.</summary>
     private void SuspectGap(UntakenFeed feed)

@@ -1,6 +1,6 @@
 namespace Scuttlegen;
 
-/// <content>Deletes the originals of re-issued updates, when a cut has pruned their feed.</content>
+/// <content>Deletes the originals of re-issued updates, when a cut has pruned their feed. Reports entries that stay.</content>
 internal sealed partial class Archiver
 {
     /// <param name="entries">The entries that the cut does not cover.</param>
@@ -19,6 +19,14 @@ internal sealed partial class Archiver
         }
 
         return true;
+    }
+
+    /// <summary>Reports the first entry that an erasure leaves because the store has not taken it.</summary>
+    private void ReportUntaken(IReadOnlyList<ArchiveEntryInfo> entries)
+    {
+        using var held = _store.Access.Gate.Enter();
+        var untaken = _store.Read(peer => entries.FirstOrDefault(entry => peer.Lacks(entry) && Backlog.IsStuck(entry.Source)));
+        if (untaken.Position > 0) _store.Read(static peer => peer.Originals).ReportUntaken(untaken);
     }
 
     /// <summary>Finds the sources whose cut-off entries have to stay. An entry that was not read counts as needed.</summary>

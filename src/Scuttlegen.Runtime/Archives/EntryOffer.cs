@@ -36,12 +36,17 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
         await _taking.ConfigureAwait(false);
     }
 
-    /// <summary>Finds the first added entry of a feed that the store still lacks.</summary>
+    /// <summary>Finds the added entry with the lowest sequence of a feed that the store still lacks.</summary>
     public OfferedEntry? FindUntaken(Source source)
     {
         var offered = _offered.GetValueOrDefault(source) ?? [];
-        var index = store.Read(peer => offered.FindIndex(entry => peer.Lacks(entry.Info)));
-        return index < 0 ? null : offered[index];
+        OfferedEntry? lowest = null;
+        foreach (var entry in store.Read(peer => offered.FindAll(each => peer.Lacks(each.Info))))
+        {
+            if (lowest is null || entry.Info.FirstSequence < lowest.Value.Info.FirstSequence) lowest = entry;
+        }
+
+        return lowest;
     }
 
     private async ValueTask PassPartAsync()

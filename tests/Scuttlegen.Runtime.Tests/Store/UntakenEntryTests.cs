@@ -75,6 +75,77 @@ public sealed class UntakenEntryTests : IAsyncDisposable
         Assert.Equal(Written, reader.History.Count);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(4)]
+    public async Task A_last_entry_that_is_junk_or_a_copy_does_not_hide_a_gap(int copied)
+    {
+        var author = await WriteAsync();
+        var junk = new ArchiveEntry(new ArchiveEntryInfo(author, 0, 0, 0, 0), new byte[3]);
+        await AppendAsync(copied == 0 ? junk : _archive.Entries[copied - 1]);
+        await _archive.RemoveAsync([4], Cancel);
+        await using var reader = await OpenAsync(table: new LedgerTable { Level = 7 });
+
+        var obstacle = await reader.Sync.TryCatchUpAsync(Cancel);
+
+        Assert.Equal(SyncCause.Archive, obstacle?.Cause);
+        await Eventually.Holds(() => reader.Health.ArchiveFailure is not null);
+        Assert.False(reader.Sync.Status.HasSynced);
+    }
+
+    [Fact]
+    public async Task A_stray_entry_is_no_gap_if_the_feed_goes_on_after_it()
+    {
+        var author = await WriteAsync();
+        await AppendAsync(new ArchiveEntry(new ArchiveEntryInfo(author, 1000, 1000, 1, 0), new byte[3]));
+        await AppendAsync(_archive.Entries[Written - 1]);
+        await using var reader = await OpenAsync();
+        Assert.Null(await reader.Sync.TryCatchUpAsync(Cancel));
+    }
+
+    [Fact]
+    public async Task A_damaged_entry_is_named_even_if_it_follows_later_updates()
+    {
+        await WriteAsync();
+        await AppendAsync(_archive.Entries[3]);
+        await _archive.RemoveAsync([4], Cancel);
+        _archive.Damage(Written + 1, ^10);
+        await using var reader = await OpenAsync();
+        await Eventually.Holds(() => reader.Sync.Status.Detail.Contains($"cannot take entry {Written + 1} ", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("unsigned", 1)]
+    [InlineData("future", 1)]
+    [InlineData("gap", 2)]
+    public async Task An_erasure_names_an_untaken_entry_until_that_is_deleted(string cause, int named)
+    {
+        var owner = PeerId.NewRandom();
+        var genesis = Genesis.Create(owner, "office");
+        var table = new LedgerTable { IsOrderedByClock = true, HashesStates = true };
+        _clock.DaysAhead = cause == "future" ? 365 : 0;
+        await WriteAsync(
+            o => (cause == "unsigned" ? (o with { SignerFactory = null }).AllowUnsigned() : o) with { Genesis = genesis }, table);
+        _clock.DaysAhead = 0;
+        if (cause == "gap") await _archive.RemoveAsync([1], Cancel);
+        await using var office = await OpenAsync(o => o.UseSigner(_ => new TestSigner(owner)) with { Genesis = genesis }, table);
+        await office.Sync.TryCatchUpAsync(Cancel);
+
+        Assert.Null(await CutAsync(remember: TimeSpan.FromDays(1)));
+        Assert.Contains($"entry {named} of the archive, so erased data", await CutAsync(TimeSpan.Zero));
+        await _archive.RemoveAsync([.. _archive.Entries.Select(static entry => entry.Info.Position)], Cancel);
+        Assert.Null(await CutAsync(TimeSpan.Zero));
+
+        async Task<string?> CutAsync(TimeSpan remember)
+        {
+            await office.DispatchAsync(new Added(1), Cancel);
+            await office.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = remember }, Cancel);
+            await office.FlushAsync(Cancel);
+            return office.Health.Problems.FirstOrDefault(static problem => problem.Name == "erasure")?.Message;
+        }
+    }
+
     [Fact]
     public async Task A_blocked_author_is_read_only_once_it_is_unblocked()
     {
@@ -118,9 +189,15 @@ public sealed class UntakenEntryTests : IAsyncDisposable
         Assert.Equal("The hub is down.", box.Health.ArchiveFailure?.Reason);
     }
 
-    private async Task<Source> WriteAsync(Func<StoreOptions, StoreOptions>? configure = null)
+    private async Task AppendAsync(ArchiveEntry entry)
     {
-        await using var author = await OpenAsync(configure);
+        _archive.MayHaveGaps = true;
+        await _archive.AppendAsync(entry with { Info = entry.Info with { Position = _archive.Entries[^1].Info.Position } }, Cancel);
+    }
+
+    private async Task<Source> WriteAsync(Func<StoreOptions, StoreOptions>? configure = null, LedgerTable? table = null)
+    {
+        await using var author = await OpenAsync(configure, table);
         for (var i = 0; i < Written; i++)
         {
             author.Dispatch(new Added(1));
