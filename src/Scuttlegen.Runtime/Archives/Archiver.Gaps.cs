@@ -49,11 +49,11 @@ internal sealed partial class Archiver
                 if (Continues(entry, reached)) (end, reached) = (entry, entry.Sequence);
             }
 
-            // If the feed goes on in order after a stray entry, ignore that entry: its author may never have written it.
+            // Ignore stray entries that continue no other, if the feed goes on after them. Their author may never have written them.
             var isLastReached = last.Sequence > 0 && last.FirstSequence <= reached + 1;
-            var isInOrder = isLastReached && last.Sequence >= end.Sequence && !feed.Any(entry => Continues(entry, reached));
-            var beyond = feed.Where(entry => !isInOrder && entry.Sequence > reached).ToList();
-            if (isLastReached && beyond is []) continue;
+            var beyond = feed.Where(entry => entry.Sequence > reached).ToList();
+            var linked = beyond.Where((entry, index) => Continues(entry, index == 0 ? reached : beyond[index - 1].Sequence));
+            if (isLastReached && !linked.Any()) continue;
             if (beyond is [.., var furthest]) stranded.Add(furthest);
 
             // If the feed has grown since the list, another peer may have filled the gap.

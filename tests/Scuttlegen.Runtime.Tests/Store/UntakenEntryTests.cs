@@ -78,6 +78,7 @@ public sealed class UntakenEntryTests : IAsyncDisposable
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
+    [InlineData(3)]
     [InlineData(4)]
     public async Task A_last_entry_that_is_junk_or_a_copy_does_not_hide_a_gap(int copied)
     {
