@@ -75,6 +75,15 @@ public sealed class WordTests
     }
 
     [Fact]
+    public async Task A_wait_of_the_store_is_named()
+    {
+        await using var store = await WallStore.OpenWithAsync([], o => o.AllowUnsigned().UseTransport(new InMemoryNetwork().Connect()));
+        _ = store.Sync.WhenFirstSyncedAsync(TestContext.Current.CancellationToken);
+        using var inspector = Inspect(store);
+        Assert.True((await inspector.AskAsync(new { ask = "peers" })).GetProperty("waits").TryGetProperty("its first sync", out _));
+    }
+
+    [Fact]
     public async Task A_key_has_the_name_of_its_person()
     {
         var owner = PeerId.NewRandom();

@@ -95,7 +95,8 @@ internal sealed class HostMirrors<TState>
         {
             if (held is not null && _slots.TryTake()) return held;
             held?.Dispose();
-            await _slots.TakeAsync(lender.WhenRefreshDueAsync, stop).ConfigureAwait(false);
+            using (lender.Log.ListWait("the queries of other rooms"))
+                await _slots.TakeAsync(lender.WhenRefreshDueAsync, stop).ConfigureAwait(false);
             var beginning = lender.BeginMirrorReadAsync(stop);
             await ((Task)beginning.WaitAsync(LongestUnusedSlot, _time, CancellationToken.None))
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -88,6 +88,9 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         Access.NoteInput();
     }
 
+    /// <summary>Lists a wait for something outside of the store, until the result is disposed.</summary>
+    public IDisposable ListWait(string what) => Access.Waits.Add(what);
+
     /// <inheritdoc cref="ReplicaAccess.CreateTurnTimer"/>
     public ITimer CreateTurnTimer() => Access.CreateTurnTimer();
 

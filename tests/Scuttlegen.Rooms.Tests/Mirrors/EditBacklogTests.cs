@@ -162,6 +162,7 @@ public sealed class EditBacklogTests(PostgreSqlServer server) : AccountRig
         _arrived.SetResult();
 
         Assert.Null(await DecideAsync(ann, Rename(1, "first")));
+        await Waiting.UntilAsync(() => Scuttlegen.Tests.StoreWaits.Of(HostStore).Contains("the queries of other rooms"));
         var second = DecideAsync(ann, Rename(2, "second"));
         await Waiting.UntilAsync(() => HostStore.State.Articles[2].Name == "second");
         slots.Release();

@@ -122,7 +122,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
         stop.ThrowIfCancellationRequested();
         var request = new Request(isReady, new(TaskCreationOptions.RunContinuationsAsynchronously));
         _log.Access.TryChange(() => Add(request));
-        using var listed = _log.Access.Waits.Add(what);
+        using var listed = _log.ListWait(what);
         using var cancelling = stop.Register(() => request.Round.TrySetCanceled(stop));
         try
         {
@@ -180,7 +180,7 @@ internal sealed class RoundLender<TState> : IRoundLender<TState>
 
     /// <summary>Completes when decisions wait for a refresh.</summary>
     public Task WhenRefreshDueAsync(CancellationToken stop) =>
-        _log.Access.WhenAsync(new("the queries of other rooms"), () => _state.Has(DecisionHolds.DueRefresh), stop);
+        _log.Access.WhenAsync(new("an edit that makes its refresh urgent"), () => _state.Has(DecisionHolds.DueRefresh), stop);
 
     /// <summary>The only way to change the <see cref="State"/>. A turn then offers a round to the requests that are ready.</summary>
     public void Change(Func<LenderState, LenderState> change) => _log.Access.TryChange(() =>

@@ -102,11 +102,23 @@ internal sealed class ReportScenario(World world, SimulatedProcess clock, HostDi
         await _rooms.RefreshAsync();
         await SettleAsync();
         var store = await _device.OpenAsync(Room);
+        var others = world.Chance(0.5) ? OccupySlotsAsync() : Task.CompletedTask;
         foreach (var label in world.Random.GetItems(labels, 12))
             store.Dispatch(label.PreparePatch(label with { Text = world.Any(["tea ", "rum", "gin", "move"]) }));
+        await others;
         await SettleAsync();
         Assert.False(_hasPatchedMovedRow);
         Assert.Equal(ReadLabels(), store.State.Labels.ToArray());
+    }
+
+    private async Task OccupySlotsAsync()
+    {
+        world.See("a refresh behind the queries of other rooms");
+        var slots = _rooms.Parts.Mirrors!.Slots;
+        var taken = 0;
+        while (slots.TryTake()) taken++;
+        await clock.WaitAsync(world.UpTo(10));
+        for (; taken > 0; taken--) slots.Release();
     }
 
     /// <summary>One text also moves the next row out of the query.</summary>
