@@ -10,7 +10,7 @@ namespace Scuttlegen.Simulation;
 /// </summary>
 internal sealed class ArchiveScenario(World world) : IAsyncDisposable
 {
-    // What a look costs an idle peer on NATS.
+    // The assumed bytes that an idle peer exchanges with NATS for one look.
     private const int BytesPerLook = 1000;
 
     private static readonly Genesis Genesis = Genesis.Create(SimulatedProcess.KeyOf("owner"), nonce: new byte[Genesis.NonceSize]);
@@ -222,7 +222,7 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
         }
     }
 
-    // Nobody can notice that the last entry of a feed is missing.
+    // Peers cannot detect a missing last entry, so choose an earlier one.
     private ulong PickEntryOf(Site site) => world.Any([.. PositionsOf(site).SkipLast(1)]);
 
     private IEnumerable<ulong> PositionsOf(Site site) =>
