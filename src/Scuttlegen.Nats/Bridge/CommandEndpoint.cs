@@ -28,7 +28,7 @@ internal sealed class CommandEndpoint<TState>(
     /// <exception cref="ArgumentException">There are such members, and the store has the check level 0.7.</exception>
     public void CheckType()
     {
-        var members = string.Join(", ", RequestShape.ListUnsettable(command.Request));
+        var members = string.Join(", ", UnsettableMembers.Of(command.Request));
         if (members.Length == 0) return;
         var problem = $"JSON cannot set {members}. Use public properties with set or init, or parameters of a [JsonConstructor]. "
             + "Fields and tuples need IncludeFields. Mark a member that clients never set with [JsonIgnore].";

@@ -32,6 +32,8 @@ internal sealed class RequestMember(JsonTypeInfo owner, JsonPropertyInfo propert
 
     public bool IsSettable => !IsIgnored && (property.Set is not null || property.AssociatedParameter is not null);
 
+    public bool IsRead => IsSettable || IsPopulated;
+
     /// <summary>Whether the property has a setter, even a private one.</summary>
     public bool HasSetter => property.AttributeProvider is PropertyInfo { CanWrite: true };
 

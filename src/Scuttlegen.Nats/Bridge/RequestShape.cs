@@ -46,32 +46,6 @@ internal sealed class RequestShape
 
     public static RequestShape Of(JsonTypeInfo type) => Known.GetValue(type, static type => new RequestShape(type));
 
-    /// <summary>Names the members that hold data and that JSON cannot set, in a type and in all types within it.</summary>
-    public static IEnumerable<string> ListUnsettable(JsonTypeInfo root)
-    {
-        var seen = new HashSet<Type>();
-        var waiting = new Queue<JsonTypeInfo?>([root]);
-        while (waiting.TryDequeue(out var type))
-        {
-            if (type is null || type.Kind == JsonTypeInfoKind.None || !seen.Add(type.Type)) continue;
-            foreach (var derived in type.PolymorphismOptions?.DerivedTypes ?? [])
-                waiting.Enqueue(type.Options.GetTypeInfo(derived.DerivedType));
-
-            if ((Nullable.GetUnderlyingType(type.Type) ?? type.ElementType) is { } element)
-            {
-                waiting.Enqueue(type.Options.GetTypeInfo(element));
-            }
-            else if (!type.Type.IsAbstract)
-            {
-                var shape = Of(type);
-                foreach (var member in shape.Members.Where(IsRead)) waiting.Enqueue(member.Type);
-                foreach (var name in shape.ListUnsettable()) yield return name;
-            }
-        }
-    }
-
-    public static bool IsRead(RequestMember member) => member.IsSettable || member.IsPopulated;
-
     public RequestMember? Find(string jsonName) => _byJsonName.GetValueOrDefault(jsonName);
 
     public RequestMember? Find(ParameterInfo parameter) => Array.Find(Members, member => member.Matches(parameter));
@@ -105,9 +79,23 @@ internal sealed class RequestShape
     public bool KeepsList(RequestMember member, object instance)
     {
         if (member.GetValue(instance) is not IList { IsFixedSize: false } list) return false;
-        return ReturnsList(member) && !Members.Where(IsRead).Any(ReturnsList);
+        return ReturnsList(member) && !Members.Where(static each => each.IsRead).Any(ReturnsList);
 
         bool ReturnsList(RequestMember each) => ReferenceEquals(list, each.GetValue(instance));
+    }
+
+    /// <summary>Names the members that hold data and that JSON cannot set.</summary>
+    public IEnumerable<string> ListUnsettable()
+    {
+        foreach (var member in Members.Where(static member => member is { IsIgnored: false, IsRead: false }))
+        {
+            if (member.HasStorage || HasReadOnlyField(member)) yield return member.ToString();
+        }
+
+        foreach (var field in _otherFields)
+        {
+            if (field.IsPublic && !field.IsDefined(typeof(JsonIgnoreAttribute))) yield return $"{field.DeclaringType!.Name}.{field.Name}";
+        }
     }
 
     private static bool CanBeFilled(JsonTypeInfo? type) => type?.Kind switch
@@ -131,19 +119,6 @@ internal sealed class RequestShape
     }
 
     private bool TakesMembers(ConstructorInfo constructor) => constructor.GetParameters().All(parameter => Find(parameter) is not null);
-
-    private IEnumerable<string> ListUnsettable()
-    {
-        foreach (var member in Members.Where(static member => !member.IsIgnored && !IsRead(member)))
-        {
-            if (member.HasStorage || HasReadOnlyField(member)) yield return member.ToString();
-        }
-
-        foreach (var field in _otherFields)
-        {
-            if (field.IsPublic && !field.IsDefined(typeof(JsonIgnoreAttribute))) yield return $"{field.DeclaringType!.Name}.{field.Name}";
-        }
-    }
 
     // As in: public IReadOnlyList<Line> Lines => _lines;
     private bool HasReadOnlyField(RequestMember member) =>
