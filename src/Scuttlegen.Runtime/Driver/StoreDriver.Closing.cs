@@ -31,14 +31,13 @@ internal sealed partial class StoreDriver<TState>
             .ConfigureAwait(false);
 
         if (isServing) await AwaitAsync(Leaving.ServeMembersAsync(this, _turns, connecting, _abandoned.Token)).ConfigureAwait(false);
-        _isLeaving = true;
         _connection.StopReceiving();
 
         // Signers and admissions are the application's code, so cancelling them may throw or never return.
         await AwaitAsync(_jobs.CancelAsync()).ConfigureAwait(false);
 
         // The last turn of the driver's loop stores the actions that were dispatched, and tells the other peers that this one leaves.
-        Access.NoteInput();
+        Access.Change(() => _isLeaving = true);
         await AwaitAsync(_loop).ConfigureAwait(false);
         _sender.Complete();
         await AwaitAsync(_sending).ConfigureAwait(false);
