@@ -14,7 +14,6 @@ internal sealed class NatsLink : ITransportLink
     private readonly NatsTransport _transport;
     private readonly NatsSubjects _subjects;
     private readonly ILogger _logger;
-    private readonly HashSet<string> _reasonsTold = [];
     private readonly CancellationTokenSource _leaving = new();
     private readonly Lock _disposal = new();
 
@@ -26,6 +25,7 @@ internal sealed class NatsLink : ITransportLink
     private volatile Refusal? _mute;
     private volatile Task _checkingMute = Task.CompletedTask;
     private volatile bool _disposed;
+    private OutageReasons _reasons = new();
     private bool _tooLongTold;
     private Task? _disposing;
 
@@ -86,7 +86,7 @@ internal sealed class NatsLink : ITransportLink
         _downReason = null;
         _mute = null;
         _tooLongTold = false;
-        _reasonsTold.Clear();
+        _reasons = new OutageReasons();
         Inbox.AddConnected();
     }
 
@@ -96,12 +96,12 @@ internal sealed class NatsLink : ITransportLink
     /// </summary>
     public void GoMute(string reason) => _mute = new Refusal(reason);
 
-    /// <summary>Called under the transport's lock. Tells each reason once until the link is up again.</summary>
+    /// <summary>Called under the transport's lock.</summary>
     public void GoDown(string reason)
     {
         _session = null;
         _downReason = reason;
-        if (!_disposed && _reasonsTold.Add(reason)) Inbox.AddDisconnected(reason);
+        if (!_disposed && _reasons.Add(reason)) Inbox.AddDisconnected(reason);
     }
 
     public ValueTask BroadcastAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken = default)

@@ -86,6 +86,27 @@ public sealed class AuthenticationTests
         Assert.Empty(other.Probe.Outages);
     }
 
+    [Theory]
+    [InlineData("guest")]
+    [InlineData("wrong")]
+    public async Task A_refusal_is_told_again_after_the_server_was_down(string password)
+    {
+        await using var server = await NatsServer.StartAsync("""
+            authorization { users: [ { user: guest, password: guest, permissions: { subscribe: { deny: ">" } } } ] }
+            """);
+        var user = new NatsAuthOpts { Username = "guest", Password = password };
+        await using var transport = Transport(server, client => client with { AuthOpts = user });
+        var peer = await Peer.JoinAsync(transport);
+        await ShowsAsync("Violation");
+        await server.StopAsync();
+        await ShowsAsync("cannot be reached");
+        await server.ComeUpAsync();
+        await ShowsAsync("Violation");
+
+        Task ShowsAsync(string words) =>
+            peer.Probe.UntilAsync(probe => probe.Outages is [.., var last] && last.Contains(words, StringComparison.Ordinal));
+    }
+
     private static Func<NatsOpts, NatsOpts> NKey(string publicKey, string seed) => client => client with { AuthOpts = new NatsAuthOpts { NKey = publicKey, Seed = seed } };
 
     private static NatsTransport Transport(
