@@ -33,7 +33,7 @@ public sealed class RuleTable
             """
             # Rules
 
-            Each page says why replicas would diverge, what is reported and what is not, how to fix it, and when to suppress it. Severities are those without a preset, of the
+            Each page begins with the wrong code, the right code and the reason. Severities are those without a preset, of the
             strict one, and of the relaxed one: [how to choose](../reference/analyzers.md#severities-and-presets).
 
             """);
