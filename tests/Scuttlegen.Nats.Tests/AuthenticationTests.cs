@@ -97,11 +97,11 @@ public sealed class AuthenticationTests
         var user = new NatsAuthOpts { Username = "guest", Password = password };
         await using var transport = Transport(server, client => client with { AuthOpts = user });
         var peer = await Peer.JoinAsync(transport);
-        await ShowsAsync("Violation");
+        await ShowsAsync(" refuses ");
         await server.StopAsync();
-        await ShowsAsync("cannot be reached");
+        await ShowsAsync("Start nats-server");
         await server.ComeUpAsync();
-        await ShowsAsync("Violation");
+        await ShowsAsync(" refuses ");
 
         Task ShowsAsync(string words) =>
             peer.Probe.UntilAsync(probe => probe.Outages is [.., var last] && last.Contains(words, StringComparison.Ordinal));
