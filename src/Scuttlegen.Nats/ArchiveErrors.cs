@@ -23,7 +23,7 @@ internal static class ArchiveErrors
     private const int ReplicasNotSupported = 10074, NoSuitablePeers = 10005, InsufficientResources = 10023, SubjectOverlap = 10065;
     private const int StorageExceeded = 10047, MemoryExceeded = 10028, AccountResourcesExceeded = 10002, MaximumBytes = 10077;
     private const int MessageTooLarge = 10054, MaximumStreams = 10027, TemporarilyUnavailable = 10008;
-    private const int NoMessageFound = 10037, SequenceNotFound = 10043, DeleteFailed = 10057;
+    private const int NoMessageFound = 10037, SequenceNotFound = 10043, DeleteFailed = 10057, CreateFailed = 10049;
     private const int WrongLastSequence = 10071, SubjectNotReady = 10163, SubjectInProcess = 10164;
     private const int MaxBytesRequired = 10113, MaxBytesTooLarge = 10122, NoTier = 10120, Sealed = 10109, MaximumConsumers = 10026;
 
@@ -149,6 +149,8 @@ internal static class ArchiveErrors
             ArchiveProblem.Refused,
             description,
             $"The server has lost files. Delete the stream {subjects.Stream}. The peers write it again"),
+        MaximumBytes when description.Contains("no space left on device", StringComparison.Ordinal) => (
+            ArchiveProblem.Full, description, "JetStream's disk is full. Free some space, and restart the server"),
         MaximumBytes => (
             ArchiveProblem.Full, description, $"Raise the stream's limit: nats stream edit {subjects.Stream} --max-bytes=…, or cut the log"),
         StorageExceeded or MemoryExceeded or AccountResourcesExceeded or InsufficientResources or MaximumStreams => (
@@ -158,6 +160,10 @@ internal static class ArchiveErrors
                 + (options.Capacity is null ? "" : $". A new stream reserves {Options}.{nameof(NatsArchiveOptions.Capacity)}")),
         MessageTooLarge => (
             ArchiveProblem.EntryTooLarge, description, $"Raise the stream's limit: nats stream edit {subjects.Stream} --max-msg-size=-1"),
+
+        // The server names the cause only in its own log.
+        CreateFailed when description == "error creating store for stream" => (
+            ArchiveProblem.Refused, $"{description} (error {CreateFailed})", MayBeFull),
         TemporarilyUnavailable or SubjectNotReady => (ArchiveProblem.Unreachable, description, TriedAgain),
         _ => (
             ArchiveProblem.Refused, string.Create(CultureInfo.InvariantCulture, $"{description} (error {code})"), TriedAgain),
