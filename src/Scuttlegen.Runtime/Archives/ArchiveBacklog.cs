@@ -29,27 +29,20 @@ internal enum FeedReading
 internal sealed class ArchiveBacklog(
     FeedSet feeds, FeedIntake intake, GossipProtocol gossip, ModuleContext context, Func<Source, bool> needs)
 {
-    // The retries of an entry download at most this much on average. An idle peer's looks take about 50 bytes a second.
-    private const int RetriedBytesPerSecond = 20;
-
     // An admission may never agree, so it counts as a mere delay only for this long.
     private static readonly TimeSpan LongestAdmission = TimeSpan.FromSeconds(3);
 
-    private static readonly Backoff AfterAdmission = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5));
-    private static readonly Backoff AfterRefusal = new(TimeSpan.FromMinutes(1), TimeSpan.FromHours(6));
-
+    private readonly EntryRetries _retries = new();
     private readonly Dictionary<Source, UntakenFeed> _untaken = [];
     private ArchiveEntryInfo[] _gaps = [];
-
-    // All feeds share one budget for retries, so that many refused feeds cost no more than one.
-    private TimeSpan _nextRetry;
 
     public ArchiveVerdicts Verdicts { get; } = new(intake, gossip, context);
 
     /// <summary>Whether a writer's delayed updates are still missing.</summary>
     /// <param name="withLater">Whether those count that were archived during the delay. A fast writer may add them for ever.</param>
-    public bool IsDelayed(bool withLater) =>
-        _untaken.Values.Any(feed => feed.IsDelayed && Misses(feed.End.Source, withLater ? feed.End.Sequence : feed.FirstTarget));
+    public bool IsDelayed(bool withLater) => _untaken.Values
+        .Where(static feed => feed.IsDelayed)
+        .Any(feed => Misses(feed.End.Source, withLater ? feed.End.Sequence : feed.FirstTarget));
 
     /// <summary>Says why the store cannot take a writer's archived updates; <see langword="null"/> if it can.</summary>
     public string? FindProblem() => FindGap() ?? _untaken.Values
@@ -73,9 +66,12 @@ internal sealed class ArchiveBacklog(
     public bool IsUnwanted(Source source) => intake.IsShutOut(source.Peer);
 
     /// <summary>Whether the store leaves entries of a feed untaken, for another reason than a passing delay.</summary>
-    public bool IsStuck(Source source) => IsUnwanted(source)
-        || Find(source) is { Hindrance: not (Hindrance.Rate or Hindrance.Admission) }
-        || _gaps.Any(last => last.Source == source);
+    public bool IsStuck(Source source)
+    {
+        var isHindered = Find(source) is { Hindrance: not (Hindrance.Rate or Hindrance.Admission) };
+        var hasGap = _gaps.Any(last => last.Source == source);
+        return isHindered || hasGap || IsUnwanted(source);
+    }
 
     /// <summary>Sets the last entry after the gap, for each feed that has one.</summary>
     public void NoteGaps(IEnumerable<ArchiveEntryInfo> ends) => _gaps = [.. ends];
@@ -91,15 +87,19 @@ internal sealed class ArchiveBacklog(
     public FeedReading Plan(ArchiveEntryInfo end, TimeSpan now)
     {
         if (Find(end.Source) is not { } known) return FeedReading.Lacking;
+
         var held = HeldOf(end.Source);
-        if (known.Hindrance == Hindrance.Unclear || held.FrozenAt != known.Held.FrozenAt) return FeedReading.Whole;
-        if (known.Hindrance == Hindrance.Rate && Verdicts.IsPaused(end.Source)) return FeedReading.None;
-        if (held != known.Held || known.EarlyTime <= feeds.LatestAcceptedTime) return FeedReading.Lacking;
-        if (known.IsDelayed) return FeedReading.Retry;
-        var hasGrown = end.Position > known.End.Position;
-        if (!hasGrown && end != known.End) return FeedReading.Lacking;
-        if (now >= RetryTimeOf(known)) return FeedReading.Retry;
-        return hasGrown ? FeedReading.Added : FeedReading.None;
+        var mayHaveForked = known.Hindrance == Hindrance.Unclear || held.FrozenAt != known.Held.FrozenAt;
+        if (mayHaveForked) return FeedReading.Whole;
+
+        var waitsForQuota = known.Hindrance == Hindrance.Rate && Verdicts.IsPaused(end.Source);
+        if (waitsForQuota) return FeedReading.None;
+
+        var hasStoreMoved = held != known.Held;
+        var hasDateCome = known.EarlyTime <= feeds.LatestAcceptedTime;
+        if (hasStoreMoved || hasDateCome) return FeedReading.Lacking;
+
+        return known.IsDelayed ? FeedReading.Retry : PlanRefused(known, end, now);
     }
 
     /// <summary>Notes that the store still lacks a feed after a reading.</summary>
@@ -111,47 +111,77 @@ internal sealed class ArchiveBacklog(
     public UntakenFeed Note(ArchiveEntryInfo end, OfferedEntry untaken, FeedReading reading, ulong covered, TimeSpan now)
     {
         var held = HeldOf(end.Source);
-        var known = Find(end.Source);
-        var same = known?.Held == held ? known : null;
-        if (same is not null && reading == FeedReading.Added) return _untaken[end.Source] = same with { End = end };
+        var earlier = FindUnmoved(end.Source);
+        if (earlier is not null && reading == FeedReading.Added) return Keep(earlier with { End = end });
 
         var found = Verdicts.Explain(end, untaken.Info, held.Last) with
         {
-            // A failed retry has not read the entries that were added since the last reading.
-            End = reading == FeedReading.Retry && same is not null ? same.End : end,
+            End = end,
             Held = held,
-            Since = same?.Since ?? now,
-            FirstTarget = known is { IsDelayed: true } ? known.FirstTarget : end.Sequence,
+            Since = now,
+            FirstTarget = FirstTargetOf(end),
         };
-        var isExamined = reading == FeedReading.Whole || same is { IsDelayed: false };
-        found = Conclude(found, isExamined, covered, now);
+        if (earlier is not null) found = Continue(earlier, found, reading);
 
-        var cost = TimeSpan.FromSeconds(untaken.Bytes / RetriedBytesPerSecond);
-        var isAdmission = found.Hindrance is Hindrance.Admission or Hindrance.NotAdmitted;
-        var pause = (isAdmission ? AfterAdmission : AfterRefusal).After(same?.Pause ?? TimeSpan.Zero);
-        var hasFailedForGood = !isAdmission && !found.IsDelayed;
-        if (hasFailedForGood) _nextRetry = now + AfterRefusal.First + cost;
-        return _untaken[end.Source] = found with { Pause = pause, RetryAt = now + pause };
+        var isExamined = reading == FeedReading.Whole || earlier is { IsDelayed: false };
+        found = found.Hindrance switch
+        {
+            Hindrance.Unclear => Clarify(found, isExamined, covered),
+            Hindrance.Admission when now - found.Since >= LongestAdmission => found with { Hindrance = Hindrance.NotAdmitted },
+            _ => found,
+        };
+        return Keep(_retries.Schedule(found, untaken.Bytes, now));
     }
 
-    private static UntakenFeed Conclude(UntakenFeed feed, bool isExamined, ulong covered, TimeSpan now) => feed.Hindrance switch
+    /// <summary>Carries the times of an earlier failure at the same place over to a new one.</summary>
+    private static UntakenFeed Continue(UntakenFeed earlier, UntakenFeed found, FeedReading reading) => found with
     {
-        Hindrance.Admission when now - feed.Since >= LongestAdmission => feed with { Hindrance = Hindrance.NotAdmitted },
-        not Hindrance.Unclear => feed,
-        _ when feed.Held.Last < covered => feed with { Hindrance = Hindrance.Snapshot, Why = "it follows a snapshot that this peer lacks" },
-        _ when !isExamined => feed,
-        _ when feed.Entry.FirstSequence > feed.Held.Last + 1 => feed with { Hindrance = Hindrance.Gap, Why = "an earlier one is missing" },
-        _ => feed with { Hindrance = Hindrance.Damaged },
+        // A failed retry has not read the entries that were added since the last reading.
+        End = reading == FeedReading.Retry ? earlier.End : found.End,
+        Since = earlier.Since,
+        Pause = earlier.Pause,
     };
 
-    private TimeSpan RetryTimeOf(UntakenFeed feed) =>
-        feed.Hindrance == Hindrance.NotAdmitted || feed.RetryAt > _nextRetry ? feed.RetryAt : _nextRetry;
+    /// <summary>Finds the hindrance if the store has given no reason.</summary>
+    private static UntakenFeed Clarify(UntakenFeed feed, bool isExamined, ulong covered)
+    {
+        var lacksSnapshot = feed.Held.Last < covered;
+        if (lacksSnapshot) return feed with { Hindrance = Hindrance.Snapshot, Why = "it follows a snapshot that this peer lacks" };
+        if (!isExamined) return feed;
+
+        var followsGap = feed.Entry.FirstSequence > feed.Held.Last + 1;
+        if (followsGap) return feed with { Hindrance = Hindrance.Gap, Why = "an earlier one is missing" };
+
+        return feed with { Hindrance = Hindrance.Damaged };
+    }
+
+    private FeedReading PlanRefused(UntakenFeed known, ArchiveEntryInfo end, TimeSpan now)
+    {
+        var hasGrown = end.Position > known.End.Position;
+        var isReplaced = !hasGrown && end != known.End;
+        if (isReplaced) return FeedReading.Lacking;
+        if (_retries.IsDue(known, now)) return FeedReading.Retry;
+
+        return hasGrown ? FeedReading.Added : FeedReading.None;
+    }
+
+    private UntakenFeed Keep(UntakenFeed feed) => _untaken[feed.End.Source] = feed;
+
+    /// <summary>The last failure of a feed, unless the feed has changed in the store since then.</summary>
+    private UntakenFeed? FindUnmoved(Source source)
+    {
+        var known = Find(source);
+        return known?.Held == HeldOf(source) ? known : null;
+    }
+
+    private ulong FirstTargetOf(ArchiveEntryInfo end) => Find(end.Source) is { IsDelayed: true } known ? known.FirstTarget : end.Sequence;
 
     /// <summary>Whether the state lacks updates of a feed up to a sequence. Those that a fork has cut off are written again.</summary>
     private bool Misses(Source source, ulong sequence)
     {
         var held = HeldOf(source);
-        return held.Last < Math.Min(sequence, held.FrozenAt) && needs(source) && !IsUnwanted(source);
+        var isBehind = held.Last < Math.Min(sequence, held.FrozenAt);
+        return isBehind && needs(source) && !IsUnwanted(source);
     }
 
     private (ulong Last, ulong FrozenAt) HeldOf(Source source) =>
