@@ -40,8 +40,8 @@ internal sealed class Cuts(World world, Dispatches dispatches, IReadOnlyList<Sim
         if (hadEvidence) world.See("an erasure after a fork");
 
         var erased = Of(peers[0].Replica.Cut!.Cut).Numbers;
-        world.See("evidence kept by an erasure", peers.Count(static peer => peer.Replica.Eraser.Problem is not null));
-        foreach (var peer in peers.Where(static peer => peer.Replica.Eraser.Problem is null))
+        world.See("evidence kept by an erasure", peers.Count(static peer => peer.Replica.Eraser.Report.Problem is not null));
+        foreach (var peer in peers.Where(static peer => peer.Replica.Eraser.Report.Problem is null))
         {
             var left = peer.Disk.Batches.Where(batch => SimulatedDisk.NumbersIn(batch).Any(erased.Contains))
                 .Select(static batch => $"{batch.Source:S} {BatchHeader.Read(batch.Header.Span)}");

@@ -15,7 +15,7 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
     public static ArchiveComparison Of<TState>(Replica<TState> replica) =>
         new(replica.StoreId, replica.Parts.Feeds, replica.Parts.Own, replica.Parts.Gossip, replica.Snapshots)
         {
-            Originals = new ArchivedOriginals(replica.Parts.Feeds, replica.Eraser),
+            Originals = new ArchivedOriginals(replica.Parts.Feeds, replica.Eraser.Report),
         };
 
     public required ArchivedOriginals Originals { get; init; }

@@ -3,6 +3,34 @@ namespace Scuttlegen;
 /// <content>Deletes the originals of re-issued updates, when a cut has pruned their feed. Reports entries that stay.</content>
 internal sealed partial class Archiver
 {
+    // The cut with which the store was opened, until the entries that it has left are reported.
+    private CutChain? _cutToReview;
+
+    /// <summary>Reports the entries that a pruning before the opening has left, if this peer is the one that can erase again.</summary>
+    private async ValueTask ReviewOpenedAsync(CancellationToken cancellationToken)
+    {
+        if (_cutToReview is not { } chain || !_isRead) return;
+
+        if (_store.Read(peer => MayHaveLeftEntries(peer, chain)))
+        {
+            var entries = await _archive.ListAsync(cancellationToken).ConfigureAwait(false);
+            var cutOff = _store.Read(peer => entries.Where(peer.Originals.IsCutOff).ToList());
+            if (cutOff.Count > 0) await FindNeededAsync(cutOff, cancellationToken).ConfigureAwait(false);
+            if (chain.PrunesAll) ReportUntaken(entries);
+        }
+
+        _cutToReview = null;
+    }
+
+    private bool MayHaveLeftEntries(ArchiveComparison peer, CutChain chain)
+    {
+        var isOwnPruning = chain.Record.Forgotten > 0 && chain.Record.NextCutter == peer.Self.Peer;
+        var isCurrent = peer.Cut?.Chain == chain;
+        if (!isOwnPruning || !isCurrent || _content.KeepsHistory) return false;
+
+        return _archived.Keys.Any(source => peer.Originals.MayHaveCutOff(source) || Backlog.IsStuck(source));
+    }
+
     /// <param name="entries">The entries that the cut does not cover.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>Whether that is done. If not, the archive has changed meanwhile.</returns>
@@ -29,7 +57,7 @@ internal sealed partial class Archiver
         if (untaken.Position > 0) _store.Read(static peer => peer.Originals).ReportUntaken(untaken);
     }
 
-    /// <summary>Finds the sources whose cut-off entries have to stay. An entry that was not read counts as needed.</summary>
+    /// <summary>Finds and reports the sources whose cut-off entries have to stay. An unread entry counts as needed.</summary>
     private async ValueTask<HashSet<Source>> FindNeededAsync(List<ArchiveEntryInfo> cutOff, CancellationToken cancellationToken)
     {
         var needed = cutOff.ToDictionary(static entry => entry.Position, static entry => entry.Source);

@@ -62,6 +62,7 @@ internal sealed partial class Archiver : IStoreService
         _random = new Random(store.Options.Random?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue));
         _startedAt = time.GetTimestamp();
         _cutToFinish = _store.Read(static peer => peer.Cut?.Chain);
+        _cutToReview = _cutToFinish;
 
         // A store that opens asks the archive first, and only then other peers.
         _store.SetReading(true);
@@ -154,6 +155,7 @@ internal sealed partial class Archiver : IStoreService
         var writing = await TryWriteAsync(HasLookedSinceConnecting && IsCutDue(), cancellationToken).ConfigureAwait(false);
         var helping = await TryAsync(WriteOthersAsync, cancellationToken).ConfigureAwait(false);
         var finding = await TryAsync(FindCoveredAsync, cancellationToken).ConfigureAwait(false);
+        finding ??= await TryAsync(ReviewOpenedAsync, cancellationToken).ConfigureAwait(false);
         if ((writing ?? readingCut ?? reading ?? helping ?? finding ?? FindOpenGap()) is { } failure) Failed(failure);
         else Succeeded();
     }

@@ -26,6 +26,9 @@ internal sealed class CutChain
     /// <summary>The hash of the record.</summary>
     public ChainHash Hash => Cut.Hash;
 
+    /// <summary>Whether the cut prunes all updates that it covers, as an erasure does.</summary>
+    public bool PrunesAll => Record.Forgotten == Record.Updates;
+
     /// <summary>The peers to which a cut has given the right to cut.</summary>
     public IEnumerable<PeerId> Successors => _handovers.Add(Cut).Select(static cut => cut.Record.NextCutter);
 

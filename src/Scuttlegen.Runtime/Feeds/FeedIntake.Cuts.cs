@@ -21,6 +21,9 @@ internal sealed partial class FeedIntake
     // The stored batches that still follow a gap, in the order of their sequences. No other peer may have them.
     private readonly Dictionary<Source, List<StoredBatch>> _detached = [];
 
+    // For each pruned feed: the last sequence of the stored batches that were left out although they follow no gap.
+    private readonly Dictionary<Source, ulong> _rootless = [];
+
     /// <summary>How many stored updates are in no feed, because earlier ones are missing.</summary>
     public long UpdatesAfterGaps => _detached.Values.Sum(static batches => batches
         .Select(static batch => BatchHeader.Read(batch.Header.Span))
@@ -92,10 +95,15 @@ internal sealed partial class FeedIntake
     /// <summary>The stored batches of a source that follow a gap.</summary>
     public List<StoredBatch> AfterGap(Source source) => _detached.GetValueOrDefault(source) ?? [];
 
+    /// <summary>Whether the storage has a branch beyond the end of a feed that cannot be loaded, because its beginning is pruned.</summary>
+    public bool HasRootlessBranch(Feed feed) => _rootless.GetValueOrDefault(feed.Source) > feed.LastSequence;
+
     /// <summary>Forgets the batches of a pruned feed that the storage is about to delete, up to a sequence.</summary>
     public void DropCutOff(Source source, ulong last)
     {
+        _feeds.Originals.DropUnstored(source);
         _feeds.Evidence.Remove(source);
+        if (_rootless.GetValueOrDefault(source) <= last) _rootless.Remove(source);
         var detached = AfterGap(source);
         detached.RemoveAll(batch => BatchHeader.Read(batch.Header.Span).LastSequence <= last);
         if (detached is []) _detached.Remove(source);
@@ -123,6 +131,8 @@ internal sealed partial class FeedIntake
         if (!isCovered && !followsOtherBranch && TryResolveLoaded(source, before, stored.ChainBefore, out _)) return false;
         if (!isCovered) _afterGaps.Add(stored);
         if (covered is not null) KeepIfOnOtherBranch(stored, batch, covered);
+        if (covered is { Forgotten: > 0 } && before <= covered.Sequence)
+            _rootless[source] = Math.Max(_rootless.GetValueOrDefault(source), batch.Header.LastSequence);
         return true;
     }
 

@@ -7,12 +7,13 @@ namespace Scuttlegen;
 /// hold erased data, so this peer neither stores them nor passes them on.
 /// </summary>
 /// <remarks>
-/// A source's evidence goes as a whole. If one batch is still needed, the batches before it stay too, because their hashes prove it. For
-/// the same reason, originals that other peers send are held in memory until the next cut.
+/// A source's stored evidence goes as a whole. A needed batch is proved by the hashes of the batches before it, and a storage deletes by
+/// sequence, so it cannot tell branches apart. Originals that other peers send are held in memory, in case a needed batch follows them.
 /// </remarks>
 internal sealed class PrunedOriginals(FeedSet feeds)
 {
-    private readonly HashSet<Source> _unstored = [];
+    // The evidence that is only in memory, by the hashes after its batches.
+    private readonly Dictionary<Source, Dictionary<ulong, ChainedBatch>> _unstored = [];
     private readonly Dictionary<Source, ILookup<ulong, CoveredReissue>> _reissued = [];
     private bool _isLogPruned;
 
@@ -22,32 +23,41 @@ internal sealed class PrunedOriginals(FeedSet feeds)
     /// <summary>Call this before the feeds begin with another cut.</summary>
     public void BeginWith(CutRecord cut)
     {
-        foreach (var source in _unstored) feeds.Evidence.Remove(source);
-        _unstored.Clear();
+        foreach (var source in _unstored.Keys) DropUnstored(source);
         _reissued.Clear();
         _isLogPruned = cut.Forgotten > 0;
     }
 
     /// <summary>Whether the evidence of a source is only in memory, and must stay there.</summary>
-    public bool AreUnstored(Source source) => _unstored.Contains(source);
+    public bool AreUnstored(Source source) => _unstored.ContainsKey(source) && !StoredOf(source).Any();
+
+    /// <summary>The evidence of a source, without the originals that are only in memory.</summary>
+    public IEnumerable<ChainedBatch> StoredOf(Source source) =>
+        feeds.Evidence.Of(source).Where(batch => IsStored(source, batch.After.Prefix));
 
     /// <summary>Call this before stored batches become evidence.</summary>
     public void DropUnstored(Source source)
     {
-        if (_unstored.Remove(source)) feeds.Evidence.Remove(source);
+        if (!_unstored.Remove(source, out var unstored)) return;
+        feeds.Evidence.Remove(source, unstored.Values.Where(batch => feeds.Evidence.Contains(source, batch.After.Prefix)));
     }
 
-    /// <summary>Returns the batches to store because a received one has become evidence.</summary>
-    public IEnumerable<ChainedBatch> ChooseToStore(Source source, ChainedBatch batch)
+    /// <summary>Returns the batches to store because a received one has become evidence: none, or its branch up to it.</summary>
+    public List<ChainedBatch> ChooseToStore(Source source, ChainedBatch batch)
     {
-        var isNoneStored = AreUnstored(source) || feeds.Evidence.CountOf(source) == 1;
-        if (!AreKept && isNoneStored && IsPruned(feeds.GetOrAdd(source)) && IsCovered(source, batch))
-        {
-            _unstored.Add(source);
-            return [];
-        }
+        _unstored.TryAdd(source, []);
+        var unstored = _unstored[source];
+        unstored[batch.After.Prefix] = batch;
 
-        return _unstored.Remove(source) ? feeds.Evidence.Of(source) : [batch];
+        // A stored batch may need the signature of the batch after it.
+        var followsStored = IsStored(source, batch.Before.Prefix);
+        var mayLeaveOut = !AreKept && !followsStored && IsPruned(feeds.GetOrAdd(source));
+        if (mayLeaveOut && IsCovered(source, batch)) return [];
+
+        var branch = new List<ChainedBatch>();
+        for (var hash = batch.After; unstored.Remove(hash.Prefix, out var link); hash = link.Before) branch.Add(link);
+        branch.Reverse();
+        return branch;
     }
 
     /// <summary>Whether nothing is left of a feed but its evidence.</summary>
@@ -68,10 +78,17 @@ internal sealed class PrunedOriginals(FeedSet feeds)
         return ReissuesOf(covered)[first.Batch].Any(range => range.FirstSequence <= unpruned && range.LastSequence >= last);
     }
 
+    /// <summary>Whether a stored batch continues an original. Any other batch after a gap may yet continue its feed.</summary>
+    public bool FollowsOriginal(Feed feed, StoredBatch batch) =>
+        feed.Covered is { } covered && ReissuesOf(covered).Contains(batch.ChainBefore);
+
     /// <summary>The covered re-issues of a feed, by the hashes of their original batches.</summary>
-    public ILookup<ulong, CoveredReissue> ReissuesOf(CoveredFeed covered)
+    private ILookup<ulong, CoveredReissue> ReissuesOf(CoveredFeed covered)
     {
         if (_reissued.TryGetValue(covered.Source, out var known)) return known;
         return _reissued[covered.Source] = covered.Reissued.ToLookup(static range => range.Batch);
     }
+
+    private bool IsStored(Source source, ulong chainAfter) =>
+        feeds.Evidence.Contains(source, chainAfter) && _unstored.GetValueOrDefault(source)?.ContainsKey(chainAfter) != true;
 }

@@ -70,6 +70,7 @@ internal sealed partial class Replica<TState>
         else if (_intake.HasGapInOwnFeed) ChangeSource("the beginning of its own feed is missing in the storage");
         foreach (var share in _timeline.FinishLoading()) yield return share;
         _minimumVersion.Check(_timeline);
+        if (Cut is { } cut) Eraser.ReviewOpened(cut);
         Authority?.Opened();
         if (Cuts.LacksBeginning) Output.Raise(new BeginningMissing());
     }

@@ -134,7 +134,8 @@ internal sealed partial class Replica<TState>
         {
             FindPause = () => Authority?.Pause.FindReason(),
         };
-        Eraser = new EvidenceEraser(_feeds, _intake, table.HasAuthority, origin => _timeline.Reissues.Exists(origin, withPlace: false))
+        var erasureReport = new ErasureReport(_feeds, _intake, origin => _timeline.Reissues.Exists(origin, withPlace: false));
+        Eraser = new EvidenceEraser(_feeds, _intake, table.HasAuthority, erasureReport)
         {
             KeepsForgotten = CutMaker.KeepsForgotten,
         };
@@ -393,7 +394,7 @@ internal sealed partial class Replica<TState>
         {
             _reissuer.Follow(_intake.Changes);
             Restamper.Follow(_intake.Changes);
-            Eraser.Follow(_intake.Changes);
+            Eraser.Report.Follow(_intake.Changes);
             _timeline.Follow(_intake.Changes, Now);
         }
         finally

@@ -41,7 +41,7 @@ internal sealed class ConditionFinder<TState>
     public ProblemList Find(TransportDisconnected? disconnection)
     {
         _found.Clear();
-        if (_replica.Eraser.Problem is { } kept) Add(StoreCondition.EvidenceKept, kept);
+        if (_replica.Eraser.Report.Problem is { } kept) Add(StoreCondition.EvidenceKept, kept);
 
         // A keeper reads no update and knows no role, so it cannot tell a writer from a stranger.
         if (_replica.Table.IsKeeper) return new ProblemList([.. _found]);

@@ -72,19 +72,8 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
     [Fact]
     public async Task The_last_copy_of_an_update_stays_and_is_reported_until_its_author_has_written_it_again()
     {
-        var elsewhere = new InMemoryNetwork();
-        await using var office = await OpenAsync(new InMemoryFeedStorage(), _network.Connect());
-        await using (var witness = await OpenAsync(_otherDisk, elsewhere.Connect()))
-        {
-            var networks = new Queue<InMemoryNetwork>([_network, elsewhere]);
-            await using var restored = await ForkAsync(() => networks.Dequeue().Connect(), office);
-            await Eventually.Holds(() => witness.State.Notes.Count == 2);
-        }
-
-        await using var back = await OpenAsync(_otherDisk, _network.Connect());
-        await Eventually.Holds(() => office.State.Notes.Count == 1);
-        await EraseAsync(office);
-        Assert.Contains(office.Health.Problems, static problem => problem.Name == "erasure");
+        await using var office = await EraseWithoutAuthorAsync();
+        Assert.True(ReportsErasure(office));
 
         await using var box = await OpenAsync(_boxDisk, _network.Connect());
         await Eventually.Holds(() => office.State.Notes.Count == 3);
@@ -114,8 +103,101 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         await office.Driver.WhenStoredAsync(Cancel);
 
         Assert.Equal(restampsOffline ? 1 : 0, await CountAsync(_otherDisk, Secret));
-        Assert.Equal(restampsOffline, office.Health.Problems.Any(static problem => problem.Name == "erasure"));
+        Assert.Equal(restampsOffline, ReportsErasure(office));
     }
+
+    [Fact]
+    public async Task Kept_evidence_is_reported_after_each_restart_until_it_is_erased()
+    {
+        await (await EraseWithoutAuthorAsync()).DisposeAsync();
+        await using (var restarted = await OpenAsync(_otherDisk, _network.Connect()))
+        {
+            Assert.True(ReportsErasure(restarted));
+            await using var box = await OpenAsync(_boxDisk, _network.Connect());
+            await Eventually.Holds(() => restarted.State.Notes.Count == 3);
+        }
+
+        await using (var reissued = await OpenAsync(_otherDisk, transport: null))
+        {
+            Assert.True(ReportsErasure(reissued));
+            await EraseAsync(reissued);
+        }
+
+        await using var erased = await OpenAsync(_otherDisk, transport: null);
+        Assert.False(ReportsErasure(erased));
+        Assert.Equal(0, await CountAsync(_otherDisk, Secret));
+    }
+
+    [Fact]
+    public async Task A_restamp_after_the_erasure_is_not_reported_at_a_restart()
+    {
+        await using (var before = await OpenAsync(_boxDisk, transport: null))
+        {
+            await WriteAsync(before, "hello");
+            await EraseAsync(before);
+            await RestampSecretAsync(before);
+        }
+
+        await using var box = await OpenAsync(_boxDisk, transport: null);
+        Assert.False(ReportsErasure(box));
+    }
+
+    [Fact]
+    public async Task A_branch_whose_beginning_is_pruned_is_reported_at_a_restart()
+    {
+        var copy = new PlainStorage();
+        await using (var box = await OpenAsync(_boxDisk, transport: null))
+        {
+            await WriteAsync(box, "hello");
+            await CopyAsync(box, copy);
+            await WriteAsync(box, "other");
+            await EraseAsync(box);
+        }
+
+        await using var twin = await OpenAsync(copy, transport: null);
+        await WriteAsync(twin, "pruned");
+        await WriteAsync(twin, Secret);
+        await _boxDisk.AppendAsync([await copy.ReadAsync(Cancel).LastAsync(Cancel)], Cancel);
+
+        await using var restarted = await OpenAsync(_boxDisk, transport: null);
+        Assert.True(ReportsErasure(restarted));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_late_batch_brings_back_only_the_originals_that_prove_it(bool followsSecret)
+    {
+        await using var keeper = await OpenAsync(_otherDisk, _network.Connect(), keepsHistory: true);
+        await using var box = await ForkAsync(_network.Connect, keeper);
+        await Eventually.Holds(() => box.State.Notes.Count == 3 && DigestOf(box) == DigestOf(keeper));
+        var stored = await _boxDisk.ReadAsync(Cancel).ToListAsync(Cancel);
+        var originals = stored.FindAll(batch => batch.Source == stored[0].Source);
+        await EraseAsync(box);
+
+        var copy = new PlainStorage();
+        await copy.RecordAsync(stored[0].Source, [], Cancel);
+        await copy.AppendAsync(originals.FindAll(batch => !Has(batch.Body, followsSecret ? "other" : Secret)), Cancel);
+        await using (var twin = await OpenAsync(copy, transport: null)) await WriteAsync(twin, "late");
+        var witnessDisk = new InMemoryFeedStorage();
+        await witnessDisk.RecordAsync(keeper.Source, await _boxDisk.ReadProofsAsync(Cancel), Cancel);
+        await witnessDisk.AppendAsync([.. originals, await copy.ReadAsync(Cancel).LastAsync(Cancel)], Cancel);
+        await keeper.DisposeAsync();
+
+        await using var witness = await OpenAsync(witnessDisk, _network.Connect(), keepsHistory: true);
+        await Eventually.Holds(() => box.State.Notes.Count == 4);
+        await Eventually.Holds(() => ReportsErasure(box));
+        await box.DisposeAsync();
+        Assert.Equal(followsSecret ? 1 : 0, await CountAsync(_boxDisk, Secret));
+
+        await using var restarted = await OpenAsync(_boxDisk, transport: null);
+        Assert.True(ReportsErasure(restarted));
+        await EraseAsync(restarted);
+        Assert.Empty(await _boxDisk.ReadAsync(Cancel).ToListAsync(Cancel));
+        Assert.Equal(4, restarted.State.Notes.Count);
+    }
+
+    private static bool ReportsErasure(LedgerStore store) => store.Health.Problems.Any(static problem => problem.Name == "erasure");
 
     private static ulong DigestOf(LedgerStore store) => store.Driver.Access.Read(static replica => replica.DigestHash);
 
@@ -134,6 +216,25 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
     {
         await store.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
         await store.FlushAsync(Cancel);
+    }
+
+    /// <summary>Lets the peer with the other disk erase while it has the last copy of the secret.</summary>
+    private async Task<LedgerStore> EraseWithoutAuthorAsync()
+    {
+        var elsewhere = new InMemoryNetwork();
+        var witnessDisk = new InMemoryFeedStorage();
+        var office = await OpenAsync(_otherDisk, _network.Connect());
+        await using (var witness = await OpenAsync(witnessDisk, elsewhere.Connect()))
+        {
+            var networks = new Queue<InMemoryNetwork>([_network, elsewhere]);
+            await using var restored = await ForkAsync(() => networks.Dequeue().Connect(), office);
+            await Eventually.Holds(() => witness.State.Notes.Count == 2);
+        }
+
+        await using var back = await OpenAsync(witnessDisk, _network.Connect());
+        await Eventually.Holds(() => office.State.Notes.Count == 1);
+        await EraseAsync(office);
+        return office;
     }
 
     private async Task CopyAsync(LedgerStore box, PlainStorage copy)

@@ -148,6 +148,30 @@ public sealed class UntakenEntryTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_erasing_peer_names_an_untaken_entry_again_after_a_restart()
+    {
+        var owner = PeerId.NewRandom();
+        var genesis = Genesis.Create(owner, "office");
+        var disk = new InMemoryFeedStorage();
+        var table = new LedgerTable { HashesStates = true };
+        await WriteAsync(o => (o with { SignerFactory = null }).AllowUnsigned() with { Genesis = genesis }, table);
+        await using (var before = await OpenAsync(AsOwner, table))
+        {
+            await before.Sync.TryCatchUpAsync(Cancel);
+            await before.DispatchAsync(new Added(1), Cancel);
+            await before.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
+            await before.FlushAsync(Cancel);
+        }
+
+        await using var office = await OpenAsync(AsOwner, table);
+
+        await Eventually.Holds(() => office.Health.Problems.Any(static problem => problem.Name == "erasure"));
+
+        StoreOptions AsOwner(StoreOptions options) =>
+            options.UseSigner(_ => new TestSigner(owner)) with { Genesis = genesis, StorageFactory = _ => disk };
+    }
+
+    [Fact]
     public async Task A_blocked_author_is_read_only_once_it_is_unblocked()
     {
         var author = await WriteAsync();
