@@ -177,7 +177,7 @@ internal sealed partial class Archiver
         await RemoveAsync([.. entries.Where(IsCovered)], cancellationToken).ConfigureAwait(false);
         if (!await RemoveOriginalsAsync([.. entries.Where(entry => !IsCovered(entry))], cancellationToken).ConfigureAwait(false))
             return false;
-        if (chain.PrunesAll) ReportUntaken(entries);
+        if (chain.PrunesAll) Left.ReportUntaken(entries);
         if (!entries.Any(IsCoveredInPart)) return true;
 
         // This peer's feed grows during deletions. So list the entries again, and handle that feed before any further deletion.

@@ -6,19 +6,14 @@ internal sealed partial class Archiver
     // The cut with which the store was opened, until the entries that it has left are reported.
     private CutChain? _cutToReview;
 
+    private LeftEntries Left => new(_archive, _store);
+
     /// <summary>Reports the entries that a pruning before the opening has left, if this peer is the one that can erase again.</summary>
     private async ValueTask ReviewOpenedAsync(CancellationToken cancellationToken)
     {
         if (_cutToReview is not { } chain || !_isRead) return;
 
-        if (_store.Read(peer => MayHaveLeftEntries(peer, chain)))
-        {
-            var entries = await _archive.ListAsync(cancellationToken).ConfigureAwait(false);
-            var cutOff = _store.Read(peer => entries.Where(peer.Originals.IsCutOff).ToList());
-            if (cutOff.Count > 0) await FindNeededAsync(cutOff, cancellationToken).ConfigureAwait(false);
-            if (chain.PrunesAll) ReportUntaken(entries);
-        }
-
+        if (_store.Read(peer => MayHaveLeftEntries(peer, chain))) await Left.ReportAsync(chain, cancellationToken).ConfigureAwait(false);
         _cutToReview = null;
     }
 
@@ -38,7 +33,7 @@ internal sealed partial class Archiver
     {
         var cutOff = _store.Read(peer => entries.FindAll(peer.Originals.IsCutOff));
         if (cutOff is []) return true;
-        var needed = await FindNeededAsync(cutOff, cancellationToken).ConfigureAwait(false);
+        var needed = await Left.FindNeededAsync(cutOff, cancellationToken).ConfigureAwait(false);
         foreach (var feed in cutOff.GroupBy(static entry => entry.Source).Where(feed => !needed.Contains(feed.Key)))
         {
             var last = entries.FindLast(entry => entry.Source == feed.Key);
@@ -47,28 +42,6 @@ internal sealed partial class Archiver
         }
 
         return true;
-    }
-
-    /// <summary>Reports the first entry that an erasure leaves because the store has not taken it.</summary>
-    private void ReportUntaken(IReadOnlyList<ArchiveEntryInfo> entries)
-    {
-        using var held = _store.Access.Gate.Enter();
-        var untaken = _store.Read(peer => entries.FirstOrDefault(entry => peer.Lacks(entry) && Backlog.IsStuck(entry.Source)));
-        if (untaken.Position > 0) _store.Read(static peer => peer.Originals).ReportUntaken(untaken);
-    }
-
-    /// <summary>Finds and reports the sources whose cut-off entries have to stay. An unread entry counts as needed.</summary>
-    private async ValueTask<HashSet<Source>> FindNeededAsync(List<ArchiveEntryInfo> cutOff, CancellationToken cancellationToken)
-    {
-        var needed = cutOff.ToDictionary(static entry => entry.Position, static entry => entry.Source);
-        await foreach (var entry in _archive.ReadAsync(cutOff[0].Position, cancellationToken).ConfigureAwait(false))
-        {
-            var position = entry.Info.Position;
-            if (needed.ContainsKey(position) && !_store.Read(peer => peer.Originals.MustKeep(entry))) needed.Remove(position);
-            if (position >= cutOff[^1].Position) break;
-        }
-
-        return [.. needed.Values];
     }
 
     /// <summary>Without the proof, a peer that still has the originals in its feed would add them again.</summary>
