@@ -89,7 +89,7 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
 
     private static bool IsWanted(string path) => !QuickRun.IsOn || Quick.Contains(path.Split('/', '\\')[0]);
 
-    private string FolderOf(string consumer)
+    public string FolderOf(string consumer)
     {
         if (!IsWanted(consumer)) QuickRun.LeaveOut("build further projects from the packages");
         return Path.Combine(_folder.FullName, consumer);

@@ -11,7 +11,7 @@ namespace Scuttlegen;
 /// A hash of the code that computes a store's state. A saved state is used again only if this hash is still the same. It is SHA-256 over
 /// the store's <see cref="ReplayTable{TState}.Contract"/>, the code that reducers, guards and verifiers reach in the store's own assembly,
 /// and the module version ids of all assemblies that this assembly references directly or indirectly. Assemblies of the .NET platform are
-/// left out.
+/// left out. With Native AOT, one hash of the whole program takes the place of these ids.
 /// </summary>
 /// <remarks>
 /// Unlike the <see cref="Fingerprint"/>, the hash does not change if a rebuild changes only other code of the store's assembly.
@@ -41,6 +41,9 @@ internal static class BuildHash
     [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Trimming removes only references that no code uses.")]
     private static SortedSet<string>? FindLibraries(Assembly store)
     {
+        // Scuttlegen.Runtime.targets compiles this value into a program that is published with Native AOT.
+        if (AppContext.GetData("Scuttlegen.NativeProgram") is string program) return new(StringComparer.Ordinal) { program };
+
         var libraries = new SortedSet<string>(StringComparer.Ordinal);
         var next = new Stack<Assembly>([store]);
         var seen = new HashSet<string>(StringComparer.Ordinal);
