@@ -34,6 +34,23 @@ public sealed class KeyTests : IDisposable
     }
 
     [Fact]
+    public async Task One_command_creates_the_key_and_the_genesis_and_overwrites_neither()
+    {
+        var key = _place["office/site.key"];
+        var created = await Workplace.LinesOfAsync("genesis", "create", "--new-key", key, "--output", _place["genesis.txt"]);
+
+        var sameKey = await Workplace.RunAsync("genesis", "create", "--new-key", key, "--output", _place["other.txt"]);
+        var sameText = await Workplace.RunAsync("genesis", "create", "--new-key", _place["other.key"], "--output", _place["genesis.txt"]);
+        var twoKeys = await Workplace.RunAsync("genesis", "create", "--new-key", _place["other.key"], "--key", key);
+        Assert.DoesNotContain(ExitCode.Success, new[] { sameKey.Code, sameText.Code, twoKeys.Code });
+        Assert.False(File.Exists(_place["other.txt"]));
+        Assert.False(File.Exists(_place["other.key"]));
+
+        var owner = (await Workplace.RunAsync("keys", "show", key, "--json")).Json.GetProperty("peer").GetString();
+        Assert.Equal(owner, Genesis.Parse(Assert.Single(created)).Owner.ToString());
+    }
+
+    [Fact]
     public async Task A_genesis_names_the_owner_and_invites()
     {
         var peer = (await Workplace.RunAsync("keys", "create", _place["alice.key"], "--json")).Json.GetProperty("peer").GetString();

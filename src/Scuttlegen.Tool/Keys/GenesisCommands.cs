@@ -10,17 +10,20 @@ internal sealed class CreateGenesisCommand : ToolCommand<CreateGenesisCommand.Se
 {
     protected override async Task<int> RunAsync(Terminal terminal, Settings settings, CancellationToken cancellationToken)
     {
-        var owner = settings.Owner is null
-            ? KeyFile.Read(Path.GetFullPath(settings.Key ?? FileKeyStore.DefaultPath))
-            : PeerId.TryParse(settings.Owner, null, out var peer) ? peer
-            : throw new UsageException($"--owner takes the id of a peer, 64 hexadecimal digits, not '{settings.Owner}'.");
+        if (settings.NewKey is not null && (settings.Key ?? settings.Owner) is not null)
+            throw new UsageException("--new-key creates the owner's key, so leave out --key and --owner.");
+        using var newKey = settings.NewKey is null ? null : Ed25519Key.Create();
+        var owner = newKey?.Peer ?? FindOwner(settings);
         if (settings.Role == AccessRole.Owner) throw new UsageException("--role takes None, Reader or Writer.");
         var genesis = Genesis.Create(owner, settings.Name, settings.Role);
-        if (settings.Output is { } path)
+
+        // Whoever joins a store needs this very text. So an earlier one is never overwritten.
+        var path = settings.Output;
+        if (File.Exists(path))
+            throw new IOException($"There is a file '{path}' already, and an invitation is never overwritten: choose another name.");
+        if (newKey is not null) new FileKeyStore(settings.NewKey!).Save(newKey);
+        if (path is not null)
         {
-            // Whoever joins a store needs this very text. So an earlier one is never overwritten.
-            if (File.Exists(path))
-                throw new IOException($"There is a file '{path}' already, and an invitation is never overwritten: choose another name.");
             await using var file = new FileStream(path, FileMode.CreateNew, FileAccess.Write);
             await using var writer = new StreamWriter(file);
             await writer.WriteLineAsync(genesis.ToString().AsMemory(), cancellationToken).ConfigureAwait(false);
@@ -29,6 +32,14 @@ internal sealed class CreateGenesisCommand : ToolCommand<CreateGenesisCommand.Se
         if (settings.Json) terminal.WriteJson(GenesisFacts.Of(genesis));
         else terminal.WriteLine(genesis.ToString());
         return ExitCode.Success;
+    }
+
+    private static PeerId FindOwner(Settings settings)
+    {
+        if (settings.Owner is null) return KeyFile.Read(Path.GetFullPath(settings.Key ?? FileKeyStore.DefaultPath));
+        return PeerId.TryParse(settings.Owner, null, out var peer)
+            ? peer
+            : throw new UsageException($"--owner takes the id of a peer, 64 hexadecimal digits, not '{settings.Owner}'.");
     }
 
     internal sealed class Settings : CommandSettings
@@ -40,6 +51,10 @@ internal sealed class CreateGenesisCommand : ToolCommand<CreateGenesisCommand.Se
         [CommandOption("--key <FILE>")]
         [Description("The key of the owner. Default: the file that UseEd25519() uses.")]
         public string? Key { get; init; }
+
+        [CommandOption("--new-key <FILE>")]
+        [Description("Creates the key of the owner in this new file. Choose a place outside of your project.")]
+        public string? NewKey { get; init; }
 
         [CommandOption("--owner <PEER>")]
         [Description("The id of the owner, if the key is on another machine.")]
