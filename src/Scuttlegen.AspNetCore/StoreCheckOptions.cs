@@ -24,4 +24,13 @@ public sealed record StoreCheckOptions
     /// intervals at least. Default <see langword="null"/>: it may be offline for any time. More than 0.
     /// </summary>
     public TimeSpan? SyncTimeout { get; init; }
+
+    /// <summary>
+    /// Whether the store is unhealthy until it has synced once (<see cref="Sync.SyncStatus.HasSynced"/>). Its storage remembers that, so it
+    /// can restart offline. Default <see langword="false"/>.
+    /// </summary>
+    public bool RequiresFirstSync { get; init; }
+
+    /// <summary>Whether the store is unhealthy while its role does not let it write. Default <see langword="false"/>.</summary>
+    public bool RequiresWriteAccess { get; init; }
 }

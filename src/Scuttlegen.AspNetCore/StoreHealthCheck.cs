@@ -62,9 +62,13 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
             : new(HealthStatus.Healthy, $"The store is open. {present}{reason}");
     }
 
-    /// <summary>Finds the durations that exceed the application's limits.</summary>
+    /// <summary>Finds where the store misses the application's requirements.</summary>
     private IEnumerable<(ProblemSeverity Severity, string Message)> FindByOptions(IGossipStore store, StoreHealth health)
     {
+        if (options.RequiresFirstSync && store.Sync.Status is { HasSynced: false } first)
+            yield return (ProblemSeverity.Unhealthy, $"The store has never synced. {first.Detail}");
+        if (options.RequiresWriteAccess && !store.Sync.MayWrite)
+            yield return (ProblemSeverity.Unhealthy, $"This peer may not write. Let an owner grant {store.Source.Peer} the role Writer.");
         if (options.SyncTimeout is { } timeout && store.Sync.TimeSinceSync is var age && age > timeout)
         {
             var status = store.Sync.Status;

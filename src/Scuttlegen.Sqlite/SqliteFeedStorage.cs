@@ -12,7 +12,8 @@ namespace Scuttlegen.Sqlite;
 /// Beside the file are, while it is open, its write-ahead log (<c>-wal</c>), and always a small file that is locked while it is open
 /// (<c>-lock</c>). The store's state is beside it, too (<c>-state</c>), so that it opens fast; that file may be deleted.
 /// </remarks>
-public sealed partial class SqliteFeedStorage : IFeedStorage, ICutStorage, ICopyAware, IHighWaterMarks, ISavedStates, IBatchLookup
+public sealed partial class SqliteFeedStorage
+    : IFeedStorage, ICutStorage, ICopyAware, IHighWaterMarks, ISavedStates, IBatchLookup, Backups.IBackupSource
 {
     private readonly Lock _gate = new();
     private readonly List<LogBackup> _backups = [];

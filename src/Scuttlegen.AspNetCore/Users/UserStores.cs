@@ -176,6 +176,7 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
             SignerFactory = null,
             PeerName = null,
             Cuts = null,
+            Backups = null,
             KeepsHistory = false,
             OpeningProgress = null,
         };

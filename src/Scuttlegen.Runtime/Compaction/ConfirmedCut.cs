@@ -141,7 +141,8 @@ internal sealed class ConfirmedCut(
             .ToLookup(static key => key.Source);
         var unknown = listed.Select(static keys => keys.Key).Union(decided.Ends.Keys).Except(extents.Keys);
         var covered = new List<CoveredFeed>();
-        foreach (var feed in feeds.Concat(unknown.Select(source => new FeedCopy(source, null, ChainHash.StartOf(store, source), 0, []))))
+        var empty = unknown.Select(source => new FeedCopy(source, null, ChainHash.StartOf(store, source), 0, new BatchSnapshot([], 0)));
+        foreach (var feed in feeds.Concat(empty))
         {
             var part = feed.Cover(extents.GetValueOrDefault(feed.Source)?.Time ?? 0, listed[feed.Source], now, forgetUntil);
             var (sequence, time) = (decided.LastSequenceOf(feed.Source), decided.LastTimeOf(feed.Source));

@@ -291,7 +291,7 @@ internal sealed record WrittenSnapshot(
 /// <param name="Start">The chain hash before the first batch.</param>
 /// <param name="LastSequence">The last sequence of the feed.</param>
 /// <param name="Batches">The batches after the covered part. They can be enumerated on any thread.</param>
-internal sealed record FeedCopy(Source Source, CoveredFeed? Covered, ChainHash Start, ulong LastSequence, IEnumerable<Batch> Batches)
+internal sealed record FeedCopy(Source Source, CoveredFeed? Covered, ChainHash Start, ulong LastSequence, BatchSnapshot Batches)
 {
     /// <summary>Extends the covered part by all batches up to a logical time.</summary>
     /// <param name="time">The time.</param>

@@ -39,6 +39,9 @@ internal sealed class CutMaker<TState>(
     /// <inheritdoc cref="StoreHealth.CutFailure"/>
     public string? Failure { get; private set; }
 
+    /// <summary>Whether another peer is meant to cut the log: the authority, or the owner.</summary>
+    public bool IsLeftToOther => order is null ? Cutter is { } cutter && cutter != parts.Own.Source.Peer : !context.Options.IsAuthority;
+
     private CutChain? Current => cuts.Current?.Chain;
 
     private bool HasCheckpoints => context.Options.Hosting?.Checkpoints is not null;

@@ -31,7 +31,11 @@ internal sealed partial class StoreDriver<TState> : IMeteredStore
         Replaying: _replayer.Duration,
         Lag: _lacksSince is { } since ? Now - since : TimeSpan.Zero,
         Events: EventLog.Names.Select(name => (name, (double)_notifier.CountOf(name))),
-        MeasureSync));
+        MeasureSync)
+    {
+        Date = _time.GetUtcNow(),
+        LastCut = replica.Cut?.Record.WallClock ?? 0,
+    });
 
     private void StartMetrics()
     {

@@ -61,8 +61,8 @@ public sealed record StoreHealth
     public PoisonUpdateRejected? PoisonUpdate { get; init; }
 
     /// <summary>
-    /// Why the last attempt to make a snapshot of the state has failed; <see langword="null"/> if it has not. Until one succeeds, the log
-    /// grows, and nothing can be erased.
+    /// Why the last attempt to make a snapshot of the state has failed, or why an automatic compaction is overdue; otherwise
+    /// <see langword="null"/>. Until one succeeds, the log grows, and nothing can be erased.
     /// </summary>
     public string? CutFailure { get; init; }
 
@@ -90,6 +90,12 @@ public sealed record StoreHealth
     /// <summary>Why the store's bridge does not work; <see langword="null"/> if it does.</summary>
     internal string? BridgeFailure { get; init; }
 
+    /// <summary>Why automatic backups fail; <see langword="null"/> if they do not.</summary>
+    internal string? BackupFailure { get; init; }
+
+    /// <summary>When the last automatic backup began, or else the store was opened; <see langword="null"/> if they are off.</summary>
+    internal DateTimeOffset? LastBackup { get; init; }
+
     /// <summary>How this build misreads stored updates; <see langword="null"/> if nothing says that it does.</summary>
     internal string? Misreading { get; init; }
 
@@ -114,6 +120,7 @@ public sealed record StoreHealth
         Add(StoreCondition.ArchiveFails, ArchiveFailure?.Message);
         Add(StoreCondition.BridgeFails, BridgeFailure);
         Add(StoreCondition.CutFails, CutFailure is { } reason ? $"The log cannot be cut. {reason}" : null);
+        Add(StoreCondition.BackupFails, BackupFailure);
         Add(StoreCondition.PoisonUpdate, PoisonUpdate?.Message);
         Add(StoreCondition.Disconnected, Disconnection is { IsFailure: true } failure ? failure.Message : null);
         all.AddRange(Found.Items);

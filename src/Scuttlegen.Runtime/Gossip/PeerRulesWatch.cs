@@ -5,7 +5,8 @@ namespace Scuttlegen.Gossip;
 /// <summary>Reports peers whose reducers, guards or verifiers (their rules) differ from this peer's.</summary>
 /// <param name="context">The peer.</param>
 /// <param name="ownRules">The hash of the code that this peer's rules reach; <see langword="null"/> if it is not known.</param>
-internal sealed class PeerRulesWatch(ModuleContext context, ulong? ownRules) : Module
+/// <param name="stateVersion">The version of this peer's state.</param>
+internal sealed class PeerRulesWatch(ModuleContext context, ulong? ownRules, int stateVersion) : Module
 {
     // When this many reports are remembered, all are forgotten. After that, a report may be repeated.
     private const int MaxReported = 4096;
@@ -22,11 +23,12 @@ internal sealed class PeerRulesWatch(ModuleContext context, ulong? ownRules) : M
     };
 
     public override HeartbeatMessage AddTo(HeartbeatMessage heartbeat) =>
-        heartbeat with { Rules = OwnRules, Build = context.Options.Build };
+        heartbeat with { Rules = OwnRules, Build = context.Options.Build, StateVersion = (uint)stateVersion };
 
     /// <summary>Notes the member's rules and build. If the rules differ, raises an event, once for each peer, rules and build.</summary>
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {
+        member.StateVersion = heartbeat.StateVersion;
         var isSame = member.Rules == heartbeat.Rules && member.Build == heartbeat.Build;
         (member.Rules, member.Build) = (heartbeat.Rules, heartbeat.Build);
         if (isSame || Compare(member.Rules) != PeerRules.Different) return;

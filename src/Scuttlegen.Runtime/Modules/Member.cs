@@ -37,6 +37,9 @@ internal sealed class Member(Source source)
 
     public ApplicationBuild? Build { get; set; }
 
+    /// <summary>The newest version of the state that the member reads in snapshots; 0 if it names none.</summary>
+    public uint StateVersion { get; set; }
+
     /// <summary>Whether the member keeps the updates that a cut covers.</summary>
     public bool KeepsHistory { get; set; }
 

@@ -31,10 +31,16 @@ public sealed record StoreOptions
 
     /// <summary>
     /// Makes this store compact its log by itself, from time to time: a snapshot of the state then replaces the oldest updates on all
-    /// peers. Set this option on one device of the store's owner. Default <see langword="null"/>: the log is compacted only when somebody
-    /// calls <c>CutAsync</c>.
+    /// peers. Set this option on one device of the store's owner. On a peer that may not compact, it only reports an overdue compaction.
+    /// Default <see langword="null"/>: the log is compacted only when somebody calls <c>CutAsync</c>.
     /// </summary>
     public CutOptions? Cuts { get; init; }
+
+    /// <summary>
+    /// Makes this store back up its log by itself, and delete old backups. The store needs a SQLite file of its own. Default
+    /// <see langword="null"/>: no backups are made.
+    /// </summary>
+    public Backups.BackupOptions? Backups { get; init; }
 
     /// <summary>
     /// The state with which the store begins, if its <see cref="Genesis"/> was created with one. At least one peer must set this option
@@ -276,6 +282,7 @@ public sealed record StoreOptions
             CloseTimeout >= TimeSpan.Zero && CloseTimeout <= TimeSpan.FromHours(1), nameof(CloseTimeout), "0 to 1 h", CloseTimeout);
         Gossip.Validate();
         Cuts?.Validate();
+        Backups?.Validate();
         if (Beginning is { } beginning && Genesis?.Beginning?.Root != beginning.Root)
         {
             throw new ArgumentException(

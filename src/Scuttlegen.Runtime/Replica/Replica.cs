@@ -123,7 +123,7 @@ internal sealed partial class Replica<TState>
         _timeline.SavedBatchRead = _intake.NoteKinds;
         var fingerprint = Fingerprint.Of(table);
         _gossip = new GossipProtocol(Context, _feeds, _intake, forks, fingerprint);
-        _rules = new PeerRulesWatch(Context, Rules.Of(table));
+        _rules = new PeerRulesWatch(Context, Rules.Of(table), table.StateVersion);
         Snapshots = new SnapshotTransfer(Context, _gossip, _feeds) { Hasher = signer as Encryption.IAsyncHasher };
         StateHashes = new StateHashes<TState>(Context, table, fingerprint, _feeds, _timeline, () => IsSettled);
         var tracer = new DivergenceTracer<TState>(Context, StateHashes, () => IsSettled ? GetHistory() : null);

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Attachments;
+using Scuttlegen.Backups;
 using Scuttlegen.Bridging;
 using Scuttlegen.Gossip;
 using Scuttlegen.Hosting;
@@ -17,9 +18,13 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
 
     private ModuleList Modules => replica.Context.Modules;
 
+    private PeerId Self => replica.Self.Peer;
+
     /// <returns>The saver, with which the log is loaded; <see langword="null"/> if this store saves no states.</returns>
     public async ValueTask<StateSaver<TState>?> BeforeLoadingAsync(IHostedOpening<TState>? hosting, CancellationToken cancellationToken)
     {
+        if (replica.Context.Options.Backups is not null && storage is not IBackupSource)
+            throw new ArgumentException("Backups is set, but this storage cannot be backed up. Use UseSqlite with a file for each store.");
         if (replica.Table.BuildError is { } error) logger.BuiltDespiteError(error);
         if (hosting is not null && storage is IBatchLookup lookup) Modules.Add(hosting.CreateModules(replica, lookup, logger));
         var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryCreate(replica, storage, logger);
@@ -103,11 +108,22 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         }
 
         if (_onlyCopy is not null) yield return _onlyCopy.CreateService(driver, archiver);
-        if (driver.Options.Cuts is { } cuts) yield return new CutSchedule<TState>(driver, cuts, logger);
+        if (driver.Options.Cuts is not null)
+            yield return AddModule(driver, new CutSchedule<TState>(driver, replica, storage as IKeyValueStorage, logger));
         if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
         if (OperatingSystem.IsBrowser()) yield break;
+        if (driver.Options.Backups is not null)
+            yield return AddModule(driver, new BackupSchedule((IBackupSource)storage, driver.Options, driver.StoreId, Self, logger));
         var exit = new ExitFlush<TState>(driver, () => _onlyCopy?.Check(driver, archiver), logger);
         ProcessEnd.Watch(exit);
         yield return exit;
+    }
+
+    // Earlier services are running already, so this needs the lock.
+    private T AddModule<T>(StoreDriver<TState> driver, T service)
+        where T : Module, IStoreService
+    {
+        using (driver.Access.Gate.Enter()) Modules.Add(service);
+        return service;
     }
 }

@@ -17,6 +17,9 @@ internal interface IStoreLifetime
     Task? Stopping { get; }
 }
 
+/// <summary>If this service is registered, the start of a host opens no store.</summary>
+internal sealed class DeferredOpening;
+
 /// <summary>
 /// Opens and closes the store of one registration in one container. The store is opened once: when the host starts, or when the store is
 /// first resolved. If that fails, the next caller tries again. The store is closed after the host's services have stopped, or when the
@@ -109,7 +112,8 @@ internal sealed class StoreLifetime<TStore>(IServiceProvider provider, StoreRegi
     {
         // Look the stores up now. When the host stops, its container may be disposed already.
         _ofHost = [.. provider.GetServices<IStoreLifetime>()];
-        return IsInUse ? OpenAsync(cancellationToken) : Task.CompletedTask;
+        var isDeferred = provider.GetService<DeferredOpening>() is not null;
+        return IsInUse && !isDeferred ? OpenAsync(cancellationToken) : Task.CompletedTask;
     }
 
     /// <summary>

@@ -58,6 +58,9 @@ public static class StoreServiceCollectionExtensions
         });
     }
 
+    /// <summary>Keeps the host from opening stores when it starts. The caller opens them, with <c>OpenStoresAsync</c>.</summary>
+    public static void DeferOpening(IServiceCollection services) => services.TryAddSingleton(new DeferredOpening());
+
     private static IServiceCollection Add<TStore>(IServiceCollection services, StoreRegistration<TStore> registration)
         where TStore : class, IAsyncDisposable
     {

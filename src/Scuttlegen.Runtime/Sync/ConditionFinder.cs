@@ -50,6 +50,7 @@ internal sealed class ConditionFinder<TState>
         FindInRefusals();
         FindOnServer();
         FindInOwnUpdates();
+        FindMissingRole();
         return new ProblemList([.. _found]);
     }
 
@@ -67,6 +68,17 @@ internal sealed class ConditionFinder<TState>
             StoreCondition.NoOwner,
             "The state's AccessControl has no owner, so nobody may write. A reducer or migration has replaced it, for example by "
             + "returning the initial state. Let that code keep it, as in 'Initial with { Access = state.Access }'.");
+    }
+
+    /// <summary>A reader is legitimate, so a missing role is a problem only after an attempt to write.</summary>
+    private void FindMissingRole()
+    {
+        if (!_replica.HasLackedRole || _replica.MayWrite(_replica.Self)) return;
+
+        // An authority judges an update later, and may grant the role at the first contact.
+        if (_replica.Order is not null && !_contact.HasCaughtUpOnce) return;
+        if (_found.Exists(static problem => problem.Name == "access")) return;
+        Add(StoreCondition.NoRole, $"This peer has tried to write, but may not. Let an owner grant {_replica.Self.Peer} the role Writer.");
     }
 
     /// <summary>Finds why the state lacks updates that this peer has received.</summary>

@@ -18,6 +18,9 @@ public abstract class StoreSync
     /// </summary>
     public abstract TimeSpan TimeSinceSync { get; }
 
+    /// <summary>Whether this peer's role lets it write; always if the state has no <see cref="AccessControl"/>.</summary>
+    public abstract bool MayWrite { get; }
+
     /// <summary>How many of the authority's verdicts this peer has had, also before a cut; 0 without an authority.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public abstract long DecidedCount { get; }

@@ -251,7 +251,11 @@ internal sealed class SyncTracker<TState> : Module
     public SyncReading Measure(bool isOpen)
     {
         var health = ReadHealth();
-        return new(ChoosePhase(health.ListConditions(), health, isOpen).Phase, _pending.Count, _ages.SinceContact, TimeSinceSync);
+        var areRejectionsKnown = _isActive || _refusals is not { IsOn: false };
+        return new(ChoosePhase(health.ListConditions(), health, isOpen).Phase, _pending.Count, _ages.SinceContact, TimeSinceSync)
+        {
+            Rejected = areRejectionsKnown ? Rejections.Listed.Length : null,
+        };
     }
 
     /// <param name="isOpen">Whether the store has neither stopped nor begun to close.</param>

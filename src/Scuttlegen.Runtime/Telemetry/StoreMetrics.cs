@@ -96,6 +96,11 @@ internal static class StoreMetrics
             "{update}",
             "This peer's updates that the other side does not hold yet or, with an authority, has not decided.",
             static now => now.MeasureSync()?.Unsent ?? 0);
+        Sum(
+            "scuttlegen.update.rejected",
+            "{update}",
+            "This peer's rejected updates that are not dismissed. Without an authority, missing until code or a health check uses Sync.",
+            static now => now.MeasureSync()?.Rejected);
         Sum("scuttlegen.log.size", "By", "Size of the updates in the history.", static now => now.Statistics.LogBytes);
         Sum(
             "scuttlegen.storage.pending",
@@ -119,6 +124,14 @@ internal static class StoreMetrics
             "scuttlegen.sync.age",
             "The time since the store was last up to date, and the other side took its updates.",
             static now => now.MeasureSync()?.SinceSync ?? TimeSpan.Zero);
+        Longest(
+            "scuttlegen.compaction.age",
+            "The time since the last compaction, by any peer. Missing before the first one.",
+            static now => now.LastCut > 0 ? TimeSpan.FromMilliseconds(Math.Max(0, now.Date.ToUnixTimeMilliseconds() - now.LastCut)) : null);
+        Longest(
+            "scuttlegen.backup.age",
+            "The time since the last automatic backup; before the first one, since the opening. Missing if they are off.",
+            static now => now.Date - now.Health.LastBackup);
     }
 
     /// <summary>How long the storage took to write the updates of a turn, in seconds.</summary>
@@ -184,8 +197,8 @@ internal static class StoreMetrics
     }
 
     /// <summary>Creates a metric that adds up the values of the open stores only, so it may decrease.</summary>
-    private static void Sum(string name, string unit, string description, Func<StoreReading, double> read) =>
-        Sum(name, unit, description, null, now => [("", read(now))]);
+    private static void Sum(string name, string unit, string description, Func<StoreReading, double?> read) =>
+        Sum(name, unit, description, null, now => IfKnown(read(now)));
 
     private static void Sum(
         string name, string unit, string description, string? attribute, Func<StoreReading, IEnumerable<(string Tag, double Value)>> read)
@@ -195,11 +208,13 @@ internal static class StoreMetrics
     }
 
     /// <summary>Creates a gauge that shows the longest duration among the open stores.</summary>
-    private static void Longest(string name, string description, Func<StoreReading, TimeSpan> read)
+    private static void Longest(string name, string description, Func<StoreReading, TimeSpan?> read)
     {
-        var series = new StoreSeries(null, now => [("", read(now).TotalSeconds)], Math.Max);
+        var series = new StoreSeries(null, now => IfKnown(read(now)?.TotalSeconds), Math.Max);
         Meter.CreateObservableGauge(name, () => Measure(series), "s", description);
     }
+
+    private static IEnumerable<(string Tag, double Value)> IfKnown(double? value) => value is { } known ? [("", known)] : [];
 
     private static string Describe(string description, string? attribute) =>
         attribute is null ? description : $"{description}, by {attribute}.";

@@ -27,7 +27,17 @@ internal sealed record StoreReading(
     TimeSpan Replaying,
     TimeSpan Lag,
     IEnumerable<(string Name, double Count)> Events,
-    Func<SyncReading?> MeasureSync);
+    Func<SyncReading?> MeasureSync)
+{
+    public DateTimeOffset Date { get; init; }
+
+    /// <summary>When the last cut was made, in milliseconds since the Unix epoch; 0 if none was.</summary>
+    public long LastCut { get; init; }
+}
 
 /// <summary>The figures of a store's sync status.</summary>
-internal sealed record SyncReading(SyncPhase Phase, int Unsent, TimeSpan SinceContact, TimeSpan SinceSync);
+internal sealed record SyncReading(SyncPhase Phase, int Unsent, TimeSpan SinceContact, TimeSpan SinceSync)
+{
+    /// <summary>The number of listed rejections; <see langword="null"/> if the store does not look for them.</summary>
+    public int? Rejected { get; init; }
+}

@@ -5,7 +5,7 @@ namespace Scuttlegen.Wire;
 /// <para>
 /// On the wire, the message is the CBOR array <c>[digest hash, fingerprint, state hash or null, name or null, session, evidence hash,
 /// signature or null, key or null, missing keys hash, rules or null, build or null, version of the build or null, keeps history,
-/// intervals, asked intervals or 0, confirmed digest or null, condition]</c>.
+/// intervals, asked intervals or 0, confirmed digest or null, condition or null, state version]</c>.
 /// </para>
 /// <para>
 /// Only the first four fields are required. Older peers leave out the fields that they do not know. A field can be left out only together
@@ -52,6 +52,7 @@ namespace Scuttlegen.Wire;
 /// From a host that sends only confirmations, and from its devices: the digest without the decided batches of devices.
 /// </param>
 /// <param name="Condition">How the sender is doing, if there is anything to say.</param>
+/// <param name="StateVersion">The newest version of the state that the sender reads in snapshots; 0 if it names none.</param>
 internal readonly record struct HeartbeatMessage(
     ulong DigestHash,
     ChainHash Fingerprint,
@@ -68,7 +69,8 @@ internal readonly record struct HeartbeatMessage(
     uint? Intervals = null,
     uint? AskedIntervals = null,
     ulong? ConfirmedDigest = null,
-    PeerCondition? Condition = null)
+    PeerCondition? Condition = null,
+    uint StateVersion = 0)
 {
     /// <summary>The largest length of the name of a peer or build, and of the version of a build, in characters.</summary>
     public const int MaxNameLength = 64;
@@ -98,7 +100,8 @@ internal readonly record struct HeartbeatMessage(
         uint? askedIntervals = optionalFields > 10 ? reader.ReadUInt32() : null;
         ulong? confirmedDigest = optionalFields > 11 && !reader.TryReadNull() ? reader.ReadHash64() : null;
         var condition = optionalFields > 12 && !reader.TryReadNull() ? PeerCondition.Read(ref reader) : null;
-        reader.SkipValues(Math.Max(0, optionalFields - 13));
+        var stateVersion = optionalFields > 13 ? reader.ReadUInt32() : 0;
+        reader.SkipValues(Math.Max(0, optionalFields - 14));
         return new HeartbeatMessage(digestHash, fingerprint, stateHash, name, session, evidenceHash, signature, key, missingKeysHash, rules)
         {
             Build = build is null ? null : new ApplicationBuild(build, version),
@@ -107,25 +110,27 @@ internal readonly record struct HeartbeatMessage(
             AskedIntervals = askedIntervals == 0 && optionalFields > 11 ? null : askedIntervals,
             ConfirmedDigest = confirmedDigest,
             Condition = condition,
+            StateVersion = stateVersion,
         };
     }
 
     public byte[] ToFrame(StoreId store, Source sender)
     {
         // The peer's name, the build's name and the build's version each take at most 3 bytes per character. The other fields, except the
-        // signature and the throttled keys, fit into 192 bytes.
-        var size = Frame.MaxHeadBytes + 192 + (3 * 3 * MaxNameLength) + Signature.Length + (Condition?.ThrottledBytes ?? 0);
+        // signature and the throttled keys, fit into 200 bytes.
+        var size = Frame.MaxHeadBytes + 200 + (3 * 3 * MaxNameLength) + Signature.Length + (Condition?.ThrottledBytes ?? 0);
         var writer = new CborWriter(size <= MaxStackBytes ? stackalloc byte[MaxStackBytes] : new byte[size]);
         Frame.WriteHead(ref writer, store, sender, MessageType.Heartbeat);
 
         // Each flag says whether to write a group of fields. If a later group is written, all earlier ones must be written, too. Without a
         // session, only the required fields are written.
-        var hasAsked = AskedIntervals is not null || ConfirmedDigest is not null || Condition is not null;
+        var hasCondition = Condition is not null || StateVersion > 0;
+        var hasAsked = AskedIntervals is not null || ConfirmedDigest is not null || hasCondition;
         var hasIntervals = Intervals is not null || hasAsked;
         var hasHistory = KeepsHistory || hasIntervals;
         var hasRules = hasHistory || Rules is not null || Build is not null;
         var hasKeys = hasRules || Key is not null || MissingKeysHash != 0;
-        var optionalFields = Condition is not null ? 13
+        var optionalFields = StateVersion > 0 ? 14 : hasCondition ? 13
             : ConfirmedDigest is not null ? 12 : hasAsked ? 11 : hasIntervals ? 10 : hasHistory ? 9 : hasRules ? 8 : hasKeys ? 5 : 3;
         writer.WriteArrayHeader(Session is null ? RequiredFields : RequiredFields + optionalFields);
         writer.WriteHash64(DigestHash);
@@ -145,8 +150,10 @@ internal readonly record struct HeartbeatMessage(
             if (hasIntervals) writer.WriteUInt32(Intervals ?? 1);
             if (hasAsked) writer.WriteUInt32(AskedIntervals ?? 0);
             if (ConfirmedDigest is { } confirmed) writer.WriteHash64(confirmed);
-            else if (Condition is not null) writer.WriteNull();
-            Condition?.Write(ref writer);
+            else if (hasCondition) writer.WriteNull();
+            if (Condition is not null) Condition.Write(ref writer);
+            else if (hasCondition) writer.WriteNull();
+            if (StateVersion > 0) writer.WriteUInt32(StateVersion);
         }
 
         return writer.Written.ToArray();

@@ -23,6 +23,9 @@ internal sealed class OwnActions<TState>(
     /// <summary>Whether an action is refused if a reducer or guard throws. Otherwise it is logged, and changes nothing.</summary>
     public bool RefusesFailures { get; init; }
 
+    /// <summary>Whether the last dispatch that needed the right to write has lacked it.</summary>
+    public bool HasLackedRole { get; private set; }
+
     /// <summary>Reduces an action and logs it. An action of a local kind is only reduced: it is neither stored nor sent.</summary>
     /// <exception cref="ActionRefusedException">
     /// The action cannot be encoded or is too large; its signer or verifier refused it; or memory or stack ran out while it was reduced.
@@ -33,6 +36,7 @@ internal sealed class OwnActions<TState>(
     public Stamp Dispatch(int kind, object action, long wallClock)
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
+        if (NeedsRole(kind, action)) HasLackedRole = !table.MayWriteIn(timeline.State, own.Source.Peer);
         var (tag, judged) = action is ActionGroup group ? (group.Tag, group.Judged) : default;
         if (judged is not null && FindObstacle(kind, action, wallClock, states: null) is { } cause)
         {
@@ -123,6 +127,13 @@ internal sealed class OwnActions<TState>(
     private static void Unwrap(ref int kind, ref object action)
     {
         if (action is ActionGroup { Parts: [var only] }) (kind, action) = (only.Kind, only.Action);
+    }
+
+    private bool NeedsRole(int kind, object action)
+    {
+        if (!table.TakesGenesis) return false;
+        if (action is not ActionGroup group) return kind < table.Kinds.Length && action is not IOpenAction;
+        return group.Parts.Any(part => NeedsRole(part.Kind, part.Action));
     }
 
     private KindHooks HooksOf(int kind) => _hooks.IsEmpty ? KindHooks.None : _hooks[kind];

@@ -100,6 +100,10 @@ public sealed class FolderTests
         ],
         ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Wire"],
         ["Layouts"] = ["Events", "Generated", "History", "Jobs", "Modules", "Ports", "Replica", "Wire"],
+        ["Maintenance"] =
+        [
+            "Compaction", "Cuts", "Driver", "Events", "Generated", "History", "Ids", "Modules", "Options", "Ports", "Replica", "Wire",
+        ],
         ["HotReload"] = ["Driver"],
         ["Hosting"] =
         [
@@ -110,8 +114,8 @@ public sealed class FolderTests
         ["Store"] =
         [
             "Actions", "Archives", "Attachments", "Authority", "Binding", "Bridging", "Cuts", "Driver", "Events", "Generated", "History",
-            "Hosting", "HotReload", "Ids", "Layouts", "Logging", "Modules", "Options", "Output", "Ports", "Presence", "Replica", "Saving",
-            "Sync", "Tables", "Telemetry", "Wire", "Writing",
+            "Hosting", "HotReload", "Ids", "Layouts", "Logging", "Maintenance", "Modules", "Options", "Output", "Ports", "Presence",
+            "Replica", "Saving", "Sync", "Tables", "Telemetry", "Wire", "Writing",
         ],
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire", "Writing"],
     };

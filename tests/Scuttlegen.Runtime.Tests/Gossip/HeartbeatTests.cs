@@ -21,6 +21,17 @@ public class HeartbeatTests
     }
 
     [Fact]
+    public void The_state_version_follows_the_unused_fields_of_hosts()
+    {
+        var heartbeat = new HeartbeatMessage(1, default, null, null, Session: 1, Intervals: 1, StateVersion: 300);
+        var frame = heartbeat.ToFrame(Lab.Store, Lab.SourceOf(2));
+        Assert.EndsWith("0100F6F619012C", Convert.ToHexString(frame), StringComparison.Ordinal);
+
+        _replica.Receive(frame, TimeSpan.Zero);
+        Assert.True(Assert.Single(_replica.Members.All) is { StateVersion: 300, Asks: null });
+    }
+
+    [Fact]
     public void A_peer_with_many_neighbours_sends_every_heartbeat()
     {
         _replica.ReachesEveryPeer = false;

@@ -138,6 +138,14 @@ public sealed class NatsServer : IAsyncDisposable
         return answer.GetProperty("connections").GetInt32();
     }
 
+    /// <summary>The size of all messages in JetStream.</summary>
+    public async Task<long> CountStoredBytesAsync()
+    {
+        using var http = new HttpClient();
+        var answer = await http.GetFromJsonAsync<JsonElement>($"http://127.0.0.1:{_monitorPort}/jsz");
+        return answer.GetProperty("bytes").GetInt64();
+    }
+
     /// <summary>How many subscriptions of clients the server holds.</summary>
     public async Task<int> CountSubscriptionsAsync(string subjectPart)
     {

@@ -120,7 +120,9 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
 
     public override bool CanSaveStates => HashesStates;
 
-    public override int StateVersion => 1;
+    public int VersionOfState { get; init; } = 1;
+
+    public override int StateVersion => VersionOfState;
 
     public override Ledger ReadState(ref CborReader reader)
     {

@@ -1,0 +1,82 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Gossip;
+
+namespace Scuttlegen.Backups;
+
+/// <summary>Backs up the log from time to time, as <see cref="StoreOptions.Backups"/> says, and reports failures.</summary>
+internal sealed class BackupSchedule : Module, IStoreService
+{
+    private readonly IBackupSource _source;
+    private readonly BackupFolder _folder;
+    private readonly BackupOptions _options;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly PeriodicCheck _check;
+    private volatile Progress _progress;
+
+    public BackupSchedule(IBackupSource source, StoreOptions options, StoreId store, PeerId self, ILogger logger)
+    {
+        _source = source;
+        _options = options.Backups!;
+        _folder = new BackupFolder(Path.GetFullPath(_options.Folder), store, self);
+        _time = options.TimeProvider;
+        _logger = logger;
+        _progress = new Progress(Last: _time.GetUtcNow());
+        _check = new PeriodicCheck(_time, first: TimeSpan.Zero, CheckAsync);
+    }
+
+    public override StoreHealth AddTo(StoreHealth health)
+    {
+        var progress = _progress;
+        var hangs = progress.BusySince is { } since && _time.GetElapsedTime(since) > _options.Every;
+        var failure = hangs ? $"A backup to '{_options.Folder}' does not end. Check that disk." : progress.Failure;
+        return health with { LastBackup = progress.Last, BackupFailure = failure };
+    }
+
+    public ValueTask DisposeAsync() => _check.DisposeAsync();
+
+    private async Task CheckAsync(CancellationToken closing)
+    {
+        _progress = _progress with { BusySince = _time.GetTimestamp() };
+        string? failure = null;
+        try
+        {
+            await BackUpIfDueAsync(closing).ConfigureAwait(false);
+            _folder.KeepNewest(_options.Keep);
+        }
+        catch (Exception) when (closing.IsCancellationRequested)
+        {
+            // The backup is still due at the next opening.
+        }
+        catch (Exception exception)
+        {
+            _logger.BackupFailed(exception, PeriodicCheck.Interval);
+            failure = $"Backups to '{_options.Folder}' fail: {exception.Message}";
+        }
+
+        _progress = _progress with { BusySince = null, Failure = failure };
+    }
+
+    private async Task BackUpIfDueAsync(CancellationToken closing)
+    {
+        var now = _time.GetUtcNow();
+        _folder.Prepare();
+
+        // A backup with a future date has an unknown age.
+        if (_folder.FindLastDate() is { } last && last <= now)
+        {
+            _progress = _progress with { Last = last };
+            if (now - last < _options.Every) return;
+        }
+
+        var path = _folder.NameNext(now);
+        await _source.BackupAsync(path, closing).ConfigureAwait(false);
+        _progress = _progress with { Last = now };
+        _logger.BackupMade(path);
+    }
+
+    /// <param name="Last">When the last backup began; without one, when the store was opened.</param>
+    /// <param name="BusySince">The timestamp at which the running check began.</param>
+    /// <param name="Failure">Why the last check has failed.</param>
+    private sealed record Progress(DateTimeOffset Last, long? BusySince = null, string? Failure = null);
+}

@@ -1,0 +1,106 @@
+using Microsoft.Extensions.Logging;
+using Scuttlegen.Backups;
+using Scuttlegen.Tests;
+
+namespace Scuttlegen.AspNetCore.Tests.Maintenance;
+
+/// <summary>A store that backs up its log each day, and keeps two backups.</summary>
+public sealed class ScheduledBackupTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+    private readonly LedgerTable _table = new() { Name = $"ledger-{Guid.NewGuid():N}" };
+    private readonly RunningClock _clock = new();
+    private readonly LogRecorder _log = new();
+
+    private string Backups => Path.Combine(_folder.FullName, "backups");
+
+    private string[] Files => [.. Directory.GetFiles(Backups).Order(StringComparer.Ordinal)];
+
+    private int Made => _log.Count(LogLevel.Information, "was backed up");
+
+    public void Dispose()
+    {
+        _log.Dispose();
+        _folder.Delete(recursive: true);
+    }
+
+    [Theory]
+    [InlineData(1, 2, 3)]
+    [InlineData(900, 901, 3)]
+    [InlineData(-900, -899, -898)]
+    public async Task The_newest_backups_stay_even_with_a_wrong_clock(params int[] days)
+    {
+        await using (var store = await OpenAsync())
+        {
+            await CheckUntilAsync(() => Made == 1);
+            foreach (var (index, day) in days.Index())
+            {
+                await store.DispatchAsync(new Added(10));
+                _clock.DaysAhead = day;
+                await CheckUntilAsync(() => Made == index + 2);
+            }
+        }
+
+        var values = await Task.WhenAll(Files.Select(RestoreAsync));
+        Assert.Equal([21, 31], values);
+    }
+
+    [Fact]
+    public async Task A_restart_keeps_the_age_and_deletes_only_the_remains_of_a_crash()
+    {
+        await using (await OpenAsync()) await CheckUntilAsync(() => Made == 1);
+        var first = Assert.Single(Files);
+        File.Copy(first, $"{first}-before-upgrade");
+        File.Copy(first, Path.Combine(Backups, "monday.db"));
+        var kept = Files;
+        var second = first.Replace("-000001-", "-000002-", StringComparison.Ordinal);
+        await File.WriteAllBytesAsync(second, [], TestContext.Current.CancellationToken);
+        File.Copy(first, $"{second}-{Guid.NewGuid():N}");
+
+        _clock.DaysAhead = 0.5;
+        using var metrics = new MetricRecorder(_table.Name);
+        await using (await OpenAsync()) await Eventually.Holds(() => metrics.Read("scuttlegen.backup.age") >= 43_200);
+        Assert.Equal(kept, Files);
+    }
+
+    [Fact]
+    public async Task A_failure_is_a_problem_until_a_backup_succeeds()
+    {
+        await File.WriteAllTextAsync(Backups, "A file is in the way.", TestContext.Current.CancellationToken);
+        await using var store = await OpenAsync();
+        await Eventually.Holds(() => store.Health.Problems is [{ Name: "backup" }]);
+
+        File.Delete(Backups);
+        await CheckUntilAsync(() => store.Health.Problems.IsEmpty);
+        Assert.Single(Files);
+    }
+
+    [Fact]
+    public async Task A_store_in_memory_does_not_open()
+    {
+        var opening = LedgerStore.OpenAsync(o => o with { Backups = new BackupOptions { Folder = Backups } });
+        var refused = await Assert.ThrowsAsync<ArgumentException>(opening.AsTask);
+        Assert.Contains("UseSqlite", refused.Message, StringComparison.Ordinal);
+    }
+
+    private ValueTask<LedgerStore> OpenAsync() => LedgerStore.OpenAsync(
+        o => o.UseSqlite(Path.Combine(_folder.FullName, "log.db")) with
+        {
+            Backups = new BackupOptions { Folder = Backups, Keep = 2 },
+            TimeProvider = _clock,
+            LoggerFactory = _log,
+        },
+        _table);
+
+    private async Task<long> RestoreAsync(string file)
+    {
+        await using var restored = await LedgerStore.OpenAsync(o => o.UseSqlite(file), _table);
+        return restored.State.Value;
+    }
+
+    private Task CheckUntilAsync(Func<bool> condition) => Eventually.Holds(() =>
+    {
+        _clock.FireTimers(TimeSpan.Zero);
+        return condition();
+    });
+}
