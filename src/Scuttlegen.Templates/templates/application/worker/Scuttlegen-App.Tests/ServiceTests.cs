@@ -52,17 +52,14 @@ public sealed class ServiceTests : IDisposable
         Assert.Equal(HttpStatusCode.UnprocessableEntity, reply.StatusCode);
     }
 
-    [Fact(Timeout = 60_000)]
-    public async Task An_offline_service_raises_an_alarm_but_stays_alive()
+    [Fact]
+    public async Task A_service_that_has_never_synced_is_alive_but_not_ready()
     {
         await using var service = new Service(this);
         var client = service.CreateClient();
-        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
-        while ((await client.GetAsync("/health", Cancel)).StatusCode != HttpStatusCode.ServiceUnavailable)
-            await poll.WaitForNextTickAsync(Cancel);
-
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await client.GetAsync("/health", Cancel)).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/alive", Cancel)).StatusCode);
-        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/ready", Cancel)).StatusCode);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await client.GetAsync("/ready", Cancel)).StatusCode);
         Assert.Contains("scuttlegen_peer_count", await client.GetStringAsync("/metrics", Cancel));
     }
 
@@ -72,7 +69,7 @@ public sealed class ServiceTests : IDisposable
             .UseSetting("ConnectionStrings:nats", $"nats://{test._nats.LocalEndPoint}")
             .UseSetting("Data", test._data.FullName)
             .UseSetting("Genesis", test._genesis.ToString())
-            .UseSetting("SyncTimeoutSeconds", "0.1")
+            .UseSetting("Backups:Folder", Path.Combine(test._data.FullName, "backups"))
             .ConfigureLogging(logging => logging.ClearProviders());
     }
 }

@@ -1,39 +1,52 @@
 using System.Text.Json.Serialization;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using OpenTelemetry.Metrics;
 using Scuttlegen;
 using Scuttlegen.AspNetCore;
 using Shopping;
 
 var builder = WebApplication.CreateSlimBuilder(args);
-var site = builder.Configuration["Site"] ?? Environment.MachineName;
-var data = builder.Configuration["Data"] ?? "data";
-var genesis = builder.Configuration["Genesis"] is { Length: > 0 } text ? Genesis.Parse(text) : null;
-var build = new ApplicationBuild("shopping", typeof(Program).Assembly.GetName().Version?.ToString(3));
-var syncTimeout = TimeSpan.FromSeconds(builder.Configuration.GetValue("SyncTimeoutSeconds", 120.0));
+var settings = new Settings(builder.Configuration);
+var data = settings.Data;
 Directory.CreateDirectory($"{data}/log");
 
-// An update is pending until the archive has it, even if a peer nearby has it.
-builder.Services.AddShoppingStore((_, o) =>
-    (o with { PeerName = site, Genesis = genesis, Build = build, SyncRequiresArchive = true })
+builder.Services.AddShoppingStore((_, o) => o
     .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
-    .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
-    .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json
+    .UseEd25519($"{data}/site.key")         // signs its updates; backups do not contain the key
+    .UseNatsFrom(builder.Configuration)     // ConnectionStrings:nats, and Nats in appsettings.json
+    with
+    {
+        PeerName = settings.Site,
+        Genesis = settings.Genesis,
+        Cuts = settings.Cuts,
+        Backups = settings.Backups,
+        Gossip = settings.ReadGossip(o.Gossip),
+        Build = new ApplicationBuild("shopping", typeof(Program).Assembly.GetName().Version?.ToString(3)),
+
+        // An update is pending until the archive has it, even if a peer nearby has it.
+        SyncRequiresArchive = true,
+    });
+
+// These paths answer while the store opens. Other requests get 503 until then.
+builder.Services.OpenStoresInBackground("/alive", "/ready", "/health", "/metrics");
 builder.Services.AddHealthChecks()
-    .AddStoreCheck<ShoppingStore>("ready")
-    .AddStoreCheck<ShoppingStore>("synced", options: new() { SyncTimeout = syncTimeout });
+    .AddStoreCheck<ShoppingStore>("ready", options: new() { RequiresFirstSync = true, RequiresWriteAccess = true })
+    .AddStoreCheck<ShoppingStore>("synced", options: new() { SyncTimeout = settings.SyncTimeout });
 builder.Services.AddScuttlegenInstrumentation();
-builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddPrometheusExporter());
+builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter("System.Runtime").AddPrometheusExporter());
 builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolver = ApiJson.Default);
 
 var app = builder.Build();
+app.Logger.LogInformation("The log and the signing key are in {Data}.", data);
 app.MapPrometheusScrapingEndpoint();
 
 // Use /health for alarms only: an offline site still works, and a restart does not bring its uplink back.
 // Use /ready for readiness probes, and /alive for liveness probes: it fails only if a restart can help.
-app.MapHealthChecks("/health");
-app.MapHealthChecks("/ready", new() { Predicate = check => check.Name == "ready" });
-app.MapGet("/alive", IResult (ShoppingStore store) =>
-    store.Health is { Fault: null, Halt: null } ? Results.Text("Healthy") : Results.Text("Unhealthy", statusCode: 503));
+app.MapHealthChecks("/health", new() { ResponseWriter = ExplainAsync });
+app.MapHealthChecks("/ready", new() { ResponseWriter = ExplainAsync, Predicate = check => check.Name == "ready" });
+app.MapGet("/alive", IResult () => app.Services.GetRegisteredStores().All(IsAlive)
+    ? Results.Text("Healthy")
+    : Results.Text("Unhealthy", statusCode: 503));
 
 // Add authorization before you open these to others.
 // Declare return types: the generator of endpoints cannot see the generated members of the store.
@@ -49,6 +62,16 @@ async Task<IResult> WriteAsync(IGossipAction action)
     if (!store.CanDispatch([action], out var cause)) return Results.Text(cause.ToString(), statusCode: 422);
     await store.DispatchAsync([action]);
     return Results.Ok();
+}
+
+static bool IsAlive(RegisteredStore registered) => registered.Store?.Health is null or { Fault: null, Halt: null };
+
+// The reasons name peers, addresses and files, so do not offer the probes to the public.
+static Task ExplainAsync(HttpContext http, HealthReport report)
+{
+    var reasons = report.Entries.Values.Where(check => check.Status != HealthStatus.Healthy).Select(check => check.Description);
+    http.Response.ContentType = "text/plain";
+    return http.Response.WriteAsync(string.Join('\n', reasons.Distinct().Prepend($"{report.Status}")));
 }
 
 // Native AOT needs to know each type that an endpoint reads or returns.
