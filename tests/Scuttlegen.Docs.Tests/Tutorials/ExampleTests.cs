@@ -78,16 +78,18 @@ public sealed partial class ExampleTests
     {
         var page = Example().Matches(Repository.Read("docs/how-to/services-on-nats.md")).Select(static it => it.Groups[1].Value).ToList();
         var template = Repository.Read("src/Scuttlegen.Templates/templates/application/common/Scuttlegen-App/ShoppingList.cs");
+        var state = page[4] + page[0]
+            .Replace("Access)", "Access, ImmutableList<Receipt> Receipts)", StringComparison.Ordinal)
+            .Replace("Initial)", "Initial, [])", StringComparison.Ordinal);
         var files = new Dictionary<string, string>
         {
             ["List.cs"] = Regex.Replace(
-                template, @"public sealed record ShoppingList.*?\n}", page[0], RegexOptions.Singleline, Timeout.InfiniteTimeSpan),
+                template, @"public sealed record ShoppingList.*?\n}", state, RegexOptions.Singleline, Timeout.InfiniteTimeSpan),
             ["Program.cs"] = $$"""
                 using Microsoft.AspNetCore.Builder; using Scuttlegen; using Scuttlegen.Nats.Bridge; using Shopping;
                 var (site, app) = (args[0], WebApplication.Create());
                 await using var store = await ShoppingStore.OpenAsync(o => o{{page[2]}});
-                await using var office = await ShoppingStore.OpenAsync(o => {{page[4]}});
-                {{page[1]}}{{page[3]}}
+                {{page[1]}}{{page[3]}}{{page[5]}}
                 async Task WriteAsync(IGossipAction action) => await store.DispatchAsync([action]);
                 static class ApiJson { public static System.Text.Json.Serialization.JsonSerializerContext Default => null!; }
                 """,
