@@ -92,7 +92,7 @@ internal class StoreSettings : NatsSettings
     public bool Json { get; init; }
 
     [CommandOption("--nats-wait <SECONDS>")]
-    [Description("How long to listen for the heartbeats of peers on NATS. Default: 3, and up to a minute in large rooms.")]
+    [Description("How long to listen for the heartbeats of peers on NATS. Default: 3, and up to a minute if they are rare.")]
     public int? NatsWait { get; init; }
 
     [CommandOption("--nats-timeout <SECONDS>")]

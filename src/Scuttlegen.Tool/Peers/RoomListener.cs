@@ -10,15 +10,11 @@ namespace Scuttlegen.Tool.Peers;
 /// <summary>Finds the peers of a room on NATS by their heartbeats. Sends nothing.</summary>
 internal sealed class RoomListener : ITransportReceiver
 {
-    // Limits the default wait to about a minute, which is enough for 200 peers.
-    private const uint MostIntervals = 40;
-
     private readonly ConcurrentDictionary<Source, HeartbeatMessage> _heard = new();
+    private readonly HeartbeatPace _pace = new();
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
     private volatile bool _isConnected;
     private volatile string? _failure, _lastAttempt;
-
-    // In a large room, a peer pauses for up to 1.5 times the intervals that its heartbeats name.
-    private double DefaultSeconds => 1.5 * (1 + Math.Min(MostIntervals, _heard.Values.Max(static heartbeat => heartbeat.Intervals) ?? 1));
 
     /// <summary>Ends early only if <paramref name="wanted"/> is the full source of a peer, because names need not be unique.</summary>
     /// <exception cref="IOException">The server cannot be reached, or refuses the user.</exception>
@@ -34,7 +30,7 @@ internal sealed class RoomListener : ITransportReceiver
         await using var __ = link.ConfigureAwait(false);
         await WaitAsync(seconds => room._isConnected || seconds > settings.NatsTimeout).ConfigureAwait(false);
         if (!room._isConnected) throw new IOException(room._lastAttempt ?? $"NATS at {NatsPeer.Describe(options)} does not answer.");
-        await WaitAsync(seconds => seconds > (settings.NatsWait ?? room.DefaultSeconds)
+        await WaitAsync(seconds => seconds > (settings.NatsWait ?? room._pace.SecondsToListen)
             || (Source.TryParse(wanted, null, out var source) && room._heard.ContainsKey(source))).ConfigureAwait(false);
         return
         [
@@ -56,7 +52,9 @@ internal sealed class RoomListener : ITransportReceiver
         try
         {
             var reader = new CborReader(frame[head.Length..]);
-            _heard[head.Sender] = HeartbeatMessage.Read(ref reader);
+            var heartbeat = HeartbeatMessage.Read(ref reader);
+            _heard[head.Sender] = heartbeat;
+            _pace.Note(head.Sender, heartbeat.Intervals ?? 1, _clock.Elapsed.TotalSeconds);
         }
         catch (WireFormatException)
         {
