@@ -9,33 +9,39 @@ namespace Scuttlegen;
 /// <summary>
 /// The data for a new cut: the history and the feeds at one moment. <see cref="Write"/> may run on any thread while the store is used.
 /// </summary>
-/// <param name="Before">The cut with which the log begins until now, if there is one.</param>
-/// <param name="Store">The store and room.</param>
-/// <param name="Table">The store's reducers and codecs.</param>
-/// <param name="History">
+/// <param name="lastCut">The cut with which the log begins until now, if there is one.</param>
+/// <param name="store">The store and room.</param>
+/// <param name="table">The store's reducers and codecs.</param>
+/// <param name="history">
 /// The history. It holds all updates of the feeds. Its only other updates are newer ones of this peer that are in no feed yet.
 /// </param>
-/// <param name="OwnIndex">The index of this peer's source.</param>
-/// <param name="Feeds">The feeds. If signatures are required, the author's signatures cover all batches in them.</param>
-/// <param name="Reissued">
+/// <param name="ownIndex">The index of this peer's source.</param>
+/// <param name="feeds">The feeds. If signatures are required, the author's signatures cover all batches in them.</param>
+/// <param name="reissues">
 /// The re-issues that take effect. A re-issue is an update that was written again because a fork had cut off the original (<c>Origin</c>).
 /// <c>KeptPlace</c> is the original's place in the history, if the re-issue has kept it.
 /// </param>
-/// <param name="Encryption">Decrypts the batches. Only this draft uses it.</param>
-/// <param name="MissingState">Why this peer's state lacks data that other peers have; <see langword="null"/> if no reason is known.</param>
-internal sealed record CutDraft<TState>(
-    CutChain? Before,
-    StoreId Store,
-    ReplayTable<TState> Table,
-    History<TState> History,
-    int OwnIndex,
-    ImmutableArray<FeedCopy> Feeds,
-    ImmutableArray<(Origin Origin, Reissue Reissue, HistoryPlace? KeptPlace)> Reissued,
-    RoomEncryption Encryption,
-    string? MissingState)
+/// <param name="encryption">Decrypts the batches. Only this draft uses it.</param>
+/// <param name="missingState">Why this peer's state lacks data that other peers have; <see langword="null"/> if no reason is known.</param>
+internal sealed class CutDraft<TState>(
+    CutChain? lastCut,
+    StoreId store,
+    ReplayTable<TState> table,
+    History<TState> history,
+    int ownIndex,
+    ImmutableArray<FeedCopy> feeds,
+    ImmutableArray<(Origin Origin, Reissue Reissue, HistoryPlace? KeptPlace)> reissues,
+    RoomEncryption encryption,
+    string? missingState)
 {
     /// <summary>The end of the error message that refuses a snapshot because the state has no version.</summary>
     public const string NoVersion = "later versions of the application could not read the snapshot. Set StateVersion = 1 in [GossipStore].";
+
+    public ReplayTable<TState> Table { get; } = table;
+
+    public ImmutableArray<FeedCopy> Feeds { get; } = feeds;
+
+    public RoomEncryption Encryption { get; } = encryption;
 
     /// <summary>Chooses what to cover in a store with an authority; <see langword="null"/> in other stores.</summary>
     public ConfirmedCut? Confirmed { get; init; }
@@ -63,13 +69,13 @@ internal sealed record CutDraft<TState>(
 
         // Count the updates whose logical time is at most `time`. They are exactly those before this stamp, because the default source
         // sorts before all others.
-        var count = History.CountUpTo(new Stamp(time + 1, default));
+        var count = history.CountUpTo(new Stamp(time + 1, default));
         ThrowIfDataIsLost(options, time);
         var covered = Cover(time, now, now - (long)options.Remember.TotalMilliseconds);
         var updates = Snapshot.CountOf(covered);
         var forgotten = Snapshot.CountForgotten(covered);
         if (updates <= Snapshot.CountOf(before) && forgotten <= Snapshot.CountForgotten(before)) return null;
-        var state = History.StateAfter(count);
+        var state = history.StateAfter(count);
         var bytes = WriteState(Table, covered, state, out var lost, encryption: Encryption);
         return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state), lost);
     }
@@ -87,7 +93,7 @@ internal sealed record CutDraft<TState>(
                 + $"none, pass {nameof(giveUpUnreadable)}: true.");
         }
 
-        var state = History.Confirmed is { } confirmed ? confirmed.State : History.State;
+        var state = history.Confirmed is { } confirmed ? confirmed.State : history.State;
         var bytes = WriteState(Table, covered: [], state, out var lost);
         DecodedSnapshot<TState>.ReadBack(Table, bytes, StateHash.Of(Table, state));
         if (lost is not null) report(lost);
@@ -139,7 +145,7 @@ internal sealed record CutDraft<TState>(
     /// <summary>Writes the snapshot of a store with an authority.</summary>
     private WrittenSnapshot? WriteConfirmed(CutOptions options, long date, long now, List<CoveredFeed> before)
     {
-        var (covered, order, time) = Confirmed!.Cover(Store, Feeds, Encryption, date, now, now - (long)options.Remember.TotalMilliseconds);
+        var (covered, order, time) = Confirmed!.Cover(store, Feeds, Encryption, date, now, now - (long)options.Remember.TotalMilliseconds);
         var (updates, forgotten) = (Snapshot.CountOf(covered), Snapshot.CountForgotten(covered));
         var decided = (int)(order.End.Position - Confirmed.FirstPosition);
         var isNew = decided > 0 || updates > Snapshot.CountOf(before) || forgotten > Snapshot.CountForgotten(before);
@@ -148,8 +154,8 @@ internal sealed record CutDraft<TState>(
 
         // This peer's local actions stand between the confirmed updates.
         var count = decided;
-        foreach (var local in History.FindLocalActions()) count += local < count ? 1 : 0;
-        var state = History.StateAfter(count);
+        foreach (var local in history.FindLocalActions()) count += local < count ? 1 : 0;
+        var state = history.StateAfter(count);
         var bytes = WriteState(Table, covered, state, out var lost, order, Encryption);
         return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state), lost);
     }
@@ -173,14 +179,14 @@ internal sealed record CutDraft<TState>(
         // `wrong` is the number of misplaced updates if the cut ends after the current entry, minus that number if nothing is covered.
         // Covering an update from before the date lowers it by 1, and covering a newer one raises it by 1.
         // If all updates are old enough, the dates of those in a saved state do not matter, so they need not be read from the storage.
-        var (time, entries) = date == long.MaxValue ? History.AfterSavedState : (0, History.Entries);
+        var (time, entries) = date == long.MaxValue ? history.AfterSavedState : (0, history.Entries);
         var (wrong, fewest) = (0L, 0L);
         foreach (var stretch in entries.Stretches)
         {
             foreach (ref readonly var entry in stretch.Span)
             {
                 // End the cut before the first update of this peer that is in no feed yet, because that update cannot be covered.
-                if (entry.Source == OwnIndex && entry.Sequence > Feeds[OwnIndex].LastSequence)
+                if (entry.Source == ownIndex && entry.Sequence > Feeds[ownIndex].LastSequence)
                     return BetweenBatches(Math.Min(time, entry.Time - 1));
                 wrong += entry.WallClock < date ? -1 : 1;
                 if (wrong < fewest) (fewest, time) = (wrong, entry.Time);
@@ -202,7 +208,7 @@ internal sealed record CutDraft<TState>(
         }
 
         // A re-issue may have kept its former place. The cut must cover both that place and the re-issue's batch, or neither.
-        foreach (var (_, reissue, kept) in Reissued)
+        foreach (var (_, reissue, kept) in reissues)
         {
             if (kept is { } position && position.Time <= time) spans.Add((position.Time, reissue.Stamp.Time));
         }
@@ -224,7 +230,7 @@ internal sealed record CutDraft<TState>(
     /// <param name="forgetUntil">As in <see cref="FeedCopy.Cover"/>.</param>
     private List<CoveredFeed> Cover(ulong time, long now, long forgetUntil)
     {
-        var reissued = Reissued.Where(item => item.Reissue.Stamp.Time <= time).ToList();
+        var reissued = reissues.Where(item => item.Reissue.Stamp.Time <= time).ToList();
         var origins = reissued.ToLookup(static item => item.Origin.Source, static item => item.Origin);
         var kept = reissued.Select(static item => item.KeptPlace).OfType<HistoryPlace>().ToLookup(static position => position.Source);
         var covered = new SortedDictionary<Source, CoveredFeed>();
@@ -243,7 +249,7 @@ internal sealed record CutDraft<TState>(
         // re-issued updates.
         foreach (var group in origins.Where(group => !covered.ContainsKey(group.Key)))
         {
-            covered.Add(group.Key, CoveredFeed.Nothing(Store, group.Key) with { Reissued = CoveredReissue.Join(covered: [], group) });
+            covered.Add(group.Key, CoveredFeed.Nothing(store, group.Key) with { Reissued = CoveredReissue.Join(covered: [], group) });
         }
 
         return [.. covered.Values];
@@ -253,7 +259,7 @@ internal sealed record CutDraft<TState>(
     private ulong CountBytes(List<CoveredFeed> covered)
     {
         var ends = covered.ToDictionary(static feed => feed.Source, static feed => feed.Sequence);
-        var bytes = Before?.Record.Bytes ?? 0;
+        var bytes = lastCut?.Record.Bytes ?? 0;
         foreach (var feed in Feeds)
         {
             var end = ends.GetValueOrDefault(feed.Source);
@@ -266,9 +272,9 @@ internal sealed record CutDraft<TState>(
     /// <summary>Says what a snapshot of the updates up to a logical time would lose; <see langword="null"/> if nothing.</summary>
     private string? FindLoss(ulong time)
     {
-        if (Confirmed is not null) return MissingState ?? Confirmed.Loss ?? Confirmed.FindSkippedMembers(Table, Feeds, Encryption);
+        if (Confirmed is not null) return missingState ?? Confirmed.Loss ?? Confirmed.FindSkippedMembers(Table, Feeds, Encryption);
         var batches = Feeds.SelectMany(static (feed, index) => feed.Batches.Select(batch => (feed.Source, index, batch)));
-        return MissingState ?? new UnreadData<TState>(Table, History, batches, Encryption).Find(time, PassedOver);
+        return missingState ?? new UnreadData<TState>(Table, history, batches, Encryption).Find(time, PassedOver);
     }
 }
 

@@ -39,9 +39,6 @@ internal sealed class CutMaker<TState>(
     /// <inheritdoc cref="StoreHealth.CutFailure"/>
     public string? Failure { get; private set; }
 
-    /// <summary>Whether another peer is meant to cut the log: the authority, or the owner.</summary>
-    public bool IsLeftToOther => order is null ? Cutter is { } cutter && cutter != parts.Own.Source.Peer : !context.Options.IsAuthority;
-
     private CutChain? Current => cuts.Current?.Chain;
 
     private bool HasCheckpoints => context.Options.Hosting?.Checkpoints is not null;
@@ -120,6 +117,13 @@ internal sealed class CutMaker<TState>(
             LastTime = lastTime,
             Confirmed = order is null ? null : CopyConfirmations(order),
         };
+    }
+
+    /// <summary>Names the only peer that may cut the log, if that is another one.</summary>
+    public string? NameOtherCutter()
+    {
+        if (order is not null && !context.Options.IsAuthority) return "the authority";
+        return Cutter == parts.Own.Source.Peer ? null : Cutter?.ToString();
     }
 
     /// <summary>Says why the log of this store can never be cut; <see langword="null"/> if it can.</summary>

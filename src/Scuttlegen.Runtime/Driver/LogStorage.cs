@@ -21,10 +21,17 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
     public async ValueTask<List<StoredBatch>> ReadAsync(Func<StoredBatch, bool> filter, CancellationToken cancellationToken)
     {
         List<StoredBatch> read = [];
-        await UseAsync(
-            async () => read = await storage.ReadAsync(cancellationToken).Where(filter).ToListAsync().ConfigureAwait(false),
-            cancellationToken).ConfigureAwait(false);
+        await UseAsync(ReadAllAsync, cancellationToken).ConfigureAwait(false);
         return read;
+
+        // Where and ToListAsync would add their iterators to a browser's download.
+        async ValueTask ReadAllAsync()
+        {
+            await foreach (var batch in storage.ReadAsync(cancellationToken).ConfigureAwait(false))
+            {
+                if (filter(batch)) read.Add(batch);
+            }
+        }
     }
 
     /// <summary>Completes when no call of the storage is running.</summary>

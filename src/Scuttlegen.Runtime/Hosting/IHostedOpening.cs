@@ -17,6 +17,12 @@ internal interface IHostedOpening<TState>
             $"The store has the state '{typeof(TState).Name}', but its host or its projections are registered for another one."),
     };
 
+    /// <summary>Adds the room's name to the store's messages.</summary>
+    ILogger CreateLogger(ILogger ofStore, string room);
+
+    /// <summary>Folds the stored log step by step, in turns with the other rooms.</summary>
+    Task FoldAsync(Func<double?> step, TimeProvider time, ILogger logger, CancellationToken cancellationToken);
+
     /// <summary>Creates the modules that read old batches from the storage.</summary>
     Module?[] CreateModules(Replica<TState> replica, IBatchLookup storage, ILogger logger);
 

@@ -56,4 +56,9 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
         await log.SaveLeasesAsync().ConfigureAwait(false);
         Opened(log);
     }
+
+    public ILogger CreateLogger(ILogger ofStore, string room) => new RoomLogger(ofStore, room);
+
+    public Task FoldAsync(Func<double?> step, TimeProvider time, ILogger logger, CancellationToken cancellationToken) =>
+        FoldingTurns.OfProcess.RunAsync(step, time, logger, cancellationToken);
 }

@@ -14,15 +14,17 @@ internal sealed class BackupSchedule : Module, IStoreService
     private readonly PeriodicCheck _check;
     private volatile Progress _progress;
 
-    public BackupSchedule(IBackupSource source, StoreOptions options, StoreId store, PeerId self, ILogger logger)
+    public BackupSchedule(IBackupSource source, ModuleContext peer, bool isEmpty, ILogger logger)
     {
         _source = source;
-        _options = options.Backups!;
-        _folder = new BackupFolder(Path.GetFullPath(_options.Folder), store, self);
-        _time = options.TimeProvider;
+        _options = peer.Options.Backups!;
+        _folder = new BackupFolder(Path.GetFullPath(_options.Folder), peer.Store, peer.Self.Peer);
+        _time = peer.Options.TimeProvider;
         _logger = logger;
         _progress = new Progress(Last: _time.GetUtcNow());
-        _check = new PeriodicCheck(_time, first: TimeSpan.Zero, CheckAsync);
+
+        // A new peer first fetches the log.
+        _check = new PeriodicCheck(_time, first: isEmpty ? PeriodicCheck.Interval : TimeSpan.Zero, CheckAsync);
     }
 
     public override StoreHealth AddTo(StoreHealth health)

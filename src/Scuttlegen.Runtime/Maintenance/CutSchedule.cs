@@ -24,11 +24,11 @@ internal sealed class CutSchedule<TState> : Module, IStoreService
     private string? _obstacle;
     private CutChain? _overdueAfter;
 
-    public CutSchedule(StoreDriver<TState> driver, Replica<TState> replica, IKeyValueStorage? storage, ILogger logger)
+    public CutSchedule(StoreDriver<TState> driver, Replica<TState> replica, CutOptions options, IKeyValueStorage? storage, ILogger logger)
     {
         _driver = driver;
         _replica = replica;
-        _options = driver.Options.Cuts!;
+        _options = options;
         _logger = logger;
 
         // A host's checkpoints wait for no device, so its cuts need not either.
@@ -52,6 +52,10 @@ internal sealed class CutSchedule<TState> : Module, IStoreService
         await _check.DisposeAsync().ConfigureAwait(false);
         if (_versions is not null) await _versions.SaveAsync().ConfigureAwait(false);
     }
+
+    private static string DescribeWaitFor(string cutter) =>
+        $"A compaction is overdue, and only {cutter} may make it. Check that peer's health and connection. "
+        + "If its machine was replaced, restore its signing key.";
 
     private async Task CheckAsync(CancellationToken closing)
     {
@@ -83,15 +87,15 @@ internal sealed class CutSchedule<TState> : Module, IStoreService
     /// <returns>Why updates that are old enough stay in the log; <see langword="null"/> if none does.</returns>
     private async Task<string?> CutIfDueAsync(CutChain? last, CancellationToken closing)
     {
-        var isLeftToOther = _driver.Access.Read(static replica => replica.CutMaker.IsLeftToOther);
-        var now = _driver.WallClock - (isLeftToOther ? (long)Grace.TotalMilliseconds : 0);
+        var other = _driver.Access.Read(static replica => replica.CutMaker.NameOtherCutter());
+        var now = _driver.WallClock - (other is null ? 0 : (long)Grace.TotalMilliseconds);
         if (!IsDue(last, now)) return null;
 
         var ages = new FeedAges<TState>(_driver.Access.Read(static replica => replica.CutMaker.Copy()));
         var isOverdue = ages.HasUpdatesBefore(now - (long)_options.OlderThan.TotalMilliseconds);
-        if (isLeftToOther && !isOverdue) return null;
+        var wait = other is null ? _versions?.FindReasonToWait(ages) : DescribeWaitFor(other);
+        if (wait is not null && !isOverdue) return null;
 
-        var wait = isLeftToOther ? null : _versions?.FindReasonToWait(ages);
         var obstacle = wait ?? await TryCutAsync(closing).ConfigureAwait(false);
         if (obstacle is not null) _logger.CutRefused(obstacle);
         return isOverdue ? obstacle : null;

@@ -1,7 +1,7 @@
 namespace Scuttlegen.Hosting;
 
 /// <summary>Says when a host makes a checkpoint. Only simulations and tests change the sizes and the pause.</summary>
-internal sealed record CheckpointPolicy
+internal sealed partial record CheckpointPolicy
 {
     // Replaying an update takes as long as reading so many more bytes.
     private const int BytesPerUpdate = 128;

@@ -34,7 +34,13 @@ public sealed record StoreOptions
     /// peers. Set this option on one device of the store's owner. On a peer that may not compact, it only reports an overdue compaction.
     /// Default <see langword="null"/>: the log is compacted only when somebody calls <c>CutAsync</c>.
     /// </summary>
-    public CutOptions? Cuts { get; init; }
+    public CutOptions? Cuts
+    {
+        get => AutomaticCuts?.Options;
+        init => AutomaticCuts = value is null ? null : new AutomaticCuts(value);
+    }
+
+    internal AutomaticCuts? AutomaticCuts { get; private init; }
 
     /// <summary>
     /// Makes this store back up its log by itself, and delete old backups. The store needs a SQLite file of its own. Default

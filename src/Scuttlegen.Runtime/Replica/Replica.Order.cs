@@ -58,7 +58,7 @@ internal sealed partial class Replica<TState>
     }
 
     private CheckpointMaker<TState>? CreateCheckpoints() => Authority is not null && Context.Options.Hosting?.Checkpoints is { } policy
-        ? new CheckpointMaker<TState>(Authority, CutMaker, Snapshots, policy, ReadWallClock)
+        ? policy.Start(Authority, CutMaker, Snapshots, ReadWallClock)
         : null;
 
     private void BeginOrderWith(CutWithState<TState> cut)

@@ -205,8 +205,8 @@ internal sealed partial class Replica<TState>
         BatchesWaiting = _intake.WaitingCount,
     });
 
-    /// <inheritdoc cref="OwnActions{TState}.HasLackedRole"/>
-    public bool HasLackedRole => _actions.HasLackedRole;
+    /// <inheritdoc cref="OwnActions{TState}.LackedRole"/>
+    public AccessRole LackedRole => _actions.LackedRole;
 
     /// <summary>Whether a source may write now. With an authority, a predicted role does not count.</summary>
     public bool MayWrite(Source source) => Table.MayWriteIn(Order is null ? State : ConfirmedState, source.Peer);

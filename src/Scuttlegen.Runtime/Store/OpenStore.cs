@@ -58,9 +58,10 @@ public sealed class OpenStore<TState>
         ReplayTable<TState> table, Func<StoreOptions, StoreOptions>? configure, CancellationToken cancellationToken)
     {
         var options = Configure(table, configure);
+        var hosting = IHostedOpening<TState>.Of(options);
         var storage = options.CreateStorage();
         var ofStore = options.LoggerFactory.CreateLogger($"Scuttlegen.{table.StoreName}");
-        var logger = new CarefulLogger(options.Hosting is null ? ofStore : new RoomLogger(ofStore, options.Room));
+        var logger = new CarefulLogger(hosting?.CreateLogger(ofStore, options.Room) ?? ofStore);
         ITransport? transport = null;
         ISigner? signer = null;
         SharedCipher? cipher = null;
@@ -82,7 +83,6 @@ public sealed class OpenStore<TState>
                 : await LogCopy.StoreAsync(options.FirstLog, storage, cancellationToken).ConfigureAwait(false);
             cipher = options.RoomCipherFactory?.Invoke(options) is { } room ? new SharedCipher(room) : null;
             var replica = CreateReplica(table, store, self, options, signer, cipher);
-            var hosting = IHostedOpening<TState>.Of(options);
             var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
             var features = new StoreFeatures<TState>(replica, storage, logger);
             var saver = await features.BeforeLoadingAsync(hosting, cancellationToken).ConfigureAwait(false);
@@ -347,9 +347,9 @@ public sealed class OpenStore<TState>
 
         var reported = 0.0;
         using var shares = replica.FinishLoading().GetEnumerator();
-        if (options.Hosting is not null)
+        if (IHostedOpening<TState>.Of(options) is { } hosting)
         {
-            await FoldingTurns.OfProcess.RunAsync(Step, options.TimeProvider, logger, cancellationToken).ConfigureAwait(false);
+            await hosting.FoldAsync(Step, options.TimeProvider, logger, cancellationToken).ConfigureAwait(false);
             return;
         }
 

@@ -18,7 +18,7 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
 
     private ModuleList Modules => replica.Context.Modules;
 
-    private PeerId Self => replica.Self.Peer;
+    private bool IsEmpty => replica is { UpdateCount: 0, Cut: null };
 
     /// <returns>The saver, with which the log is loaded; <see langword="null"/> if this store saves no states.</returns>
     public async ValueTask<StateSaver<TState>?> BeforeLoadingAsync(IHostedOpening<TState>? hosting, CancellationToken cancellationToken)
@@ -108,12 +108,12 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         }
 
         if (_onlyCopy is not null) yield return _onlyCopy.CreateService(driver, archiver);
-        if (driver.Options.Cuts is not null)
-            yield return AddModule(driver, new CutSchedule<TState>(driver, replica, storage as IKeyValueStorage, logger));
+        if (driver.Options.AutomaticCuts is { } cuts)
+            yield return AddModule(driver, cuts.Start(driver, replica, storage as IKeyValueStorage, logger));
         if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
         if (OperatingSystem.IsBrowser()) yield break;
         if (driver.Options.Backups is not null)
-            yield return AddModule(driver, new BackupSchedule((IBackupSource)storage, driver.Options, driver.StoreId, Self, logger));
+            yield return AddModule(driver, new BackupSchedule((IBackupSource)storage, replica.Context, IsEmpty, logger));
         var exit = new ExitFlush<TState>(driver, () => _onlyCopy?.Check(driver, archiver), logger);
         ProcessEnd.Watch(exit);
         yield return exit;

@@ -73,7 +73,7 @@ internal sealed class ConditionFinder<TState>
     /// <summary>A reader is legitimate, so a missing role is a problem only after an attempt to write.</summary>
     private void FindMissingRole()
     {
-        if (!_replica.HasLackedRole || _replica.MayWrite(_replica.Self)) return;
+        if (_replica.Table.RoleIn(State, _replica.Self.Peer) >= _replica.LackedRole) return;
 
         // An authority judges an update later, and may grant the role at the first contact.
         if (_replica.Order is not null && !_contact.HasCaughtUpOnce) return;

@@ -23,8 +23,8 @@ internal sealed class OwnActions<TState>(
     /// <summary>Whether an action is refused if a reducer or guard throws. Otherwise it is logged, and changes nothing.</summary>
     public bool RefusesFailures { get; init; }
 
-    /// <summary>Whether the last dispatch that needed the right to write has lacked it.</summary>
-    public bool HasLackedRole { get; private set; }
+    /// <summary>The role that recent attempts to write have lacked, if any.</summary>
+    public AccessRole LackedRole { get; private set; }
 
     /// <summary>Reduces an action and logs it. An action of a local kind is only reduced: it is neither stored nor sent.</summary>
     /// <exception cref="ActionRefusedException">
@@ -36,7 +36,7 @@ internal sealed class OwnActions<TState>(
     public Stamp Dispatch(int kind, object action, long wallClock)
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
-        if (NeedsRole(kind, action)) HasLackedRole = !table.MayWriteIn(timeline.State, own.Source.Peer);
+        NoteAttempt(kind, action, AccessRole.Writer);
         var (tag, judged) = action is ActionGroup group ? (group.Tag, group.Judged) : default;
         if (judged is not null && FindObstacle(kind, action, wallClock, states: null) is { } cause)
         {
@@ -89,6 +89,8 @@ internal sealed class OwnActions<TState>(
     /// <remarks>The list, if any, gets the <see cref="UpdateJudge{TState}.States"/>.</remarks>
     public UnappliedCause? FindObstacle(int kind, object action, long wallClock, List<TState>? states)
     {
+        // A reader may ask in order to disable a button. But a service without any role asks, and then turns its client away.
+        NoteAttempt(kind, action, AccessRole.Reader);
         Unwrap(ref kind, ref action);
         var name = table.NameOf(kind);
         if (timeline.Halt is { } reason) return new UnappliedCause(UnappliedReason.Halted, name, Detail: UnappliedCause.Describe(reason));
@@ -129,9 +131,16 @@ internal sealed class OwnActions<TState>(
         if (action is ActionGroup { Parts: [var only] }) (kind, action) = (only.Kind, only.Action);
     }
 
+    private void NoteAttempt(int kind, object action, AccessRole wanted)
+    {
+        if (!table.TakesGenesis || !NeedsRole(kind, action)) return;
+        var role = table.RoleIn(timeline.State, own.Source.Peer);
+        if (role >= LackedRole) LackedRole = AccessRole.None;
+        if (role < wanted && wanted > LackedRole) LackedRole = wanted;
+    }
+
     private bool NeedsRole(int kind, object action)
     {
-        if (!table.TakesGenesis) return false;
         if (action is not ActionGroup group) return kind < table.Kinds.Length && action is not IOpenAction;
         return group.Parts.Any(part => NeedsRole(part.Kind, part.Action));
     }

@@ -48,7 +48,12 @@ public sealed class ScheduledBackupTests : IDisposable
     [Fact]
     public async Task A_restart_keeps_the_age_and_deletes_only_the_remains_of_a_crash()
     {
-        await using (await OpenAsync()) await CheckUntilAsync(() => Made == 1);
+        await using (var before = await OpenAsync())
+        {
+            await before.DispatchAsync(new Added(1));
+            await CheckUntilAsync(() => Made == 1);
+        }
+
         var first = Assert.Single(Files);
         File.Copy(first, $"{first}-before-upgrade");
         File.Copy(first, Path.Combine(Backups, "monday.db"));
@@ -68,7 +73,7 @@ public sealed class ScheduledBackupTests : IDisposable
     {
         await File.WriteAllTextAsync(Backups, "A file is in the way.", TestContext.Current.CancellationToken);
         await using var store = await OpenAsync();
-        await Eventually.Holds(() => store.Health.Problems is [{ Name: "backup" }]);
+        await CheckUntilAsync(() => store.Health.Problems is [{ Name: "backup" }]);
 
         File.Delete(Backups);
         await CheckUntilAsync(() => store.Health.Problems.IsEmpty);
@@ -100,7 +105,7 @@ public sealed class ScheduledBackupTests : IDisposable
 
     private Task CheckUntilAsync(Func<bool> condition) => Eventually.Holds(() =>
     {
-        _clock.FireTimers(TimeSpan.Zero);
+        _clock.FireTimers(PeriodicCheck.Interval);
         return condition();
     });
 }

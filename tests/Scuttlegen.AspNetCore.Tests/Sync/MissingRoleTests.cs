@@ -17,16 +17,18 @@ public sealed class MissingRoleTests : SyncTest
 
     [Theory]
     [InlineData(AccessRole.None, 1)]
+    [InlineData(AccessRole.Reader, 1)]
     [InlineData(AccessRole.Reader, 2)]
-    public async Task It_has_a_problem_from_its_first_dispatch_until_it_may_write(AccessRole role, int actions)
+    public async Task It_has_a_problem_from_its_first_attempt_until_it_may_write(AccessRole role, int actions)
     {
         Genesis = Genesis.Create(Owner, defaultRole: role);
         using var metrics = new MetricRecorder(nameof(GuardedSeatStore));
         await using var office = await OpenOfficeAsync();
         await using var site = await GuardedSeatStore.OpenAsync(AsSite, Cancel);
         await SyncAsync(site);
-        Assert.False(site.CanDispatch(new SeatTaken(1), out _));
         Assert.Empty(site.Health.Problems);
+        Assert.False(site.CanDispatch(new SeatTaken(1), out _));
+        Assert.Equal(role == AccessRole.Reader, site.Health.Problems.IsEmpty);
 
         await site.DispatchAsync([.. Enumerable.Range(1, actions).Select(static seat => new SeatTaken(seat))], Cancel);
         Assert.Equal("access", Assert.Single(site.Health.Problems).Name);

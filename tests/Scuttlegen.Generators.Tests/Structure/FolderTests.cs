@@ -208,7 +208,10 @@ public sealed class FolderTests
                 if (symbol is IMethodSymbol or IPropertySymbol && symbol.ContainingType?.Name == "Replica")
                     yield return new Use(FolderOf(tree), To: null, Path.GetFileName(tree.FilePath), "Replica", symbol.Name);
                 if (symbol is not INamedTypeSymbol type) continue;
-                var declaration = type.DeclaringSyntaxReferences.FirstOrDefault()?.SyntaxTree;
+
+                // The main part of a partial type has the shortest file name.
+                var parts = type.DeclaringSyntaxReferences.Select(static part => part.SyntaxTree);
+                var declaration = parts.MinBy(static part => Path.GetFileName(part.FilePath).Length);
                 yield return new Use(FolderOf(tree), declaration is null ? null : FolderOf(declaration), Path.GetFileName(tree.FilePath), type.OriginalDefinition.ToDisplayString());
             }
         }
