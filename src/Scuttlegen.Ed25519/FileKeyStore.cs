@@ -55,7 +55,7 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
     public void Save(Ed25519Key key)
     {
         ArgumentNullException.ThrowIfNull(key);
-        if (!TrySave(key)) throw new KeyFileException(Path, $"There is a file '{Path}' already, and a key is never overwritten: remove it, or choose another.");
+        if (!TrySave(key)) throw new KeyFileException(Path, $"There is a file '{Path}' already, and a key is never overwritten: choose another file.");
     }
 
     /// <inheritdoc/>

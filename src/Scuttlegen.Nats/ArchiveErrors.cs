@@ -109,7 +109,8 @@ internal static class ArchiveErrors
                 ArchiveProblem.EntryTooLarge, exception.Message, "Raise the server's max_payload"),
             _ when IsUnanswered(exception) => (
                 ArchiveProblem.Unreachable,
-                string.Create(CultureInfo.InvariantCulture, $"there was no answer within {options.Timeout.TotalSeconds:0.###} s"),
+                string.Create(CultureInfo.InvariantCulture, $"there was no answer within {options.Timeout.TotalSeconds:0.###} s")
+                    + ". The network or the uplink of a leaf node may be down",
                 session is { HasReachedLimit: true } ? "Raise the server's max_subscriptions: the archive needs two more" : MayBeFull),
             OperationCanceledException or ObjectDisposedException => (ArchiveProblem.Unreachable, "the connection was lost", TriedAgain),
             IOException => (ArchiveProblem.Unreachable, exception.Message, TriedAgain),

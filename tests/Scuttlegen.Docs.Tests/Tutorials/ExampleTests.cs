@@ -87,7 +87,7 @@ public sealed partial class ExampleTests
                 template, @"public sealed record ShoppingList.*?\n}", state, RegexOptions.Singleline, Timeout.InfiniteTimeSpan),
             ["Program.cs"] = $$"""
                 using Microsoft.AspNetCore.Builder; using Scuttlegen; using Scuttlegen.Nats.Bridge; using Shopping;
-                var (site, app) = (args[0], WebApplication.Create());
+                var (settings, app) = (new { Site = args[0] }, WebApplication.Create());
                 await using var store = await ShoppingStore.OpenAsync(o => o{{page[2]}});
                 {{page[1]}}{{page[3]}}{{page[5]}}
                 async Task WriteAsync(IGossipAction action) => await store.DispatchAsync([action]);

@@ -11,8 +11,8 @@ internal sealed class WorkerProject(Packages packages, string folder, bool isNat
 
     private const string Endpoints = """
         clock.Map(app);
-        app.MapPut("/peers/{id}", (string id) => WriteAsync(new AccessGranted(PeerId.Parse(id), AccessRole.Writer)));
-        app.MapDelete("/peers/{id}", (string id) => WriteAsync(new AccessRevoked(PeerId.Parse(id))));
+        app.MapPut("/peers/{id}", (PeerId id) => WriteAsync(new AccessGranted(id, AccessRole.Writer)));
+        app.MapDelete("/peers/{id}", (PeerId id) => WriteAsync(new AccessRevoked(id)));
         app.Run();
         """;
 

@@ -10,28 +10,32 @@ var settings = new Settings(builder.Configuration);
 var data = settings.Data;
 Directory.CreateDirectory($"{data}/log");
 
-builder.Services.AddShoppingStore((_, o) => o
-    .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
-    .UseEd25519($"{data}/site.key")         // signs its updates; backups do not contain the key
-    .UseNatsFrom(builder.Configuration)     // ConnectionStrings:nats, and Nats in appsettings.json
-    with
+builder.Services.AddShoppingStore((_, o) =>
+{
+    o = o with
     {
         PeerName = settings.Site,
         Genesis = settings.Genesis,
         Cuts = settings.Cuts,
-        Backups = settings.Backups,
+        Backups = settings.ReadBackups(),
         Gossip = settings.ReadGossip(o.Gossip),
         Build = new ApplicationBuild("shopping", typeof(Program).Assembly.GetName().Version?.ToString(3)),
 
         // An update is pending until the archive has it, even if a peer nearby has it.
         SyncRequiresArchive = true,
-    });
+    };
+    return o
+        .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
+        .UseEd25519($"{data}/site.key")         // signs its updates; backups do not contain the key
+        .UseNatsFrom(builder.Configuration);    // ConnectionStrings:nats, and Nats in appsettings.json
+});
 
 // These paths answer while the store opens. Other requests get 503 until then.
 builder.Services.OpenStoresInBackground("/alive", "/ready", "/health", "/metrics");
+var readiness = new StoreCheckOptions { RequiresFirstSync = true, RequiresWriteAccess = true };
 builder.Services.AddHealthChecks()
-    .AddStoreCheck<ShoppingStore>("ready", options: new() { RequiresFirstSync = true, RequiresWriteAccess = true })
-    .AddStoreCheck<ShoppingStore>("synced", options: new() { SyncTimeout = settings.SyncTimeout });
+    .AddStoreCheck<ShoppingStore>("ready", options: readiness)
+    .AddStoreCheck<ShoppingStore>("synced", options: readiness with { SyncTimeout = settings.SyncTimeout });
 builder.Services.AddScuttlegenInstrumentation();
 builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter("System.Runtime").AddPrometheusExporter());
 builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolver = ApiJson.Default);
@@ -42,7 +46,12 @@ app.MapPrometheusScrapingEndpoint();
 
 // Use /health for alarms only: an offline site still works, and a restart does not bring its uplink back.
 // Use /ready for readiness probes, and /alive for liveness probes: it fails only if a restart can help.
-app.MapHealthChecks("/health", new() { ResponseWriter = ExplainAsync });
+app.MapHealthChecks("/health", new()
+{
+    ResponseWriter = ExplainAsync,
+    Predicate = check => check.Name != "ready",
+    ResultStatusCodes = { [HealthStatus.Degraded] = 503 },
+});
 app.MapHealthChecks("/ready", new() { ResponseWriter = ExplainAsync, Predicate = check => check.Name == "ready" });
 app.MapGet("/alive", IResult () => app.Services.GetRegisteredStores().All(IsAlive)
     ? Results.Text("Healthy")
@@ -71,7 +80,7 @@ static Task ExplainAsync(HttpContext http, HealthReport report)
 {
     var reasons = report.Entries.Values.Where(check => check.Status != HealthStatus.Healthy).Select(check => check.Description);
     http.Response.ContentType = "text/plain";
-    return http.Response.WriteAsync(string.Join('\n', reasons.Distinct().Prepend($"{report.Status}")));
+    return http.Response.WriteAsync(string.Join('\n', reasons.Prepend($"{report.Status}")));
 }
 
 // Native AOT needs to know each type that an endpoint reads or returns.

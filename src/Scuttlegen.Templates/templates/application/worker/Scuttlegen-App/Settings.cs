@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Scuttlegen;
 using Scuttlegen.Backups;
 
@@ -18,25 +19,47 @@ internal sealed class Settings(IConfiguration all)
     /// <summary>Only the owner's peer compacts. The others report the problem "compaction" if it does not.</summary>
     public CutOptions? Cuts => all.GetValue<bool>("Compacts") ? new CutOptions() : null;
 
-    public BackupOptions? Backups => all.GetValue<int>("Backups:Keep") is not 0 and var keep
-        ? new BackupOptions { Folder = Text("Backups:Folder") ?? $"{Data}/backups", Keep = keep }
-        : null;
-
     private static string FolderOfUser => Path.Combine(
         Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify),
         typeof(Settings).Assembly.GetName().Name!);
 
-    // With Native AOT, Bind would skip these properties, because they have no setters.
-    public GossipOptions ReadGossip(GossipOptions defaults) => new()
+    public BackupOptions? ReadBackups()
     {
-        HeartbeatInterval = all.GetValue("Gossip:HeartbeatInterval", defaults.HeartbeatInterval),
-        ReconcileInterval = all.GetValue("Gossip:ReconcileInterval", defaults.ReconcileInterval),
-        PeerTimeout = all.GetValue("Gossip:PeerTimeout", defaults.PeerTimeout),
-        PullTimeout = all.GetValue("Gossip:PullTimeout", defaults.PullTimeout),
-        PullJitter = all.GetValue("Gossip:PullJitter", defaults.PullJitter),
-        MaxReplyBytes = all.GetValue("Gossip:MaxReplyBytes", defaults.MaxReplyBytes),
-        MaxPeers = all.GetValue("Gossip:MaxPeers", defaults.MaxPeers),
-    };
+        var section = SectionOf<BackupOptions>("Backups");
+        var options = new BackupOptions
+        {
+            Folder = Text("Backups:Folder") ?? $"{Data}/backups",
+            Every = section.GetValue("Every", TimeSpan.FromDays(1)),
+            Keep = section.GetValue("Keep", 7),
+        };
+        return section.Exists() && options.Keep != 0 ? options : null;
+    }
+
+    // With Native AOT, Bind would skip these properties, because they are init-only.
+    public GossipOptions ReadGossip(GossipOptions defaults)
+    {
+        var section = SectionOf<GossipOptions>("Gossip");
+        return new GossipOptions
+        {
+            HeartbeatInterval = section.GetValue("HeartbeatInterval", defaults.HeartbeatInterval),
+            ReconcileInterval = section.GetValue("ReconcileInterval", defaults.ReconcileInterval),
+            PeerTimeout = section.GetValue("PeerTimeout", defaults.PeerTimeout),
+            PullTimeout = section.GetValue("PullTimeout", defaults.PullTimeout),
+            PullJitter = section.GetValue("PullJitter", defaults.PullJitter),
+            MaxReplyBytes = section.GetValue("MaxReplyBytes", defaults.MaxReplyBytes),
+            MaxPeers = section.GetValue("MaxPeers", defaults.MaxPeers),
+        };
+    }
 
     private string? Text(string name) => all[name] is { Length: > 0 } text ? text : null;
+
+    /// <summary>Refuses a misspelt setting.</summary>
+    private IConfigurationSection SectionOf<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)] T>(string name)
+    {
+        var section = all.GetSection(name);
+        var known = typeof(T).GetProperties().Select(property => property.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        if (section.GetChildren().FirstOrDefault(child => !known.Contains(child.Key)) is { } unknown)
+            throw new ArgumentException($"{unknown.Path} is not a setting. The section {name} may have {string.Join(", ", known)}.");
+        return section;
+    }
 }
