@@ -10,10 +10,12 @@ namespace Scuttlegen.AspNetCore.Tests.Sync;
 public sealed partial class GuardedSeatStore;
 
 /// <summary>A new peer whose key nobody has given the right to write.</summary>
-public sealed class MissingRoleTests : SyncTest
+public sealed class MissingRoleTests : SyncTest, IAsyncDisposable
 {
     private readonly InMemoryNetwork _network = new();
     private readonly InMemoryFeedStorage _disk = new();
+
+    public ValueTask DisposeAsync() => _disk.DisposeAsync();
 
     [Theory]
     [InlineData(AccessRole.None, 1)]

@@ -46,8 +46,8 @@ public sealed class FolderTests
         ],
         ["Writing"] =
         [
-            "Actions", "Cuts", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Modules", "Options", "Order",
-            "Output", "Ports", "Wire",
+            "Access", "Actions", "Cuts", "Encryption", "Events", "Feeds", "Generated", "Gossip", "History", "Ids", "Modules", "Options",
+            "Order", "Output", "Ports", "Wire",
         ],
         ["Compaction"] =
         [
