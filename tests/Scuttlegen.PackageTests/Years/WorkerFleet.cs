@@ -17,6 +17,9 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
     private string _idOfSouth = "";
     private int _day;
 
+    /// <summary>Gives each update its own entry, so that the archive's size does not depend on timing.</summary>
+    public bool ArchivesSingly { get; init; }
+
     private WorkerSite[] All => [_office, _north, _south];
 
     private WorkerSite[] Online => Array.FindAll(All, static site => site.IsOnline);
@@ -145,11 +148,17 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
         for (var i = 0; i < items; i++)
         {
             var name = $"{site.Name}-{_day:D3}-{i:D3}";
-            await site.SendAsync(HttpMethod.Put, $"/items/{name}");
+            await WriteAsync(site, HttpMethod.Put, name);
             site.Items.Enqueue((_day, name));
         }
 
-        while (site.Items.Peek().Day <= _day - DaysOfAnItem) await site.SendAsync(HttpMethod.Delete, $"/items/{site.Items.Dequeue().Name}");
+        while (site.Items.Peek().Day <= _day - DaysOfAnItem) await WriteAsync(site, HttpMethod.Delete, site.Items.Dequeue().Name);
+    }
+
+    private async Task WriteAsync(WorkerSite site, HttpMethod method, string item)
+    {
+        await site.SendAsync(method, $"/items/{item}");
+        if (ArchivesSingly && site.IsOnline) await site.FlushAsync();
     }
 
     /// <summary>Fails unless all sites that are online come to show exactly the acknowledged items of each other.</summary>
@@ -162,7 +171,7 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
             await site.WhenAsync("reach the archive", async () => await site.MeasureAsync("scuttlegen_update_unsent") == 0);
         }
 
-        await _office.SendAsync(HttpMethod.Put, "/flush");
+        await _office.FlushAsync();
 
         async Task<bool> ShowsAllAsync(WorkerSite site) => expected.SetEquals((await site.ListItemsAsync()).Where(IsReachable));
 

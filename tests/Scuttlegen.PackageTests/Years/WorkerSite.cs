@@ -73,6 +73,8 @@ internal sealed class WorkerSite(string name, string data) : IAsyncDisposable
         .Where(line => line.StartsWith(metric + "{", StringComparison.Ordinal))
         .Max(static line => (double?)double.Parse(line.Split("} ")[1].Split(' ')[0], CultureInfo.InvariantCulture));
 
+    public Task FlushAsync() => WhenShowsAsync("/flush", "flushed");
+
     public Task WhenShowsAsync(string path, string words) =>
         WhenAsync($"show '{words}' at {path}", async () => (await ReadAsync(path)).Contains(words, StringComparison.Ordinal));
 

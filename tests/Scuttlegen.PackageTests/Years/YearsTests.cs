@@ -16,7 +16,7 @@ public sealed class YearsTests(Packages packages) : IDisposable
     public async Task Disk_and_archive_stop_growing_and_nothing_is_lost()
     {
         QuickRun.LeaveOut("build further projects from the packages");
-        await RunAsync(months: 14, daysPerStep: 10, items: 15, isNative: false);
+        await RunAsync(months: 14, daysPerStep: 10, items: 15, isLong: false);
         AssertLevel("disk", static month => month.Disk);
         AssertLevel("archive", static month => month.Archive);
     }
@@ -25,7 +25,7 @@ public sealed class YearsTests(Packages packages) : IDisposable
     [Fact, Trait("Run", "ByHand")]
     public async Task Two_years_with_Native_AOT()
     {
-        await RunAsync(months: 24, daysPerStep: 1, items: 50, isNative: true);
+        await RunAsync(months: 24, daysPerStep: 1, items: 50, isLong: true);
         AssertLevel("disk", static month => month.Disk);
         AssertLevel("archive", static month => month.Archive);
         AssertLevel("memory", static month => month.Memory);
@@ -45,11 +45,11 @@ public sealed class YearsTests(Packages packages) : IDisposable
 
     private static double Median(double[] values) => values.Order().ElementAt(values.Length / 2);
 
-    private async Task RunAsync(int months, int daysPerStep, int items, bool isNative)
+    private async Task RunAsync(int months, int daysPerStep, int items, bool isLong)
     {
         await using var hub = await NatsServer.StartAsync("jetstream { store_dir: store }");
-        var project = new WorkerProject(packages, _folder.FullName, isNative);
-        await using var fleet = new WorkerFleet(_folder.FullName, await project.PublishFirstAsync(), hub);
+        var project = new WorkerProject(packages, _folder.FullName, isNative: isLong);
+        await using var fleet = new WorkerFleet(_folder.FullName, await project.PublishFirstAsync(), hub) { ArchivesSingly = !isLong };
         var upgrade = await project.PublishUpgradeAsync();
         await fleet.SetUpAsync();
         for (var day = daysPerStep; day <= months * 30; day += daysPerStep)

@@ -20,6 +20,10 @@ internal sealed class SimulatedClock(int day) : TimeProvider
     {
         app.MapPut("/day/{number}", void (int number) => _day = number);
         app.MapPut("/timers", void () => _slowTimers.ToList().ForEach(fire => fire()));
-        app.MapPut("/flush", Task (ShoppingStore store) => store.FlushAsync().AsTask());
+        app.MapGet("/flush", async Task<string> (ShoppingStore store) =>
+        {
+            await store.FlushAsync();
+            return "flushed";
+        });
     }
 }
