@@ -61,7 +61,8 @@ internal sealed class ErasureReport(FeedSet feeds, FeedIntake intake, Func<Origi
     public void NoteUnloaded(Feed feed)
     {
         var hasBranchAfterGap = intake.AfterGap(feed.Source).Exists(IsCutOff);
-        if (hasBranchAfterGap || intake.HasRootlessBranch(feed)) AddKept(feed.Source);
+        if (hasBranchAfterGap) AddKept(feed.Source);
+        if (intake.HasRootlessBranch(feed)) AddRootless(feed.Source);
 
         bool IsCutOff(StoredBatch batch) => feed.IsFrozen || Originals.FollowsOriginal(feed, batch);
     }
@@ -73,6 +74,10 @@ internal sealed class ErasureReport(FeedSet feeds, FeedIntake intake, Func<Origi
 
         return Originals.IsPruned(former) && Originals.IsCovered(change.Feed.Source, header, change.ChainAfter);
     }
+
+    private void AddRootless(Source source) => Add(
+        $"The storage keeps cut-off updates of source {source}, which cannot be applied, and may hold erased data. To delete them, wait "
+        + "until another peer has all of this one's updates. Then give this peer an empty storage.");
 
     private void AddKept(Source source) => Add(
         $"Pruning has kept updates that a fork cut off from source {source}, so erased data may be left in them. They may be the last "

@@ -28,8 +28,9 @@ internal sealed class PrunedOriginals(FeedSet feeds)
         _isLogPruned = cut.Forgotten > 0;
     }
 
-    /// <summary>Whether the evidence of a source is only in memory, and must stay there.</summary>
-    public bool AreUnstored(Source source) => _unstored.ContainsKey(source) && !StoredOf(source).Any();
+    /// <summary>Whether a batch is evidence, and not an original that must stay in memory.</summary>
+    public bool IsStored(Source source, ulong chainAfter) =>
+        feeds.Evidence.Contains(source, chainAfter) && _unstored.GetValueOrDefault(source)?.ContainsKey(chainAfter) != true;
 
     /// <summary>The evidence of a source, without the originals that are only in memory.</summary>
     public IEnumerable<ChainedBatch> StoredOf(Source source) =>
@@ -88,7 +89,4 @@ internal sealed class PrunedOriginals(FeedSet feeds)
         if (_reissued.TryGetValue(covered.Source, out var known)) return known;
         return _reissued[covered.Source] = covered.Reissued.ToLookup(static range => range.Batch);
     }
-
-    private bool IsStored(Source source, ulong chainAfter) =>
-        feeds.Evidence.Contains(source, chainAfter) && _unstored.GetValueOrDefault(source)?.ContainsKey(chainAfter) != true;
 }

@@ -305,13 +305,13 @@ internal static class Pulls
         var isFull = false;
         foreach (var wanted in pull.Evidence)
         {
-            if (feeds.Originals.AreUnstored(wanted.Source)) continue;
             var (section, before, after) = (new List<Batch>(), 0UL, 0UL);
             var runs = feeds.Signatures.AreRequired
                 ? feeds.Evidence.MissingRuns(wanted.Source, wanted.Hashes)
                 : feeds.Evidence.Missing(wanted.Source, wanted.Hashes).Select(static batch => new List<ChainedBatch> { batch });
             foreach (var run in runs)
             {
+                if (!feeds.Originals.IsStored(wanted.Source, run[^1].After.Prefix)) continue;
                 var continues = section.Count > 0 && run[0].Before.Prefix == after;
                 budget -= run.Sum(static batch => BatchSection.SizeOf(batch.Batch)) + (continues ? 0 : BatchSection.MaxHeadBytes);
                 isFull = budget < 0 && !isAnswerEmpty;

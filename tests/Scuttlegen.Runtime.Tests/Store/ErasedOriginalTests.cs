@@ -1,4 +1,6 @@
 using System.Text;
+using Scuttlegen.Gossip;
+using Scuttlegen.Wire;
 
 namespace Scuttlegen.Tests;
 
@@ -160,7 +162,7 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         await _boxDisk.AppendAsync([await copy.ReadAsync(Cancel).LastAsync(Cancel)], Cancel);
 
         await using var restarted = await OpenAsync(_boxDisk, transport: null);
-        Assert.True(ReportsErasure(restarted));
+        Assert.Contains("an empty storage", Assert.Single(restarted.Health.Problems).Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -187,6 +189,7 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         await using var witness = await OpenAsync(witnessDisk, _network.Connect(), keepsHistory: true);
         await Eventually.Holds(() => box.State.Notes.Count == 4);
         await Eventually.Holds(() => ReportsErasure(box));
+        Assert.Equal(followsSecret, OffersSecret(box, stored[0].Source));
         await box.DisposeAsync();
         Assert.Equal(followsSecret ? 1 : 0, await CountAsync(_boxDisk, Secret));
 
@@ -198,6 +201,14 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
     }
 
     private static bool ReportsErasure(LedgerStore store) => store.Health.Problems.Any(static problem => problem.Name == "erasure");
+
+    private static bool OffersSecret(LedgerStore store, Source forked)
+    {
+        const int budget = 1 << 16;
+        var pull = new PullMessage(1, budget, First: null, End: null, Digest: []) { Evidence = [new(forked, [])] };
+        var answer = store.Driver.Access.Read(replica => Pulls.Respond(replica.Parts.Feeds, pull, budget));
+        return answer.Branches.SelectMany(static branch => branch.Batches).Any(static batch => Has(batch.BodyBytes.ToArray(), Secret));
+    }
 
     private static ulong DigestOf(LedgerStore store) => store.Driver.Access.Read(static replica => replica.DigestHash);
 
