@@ -9,6 +9,7 @@ public sealed class HeartbeatPaceTests
     [InlineData(16.5, 1u)]
     [InlineData(16.5, 1u, 2)]
     [InlineData(16.5, 1u, 2, 12)]
+    [InlineData(16.5, 1u, 2, 2, 3, 3)]
     [InlineData(3, 1u, 0, 1, 2)]
     [InlineData(31.5, 2u, 1, 21)]
     [InlineData(62, uint.MaxValue, 0, 1)]

@@ -5,14 +5,18 @@ namespace Scuttlegen.Tool.Peers;
 /// </summary>
 internal sealed class HeartbeatPace
 {
-    // Until a peer is heard twice, assume the interval of the template "worker".
+    // Until a pace shows, assume the interval of the template "worker".
     private const double AssumedInterval = 10;
+
+    // A peer greets each newcomer with an extra heartbeat. So it takes two pauses of this length to show a pace.
+    private const double ShortestPause = 0.8;
 
     // This is enough for 200 peers with the default interval.
     private const double LongestWait = 62;
 
-    private readonly Dictionary<Source, double> _lastHeard = [];
-    private double? _interval;
+    private readonly Dictionary<Source, (double Second, int Pauses)> _lastHeard = [];
+    private double _measured = 1;
+    private bool _hasPace;
     private uint _intervals = 1;
 
     /// <summary>In a large room, a peer pauses for up to 1.5 times the intervals that its heartbeats name.</summary>
@@ -20,7 +24,11 @@ internal sealed class HeartbeatPace
     {
         get
         {
-            lock (_lastHeard) return Math.Min(LongestWait, 1.5 * (1 + (_intervals * (_interval ?? AssumedInterval))));
+            lock (_lastHeard)
+            {
+                var interval = _hasPace ? _measured : Math.Max(_measured, AssumedInterval);
+                return Math.Min(LongestWait, 1.5 * (1 + (_intervals * interval)));
+            }
         }
     }
 
@@ -29,8 +37,14 @@ internal sealed class HeartbeatPace
         lock (_lastHeard)
         {
             _intervals = Math.Max(_intervals, intervals);
-            if (_lastHeard.TryGetValue(peer, out var last)) _interval = Math.Max(_interval ?? 1, (second - last) / _intervals);
-            _lastHeard[peer] = second;
+            _lastHeard.TryAdd(peer, (second, 0));
+            var last = _lastHeard[peer];
+            var pause = second - last.Second;
+            if (pause < ShortestPause) return;
+
+            _lastHeard[peer] = (second, last.Pauses + 1);
+            _measured = Math.Max(_measured, pause / _intervals);
+            _hasPace |= last.Pauses > 0;
         }
     }
 }
