@@ -35,6 +35,9 @@ public sealed partial class SqliteFeedStorage
     /// <summary>The file's full path.</summary>
     public string Path { get; }
 
+    long Backups.IBackupSource.BackupBytes =>
+        Use(_ => File.Query("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size", static row => row.GetInt64(0)));
+
     /// <summary>The open file, for tests that make its disk small.</summary>
     internal LogFile File => _file ?? throw NotOpen();
 

@@ -3,10 +3,10 @@ using System.Globalization;
 namespace Scuttlegen.Backups;
 
 /// <summary>
-/// The backups of one store and peer, named <c>STORE-PEER-NUMBER-DATE.db</c>. Other files in the folder are left alone. The number gives
+/// The backups of one log, named <c>STORE-PEER-LOG-NUMBER-DATE.db</c>. Other files in the folder are left alone. The number gives
 /// their order, so that a wrong clock never deletes the newest ones.
 /// </summary>
-internal sealed class BackupFolder(string path, StoreId store, PeerId peer)
+internal sealed class BackupFolder(string path, StoreId store, PeerId peer, byte[] log)
 {
     private const string Ending = "yyyyMMdd'T'HHmmss'Z.db'";
     private const int IdLength = 12;
@@ -14,13 +14,24 @@ internal sealed class BackupFolder(string path, StoreId store, PeerId peer)
     private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
 
     private readonly DirectoryInfo _folder = new(path);
-    private readonly string _prefix = $"{store.ToString()[..IdLength]}-{peer.ToString()[..IdLength]}-";
+    private readonly string _prefix = $"{store.ToString()[..IdLength]}-{peer.ToString()[..IdLength]}-{Convert.ToHexStringLower(log)}-";
 
     /// <summary>Creates the folder, and deletes the remains of backups that a crash has interrupted.</summary>
     public void Prepare()
     {
         _folder.Create();
         foreach (var file in ListFiles().Where(IsUnfinished)) file.Delete();
+    }
+
+    /// <summary>Demands twice the size of a backup. The log may be on the same disk, and a full disk would stop its store.</summary>
+    /// <exception cref="IOException">Too little space is free.</exception>
+    public void RequireSpaceFor(long bytes)
+    {
+        // The shares of Windows and some virtual file systems do not tell their size.
+        if (path.StartsWith(@"\\", StringComparison.Ordinal)) return;
+        var disk = new DriveInfo(path);
+        if (disk.TotalSize == 0 || disk.AvailableFreeSpace / 2 >= bytes) return;
+        throw new IOException($"Less than twice the log's {bytes} bytes is free. Free some space, or keep fewer backups.");
     }
 
     public DateTimeOffset? FindLastDate() => ListBackups().LastOrDefault()?.Date;

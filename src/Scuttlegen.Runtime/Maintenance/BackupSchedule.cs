@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Gossip;
 
@@ -6,8 +7,12 @@ namespace Scuttlegen.Backups;
 /// <summary>Backs up the log from time to time, as <see cref="StoreOptions.Backups"/> says, and reports failures.</summary>
 internal sealed class BackupSchedule : Module, IStoreService
 {
+    private const string LogIdKey = "backups/log";
+
     private readonly IBackupSource _source;
-    private readonly BackupFolder _folder;
+    private readonly string _path;
+    private readonly StoreId _store;
+    private readonly PeerId _self;
     private readonly BackupOptions _options;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
@@ -18,7 +23,9 @@ internal sealed class BackupSchedule : Module, IStoreService
     {
         _source = source;
         _options = peer.Options.Backups!;
-        _folder = new BackupFolder(Path.GetFullPath(_options.Folder), peer.Store, peer.Self.Peer);
+        _path = Path.GetFullPath(_options.Folder);
+        _store = peer.Store;
+        _self = peer.Self.Peer;
         _time = peer.Options.TimeProvider;
         _logger = logger;
         _progress = new Progress(Last: _time.GetUtcNow());
@@ -44,7 +51,6 @@ internal sealed class BackupSchedule : Module, IStoreService
         try
         {
             await BackUpIfDueAsync(closing).ConfigureAwait(false);
-            _folder.KeepNewest(_options.Keep);
         }
         catch (Exception) when (closing.IsCancellationRequested)
         {
@@ -62,19 +68,32 @@ internal sealed class BackupSchedule : Module, IStoreService
     private async Task BackUpIfDueAsync(CancellationToken closing)
     {
         var now = _time.GetUtcNow();
-        _folder.Prepare();
+        var folder = new BackupFolder(_path, _store, _self, await IdentifyLogAsync(closing).ConfigureAwait(false));
+        folder.Prepare();
+        folder.KeepNewest(_options.Keep);
 
         // A backup with a future date has an unknown age.
-        if (_folder.FindLastDate() is { } last && last <= now)
+        if (folder.FindLastDate() is { } last && last <= now)
         {
             _progress = _progress with { Last = last };
             if (now - last < _options.Every) return;
         }
 
-        var path = _folder.NameNext(now);
+        folder.RequireSpaceFor(_source.BackupBytes);
+        var path = folder.NameNext(now);
         await _source.BackupAsync(path, closing).ConfigureAwait(false);
         _progress = _progress with { Last = now };
         _logger.BackupMade(path);
+        folder.KeepNewest(_options.Keep);
+    }
+
+    /// <summary>A new log of the same key must not displace the backups of a lost one. A restored log keeps its id.</summary>
+    private async Task<byte[]> IdentifyLogAsync(CancellationToken closing)
+    {
+        if (await _source.ReadValueAsync(LogIdKey, closing).ConfigureAwait(false) is { } stored) return stored;
+        var id = RandomNumberGenerator.GetBytes(4);
+        await _source.WriteValueAsync(LogIdKey, id, closing).ConfigureAwait(false);
+        return id;
     }
 
     /// <param name="Last">When the last backup began; without one, when the store was opened.</param>

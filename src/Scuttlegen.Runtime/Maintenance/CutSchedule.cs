@@ -54,7 +54,7 @@ internal sealed class CutSchedule<TState> : Module, IStoreService
     }
 
     private static string DescribeWaitFor(string cutter) =>
-        $"A compaction is overdue, and only {cutter} may make it. Check that peer's health and connection. "
+        $"A compaction is overdue here, and only {cutter} may make it. If this peer is up to date, check that one's health. "
         + "If its machine was replaced, restore its signing key.";
 
     private async Task CheckAsync(CancellationToken closing)
@@ -92,7 +92,7 @@ internal sealed class CutSchedule<TState> : Module, IStoreService
         if (!IsDue(last, now)) return null;
 
         var ages = new FeedAges<TState>(_driver.Access.Read(static replica => replica.CutMaker.Copy()));
-        var isOverdue = ages.HasUpdatesBefore(now - (long)_options.OlderThan.TotalMilliseconds);
+        var isOverdue = ages.FindBeginning(now) < now - (long)_options.OlderThan.TotalMilliseconds;
         var wait = other is null ? _versions?.FindReasonToWait(ages) : DescribeWaitFor(other);
         if (wait is not null && !isOverdue) return null;
 

@@ -10,14 +10,15 @@ internal sealed class FeedAges<TState>(CutDraft<TState> log)
 {
     private readonly UpdateDecoder<TState> _decoder = UpdateDecoder<TState>.Quiet(log.Table, log.Encryption);
 
-    public bool HasUpdatesBefore(long date)
+    /// <summary>
+    /// The date of the first update in the history's order, leaving out future dates. A cut covers only a beginning of the history, so an
+    /// older date further on, from a wrong clock, does not count.
+    /// </summary>
+    public long? FindBeginning(long now)
     {
-        for (var i = 0; i < log.Feeds.Length; i++)
-        {
-            if (Decode(i, after: 0).Exists(update => update.WallClock < date)) return true;
-        }
-
-        return false;
+        var firstBatches = Enumerable.Range(0, log.Feeds.Length).SelectMany(index => Decode(index, after: 0));
+        var dated = firstBatches.Where(update => update.WallClock <= now).ToList();
+        return dated.Count == 0 ? null : dated.MinBy(static update => update.Time).WallClock;
     }
 
     /// <summary>Lists the peers whose feeds end between two dates.</summary>

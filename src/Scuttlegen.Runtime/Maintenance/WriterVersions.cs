@@ -87,7 +87,7 @@ internal sealed class WriterVersions<TState>(StoreDriver<TState> driver, Replica
 
     private string Describe(PeerId writer) => _writers.GetValueOrDefault(writer)?.Name is { } name ? $"{name} ({writer})" : $"{writer}";
 
-    // If devices share a key, the oldest version counts.
+    // Among present devices with the same key, the oldest version counts.
     private void NoteMembers()
     {
         foreach (var member in replica.Context.Members.All.OrderByDescending(static member => member.StateVersion)) Note(member);

@@ -3,7 +3,7 @@ namespace Scuttlegen.Backups;
 /// <summary>Says where and how often a store backs up its log by itself.</summary>
 public sealed record BackupOptions
 {
-    /// <summary>The folder for the backups, best on another disk. It is created if it is missing. Stores and peers may share it.</summary>
+    /// <summary>The folder for the backups, best on a second local disk. It is created if it is missing, and may be shared.</summary>
     public required string Folder { get; init; }
 
     /// <summary>The time from one backup to the next. Default one day; at least one hour.</summary>

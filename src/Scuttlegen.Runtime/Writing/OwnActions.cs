@@ -90,7 +90,7 @@ internal sealed class OwnActions<TState>(
     public UnappliedCause? FindObstacle(int kind, object action, long wallClock, List<TState>? states)
     {
         // A reader may ask in order to disable a button. But a service without any role asks, and then turns its client away.
-        NoteAttempt(kind, action, AccessRole.Reader);
+        if (table.RefusesMistakes) NoteAttempt(kind, action, AccessRole.Reader);
         Unwrap(ref kind, ref action);
         var name = table.NameOf(kind);
         if (timeline.Halt is { } reason) return new UnappliedCause(UnappliedReason.Halted, name, Detail: UnappliedCause.Describe(reason));

@@ -21,6 +21,13 @@ public sealed class OverdueCutTests : SyncTest, IDisposable
     {
         await using var office = await LedgerStore.OpenAsync(o => As(Owner, o) with { Genesis = null, Cuts = new() }, Table(1));
         await office.DispatchAsync(new Added(1));
+
+        // This update only seems old.
+        var slow = new RunningClock { DaysAhead = -400 };
+        await using var site = await LedgerStore.OpenAsync(o => As(_site, o) with { Genesis = null, TimeProvider = slow }, Table(1));
+        await SyncAsync(site);
+        await site.DispatchAsync(new Added(1));
+        await SyncAsync(site);
         await CheckUntilAsync(() => _log.Warnings.Count(static text => text.Contains("without a genesis", StringComparison.Ordinal)) > 1);
         Assert.Empty(office.Health.Problems);
 

@@ -9,6 +9,7 @@ public sealed class ScheduledBackupTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
     private readonly LedgerTable _table = new() { Name = $"ledger-{Guid.NewGuid():N}" };
+    private readonly PeerId _peer = PeerId.NewRandom();
     private readonly RunningClock _clock = new();
     private readonly LogRecorder _log = new();
 
@@ -81,6 +82,32 @@ public sealed class ScheduledBackupTests : IDisposable
     }
 
     [Fact]
+    public async Task A_new_log_of_the_same_key_leaves_the_backups_of_the_lost_one()
+    {
+        await using (await OpenAsync("lost.db")) await CheckUntilAsync(() => Made == 1);
+        var ofLost = Assert.Single(Files);
+        await using (await OpenAsync())
+        {
+            for (var day = 1; day <= 3; day++)
+            {
+                _clock.DaysAhead = day;
+                await CheckUntilAsync(() => Made == day + 1);
+            }
+        }
+
+        Assert.Contains(ofLost, Files);
+        Assert.Equal(3, Files.Length);
+    }
+
+    [Fact]
+    public void A_backup_may_not_fill_its_disk()
+    {
+        var folder = new BackupFolder(_folder.FullName, StoreId.Create("ledger", ""), _peer, log: [1]);
+        folder.RequireSpaceFor(1);
+        Assert.Throws<IOException>(() => folder.RequireSpaceFor(new DriveInfo(_folder.FullName).AvailableFreeSpace * 3 / 4));
+    }
+
+    [Fact]
     public async Task A_store_in_memory_does_not_open()
     {
         var opening = LedgerStore.OpenAsync(o => o with { Backups = new BackupOptions { Folder = Backups } });
@@ -88,8 +115,8 @@ public sealed class ScheduledBackupTests : IDisposable
         Assert.Contains("UseSqlite", refused.Message, StringComparison.Ordinal);
     }
 
-    private ValueTask<LedgerStore> OpenAsync() => LedgerStore.OpenAsync(
-        o => o.UseSqlite(Path.Combine(_folder.FullName, "log.db")) with
+    private ValueTask<LedgerStore> OpenAsync(string file = "log.db") => LedgerStore.OpenAsync(
+        o => o.UseSqlite(Path.Combine(_folder.FullName, file)).UseSigner(_ => new TestSigner(_peer)) with
         {
             Backups = new BackupOptions { Folder = Backups, Keep = 2 },
             TimeProvider = _clock,
@@ -99,7 +126,7 @@ public sealed class ScheduledBackupTests : IDisposable
 
     private async Task<long> RestoreAsync(string file)
     {
-        await using var restored = await LedgerStore.OpenAsync(o => o.UseSqlite(file), _table);
+        await using var restored = await LedgerStore.OpenAsync(o => o.UseSqlite(file).UseSigner(_ => new TestSigner(_peer)), _table);
         return restored.State.Value;
     }
 

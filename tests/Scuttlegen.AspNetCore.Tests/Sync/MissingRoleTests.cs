@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 using Scuttlegen.Tests;
 
@@ -7,7 +8,16 @@ namespace Scuttlegen.AspNetCore.Tests.Sync;
 
 /// <summary>Only <see cref="MissingRoleTests"/> opens it, so that no other test changes its metrics.</summary>
 [GossipStore(typeof(Seats))]
-public sealed partial class GuardedSeatStore;
+public sealed partial class GuardedSeatStore
+{
+    internal static async Task<GuardedSeatStore> OpenAtAsync(int level, Func<StoreOptions, StoreOptions> configure) =>
+        new(await OpenStore<Seats>.OpenAsync(new CheckedTable(level), configure, TestContext.Current.CancellationToken));
+
+    private sealed class CheckedTable(int level) : GossipTableCode
+    {
+        public override int CheckLevel => level;
+    }
+}
 
 /// <summary>A new peer whose key nobody has given the right to write.</summary>
 public sealed class MissingRoleTests : SyncTest, IAsyncDisposable
@@ -18,19 +28,20 @@ public sealed class MissingRoleTests : SyncTest, IAsyncDisposable
     public ValueTask DisposeAsync() => _disk.DisposeAsync();
 
     [Theory]
-    [InlineData(AccessRole.None, 1)]
-    [InlineData(AccessRole.Reader, 1)]
-    [InlineData(AccessRole.Reader, 2)]
-    public async Task It_has_a_problem_from_its_first_attempt_until_it_may_write(AccessRole role, int actions)
+    [InlineData(AccessRole.None, 1, 6, false)]
+    [InlineData(AccessRole.None, 1, 7, true)]
+    [InlineData(AccessRole.Reader, 1, 7, false)]
+    [InlineData(AccessRole.Reader, 2, 6, false)]
+    public async Task An_attempt_is_a_problem_until_it_may_write(AccessRole role, int actions, int level, bool askingCounts)
     {
         Genesis = Genesis.Create(Owner, defaultRole: role);
         using var metrics = new MetricRecorder(nameof(GuardedSeatStore));
         await using var office = await OpenOfficeAsync();
-        await using var site = await GuardedSeatStore.OpenAsync(AsSite, Cancel);
+        await using var site = await GuardedSeatStore.OpenAtAsync(level, AsSite);
         await SyncAsync(site);
         Assert.Empty(site.Health.Problems);
         Assert.False(site.CanDispatch(new SeatTaken(1), out _));
-        Assert.Equal(role == AccessRole.Reader, site.Health.Problems.IsEmpty);
+        Assert.Equal(askingCounts, !site.Health.Problems.IsEmpty);
 
         await site.DispatchAsync([.. Enumerable.Range(1, actions).Select(static seat => new SeatTaken(seat))], Cancel);
         Assert.Equal("access", Assert.Single(site.Health.Problems).Name);

@@ -78,7 +78,11 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
         await _south.KillAsync();
         File.Delete($"{_south.Data}/log/site.db-wal");
         File.Copy(_south.Backups[0], $"{_south.Data}/log/site.db", overwrite: true);
-        await StartAsync(_south);
+
+        // Without the uplink, items can only come from the backup.
+        await BeginOutageAsync();
+        Assert.Contains(await _south.ListItemsAsync(), item => item.StartsWith(_south.Name, StringComparison.Ordinal));
+        await EndOutageAsync();
     }
 
     public async Task ReplaceSouthAsync()

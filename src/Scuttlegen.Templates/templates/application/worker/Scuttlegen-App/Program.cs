@@ -64,7 +64,7 @@ app.MapPut("/items/{name}", Task<IResult> (string name) => WriteAsync(new ItemAd
 app.MapDelete("/items/{name}", Task<IResult> (string name) => WriteAsync(new ItemBought(name)));
 app.Run();
 
-// Answers 422 if a guard refuses the action, for example because this instance has no role.
+// Answers 422 if a guard refuses the action, for example because this peer has no role.
 async Task<IResult> WriteAsync(IGossipAction action)
 {
     var store = app.Services.GetRequiredService<ShoppingStore>();

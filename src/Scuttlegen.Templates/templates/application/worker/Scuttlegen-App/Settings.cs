@@ -10,7 +10,7 @@ internal sealed class Settings(IConfiguration all)
     public string Site => Text("Site") ?? Environment.MachineName;
 
     /// <summary>The folder has the signing key. So by default it is outside of the project and the published files.</summary>
-    public string Data => Path.GetFullPath(Text("Data") ?? (Directory.Exists("data") ? "data" : FolderOfUser));
+    public string Data => Path.GetFullPath(Text("Data") ?? FindData());
 
     public Genesis? Genesis => Text("Genesis") is { } text ? Genesis.Parse(text) : null;
 
@@ -35,7 +35,7 @@ internal sealed class Settings(IConfiguration all)
         return section.Exists() && options.Keep != 0 ? options : null;
     }
 
-    // With Native AOT, Bind would skip these properties, because they are init-only.
+    // Settings that are left out keep their defaults.
     public GossipOptions ReadGossip(GossipOptions defaults)
     {
         var section = SectionOf<GossipOptions>("Gossip");
@@ -49,6 +49,14 @@ internal sealed class Settings(IConfiguration all)
             MaxReplyBytes = section.GetValue("MaxReplyBytes", defaults.MaxReplyBytes),
             MaxPeers = section.GetValue("MaxPeers", defaults.MaxPeers),
         };
+    }
+
+    // A peer keeps its folder. A new one takes "data" only if that exists, such as a container's volume.
+    private static string FindData()
+    {
+        string[] folders = ["data", FolderOfUser];
+        var used = folders.FirstOrDefault(folder => File.Exists($"{folder}/site.key"));
+        return used ?? folders.FirstOrDefault(Directory.Exists, FolderOfUser);
     }
 
     private string? Text(string name) => all[name] is { Length: > 0 } text ? text : null;
