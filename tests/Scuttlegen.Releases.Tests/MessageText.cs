@@ -50,6 +50,10 @@ internal static class MessageText
             message.Build?.Version is { } version ? $"\"{version}\"" : "null",
             message.KeepsHistory ? "true" : "false",
             OrNull(message.Intervals, static intervals => Of(intervals)),
+            Of(message.AskedIntervals ?? 0),
+            OrNull(message.ConfirmedDigest, OfHash),
+            message.Condition?.ToString() ?? "null",
+            Of(message.StateVersion),
         ];
     }
 
