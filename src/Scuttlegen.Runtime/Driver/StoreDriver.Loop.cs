@@ -146,8 +146,9 @@ internal sealed partial class StoreDriver<TState>
     }
 
     /// <summary>Called by the sender when it has sent or dropped the frames of a turn.</summary>
-    private void NoteSenderDone(TurnFrames turn, Exception? failure) => Access.TryChange(() =>
+    private void NoteSenderDone(TurnFrames turn, Exception? failure)
     {
+        using var held = _gate.Enter();
         var hadUnsent = _hasUnsent;
         (_flushedCount, _hasUnsent) = (turn.DurableCount, turn.HasUnsent);
         _flushWaiters.Release(turn.DurableCount);
@@ -155,6 +156,6 @@ internal sealed partial class StoreDriver<TState>
         if (failure is not null) _inbox.Lost($"The transport failed to send: {failure.Message}");
 
         // The next turn sends the updates that were held back while too many bytes waited to be sent.
-        return _turns.WasNetworkBusy && !_sender.IsBusy;
-    });
+        if (_turns.WasNetworkBusy && !_sender.IsBusy) Access.NoteInput();
+    }
 }

@@ -90,11 +90,8 @@ public sealed record StoreHealth
     /// <summary>Why the store's bridge does not work; <see langword="null"/> if it does.</summary>
     internal string? BridgeFailure { get; init; }
 
-    /// <summary>Why automatic backups fail; <see langword="null"/> if they do not.</summary>
-    internal string? BackupFailure { get; init; }
-
-    /// <summary>When the last automatic backup began, or else the store was opened; <see langword="null"/> if they are off.</summary>
-    internal DateTimeOffset? LastBackup { get; init; }
+    /// <summary>How automatic backups are doing; <see langword="null"/> if they are off.</summary>
+    internal BackupHealth? Backups { get; init; }
 
     /// <summary>How this build misreads stored updates; <see langword="null"/> if nothing says that it does.</summary>
     internal string? Misreading { get; init; }
@@ -120,7 +117,7 @@ public sealed record StoreHealth
         Add(StoreCondition.ArchiveFails, ArchiveFailure?.Message);
         Add(StoreCondition.BridgeFails, BridgeFailure);
         Add(StoreCondition.CutFails, CutFailure is { } reason ? $"The log cannot be cut. {reason}" : null);
-        Add(StoreCondition.BackupFails, BackupFailure);
+        Add(StoreCondition.BackupFails, Backups?.Failure);
         Add(StoreCondition.PoisonUpdate, PoisonUpdate?.Message);
         Add(StoreCondition.Disconnected, Disconnection is { IsFailure: true } failure ? failure.Message : null);
         all.AddRange(Found.Items);
