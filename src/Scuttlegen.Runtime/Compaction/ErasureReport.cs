@@ -8,7 +8,7 @@ namespace Scuttlegen;
 /// <param name="isReissued">Says whether the history has a re-issue of an update.</param>
 internal sealed class ErasureReport(FeedSet feeds, FeedIntake intake, Func<Origin, bool> isReissued)
 {
-    /// <summary>The first finding since the last pruning; <see langword="null"/> if there is none.</summary>
+    /// <summary>The first problem that was found since the last pruning, or <see langword="null"/>.</summary>
     public string? Problem { get; private set; }
 
     private PrunedOriginals Originals => feeds.Originals;

@@ -52,7 +52,7 @@ internal sealed class WriterVersions<TState>(StoreDriver<TState> driver, Replica
         }
     }
 
-    /// <summary>Names the recent writers that a new snapshot would cut off; <see langword="null"/> if there are none.</summary>
+    /// <summary>Returns a message if recent writers may be unable to read a new snapshot, or else <see langword="null"/>.</summary>
     public string? FindReasonToWait(FeedAges<TState> ages)
     {
         // A date far ahead says nothing, and must not delay compaction until then.

@@ -17,7 +17,7 @@ internal sealed class CreateGenesisCommand : ToolCommand<CreateGenesisCommand.Se
         if (settings.Role == AccessRole.Owner) throw new UsageException("--role takes None, Reader or Writer.");
         var genesis = Genesis.Create(owner, settings.Name, settings.Role);
 
-        // Whoever joins a store needs this very text. So an earlier one is never overwritten.
+        // New peers need the store's original genesis, so its file is never overwritten.
         var path = settings.Output;
         if (File.Exists(path))
             throw new IOException($"There is a file '{path}' already, and an invitation is never overwritten: choose another name.");
