@@ -129,6 +129,27 @@ public sealed class CutStorageTests : IDisposable
         Assert.Empty(FindSecret());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Nothing_is_left_of_an_erased_branch_in_any_file(bool isShared)
+    {
+        await using IFeedStorage storage = isShared ? new NamedLog(Log, "test", movedFrom: null) : new SqliteFeedStorage(Log);
+        await storage.OpenAsync(Batches.Store, Cancel);
+        var secret = Make(_a, 2) with { Body = Encoding.UTF8.GetBytes(Secret) };
+        StoredBatch[] kept = [Make(_b, 1), Make(_a, 2), Make(_a, 3) with { Body = new byte[2_000_000] }];
+        await storage.AppendAsync([Make(_a, 1), kept[0], secret, kept[1], kept[2]], Cancel);
+        var erased = new BatchSet();
+        erased.Add(secret);
+
+        await new BranchDeletion(storage).WriteCutAsync(MakeCut(10, Part(_a, 1)), new() { [_a] = 1 }, erased, Cancel);
+
+        Assert.Empty(FindSecret());
+        await storage.DisposeAsync();
+        await storage.OpenAsync(Batches.Store, Cancel);
+        Batches.AssertSame(kept, await Batches.ReadAllAsync(storage));
+    }
+
     [Fact]
     public async Task An_earlier_snapshot_is_gone_once_anything_is_forgotten()
     {

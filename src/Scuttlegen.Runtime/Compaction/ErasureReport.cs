@@ -43,7 +43,7 @@ internal sealed class ErasureReport(FeedSet feeds, FeedIntake intake, Func<Origi
             NoteKept(feed.Source, batch.Batch.Header, batch.After.Prefix);
     }
 
-    /// <summary>Reports originals that stay only because other evidence of their feed does.</summary>
+    /// <summary>Reports originals that stay because a needed batch does.</summary>
     public void NoteKeptOriginals(Feed feed)
     {
         var beyondFeed = Originals.StoredOf(feed.Source).Where(batch => batch.Batch.Header.LastSequence > feed.LastSequence);

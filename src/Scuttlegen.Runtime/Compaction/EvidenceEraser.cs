@@ -15,6 +15,9 @@ internal sealed class EvidenceEraser(FeedSet feeds, FeedIntake intake, bool hasA
     /// <summary>Whether this host keeps the updates that its checkpoints forget, until somebody erases.</summary>
     public bool KeepsForgotten { get; init; }
 
+    /// <summary>Whether the storage can delete single branches. If not, a feed's evidence is deleted only as a whole.</summary>
+    public bool CanDeleteBranches { get; set; }
+
     /// <summary>Whether a review is needed.</summary>
     public bool IsDue => !Originals.AreKept && (_hasPruned || HasNewEvidence);
 
@@ -55,19 +58,27 @@ internal sealed class EvidenceEraser(FeedSet feeds, FeedIntake intake, bool hasA
     /// <returns>Whether there are any.</returns>
     public bool Review(TurnOutput output)
     {
-        var deletable = new List<Feed>();
+        var deletes = false;
         foreach (var feed in PrunedFeeds.Where(MayHaveOriginals))
         {
-            if (HasOnlyOriginals(feed)) deletable.Add(feed);
-            else report.NoteKeptOriginals(feed);
+            if (HasOnlyOriginals(feed))
+            {
+                DeleteAll(feed, output);
+                deletes = true;
+            }
+            else
+            {
+                deletes |= DeleteBranches(feed, output);
+                report.NoteKeptOriginals(feed);
+            }
         }
 
-        if (deletable.Count > 0) Delete(deletable, output);
+        if (deletes) RepeatForgotten(output);
         if (_hasPruned) ReportRest();
 
         _hasPruned = false;
         _reviewedEvidence = feeds.Evidence.Hash;
-        return deletable.Count > 0;
+        return deletes;
     }
 
     private void ReportRest()
@@ -79,21 +90,38 @@ internal sealed class EvidenceEraser(FeedSet feeds, FeedIntake intake, bool hasA
         }
     }
 
-    private void Delete(List<Feed> deletable, TurnOutput output)
+    /// <summary>A storage expects all pruned feeds with each cut, not only the new ones.</summary>
+    private void RepeatForgotten(TurnOutput output)
     {
-        // A storage expects all pruned feeds with each cut, not only the new ones.
         foreach (var feed in AllFeeds)
         {
             if (feed.Covered is { Forgotten: > 0 } covered) output.Forgotten.TryAdd(feed.Source, covered.Forgotten);
         }
+    }
 
-        var ends = deletable.ToDictionary(static feed => feed.Source, FindLastOriginal);
-        output.RemoveBatchesOf(ends.Keys);
-        foreach (var (source, last) in ends)
-        {
-            intake.DropCutOff(source, last);
-            output.Forgotten[source] = last;
-        }
+    private void DeleteAll(Feed feed, TurnOutput output)
+    {
+        var source = feed.Source;
+        var last = FindLastOriginal(feed);
+        intake.DropCutOff(source, last);
+        output.RemoveBatches(batch => batch.Source == source);
+        output.Forgotten[source] = last;
+    }
+
+    /// <summary>Deletes the branches that have no needed batch. A batch after a gap may need any branch.</summary>
+    /// <returns>Whether there are such branches.</returns>
+    private bool DeleteBranches(Feed feed, TurnOutput output)
+    {
+        var source = feed.Source;
+        var unneeded = CanDeleteBranches && intake.AfterGap(source) is [] ? Originals.FindUnneeded(source) : [];
+        if (unneeded is []) return false;
+
+        Originals.DropUnstored(source);
+        feeds.Evidence.Remove(source, unneeded);
+        output.ErasedBatches ??= new BatchSet();
+        foreach (var batch in unneeded) output.ErasedBatches.Add(batch.Batch.ToStored(source, batch.Before.Prefix));
+        output.RemoveBatches(output.ErasedBatches.Contains);
+        return true;
     }
 
     /// <summary>Whether all branches were written after a cut. An author names a cut in its first batch after it.</summary>

@@ -48,9 +48,9 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
             if (output.Self is { } self) await storage.RecordAsync(self, output.Proofs, cancellationToken).ConfigureAwait(false);
             foreach (var (key, value) in output.Values)
                 await ((IKeyValueStorage)storage).WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
-            foreach (var prefix in output.ForgottenValues) await DeleteValuesAsync(prefix, cancellationToken).ConfigureAwait(false);
-            if (output.Cut is { } cut && storage is ICutStorage cuts)
-                await cuts.WriteCutAsync(cut, output.Forgotten, cancellationToken).ConfigureAwait(false);
+            foreach (var prefix in output.ForgottenValues)
+                await SplitValue.DeleteAsync((IKeyValueStorage)storage, prefix, cancellationToken).ConfigureAwait(false);
+            if (output.Cut is { } cut) await WriteCutAsync(cut, output, cancellationToken).ConfigureAwait(false);
             if (output.Batches.Count > 0) await storage.AppendAsync(output.Batches, cancellationToken).ConfigureAwait(false);
         },
         cancellationToken);
@@ -58,12 +58,12 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
     private ValueTask WriteNeededMarkAsync(Source self, ulong stored, CancellationToken cancellationToken) =>
         UseAsync(() => restores.WriteMarkAsync(self, stored, cancellationToken), CancellationToken.None);
 
-    // A key comes before the longer ones, so a split value loses its head before its parts.
-    private async ValueTask DeleteValuesAsync(string prefix, CancellationToken cancellationToken)
+    private ValueTask WriteCutAsync(StoredCut cut, TurnOutput output, CancellationToken cancellationToken)
     {
-        var values = (IKeyValueStorage)storage;
-        foreach (var key in await values.ListKeysAsync(prefix, cancellationToken).ConfigureAwait(false))
-            await values.DeleteValueAsync(key, cancellationToken).ConfigureAwait(false);
+        if (output.ErasedBatches is { } erased)
+            return new BranchDeletion(storage).WriteCutAsync(cut, output.Forgotten, erased, cancellationToken);
+
+        return storage is ICutStorage cuts ? cuts.WriteCutAsync(cut, output.Forgotten, cancellationToken) : default;
     }
 
     private async ValueTask UseAsync(Func<ValueTask> use, CancellationToken cancellationToken)

@@ -136,6 +136,9 @@ internal sealed class Evidence(PeerId owner)
     /// </summary>
     public bool Contains(Source source, ulong chainAfter) => _held.TryGetValue(source, out var held) && held.ByHash.ContainsKey(chainAfter);
 
+    /// <summary>Gets a batch that is held here (<see cref="Contains"/>).</summary>
+    public ChainedBatch Get(Source source, ulong chainAfter) => _held[source].ByHash[chainAfter];
+
     /// <summary>
     /// Gets the whole chain hash after a batch from its first 8 bytes, if the batch is held as evidence and ends at
     /// <paramref name="sequence"/>.

@@ -7,8 +7,8 @@ namespace Scuttlegen;
 /// hold erased data, so this peer neither stores them nor passes them on.
 /// </summary>
 /// <remarks>
-/// A source's stored evidence goes as a whole. A needed batch is proved by the hashes of the batches before it, and a storage deletes by
-/// sequence, so it cannot tell branches apart. Originals that other peers send are held in memory, in case a needed batch follows them.
+/// Originals stay if they are on the branch of a needed batch: the hashes before it and a signature after it prove it. Originals that other
+/// peers send are held in memory, in case a needed batch follows them.
 /// </remarks>
 internal sealed class PrunedOriginals(FeedSet feeds)
 {
@@ -50,15 +50,32 @@ internal sealed class PrunedOriginals(FeedSet feeds)
         var unstored = _unstored[source];
         unstored[batch.After.Prefix] = batch;
 
-        // A stored batch may need the signature of the batch after it.
-        var followsStored = IsStored(source, batch.Before.Prefix);
-        var mayLeaveOut = !AreKept && !followsStored && IsPruned(feeds.GetOrAdd(source));
-        if (mayLeaveOut && IsCovered(source, batch)) return [];
+        var isOriginal = !AreKept && IsPruned(feeds.GetOrAdd(source)) && IsCovered(source, batch);
+        if (isOriginal && !FollowsNeeded(source, batch)) return [];
 
         var branch = new List<ChainedBatch>();
         for (var hash = batch.After; unstored.Remove(hash.Prefix, out var link); hash = link.Before) branch.Add(link);
         branch.Reverse();
         return branch;
+    }
+
+    /// <summary>Finds the stored originals of a pruned feed that come neither before nor after a needed batch.</summary>
+    public List<ChainedBatch> FindUnneeded(Source source)
+    {
+        var stored = StoredOf(source).ToList();
+        var staying = new HashSet<ulong>();
+        foreach (var batch in stored)
+        {
+            if (staying.Contains(batch.Before.Prefix) || !IsCovered(source, batch)) staying.Add(batch.After.Prefix);
+        }
+
+        stored.Reverse();
+        foreach (var batch in stored)
+        {
+            if (staying.Contains(batch.After.Prefix)) staying.Add(batch.Before.Prefix);
+        }
+
+        return stored.FindAll(batch => !staying.Contains(batch.After.Prefix));
     }
 
     /// <summary>Whether nothing is left of a feed but its evidence.</summary>
@@ -82,6 +99,18 @@ internal sealed class PrunedOriginals(FeedSet feeds)
     /// <summary>Whether a stored batch continues an original. Any other batch after a gap may yet continue its feed.</summary>
     public bool FollowsOriginal(Feed feed, StoredBatch batch) =>
         feed.Covered is { } covered && ReissuesOf(covered).Contains(batch.ChainBefore);
+
+    /// <summary>Whether a stored batch before this one is needed. That batch may lack a signature of its own.</summary>
+    private bool FollowsNeeded(Source source, ChainedBatch batch)
+    {
+        while (IsStored(source, batch.Before.Prefix))
+        {
+            batch = feeds.Evidence.Get(source, batch.Before.Prefix);
+            if (!IsCovered(source, batch)) return true;
+        }
+
+        return false;
+    }
 
     /// <summary>The covered re-issues of a feed, by the hashes of their original batches.</summary>
     private ILookup<ulong, CoveredReissue> ReissuesOf(CoveredFeed covered)

@@ -44,15 +44,20 @@ internal sealed class TurnOutput
     /// </summary>
     public Dictionary<Source, ulong> Forgotten => _forgotten ??= [];
 
+    /// <summary>
+    /// Single batches of forked feeds to delete when the <see cref="Cut"/> is stored; <see langword="null"/> if there are none.
+    /// </summary>
+    public BatchSet? ErasedBatches { get; set; }
+
     /// <summary>The batches to store: this peer's own, and those that it accepted from others.</summary>
     public ChunkedList<StoredBatch> Batches => _batches ??= [];
 
     /// <summary>Takes batches out again. They would be appended after the cut that deletes them.</summary>
-    public void RemoveBatchesOf(ICollection<Source> sources)
+    public void RemoveBatches(Func<StoredBatch, bool> isDeleted)
     {
         var all = Batches;
         _batches = null;
-        foreach (var batch in all.Where(batch => !sources.Contains(batch.Source))) Batches.Add(batch);
+        foreach (var batch in all.Where(batch => !isDeleted(batch))) Batches.Add(batch);
     }
 
     /// <summary>The frames to send, in order. Each goes to one peer, or to all if its peer is <see langword="null"/>.</summary>
@@ -82,7 +87,7 @@ internal sealed class TurnOutput
     {
         var taken = (TurnOutput)MemberwiseClone();
         (Self, _proofs, Cut, _forgotten, _batches, _frames, _reconciledPeers, _events) = (null, null, null, null, null, null, null, null);
-        (Values, ForgottenValues, _earlyFrames) = ([], [], null);
+        (Values, ForgottenValues, ErasedBatches, _earlyFrames) = ([], [], null, null);
         return taken;
     }
 }

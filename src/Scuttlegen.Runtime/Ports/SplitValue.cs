@@ -45,6 +45,13 @@ internal static class SplitValue
         foreach (var unused in old.Except(written)) await storage.DeleteValueAsync(unused, cancellationToken).ConfigureAwait(false);
     }
 
+    /// <summary>Deletes the values with a prefix. Keys are sorted, so a split value loses its key before its parts.</summary>
+    public static async ValueTask DeleteAsync(IKeyValueStorage storage, string prefix, CancellationToken cancellationToken)
+    {
+        foreach (var key in await storage.ListKeysAsync(prefix, cancellationToken).ConfigureAwait(false))
+            await storage.DeleteValueAsync(key, cancellationToken).ConfigureAwait(false);
+    }
+
     private static string PartKey(string key, int generation, int index) =>
         string.Create(CultureInfo.InvariantCulture, $"{key}/{generation}/{index}");
 

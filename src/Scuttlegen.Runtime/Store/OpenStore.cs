@@ -261,7 +261,7 @@ public sealed class OpenStore<TState>
 
             await LoadCutAsync(replica, storage as ICutStorage, options, logger, cancellationToken).ConfigureAwait(false);
             if (saver is not null) await saver.ResumeAsync(cancellationToken).ConfigureAwait(false);
-            foreach (var proof in await storage.ReadProofsAsync(cancellationToken).ConfigureAwait(false)) replica.LoadProof(proof);
+            await LoadForksAsync(replica, storage, cancellationToken).ConfigureAwait(false);
             await LoadBatchesAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
         }
         finally
@@ -318,6 +318,17 @@ public sealed class OpenStore<TState>
         // peer, and then it never stored the covered batches. Other peers send the snapshot again.
         if (storage is null) replica.AllowGaps();
         if (cut is not null) replica.LoadCut(cut);
+    }
+
+    /// <summary>Loads the fork proofs, and finishes a deletion of branches that a crash has interrupted.</summary>
+    private static async ValueTask LoadForksAsync(Replica<TState> replica, IFeedStorage storage, CancellationToken cancellationToken)
+    {
+        var proofs = await storage.ReadProofsAsync(cancellationToken).ConfigureAwait(false);
+        foreach (var proof in proofs) replica.LoadProof(proof);
+        if (!BranchDeletion.IsPossibleIn(storage)) return;
+
+        replica.Eraser.CanDeleteBranches = true;
+        if (proofs.Count > 0) await new BranchDeletion(storage).FinishAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Loads the stored batches, and computes the state from them.</summary>

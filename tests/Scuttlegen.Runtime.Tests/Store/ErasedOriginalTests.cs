@@ -145,7 +145,7 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_branch_whose_beginning_is_pruned_is_reported_at_a_restart()
+    public async Task A_branch_whose_beginning_is_pruned_is_reported_with_a_way_out()
     {
         var copy = new PlainStorage();
         await using (var box = await OpenAsync(_boxDisk, transport: null))
@@ -161,8 +161,20 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         await WriteAsync(twin, Secret);
         await _boxDisk.AppendAsync([await copy.ReadAsync(Cancel).LastAsync(Cancel)], Cancel);
 
-        await using var restarted = await OpenAsync(_boxDisk, transport: null);
-        Assert.Contains("an empty storage", Assert.Single(restarted.Health.Problems).Message, StringComparison.Ordinal);
+        await using var office = await OpenAsync(_otherDisk, _network.Connect());
+        await using (var restarted = await OpenAsync(_boxDisk, _network.Connect()))
+        {
+            Assert.Contains("an empty storage", Assert.Single(restarted.Health.Problems).Message, StringComparison.Ordinal);
+            await WriteAsync(restarted, "later");
+            await Eventually.Holds(() => DigestOf(office) == DigestOf(restarted));
+        }
+
+        var empty = new InMemoryFeedStorage();
+        await using var replaced = await OpenAsync(empty, _network.Connect());
+        await Eventually.Holds(() => replaced.State.Notes.Count == 3);
+        await replaced.Driver.WhenStoredAsync(Cancel);
+        Assert.False(ReportsErasure(replaced));
+        Assert.Equal(0, await CountAsync(empty, Secret) + await CountAsync(_otherDisk, Secret));
     }
 
     [Theory]
@@ -200,6 +212,48 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         Assert.Equal(4, restarted.State.Notes.Count);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_last_copy_keeps_the_originals_before_it_but_no_other_branch(bool followsOriginal)
+    {
+        var disk = await CreateDiskWithLastCopyAsync(followsOriginal);
+
+        await using (var office = await OpenAsync(disk, transport: null))
+        {
+            await EraseAsync(office);
+            Assert.True(ReportsErasure(office));
+        }
+
+        Assert.Equal(followsOriginal ? 1 : 0, await CountAsync(disk, "other"));
+        await AssertOnlyLastCopyStaysAsync(disk);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(null)]
+    public async Task A_failure_between_the_steps_of_deleting_a_branch_loses_nothing(int? valuesWritten)
+    {
+        var disk = await CreateDiskWithLastCopyAsync(followsOriginal: false);
+
+        await using (var office = await OpenAsync(disk, transport: null))
+        {
+            await office.FlushAsync(Cancel);
+            if (valuesWritten is null) disk.Appending = static () => throw new IOException("The disk is full.");
+            else disk.FailsAfter = disk.Writes + valuesWritten.Value;
+            await Assert.ThrowsAsync<StoreFaultedException>(() => EraseAsync(office));
+        }
+
+        disk.Appending = null;
+        disk.FailsAfter = int.MaxValue;
+        await using (var restarted = await OpenAsync(disk, transport: null)) await EraseAsync(restarted);
+
+        await AssertOnlyLastCopyStaysAsync(disk);
+    }
+
     private static bool ReportsErasure(LedgerStore store) => store.Health.Problems.Any(static problem => problem.Name == "erasure");
 
     private static bool OffersSecret(LedgerStore store, Source forked)
@@ -214,7 +268,7 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
 
     private static bool Has(ReadOnlyMemory<byte> bytes, string text) => bytes.Span.IndexOf(Encoding.UTF8.GetBytes(text)) >= 0;
 
-    private static ValueTask<int> CountAsync(InMemoryFeedStorage disk, string text) =>
+    private static ValueTask<int> CountAsync(IFeedStorage disk, string text) =>
         disk.ReadAsync(Cancel).CountAsync(batch => Has(batch.Body, text), Cancel);
 
     private static async Task WriteAsync(LedgerStore store, string text)
@@ -246,6 +300,52 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         await Eventually.Holds(() => office.State.Notes.Count == 1);
         await EraseAsync(office);
         return office;
+    }
+
+    /// <summary>Creates a disk with three branches of the box's feed. The box has re-issued two, and has never seen the third.</summary>
+    private async Task<SideStorage> CreateDiskWithLastCopyAsync(bool followsOriginal)
+    {
+        await using (var listener = await OpenAsync(_otherDisk, _network.Connect()))
+        {
+            await using var box = await ForkAsync(_network.Connect, listener);
+            await Eventually.Holds(() => box.State.Notes.Count == 3 && DigestOf(box) == DigestOf(listener));
+        }
+
+        var stored = await _boxDisk.ReadAsync(Cancel).ToListAsync(Cancel);
+        var copy = new PlainStorage();
+        await copy.RecordAsync(stored[0].Source, [], Cancel);
+        var shared = stored.GetRange(0, followsOriginal ? 2 : 1);
+        await copy.AppendAsync(shared, Cancel);
+        await using (var twin = await OpenAsync(copy, transport: null))
+        {
+            await WriteAsync(twin, "last copy 1");
+            await WriteAsync(twin, "last copy 2");
+        }
+
+        var disk = new SideStorage();
+        var office = await disk.OpenAsync(StoreId.Create("Ledger", ""), Cancel);
+        await disk.RecordAsync(office, await _boxDisk.ReadProofsAsync(Cancel), Cancel);
+        await disk.AppendAsync([.. stored, .. await copy.ReadAsync(Cancel).Skip(shared.Count).ToListAsync(Cancel)], Cancel);
+        await disk.DisposeAsync();
+        Assert.Equal(2, await CountAsync(disk, Secret));
+        return disk;
+    }
+
+    /// <summary>Checks that the secret is gone, and that the box can still get the last copies and write them again.</summary>
+    private async Task AssertOnlyLastCopyStaysAsync(SideStorage disk)
+    {
+        Assert.Equal(0, await CountAsync(disk, Secret));
+
+        await using var office = await OpenAsync(disk, _network.Connect());
+        Assert.True(ReportsErasure(office));
+        Assert.Empty(await disk.ListKeysAsync("compaction/branches", Cancel));
+
+        await using var box = await OpenAsync(_boxDisk, _network.Connect());
+        await Eventually.Holds(() => office.State.Notes.Count == 5);
+
+        await EraseAsync(office);
+        Assert.Empty(await disk.ReadAsync(Cancel).ToListAsync(Cancel));
+        Assert.False(ReportsErasure(office));
     }
 
     private async Task CopyAsync(LedgerStore box, PlainStorage copy)
