@@ -117,6 +117,9 @@ newest_nats="${NATS_SERVER:-$newest_nats}"
 
 passed=0 failed=0 skipped=0 broken=0 reported=0
 
+# The end of the output repeats each failure, because a long run's earlier output is often cut off.
+failures="$results/failures.txt"
+
 # Prints the reason for each test in these logs that QuickRun has left out.
 left_out() { sed -n 's/^ *The quick run leaves out \(tests that .*\)\..*/\1/p' "$@"; }
 
@@ -125,6 +128,9 @@ problems() {
   awk '/^[^[:space:]]/ { has_passed = /^passed / } !has_passed' "$1" |
     sed -e '/^skipped /N' -e '/The quick run leaves out/d' -e '/^[[:space:]]*$/d'
 }
+
+# Prints the name and the first three lines of each failed or skipped test.
+first_lines() { awk '/^[^[:space:]]/ { left = /^(failed|skipped) / ? 4 : 0 } left-- > 0 { print "  " substr($0, 1, 300) }'; }
 
 # Linux shares the cores equally among sessions, if "autogroup" is on. Within one session, a project with many busy threads would starve
 # the others. Signals to this script do not reach another session, so they are passed on.
@@ -161,12 +167,15 @@ report() {
   if [ -z "$p" ] || [ -z "$f" ] || [ -z "$s" ]; then
     echo "$name did not finish (exit code $status):" >&2
     problems "$log" | tail -n 40 >&2
+    echo "$name did not finish (exit code $status)." >>"$failures"
     broken=$((broken + 1))
     return
   fi
   s=$((s - $(left_out "$log" | wc -l)))
   if [ "$status" -ne 0 ] || [ "$s" -ne 0 ]; then
     problems "$log" | tail -n 200
+    echo "In $name (exit code $status):" >>"$failures"
+    problems "$log" | first_lines >>"$failures"
   fi
   # A runner that fails without a failed test (a crash after the last one, say) has failed all the same.
   if [ "$status" -ne 0 ] && [ "$f" -eq 0 ]; then broken=$((broken + 1)); fi
@@ -256,6 +265,7 @@ else
   echo "This run took $SECONDS s. The logs in $results have the time of each test."
 fi
 
+if [ -s "$failures" ]; then head -n 60 "$failures"; fi
 failed=$((failed + broken))
 if [ "$skipped" -gt 0 ]; then echo "$passed passed, $failed failed, $skipped skipped"; else echo "$passed passed, $failed failed"; fi
 [ "$failed" -eq 0 ]
