@@ -82,13 +82,13 @@ internal static class Archives
         }
     });
 
-    /// <summary>Waits until the stream of a store has a message.</summary>
+    /// <summary>Waits until the stream of a store exists and has a message.</summary>
     public static async Task UntilArchivedAsync(NatsServer server, StoreId store)
     {
         await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
         var jetStream = new NatsJSContext(connection);
-        await NatsServer.UntilAsync(async () =>
-            (await jetStream.GetStreamAsync($"scuttlegen_{store}", cancellationToken: TestContext.Current.CancellationToken)).Info.State.Messages > 0);
+        await NatsServer.UntilAsync(async () => await jetStream.ListStreamsAsync(cancellationToken: TestContext.Current.CancellationToken)
+            .AnyAsync(stream => stream.Info.Config.Name == $"scuttlegen_{store}" && stream.Info.State.Messages > 0));
     }
 
     /// <summary>Counts the messages in the stream of the ledger that hold parts of snapshots.</summary>
