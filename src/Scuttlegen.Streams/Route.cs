@@ -38,6 +38,21 @@ internal sealed class Route
 
     public bool TryGet(Source peer, out Way way) => _ways.TryGetValue(peer, out way);
 
+    /// <summary>Whether a neighbour is reached over another connection than before. Frames on the former one may be lost.</summary>
+    public bool ReplacesConnectionOf(Route before)
+    {
+        foreach (var (peer, former) in before._ways)
+        {
+            if (!TryGet(peer, out var way)) continue;
+            if (IsReplaced(former.Giving, way.Giving) || IsReplaced(former.Asking, way.Asking)) return true;
+        }
+
+        return false;
+
+        static bool IsReplaced(StreamConnection? former, StreamConnection? present) =>
+            former is not null && present is not null && former != present;
+    }
+
     /// <param name="store">The store.</param>
     /// <param name="connections">All connections, the oldest first, whose ways are preferred.</param>
     /// <param name="siblings">Other peers of the store at this end.</param>

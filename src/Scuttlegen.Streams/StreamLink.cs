@@ -48,7 +48,8 @@ internal sealed class StreamLink(
         }
 
         foreach (var lost in before.Neighbours.Except(route.Neighbours)) Receiver.OnNeighbourLost(lost);
-        if (route.Neighbours.Except(before.Neighbours).Any()) Receiver.OnConnected();
+        var hasNewNeighbour = route.Neighbours.Except(before.Neighbours).Any();
+        if (hasNewNeighbour || route.ReplacesConnectionOf(before)) Receiver.OnConnected();
         else if (route.IsEmpty && !before.IsEmpty) TellNobodyLeft($"No neighbour is left. {reason}".TrimEnd());
         if (!route.IsEmpty) FirstAttempt.End(isConnected: true);
     }

@@ -95,6 +95,22 @@ public class TopologyTests
         foreach (var node in nodes) await node.DisposeAsync();
     }
 
+    /// <summary>If a peer reconnects before the other end notices the loss, that end has sent frames into a dead connection.</summary>
+    [Fact]
+    public async Task A_store_is_told_when_a_second_connection_replaces_the_first()
+    {
+        await using var a = await Peer.CreateAsync();
+        await using var b = await Peer.CreateAsync();
+        var first = await Peer.ConnectAsync(a, b);
+        var second = Peer.Connect(a.Transport, b.Transport);
+        await Eventually.Holds(() => second.OfA.Peers.Length == 1 && second.OfB.Peers.Length == 1);
+        Assert.Equal(1, b.Probe.Connections);
+
+        await first.OfA.DisposeAsync();
+
+        await b.Probe.UntilAsync(static probe => probe.Connections == 2);
+    }
+
     [Fact]
     public async Task A_newcomer_gets_everything_through_a_relay_though_its_author_is_gone()
     {
