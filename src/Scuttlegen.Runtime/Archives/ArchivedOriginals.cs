@@ -19,7 +19,15 @@ internal sealed class ArchivedOriginals(FeedSet feeds, ErasureReport report)
     /// <summary>Whether a cut-off entry may be the last copy of an update. If so, the store's health reports it.</summary>
     public bool MustKeep(ArchiveEntry entry)
     {
-        if (ArchivedSection.Read(entry) is not { Section.Batches: [.. var earlier, var last] }) return true;
+        // The proof of an earlier fork has replaced this one.
+        if (ArchivedSection.IsProof(entry)) return false;
+
+        if (ArchivedSection.Read(entry) is not { Section.Batches: [.. var earlier, var last] })
+        {
+            ReportUntaken(entry.Info);
+            return true;
+        }
+
         var source = entry.Info.Source;
         report.NoteKept(source, last.Header, entry.Info.Hash);
 

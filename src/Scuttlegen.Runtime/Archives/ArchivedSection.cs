@@ -12,16 +12,35 @@ internal static class ArchivedSection
         try
         {
             var reader = new CborReader(entry.Frame.Span);
-            reader.ReadArrayHeader();
-            var version = reader.ReadUInt32();
-            var store = reader.ReadStoreId();
-            var sender = reader.ReadSource();
-            if (version != Frame.ProtocolMajor || reader.ReadUInt32() != MessageType.Live) return null;
+            if (ReadHead(ref reader, MessageType.Live) is not var (store, sender)) return null;
             return LiveMessage.Read(ref reader) is [var section] ? (store, sender, section) : null;
         }
         catch (WireFormatException)
         {
             return null;
         }
+    }
+
+    /// <summary>Whether an entry holds fork proofs instead of batches.</summary>
+    public static bool IsProof(ArchiveEntry entry)
+    {
+        try
+        {
+            var reader = new CborReader(entry.Frame.Span);
+            return ReadHead(ref reader, MessageType.Proof) is not null && ProofMessage.Read(ref reader) is [_, ..];
+        }
+        catch (WireFormatException)
+        {
+            return false;
+        }
+    }
+
+    private static (StoreId Store, Source Sender)? ReadHead(ref CborReader reader, uint expectedType)
+    {
+        reader.ReadArrayHeader();
+        var version = reader.ReadUInt32();
+        var store = reader.ReadStoreId();
+        var sender = reader.ReadSource();
+        return version == Frame.ProtocolMajor && reader.ReadUInt32() == expectedType ? (store, sender) : null;
     }
 }

@@ -81,5 +81,5 @@ internal sealed class ErasureReport(FeedSet feeds, FeedIntake intake, Func<Origi
 
     private void AddKept(Source source) => Add(
         $"Pruning has kept updates that a fork cut off from source {source}, so erased data may be left in them. They may be the last "
-        + "copy. Connect their author, which writes them again, and then erase once more.");
+        + "copy. Connect their author to this peer, so that it writes them again. Then erase once more.");
 }

@@ -53,6 +53,44 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task After_a_second_and_earlier_fork_the_archive_keeps_only_its_proof()
+    {
+        var early = new PlainStorage();
+        await using (var offline = await OpenAsync(_boxDisk, transport: null))
+        {
+            await WriteAsync(offline, "first");
+            await CopyAsync(offline, early);
+        }
+
+        await using var box = await ForkAsync(() => new MemoryArchiveTransport(_archive));
+        await Eventually.Holds(() => box.State.Notes.Count == 4 && _archive.Entries.Any(ArchivedSection.IsProof));
+        await using (var offline = await OpenAsync(early, transport: null)) await WriteAsync(offline, "early");
+        await using (await OpenAsync(early, new MemoryArchiveTransport(_archive)))
+            await Eventually.Holds(() => box.State.Notes.Count == 5 && _archive.Entries.Count(ArchivedSection.IsProof) > 1);
+
+        await EraseAsync(box);
+
+        Assert.DoesNotContain(_archive.Entries, static entry => Has(entry.Frame, Secret));
+        Assert.False(ReportsErasure(box));
+        await using var reader = await OpenAsync(new InMemoryFeedStorage(), new MemoryArchiveTransport(_archive));
+        await Eventually.Holds(() => DigestOf(reader) == DigestOf(box));
+    }
+
+    [Fact]
+    public async Task A_damaged_entry_among_the_originals_is_reported()
+    {
+        await using var box = await ForkAsync(() => new MemoryArchiveTransport(_archive));
+        await Eventually.Holds(() => box.State.Notes.Count == 3);
+        await box.FlushAsync(Cancel);
+        _archive.Damage(_archive.Entries.First(static entry => Has(entry.Frame, Secret)).Info.Position, at: 1);
+
+        await EraseAsync(box);
+
+        Assert.Contains(_archive.Entries, static entry => Has(entry.Frame, Secret));
+        await Eventually.Holds(() => ReportsErasure(box));
+    }
+
+    [Fact]
     public async Task Originals_do_not_come_back_from_a_peer_that_keeps_the_history()
     {
         await using var keeper = await OpenAsync(_otherDisk, _network.Connect(), keepsHistory: true);
