@@ -41,8 +41,7 @@ internal sealed class PullPlanner(ModuleContext context, FeedSet feeds)
     public PlannedPull? TakeDue(TimeSpan now)
     {
         if (_planned is not { } planned || now < planned.Due) return null;
-        _planned = null;
-        PlanNextNeighbour(now);
+        ReplaceByNextNeighbour(now);
         return planned;
     }
 
@@ -76,7 +75,7 @@ internal sealed class PullPlanner(ModuleContext context, FeedSet feeds)
             // Two clones that cannot hear each other send under one source. The digest of one says nothing about the other.
             _lastSenderWithNews = null;
             var isSameSession = _planned?.Session is not { } session || session == heartbeat.Session;
-            if (_planned is { Digest: not null } planned && planned.From == from && isSameSession) _planned = null;
+            if (_planned is { Digest: not null } planned && planned.From == from && isSameSession) ReplaceByNextNeighbour(now);
             return;
         }
 
@@ -105,6 +104,10 @@ internal sealed class PullPlanner(ModuleContext context, FeedSet feeds)
         // that the neighbour sent before it, so none of them is still on its way.
         var flight = context.ReachesEveryPeer ? _roundTrip : TimeSpan.Zero;
         Plan(new PlannedPull(from, now + flight + context.Jitter(longestDelay)) { Digest = digest, Session = session });
+
+        // Keep a neighbour's newest digest. Otherwise the pull is dropped when this peer has caught up with an earlier one.
+        if (!context.ReachesEveryPeer && _planned is { Digest: not null } planned && planned.From == from)
+            _planned = planned with { Digest = digest, Session = session, ComparedWith = null };
     }
 
     /// <summary>
@@ -152,13 +155,15 @@ internal sealed class PullPlanner(ModuleContext context, FeedSet feeds)
     public void DropPlannedIfCaughtUp(TimeSpan now)
     {
         if (_planned is not { Digest: { } digest } planned || planned.ComparedWith == feeds.DigestHash) return;
-        _planned = HasNews(digest, now) ? planned with { ComparedWith = feeds.DigestHash } : null;
-        if (_planned is null) PlanNextNeighbour(now);
+        if (HasNews(digest, now)) _planned = planned with { ComparedWith = feeds.DigestHash };
+        else ReplaceByNextNeighbour(now);
     }
 
-    /// <summary>Plans a pull from one of the neighbours in <see cref="_askNext"/>, if there are any.</summary>
-    private void PlanNextNeighbour(TimeSpan now)
+    /// <summary>Drops the planned pull, and plans one from a neighbour in <see cref="_askNext"/>, if there is any.</summary>
+    private void ReplaceByNextNeighbour(TimeSpan now)
     {
+        _planned = null;
+
         // Skip neighbours that hold the same as this peer by now. Skip those that have left too, because they would not answer. If they
         // return, they send a heartbeat.
         _askNext.RemoveWhere(peer =>

@@ -216,6 +216,56 @@ public class RelayTests
         Assert.Equal(2, b.UpdateCount);
     }
 
+    /// <summary>The numbers of the asking peer, which seed its random delays and choices.</summary>
+    public static TheoryData<byte> Askers => [10, 11, 12, 13, 14, 15];
+
+    [Theory]
+    [MemberData(nameof(Askers))]
+    public void A_neighbour_is_asked_if_only_the_news_of_its_earlier_heartbeat_has_arrived(byte number)
+    {
+        var (neighbour, asker) = (New(1), New(number));
+        Acquaintance.Of(neighbour, asker);
+        var live = Dispatch(neighbour);
+
+        Hear(asker, neighbour, neighbour.DigestHash);
+        asker.Receive(live, Now);
+        Hear(asker, neighbour, digest: 42);
+
+        Assert.Equal([neighbour.Self], FindAsked(asker, AfterJitter));
+    }
+
+    [Theory]
+    [MemberData(nameof(Askers))]
+    public void A_neighbour_is_asked_if_another_one_no_longer_has_news(byte number)
+    {
+        var (first, second, asker) = (New(1), New(2), New(number));
+        Acquaintance.Of(first, asker);
+        Acquaintance.Of(second, asker);
+
+        Hear(asker, first, digest: 41);
+        Hear(asker, second, digest: 43);
+        Hear(asker, first, asker.DigestHash);
+
+        Assert.Equal([second.Self], FindAsked(asker, AfterJitter));
+    }
+
+    [Theory]
+    [MemberData(nameof(Askers))]
+    public void A_neighbour_is_asked_again_if_a_new_connection_ends_the_pull(byte number)
+    {
+        var (ahead, empty, asker) = (New(1), New(2), New(number));
+        Acquaintance.Of(ahead, asker);
+        Acquaintance.Of(empty, asker);
+        Dispatch(asker);
+        Hear(asker, empty, digest: 0);
+        Hear(asker, ahead, digest: 42);
+        Assert.Equal([ahead.Self], FindAsked(asker, AfterJitter));
+
+        asker.Connected(AfterJitter);
+
+        Assert.Equal([ahead.Self], FindAsked(asker, 2 * AfterJitter));
+    }
+
     [Fact]
     public void A_peer_that_holds_nothing_more_is_reported_as_reconciled()
     {
@@ -233,6 +283,17 @@ public class RelayTests
         Assert.Empty(b.Output.ReconciledPeers);
         b.Receive(Take(a, MessageType.Reply).Single(), AfterJitter);
         Assert.Equal([a.Self], b.Output.ReconciledPeers);
+    }
+
+    private static void Hear(Replica<Ledger> replica, Replica<Ledger> sender, ulong digest) =>
+        replica.Receive(new HeartbeatMessage(digest, default, null, null).ToFrame(Store, sender.Self), Now);
+
+    /// <summary>Takes a turn, and returns the peers that get a pull in it.</summary>
+    private static List<Source?> FindAsked(Replica<Ledger> replica, TimeSpan now)
+    {
+        replica.Output.Frames.Clear();
+        Turn(replica, now);
+        return [.. replica.Output.Frames.Where(item => SentFrame.TypeOf(item.Frame) == MessageType.Pull).Select(item => item.Peer)];
     }
 
     private static byte[] AsLive(byte[] reply, Source sender)
