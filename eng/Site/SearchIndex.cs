@@ -13,7 +13,10 @@ internal static partial class SearchIndex
         foreach (var (_, page) in pages)
         {
             var names = GenericName().Matches($"{page!["title"]} {page["summary"]}").Select(static name => name.Value);
-            page["keywords"] = $"{page["keywords"]} {string.Join(' ', names)}";
+
+            // The index trims a closing bracket from a word, but a query keeps it. The bracket stays before a plural's "s".
+            var plurals = WholeGenericName().Matches($"{page["title"]}").Select(static name => $"{name.Value}s");
+            page["keywords"] = $"{page["keywords"]} {string.Join(' ', names.Concat(plurals))}";
         }
 
         return pages.ToJsonString();
@@ -21,4 +24,7 @@ internal static partial class SearchIndex
 
     [GeneratedRegex(@"\w+(?=<)|(?<=<)\w+")]
     private static partial Regex GenericName();
+
+    [GeneratedRegex(@"\w+<\w+>")]
+    private static partial Regex WholeGenericName();
 }
