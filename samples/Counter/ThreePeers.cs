@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen;
 
 namespace Counter;
@@ -13,7 +14,10 @@ internal static class ThreePeers
         var carolsConnection = network.Connect();
         await using var alice = await OpenAsync("alice", network.Connect(), cancellationToken);
         await using var bob = await OpenAsync("bob", network.Connect(), cancellationToken);
-        await using var carol = await OpenAsync("carol", carolsConnection, cancellationToken);
+
+        // Carol is cut off on purpose, so her store need not warn of that.
+        await using var carol = await CounterStore.OpenAsync(
+            o => Configure(o, "carol", carolsConnection) with { LoggerFactory = NullLoggerFactory.Instance }, cancellationToken);
         (string Name, CounterStore Store)[] peers = [("alice", alice), ("bob", bob), ("carol", carol)];
 
         alice.Dispatch(new Incremented(1));
@@ -76,5 +80,8 @@ internal static class ThreePeers
     }
 
     private static ValueTask<CounterStore> OpenAsync(string name, InMemoryTransport connection, CancellationToken cancellationToken) =>
-        CounterStore.OpenAsync(o => o.AllowUnsigned().UseTransport(connection) with { PeerName = name }, cancellationToken);
+        CounterStore.OpenAsync(o => Configure(o, name, connection), cancellationToken);
+
+    private static StoreOptions Configure(StoreOptions options, string name, InMemoryTransport connection) =>
+        options.AllowUnsigned().UseTransport(connection) with { PeerName = name };
 }
