@@ -95,7 +95,7 @@ internal sealed partial class GossipProtocol : Module
         (_heartbeatDue, _isHeartbeatWanted) = (now, true);
         _reconcileDue = now + _context.Jitter(_options.PullJitter);
 
-        // No other neighbour may have what the asked one has.
+        // Ask that neighbour again, because it may be the only one with the missing updates.
         if (!ReachesEveryPeer && _pull is { } abandoned) PlanPull(abandoned.From, now);
         (_pull, Missing) = (null, 0);
         _window.NoteLost();
