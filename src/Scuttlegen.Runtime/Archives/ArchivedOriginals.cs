@@ -39,7 +39,7 @@ internal sealed class ArchivedOriginals(FeedSet feeds, ErasureReport report)
     /// <summary>Lets the store's health name an entry that an erasure could not cover.</summary>
     public void ReportUntaken(ArchiveEntryInfo entry) => report.Add(
         $"This peer has not accepted entry {entry.Position} of the archive, so erased data may be left in it. Remove the cause, or delete "
-        + $"the entries of the feed {entry.Source} from that one on. Then erase once more.");
+        + $"the entries of the feed {entry.Source} from that one on. Then dispatch any action, and erase once more.");
 
     private bool HasCoveredSequences(Source source, BatchHeader header)
     {

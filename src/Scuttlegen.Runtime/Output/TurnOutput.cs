@@ -44,9 +44,7 @@ internal sealed class TurnOutput
     /// </summary>
     public Dictionary<Source, ulong> Forgotten => _forgotten ??= [];
 
-    /// <summary>
-    /// Single batches of forked feeds to delete when the <see cref="Cut"/> is stored; <see langword="null"/> if there are none.
-    /// </summary>
+    /// <summary>Single batches of forked feeds to delete when the <see cref="Cut"/> is stored, or <see langword="null"/>.</summary>
     public BatchSet? ErasedBatches { get; set; }
 
     /// <summary>The batches to store: this peer's own, and those that it accepted from others.</summary>

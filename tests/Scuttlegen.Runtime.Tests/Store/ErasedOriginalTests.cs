@@ -77,17 +77,27 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_damaged_entry_among_the_originals_is_reported()
+    public async Task A_damaged_entry_among_the_originals_is_reported_with_a_way_out()
     {
-        await using var box = await ForkAsync(() => new MemoryArchiveTransport(_archive));
-        await Eventually.Holds(() => box.State.Notes.Count == 3);
-        await box.FlushAsync(Cancel);
-        _archive.Damage(_archive.Entries.First(static entry => Has(entry.Frame, Secret)).Info.Position, at: 1);
+        await using var box = await OpenAsync(_boxDisk, new MemoryArchiveTransport(_archive));
+        await RestampSecretAsync(box);
+        var damaged = _archive.Entries.First(static entry => Has(entry.Frame, Secret)).Info;
+        _archive.Damage(damaged.Position, at: 1);
 
         await EraseAsync(box);
 
         Assert.Contains(_archive.Entries, static entry => Has(entry.Frame, Secret));
         await Eventually.Holds(() => ReportsErasure(box));
+        var problem = Assert.Single(box.Health.Problems, static problem => problem.Name == "erasure");
+        Assert.Contains($"entry {damaged.Position} ", problem.Message, StringComparison.Ordinal);
+
+        var feed = _archive.Entries.Select(static entry => entry.Info).Where(entry => entry.Source == damaged.Source);
+        await _archive.RemoveAsync([.. feed.Select(static entry => entry.Position).Where(at => at >= damaged.Position)], Cancel);
+        await WriteAsync(box, "any");
+        await EraseAsync(box);
+
+        Assert.DoesNotContain(_archive.Entries, static entry => Has(entry.Frame, Secret));
+        Assert.False(ReportsErasure(box));
     }
 
     [Fact]
