@@ -87,8 +87,8 @@ until address="$(grep -oh 'nats://[0-9.:]*' "$temporary"/nats/*.ports 2>/dev/nul
 done
 cp "$tests/Program/WireContract.Shipped.txt" "$temporary/files"
 
-# pg_virtualenv runs the program beside a temporary PostgreSQL server.
-SCUTTLEGEN_TOOL="$temporary/tool/scuttlegen" SCUTTLEGEN_NATS="$address" \
+# pg_virtualenv runs the program beside a temporary PostgreSQL server. In CI, a replay test would record nothing.
+CI=false SCUTTLEGEN_TOOL="$temporary/tool/scuttlegen" SCUTTLEGEN_NATS="$address" \
   pg_virtualenv -t -o listen_addresses=localhost dotnet "$temporary/bin/ReleaseProgram.dll" "$temporary/files"
 
 echo "Filling IndexedDB in Chromium"
@@ -105,7 +105,7 @@ is_new() {
     if [[ "$1" == $pattern ]]; then return 0; fi
   done
   case "$1" in
-    *.sqlite* | *.log.txt | *.frames.txt | *.jetstream.txt | rooms-* | depots-* | tcp.txt | indexeddb.json | export.jsonl) return 1 ;;
+    *.sqlite* | *.log.txt | *.frames.txt | *.jetstream.txt | rooms-* | depots-* | *.zip | tcp.txt | indexeddb.json | export.jsonl) return 1 ;;
     *) ! cmp -s "$earlier" "$temporary/files/$1" ;;
   esac
 }

@@ -56,6 +56,7 @@ public static class ReleaseFiles
         ConditionalLog.Log,
         CopiedRooms.Log,
         RestampedLog.Log,
+        RaffleLog.Log,
     ];
 
     public static IReadOnlyList<Conversation> Conversations { get; } =
@@ -89,6 +90,7 @@ public static class ReleaseFiles
             File.Delete(path + "-lock");
         }
 
+        RaffleLog.Record(folder);
         using var key = Identities.KeyOf(1);
         new FileKeyStore(Path.Combine(folder, KeyFile)).Save(key);
         foreach (var archive in Archives) await WriteLinesAsync(archive.FileName, await archive.RecordAsync(nats));
