@@ -15,7 +15,7 @@ internal sealed class MemberCheck(bool isStrict, Action<string> warn)
     {
         var missing = Array.FindAll(shape.Members, member => !sent.ContainsKey(member));
         foreach (var member in missing) CheckMissing(json, shape, member);
-        AddDefaults(json, type, shape, Array.FindAll(missing, static member => member.IsSettable));
+        AddDefaults(json, type, shape, missing);
 
         object? instance = null;
         foreach (var member in sent.Keys.Where(shape.MayLose))
@@ -49,16 +49,21 @@ internal sealed class MemberCheck(bool isStrict, Action<string> warn)
     private void CheckMissing(JsonObject json, RequestShape shape, RequestMember member)
     {
         var isExpected = shape.Expects(member);
-        var isRequired = shape.Requires(member) || (isExpected && isStrict);
-        if (isRequired) throw MalformedValue.At(json, $"lacks the member '{member.JsonName}'");
-        if (!isExpected) return;
-        warn($"A request lacks {member}, which may become zero or null despite an initializer. "
-            + "Make it required or nullable, or a constructor parameter with a default.");
+        if (!isExpected && !shape.Requires(member)) return;
+
+        var isAcceptedBelowLevel = isExpected || member.IsNullable;
+        if (isStrict || !isAcceptedBelowLevel) throw MalformedValue.At(json, $"lacks the member '{member.JsonName}'");
+        warn(isExpected
+            ? $"A request lacks {member}, which may become zero or null despite an initializer. "
+                + "Make it required or nullable, or a constructor parameter with a default."
+            : $"A request lacks {member}, which is read as null. Give the parameter the default null.");
     }
 
     /// <summary>Gives the missing members of a struct the values that its constructor would give them.</summary>
     private void AddDefaults(JsonObject json, JsonTypeInfo type, RequestShape shape, RequestMember[] missing)
     {
+        // A missing parameter without a default stays null.
+        missing = Array.FindAll(missing, member => member.IsSettable && !shape.Requires(member));
         if (missing.Length == 0 || shape.SkippedConstructor is not { } constructor) return;
         var read = json.Deserialize(type)!;
         var arguments = constructor.GetParameters()

@@ -13,10 +13,24 @@ internal static class RequestScalars
     /// <returns>The end of a sentence about the value; <see langword="null"/> if the value is valid.</returns>
     public static string? FindFault(object? value, string text, JsonTypeInfo type)
     {
-        if (value is Enum named) return IsDefined(named, text, type) ? null : $"is not a value of {named.GetType().Name}";
+        if (value is Enum named) return IsWronglyCombined(named, text, type) ? $"is not a value of {named.GetType().Name}" : null;
         if (IsFinite(value)) return null;
         if (text.Any(char.IsAsciiDigit)) return "is too large a number";
         return CanWrite(value, type) ? null : "is not a finite number";
+    }
+
+    /// <summary>Whether the value has a name, or consists of named flags.</summary>
+    public static bool IsDefined(Enum value)
+    {
+        var type = value.GetType();
+        var defined = Enum.GetValuesAsUnderlyingType(type);
+
+        // An enum without names serves as a typed number.
+        if (defined.Length == 0) return true;
+        if (!HasFlags(type)) return Enum.IsDefined(type, value);
+
+        var allFlags = defined.Cast<object>().Aggregate(Int128.Zero, static (all, flag) => all | ToBits(flag));
+        return (ToBits(value) & ~allFlags) == 0;
     }
 
     /// <summary>Whether a <see cref="DateTimeOffset"/> would get the offset of this machine.</summary>
@@ -50,23 +64,11 @@ internal static class RequestScalars
         }
     }
 
-    private static bool IsDefined(Enum value, string text, JsonTypeInfo json)
-    {
-        var type = value.GetType();
-        var defined = Enum.GetValuesAsUnderlyingType(type);
+    // JSON combines "Small, Medium" even without [Flags], and the result may be Large.
+    private static bool IsWronglyCombined(Enum value, string text, JsonTypeInfo json) =>
+        text.Contains(',', StringComparison.Ordinal) && !HasFlags(value.GetType()) && HasBuiltInConverter(json);
 
-        // An enum without names serves as a typed number.
-        if (defined.Length == 0) return true;
-        if (type.IsDefined(typeof(FlagsAttribute), inherit: false))
-        {
-            var allFlags = defined.Cast<object>().Aggregate(Int128.Zero, static (all, flag) => all | ToBits(flag));
-            return (ToBits(value) & ~allFlags) == 0;
-        }
-
-        // JSON combines "Small, Medium" even without [Flags], and the result may be Large.
-        var isCombined = text.Contains(',', StringComparison.Ordinal) && HasBuiltInConverter(json);
-        return !isCombined && Enum.IsDefined(type, value);
-    }
+    private static bool HasFlags(Type type) => type.IsDefined(typeof(FlagsAttribute), inherit: false);
 
     private static Int128 ToBits(object value) => (Int128)Convert.ToDecimal(value, CultureInfo.InvariantCulture);
 }

@@ -14,7 +14,7 @@ internal sealed class ScalarCheck(bool isStrict, Action<string> warn)
         if (plain == typeof(DateTimeOffset)) CheckOffset(json, json.ToString(), type);
         if (!RequestScalars.CanBeInvalid(plain)) return;
 
-        var fault = RequestScalars.FindFault(json.Deserialize(type), json.ToString(), type);
+        var fault = FindFault(json.Deserialize(type), json.ToString(), type);
         if (fault is not null) throw MalformedValue.At(json, fault);
     }
 
@@ -32,9 +32,20 @@ internal sealed class ScalarCheck(bool isStrict, Action<string> warn)
         var texts = string.Concat(json.Select(static entry => entry.Key));
         foreach (var key in entries.Keys)
         {
-            var fault = RequestScalars.FindFault(key, texts, ofKeys);
+            var fault = FindFault(key, texts, ofKeys);
             if (fault is not null) throw MalformedValue.At(json, $"has a key that {fault}");
         }
+    }
+
+    private string? FindFault(object? value, string text, JsonTypeInfo type)
+    {
+        if (RequestScalars.FindFault(value, text, type) is { } fault) return fault;
+        if (value is not Enum number || RequestScalars.IsDefined(number)) return null;
+
+        var name = number.GetType().Name;
+        if (isStrict) return $"is not a value of {name}";
+        warn($"A request has a value that {name} does not define, which is stored as it was sent. Define it, or take a number.");
+        return null;
     }
 
     private void CheckOffset(JsonNode json, string text, JsonTypeInfo type)

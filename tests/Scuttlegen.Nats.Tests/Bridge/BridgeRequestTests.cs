@@ -39,19 +39,26 @@ public sealed class BridgeRequestTests : BridgeTest
         ("nan", "'value':'NaN'", Same),
         ("nan", "'value':1e999", null),
         ("enum", "'value':6", Same),
-        ("enum", "'value':7", null),
         ("name", "'value':'Monday'", Same),
         ("name", "'value':'Monday, Tuesday'", null),
-        ("name", "'value':9", null),
         ("flags", "'value':21", Same),
-        ("flags", "'value':9", null),
         ("byEnum", "'value':{'Monday':1}", Same),
-        ("byEnum", "'value':{'9':1}", null),
         ("time", "'value':'2026-06-01T10:00:00'", Same),
         ("time", "'value':'2026-06-01T10:00:00+02:00'", "'value':'2026-06-01T08:00:00Z'"),
         ("time", "'value':'noon'", null),
         ("byTime", "'value':{'2026-06-01T10:00:00+00:00':1}", "'value':{'2026-06-01T10:00:00Z':1}"),
         ("offset", "'value':'2026-06-01T10:00:00+02:00'", Same),
+    ];
+
+    // Only the check level 0.7 refuses these.
+    private static readonly (string Case, string Sent, string? Read)[] DoubtfulSamples =
+    [
+        ("enum", "'value':7", Same),
+        ("name", "'value':9", Same),
+        ("flags", "'value':9", Same),
+        ("byEnum", "'value':{'9':1}", Same),
+        ("line", "'value':{'part':@,'cents':4,'count':2}", "'value':{'part':@,'note':null,'cents':4,'count':2}"),
+        ("line", "'value':{'part':@}", "'value':{'part':@,'note':null,'cents':null,'count':1}"),
     ];
 
     private static NatsBridgeOptions<Ledger> Rate => new NatsBridgeOptions<Ledger>("ledger.north", RequestJson.Default)
@@ -63,20 +70,27 @@ public sealed class BridgeRequestTests : BridgeTest
     public async Task A_request_of_any_shape_reads_back_as_it_was_sent_or_is_malformed(int level)
     {
         await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
-        for (var seed = 0; seed < 10 * Samples.Length; seed++)
-        {
-            var (sent, expected) = Nest(new Random(seed), Samples[seed % Samples.Length]);
-            var before = store.State;
-            var reply = await SendAsync($"{seed}", "echo", sent);
-            var read = RequestJson.Last(store.State);
-            var isRight = expected is null
-                ? reply == "Malformed" && ReferenceEquals(before, store.State)
-                : reply == "new" && JsonNode.DeepEquals(JsonNode.Parse(expected), JsonNode.Parse(read));
-            Assert.True(isRight, $"Seed {seed}: {reply} for {sent}. Last stored: {read}");
-        }
-
+        await SendInManyShapesAsync(store, Samples);
         Assert.Equal(0, Log.Count(LogLevel.Warning, "may lose data"));
         Assert.Equal(0, Log.Count(LogLevel.Warning, "outdated state"));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(6)]
+    public async Task Below_the_level_undefined_enums_and_missing_nullable_parameters_are_stored_and_logged_once(int level)
+    {
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
+        await SendInManyShapesAsync(store, DoubtfulSamples);
+        Assert.Equal(1, Log.Count(LogLevel.Warning, "DayOfWeek does not define"));
+        Assert.Equal(1, Log.Count(LogLevel.Warning, "lacks Line.Note"));
+    }
+
+    [Fact]
+    public async Task At_the_level_undefined_enums_and_missing_nullable_parameters_are_refused()
+    {
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = 7 });
+        await SendInManyShapesAsync(store, [.. DoubtfulSamples.Select(static sample => sample with { Read = null })]);
     }
 
     [Theory]
@@ -151,6 +165,21 @@ public sealed class BridgeRequestTests : BridgeTest
         Assert.Equal("new", await SendAsync("id", "rate", """{"votes":2,"bonus":10,"rank":100}"""));
         Assert.Equal(3, store.State.Value);
         Assert.Equal(0, Log.Count(LogLevel.Warning, "may lose data"));
+    }
+
+    private async Task SendInManyShapesAsync(Store<Ledger> store, (string Case, string Sent, string? Read)[] samples)
+    {
+        for (var seed = 0; seed < 10 * samples.Length; seed++)
+        {
+            var (sent, expected) = Nest(new Random(seed), samples[seed % samples.Length]);
+            var before = store.State;
+            var reply = await SendAsync($"{seed}", "echo", sent);
+            var read = RequestJson.Last(store.State);
+            var isRight = expected is null
+                ? reply == "Malformed" && ReferenceEquals(before, store.State)
+                : reply == "new" && JsonNode.DeepEquals(JsonNode.Parse(expected), JsonNode.Parse(read));
+            Assert.True(isRight, $"Seed {seed}: {reply} for {sent}. Last stored: {read}");
+        }
     }
 
     /// <summary>Puts a sample into up to four valid shapes.</summary>

@@ -24,6 +24,7 @@ internal sealed partial class RequestJson : JsonSerializerContext
 [JsonDerivedType(typeof(Of<Shape>), "record")]
 [JsonDerivedType(typeof(Of<Portion>), "struct")]
 [JsonDerivedType(typeof(Of<MutablePortion?>), "mutable")]
+[JsonDerivedType(typeof(Of<Line>), "line")]
 [JsonDerivedType(typeof(WithInit), "init")]
 [JsonDerivedType(typeof(WithSet), "set")]
 [JsonDerivedType(typeof(WithList), "list")]
@@ -80,6 +81,8 @@ internal abstract record Shape
     }
 
     internal readonly record struct Portion(Shape Part, int Cents, int Count = 1);
+
+    internal readonly record struct Line(Shape Part, string? Note, int? Cents, int Count = 1);
 
     internal record struct MutablePortion(Shape Part, int Cents)
     {
