@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Scuttlegen.Runtime;
-using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
@@ -11,24 +10,22 @@ namespace Scuttlegen;
 /// <remarks>
 /// Lists compare by reference. So that two reads stay equal, all readers get the same copy until one of them has changed it.
 /// </remarks>
-internal sealed class ActionCopy(object logged, Func<object> copy)
+internal abstract class ActionCopy(object logged)
 {
-    private static readonly ConditionalWeakTable<object, WeakReference> Shared = [];
+    private static readonly ConditionalWeakTable<object, SharedCopy> Actions = [];
+    private static readonly ConditionalWeakTable<ActionGroup, WeakReference> Groups = [];
 
     public object Logged => logged;
 
     /// <summary>It is checked at each use, because several readers may hold one update. Many readers need only the stamp.</summary>
-    public object Value => copy();
+    public abstract object Value { get; }
 
     /// <summary>The value to pass as the <see cref="Update.Action"/> of an entry.</summary>
     public static object? Of<TState>(ReplayTable<TState> table, in LogEntry entry)
     {
         if (entry.Kind == LogEntry.NoKind) return null;
-        return IsMutable(table, entry.Kind, entry.Action!) ? Create(table, entry.Kind, entry.Action!) : entry.Action;
+        return IsMutable(table, entry.Kind, entry.Action!) ? new InTable<TState>(table, entry.Kind, entry.Action!) : entry.Action;
     }
-
-    private static ActionCopy Create<TState>(ReplayTable<TState> table, int kind, object action) =>
-        new(action, () => action is ActionGroup group ? CopyGroup(table, group) : CopyAction(table, kind, action));
 
     private static bool IsMutable<TState>(ReplayTable<TState> table, int kind, object action)
     {
@@ -41,58 +38,38 @@ internal sealed class ActionCopy(object logged, Func<object> copy)
         return false;
     }
 
-    private static object CopyGroup<TState>(ReplayTable<TState> table, ActionGroup group)
+    private sealed class InTable<TState>(ReplayTable<TState> table, int entryKind, object logged) : ActionCopy(logged)
     {
-        var parts = ImmutableArray.CreateRange(
-            group.Parts, part => part with { Action = (IGossipAction)CopyAction(table, part.Kind, part.Action) });
-        var fresh = new ActionGroup(parts, group.Facts);
-        return Share(group, known => fresh.SequenceEqual<object>((ActionGroup)known, ReferenceEqualityComparer.Instance), () => fresh);
-    }
+        public override object Value => Logged is ActionGroup group ? CopyGroup(group) : CopyAction(entryKind, Logged);
 
-    private static object CopyAction<TState>(ReplayTable<TState> table, int versionedKind, object action)
-    {
-        var kind = table.WithoutVersion(versionedKind);
-        if (!table.HasMutableParts(kind) || Try(() => Encode(action)) is not { } bytes) return action;
-
-        // A type that does not read back as it was has no true copy. Dispatch has reported that.
-        return Share(action, IsTrueCopy, () => Try(Decode) is { } decoded && IsTrueCopy(decoded) ? decoded : action);
-
-        bool IsTrueCopy(object other) => bytes.AsSpan().SequenceEqual(Try(() => Encode(other)));
-
-        byte[] Encode(object value)
+        private ActionGroup CopyGroup(ActionGroup group)
         {
-            var writer = new CborWriter(new byte[table.GetMaxSize(kind, value)]);
-            table.Write(kind, value, ref writer);
-            return writer.Written.ToArray();
+            var shared = Groups.GetValue(group, static _ => new WeakReference(null));
+            if (shared.Target is ActionGroup known && IsTrueCopy(known, group)) return known;
+
+            var parts = ImmutableArray.CreateRange(
+                group.Parts, part => part with { Action = (IGossipAction)CopyAction(part.Kind, part.Action) });
+            var fresh = new ActionGroup(parts, group.Facts);
+            shared.Target = fresh;
+            return fresh;
         }
 
-        object Decode()
+        private bool IsTrueCopy(ActionGroup copy, ActionGroup group)
         {
-            var reader = new CborReader(bytes);
-            return table.Read(kind, ref reader);
-        }
-    }
+            for (var i = 0; i < group.Count; i++)
+            {
+                var part = group.Parts[i];
+                if (!ReferenceEquals(copy[i], CopyAction(part.Kind, part.Action))) return false;
+            }
 
-    private static object Share(object logged, Func<object, bool> isUnchanged, Func<object> copy)
-    {
-        var slot = Shared.GetValue(logged, static _ => new WeakReference(null));
-        if (slot.Target is { } known && isUnchanged(known)) return known;
-        var fresh = copy();
-        slot.Target = fresh;
-        return fresh;
-    }
-
-    private static T? Try<T>(Func<T> useCodec)
-        where T : class
-    {
-        try
-        {
-            return useCodec();
+            return true;
         }
-        catch (Exception exception) when (!Exhaustion.IsCauseOf(exception))
+
+        private object CopyAction(int versionedKind, object action)
         {
-            // For example, a reader has put a null into its copy, which is therefore no true copy.
-            return null;
+            var kind = table.WithoutVersion(versionedKind);
+            if (!table.HasMutableParts(kind)) return action;
+            return Actions.GetValue(action, static _ => new SharedCopy()).Get(table, kind, action);
         }
     }
 }

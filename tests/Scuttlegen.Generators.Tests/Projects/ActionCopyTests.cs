@@ -12,6 +12,7 @@ public sealed class ActionCopyTests
     [Theory]
     [InlineData("List<int>", "[5]", "[0]")]
     [InlineData("int[]", "[5]", "[0]")]
+    [InlineData("int[]", "[.. new int[2000], 5]", "[^1]")]
     [InlineData("ImmutableArray<Line>", "[new() { N = 5 }]", "[0].N")]
     [InlineData("Sheet", "new Sheet([5])", ".All[0]")]
     [InlineData("Inner", "new Inner(new() { [1] = 5 })", ".Map[1]")]
@@ -27,6 +28,23 @@ public sealed class ActionCopyTests
             var again = $"{((Act)first.Action!).Value{{number}}} {((Act)log[1].GetParts()[1].Action!).Value{{number}}} {first == log[0]}";
             return $"{areEqual}; {again}; {log.WithStates().Last().Item2.Sum}";
             """));
+
+    [Theory]
+    [InlineData(100)]
+    [InlineData(2000)]
+    public async Task Reading_an_unchanged_copy_again_allocates_nothing_for_its_items(int items)
+    {
+        var bytes = await RunAsync("IReadOnlyList<int>", $"new int[{items}]", ".Count", """
+            store.Dispatch([Make(), Make()]);
+            var update = store.History[0];
+            var held = update.Action;
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            for (var i = 0; i < 1000; i++) GC.KeepAlive(update.Action);
+            GC.KeepAlive(held);
+            return $"{(GC.GetAllocatedBytesForCurrentThread() - before) / 1000}";
+            """);
+        Assert.InRange(int.Parse(bytes, System.Globalization.CultureInfo.InvariantCulture), 0, 99);
+    }
 
     [Fact]
     public async Task The_inverse_of_an_undo_gets_a_copy() => Assert.Equal("5", await RunAsync("List<int>", "[5]", "[0]", """
