@@ -81,6 +81,19 @@ public sealed class StoreTests : IDisposable
     }
 
     [Fact]
+    public async Task A_signed_log_without_a_signer_names_the_missing_call()
+    {
+        var storage = new InMemoryFeedStorage();
+        using var key = Ed25519Key.Create();
+        await using (var store = await LedgerStore.OpenAsync(o => Stored(o).UseEd25519(key))) store.Dispatch(new Added(2));
+        var refused = await Assert.ThrowsAsync<InvalidOperationException>(async () => await LedgerStore.OpenAsync(Stored));
+        Assert.Contains("UseEd25519", refused.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("AllowUnsigned", refused.Message, StringComparison.Ordinal);
+
+        StoreOptions Stored(StoreOptions options) => options with { StorageFactory = _ => storage };
+    }
+
+    [Fact]
     public async Task Who_gossips_chooses()
     {
         var neither = await Assert.ThrowsAsync<ArgumentException>(async () => await LedgerStore.OpenAsync(Joined));

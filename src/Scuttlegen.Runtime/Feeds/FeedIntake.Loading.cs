@@ -168,7 +168,7 @@ internal sealed partial class FeedIntake
         new($"A stored batch of source {source} is damaged: {malformed.Message}", malformed);
 
     private static InvalidOperationException SignedInUnsignedStore() =>
-        new("The storage holds signed updates, but this store was opened with AllowUnsigned. "
+        new("The storage holds signed updates, but this store was opened without a signer. "
             + "Open it with the key with which it was written (UseEd25519), or use another storage.");
 
     /// <summary>The whole chain hash before a stored batch.</summary>

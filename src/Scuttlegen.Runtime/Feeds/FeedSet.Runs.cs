@@ -157,7 +157,7 @@ internal sealed partial class FeedSet
         if (!Signatures.AreRequired && !run[^1].Signature.IsEmpty)
         {
             return JudgedRun.Refuse(
-                BatchOutcome.Signed, "it is signed, but this peer opened the store with AllowUnsigned and takes only unsigned batches");
+                BatchOutcome.Signed, "it is signed, but this peer opened the store without a signer, and takes only unsigned batches");
         }
 
         if (Signatures.AreRequired && !Feed.CanShareSignature(run))

@@ -56,6 +56,13 @@ internal sealed class ConditionFinder<TState>
 
     private void Add(StoreCondition condition, string message, SyncCause? cause = null) => _found.Add(new(condition, message, cause));
 
+    /// <summary>Without roles, a peer cannot tell whether the room is encrypted, or only the updates of a stranger.</summary>
+    private void AddMissingKey(StoreCondition condition, string message)
+    {
+        const string Warning = " Without a room key, this peer's own updates are stored and sent as plain text. Open it with UseRoomKey.";
+        Add(condition, _replica.PlainText.AllowsPlainText ? message + Warning : message);
+    }
+
     private void FindInAccess(TransportDisconnected? disconnection)
     {
         if (disconnection?.Refusal == ConnectionRefusal.Forbidden) Add(StoreCondition.Forbidden, disconnection.Reason);
@@ -90,14 +97,14 @@ internal sealed class ConditionFinder<TState>
             Add(StoreCondition.LaterWriter, UnknownKind.DescribeWriterOf(kind));
         var gaps = _replica.Completeness.FindGaps(ignored: NotFoundHere);
         if (gaps.HasFlag(StateGaps.LockedSnapshot))
-            Add(StoreCondition.LockedSnapshot, "The snapshot of the log is encrypted with a room key that this peer does not hold.");
+            AddMissingKey(StoreCondition.LockedSnapshot, "The log's snapshot is encrypted with a room key that this peer does not hold.");
         if (gaps.HasFlag(StateGaps.LockedConfirmations))
-            Add(StoreCondition.LockedConfirmations, "Confirmations are encrypted with a room key that this peer lacks.");
+            AddMissingKey(StoreCondition.LockedConfirmations, "Confirmations are encrypted with a room key that this peer lacks.");
         if (_replica.Parts.Timeline.Decoder.Locked.Count == 0) return;
         foreach (var (source, key) in _replica.Parts.Timeline.Decoder.Locked.Sources)
         {
             if (!_replica.MayWrite(_replica.Parts.Feeds[source].Source)) continue;
-            Add(StoreCondition.LockedUpdates, $"Updates are encrypted with the room key {key}, which this peer does not hold.");
+            AddMissingKey(StoreCondition.LockedUpdates, $"Updates are encrypted with the room key {key}, which this peer does not hold.");
             return;
         }
     }

@@ -17,8 +17,16 @@ internal sealed class PlainTextGuard<TState>(
     /// <summary>Whether this peer has written such an update since it was opened.</summary>
     public bool HasWrittenPlainText { get; set; }
 
-    /// <summary>Whether the next update would be plain text in an encrypted room. A host may relay such a room without its key.</summary>
-    public bool WouldReveal => !context.Encryption.IsOn && context.Options.Hosting is null && (HasLockedBatch || HasLockedSnapshot);
+    /// <summary>Whether the next update would be plain text in an encrypted room.</summary>
+    public bool WouldReveal => HasNoKey && (HasLockedBatch || HasLockedSnapshot);
+
+    /// <summary>Whether the next update would be logged as plain text.</summary>
+    public bool AllowsPlainText => HasNoKey && !Refuses;
+
+    private bool Refuses => table.RefusesMistakes && WouldReveal;
+
+    // A host may relay an encrypted room without its key.
+    private bool HasNoKey => !context.Encryption.IsOn && context.Options.Hosting is null;
 
     private bool HasLockedBatch =>
         timeline.Decoder.Locked.Count > 0 && timeline.Decoder.Locked.Sources.Any(locked => IsTrusted(feeds[locked.Source].Source.Peer));
@@ -29,7 +37,7 @@ internal sealed class PlainTextGuard<TState>(
     /// <exception cref="ActionRefusedException">The check level forbids the next update.</exception>
     public void ThrowIfRefused(int kind)
     {
-        if (!table.RefusesMistakes || !WouldReveal) return;
+        if (!Refuses) return;
         var name = table.NameOf(kind);
         throw new ActionRefusedException(name, $"The action '{name}' was not logged, because it would be plain text. {Advice}");
     }

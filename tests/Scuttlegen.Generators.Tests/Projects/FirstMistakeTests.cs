@@ -109,6 +109,20 @@ public sealed class FirstMistakeTests : IDisposable
     }
 
     [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public async Task A_peer_that_cannot_decrypt_is_warned_if_it_sends_plain_text(bool hasAnotherKey, int warnings)
+    {
+        var build = await At.Value;
+        await using var member = await OpenAsync(build, o => Encrypted(Connected(o)));
+        await using var store = await OpenAsync(
+            build, o => Connected(o) with { RoomCipherFactory = hasAnotherKey ? static _ => new TestCipher(2, 2) : null });
+        member.Dispatch([Share(build, 1)]);
+        await Eventually.Holds(() => _log.Count(LogLevel.Warning, "Updates are encrypted with the room key") == 1);
+        Assert.Equal(warnings, _log.Count(LogLevel.Warning, "as plain text"));
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_store_without_a_storage_warns_at_closing_only_if_it_was_alone(bool isAlone)
