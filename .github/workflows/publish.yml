@@ -1,4 +1,4 @@
-# Packs a commit with a tag such as v0.6.0, and pushes its packages to nuget.org. CONTRIBUTING.md has the steps.
+# Packs a commit with a tag such as v0.6.0, and pushes its packages to nuget.org. docs/internals/recipes.md has the steps.
 # This workflow has never run: it was only checked with actionlint.
 name: Publish
 

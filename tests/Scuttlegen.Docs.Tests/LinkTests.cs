@@ -13,9 +13,10 @@ public sealed partial class LinkTests
     private static readonly Dictionary<string, HashSet<string>> Anchors = [];
     private static readonly Redirects Moved = new(Repository.Read(Redirects.ListPath));
 
+    /// <summary>A page's own anchors only keep old addresses alive, so they would hide a link to a section that has moved.</summary>
     [Fact]
     public void Every_link_into_the_repository_leads_to_a_file_and_a_heading() =>
-        Assert.All(Links(), static link => Assert.True(Exists(link.Target)));
+        Assert.All(Links(), static link => Assert.True(Exists(link.Target, HeadingsOf)));
 
     /// <summary>A page that moves gets a redirect. A heading that changes leaves an anchor.</summary>
     [Fact]
@@ -69,19 +70,24 @@ public sealed partial class LinkTests
         return Path.GetRelativePath(Repository.PathOf(""), path).Replace('\\', '/');
     }
 
-    private static bool Exists(string target)
+    private static bool Exists(string target) => Exists(target, static page => HeadingsOf(page).Concat(OwnAnchorsOf(page)));
+
+    private static bool Exists(string target, Func<string, IEnumerable<string>> anchorsOf)
     {
         var parts = target.Split('#', 2);
         if (!Path.Exists(Repository.PathOf(parts[0]))) return false;
-        return parts.Length == 1 || !parts[0].EndsWith(".md", StringComparison.Ordinal) || AnchorsOf(parts[0]).Contains(parts[1]);
+        return parts.Length == 1 || !parts[0].EndsWith(".md", StringComparison.Ordinal) || anchorsOf(parts[0]).Contains(parts[1]);
     }
 
-    /// <summary>The anchors that GitHub gives to headings, and those that a page sets itself.</summary>
-    private static HashSet<string> AnchorsOf(string page)
+    private static IEnumerable<string> OwnAnchorsOf(string page) =>
+        OwnAnchor().Matches(WithoutCode(Repository.Read(page))).Select(static anchor => anchor.Groups[1].Value);
+
+    /// <summary>The anchors that GitHub gives to headings.</summary>
+    private static HashSet<string> HeadingsOf(string page)
     {
         if (Anchors.TryGetValue(page, out var known)) return known;
         var text = WithoutCode(Repository.Read(page));
-        var anchors = OwnAnchor().Matches(text).Select(static anchor => anchor.Groups[1].Value).ToHashSet(StringComparer.Ordinal);
+        var anchors = new HashSet<string>(StringComparer.Ordinal);
         foreach (var heading in Heading().Matches(text).Select(static heading => heading.Groups[1].Value))
         {
             var anchor = NotInAnchors().Replace(Link().Replace(heading, "]"), "").Trim().ToLowerInvariant().Replace(' ', '-');

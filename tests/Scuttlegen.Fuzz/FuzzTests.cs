@@ -1,6 +1,6 @@
 namespace Scuttlegen.Fuzz;
 
-/// <summary>A short run of each target; CONTRIBUTING.md tells how to run a long one.</summary>
+/// <summary>A short run of each target; README.md tells how to run a long one.</summary>
 public sealed class FuzzTests
 {
     [Theory]
