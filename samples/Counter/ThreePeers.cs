@@ -3,85 +3,110 @@ using Scuttlegen;
 
 namespace Counter;
 
-/// <summary>Three peers in one process: one is cut off, all three go on dispatching, the cut heals, and they agree.</summary>
-internal static class ThreePeers
+/// <summary>Three peers in one process. One writes while it is offline, so its update reaches the others late.</summary>
+internal sealed class ThreePeers(ThreePeers.Peer alice, ThreePeers.Peer bob, ThreePeers.Peer carol, CancellationToken cancellationToken)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
+    private readonly Peer[] _all = [alice, bob, carol];
 
     public static async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         var network = new InMemoryNetwork();
-        var carolsConnection = network.Connect();
-        await using var alice = await OpenAsync("alice", network.Connect(), cancellationToken);
-        await using var bob = await OpenAsync("bob", network.Connect(), cancellationToken);
+        await using var alice = await Peer.OpenAsync("Alice", network.Connect(), cancellationToken);
+        await using var bob = await Peer.OpenAsync("Bob", network.Connect(), cancellationToken);
+        await using var carol = await Peer.OpenAsync("Carol", network.Connect(), cancellationToken);
+        return await new ThreePeers(alice, bob, carol, cancellationToken).TellAsync();
+    }
 
-        // Carol is cut off on purpose, so her store need not warn of that.
-        await using var carol = await CounterStore.OpenAsync(
-            o => Configure(o, "carol", carolsConnection) with { LoggerFactory = NullLoggerFactory.Instance }, cancellationToken);
-        (string Name, CounterStore Store)[] peers = [("alice", alice), ("bob", bob), ("carol", carol)];
+    private async Task<int> TellAsync()
+    {
+        PrintRow("Three peers share a counter.", _all.Select(peer => peer.Name));
+        await AddAsync(alice, 1, reaches: _all);
+        await AddAsync(bob, 2, reaches: _all);
 
-        alice.Dispatch(new Incremented(1));
-        bob.Dispatch(new Incremented(2));
-        carol.Dispatch(new Incremented(3));
-        if (!await AllHoldAsync(3)) return Fail();
-        Console.WriteLine($"All three hold 3 updates; the counter is {carol.State.Value} everywhere.");
+        carol.Link.Disconnect();
+        Console.WriteLine("Carol goes offline.");
+        var late = await AddAsync(carol, 100, reaches: [carol]);
+        await AddAsync(alice, 10, reaches: [alice, bob]);
+        await AddAsync(bob, 20, reaches: [alice, bob]);
 
-        carolsConnection.Disconnect();
-        Console.WriteLine("carol is cut off; all three go on.");
-        for (var i = 1; i <= 3; i++)
+        carol.Link.Reconnect();
+        await WaitForAsync(late, _all);
+        await carol.WhenAsync(() => carol.Store.History.Count == alice.Store.History.Count, cancellationToken);
+        PrintCounters("Carol is back.");
+        PrintLog(alice, late);
+
+        if (!_all.All(alice.AgreesWith))
         {
-            alice.Dispatch(new Incremented(i));
-            bob.Dispatch(new Incremented(10 * i));
-            carol.Dispatch(new Incremented(100 * i));
-        }
-
-        carolsConnection.Reconnect();
-        Console.WriteLine("carol is back.");
-        if (!await AllHoldAsync(12)) return Fail();
-
-        foreach (var (name, store) in peers)
-        {
-            var statistics = store.Statistics;
-            Console.WriteLine();
-            Console.WriteLine($"{name} ({store.Source:S}): counter = {store.State.Value}");
-            Console.WriteLine($"  {statistics.UpdatesRewound} updates rewound, {statistics.UpdatesReplayed} replayed; history:");
-            foreach (var update in store.History) Console.WriteLine($"  {update.Stamp:S}  {update.Action}");
-        }
-
-        Console.WriteLine();
-        if (!Agree()) return Fail();
-        Console.WriteLine("All three agree.");
-        return 0;
-
-        bool Agree() => peers.All(peer =>
-            peer.Store.State == alice.State && peer.Store.History.Select(update => update.Stamp).SequenceEqual(alice.History.Select(update => update.Stamp)));
-
-        async Task<bool> AllHoldAsync(int updates)
-        {
-            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            timeout.CancelAfter(Patience);
-            try
-            {
-                foreach (var (_, store) in peers) await store.WhenAsync(() => store.History.Count == updates, timeout.Token);
-                return true;
-            }
-            catch (OperationCanceledException)
-            {
-                return false;
-            }
-        }
-
-        int Fail()
-        {
-            Console.Error.WriteLine($"The peers do not agree within {Patience.TotalSeconds} s:");
-            foreach (var (name, store) in peers) Console.Error.WriteLine($"  {name}: counter = {store.State.Value}, {store.History.Count} updates");
+            Console.Error.WriteLine("The peers do not agree.");
             return 1;
+        }
+
+        Console.WriteLine("""
+
+            All three agree.
+
+            To try it over NATS, start nats-server, and run this in several terminals:
+              dotnet run --project samples/Counter -- --nats nats://127.0.0.1:4222
+            """);
+        return 0;
+    }
+
+    private async Task<Stamp> AddAsync(Peer author, int amount, Peer[] reaches)
+    {
+        author.Store.Dispatch(new Incremented(amount));
+        var stamp = author.Store.History[^1].Stamp;
+        await WaitForAsync(stamp, reaches);
+        PrintCounters($"  {author.Name} adds {amount}");
+        return stamp;
+    }
+
+    private async Task WaitForAsync(Stamp stamp, Peer[] peers)
+    {
+        foreach (var peer in peers) await peer.WhenAsync(() => peer.Stamps.Contains(stamp), cancellationToken);
+    }
+
+    private void PrintLog(Peer reader, Stamp late)
+    {
+        Console.WriteLine();
+        Console.WriteLine($"{reader.Name} has put the late update in its place. The log is now:");
+        foreach (var (update, state) in reader.Store.History.WithStates())
+        {
+            var author = _all.Single(peer => peer.Store.Source == update.Source);
+            var step = $"  {author.Name} adds {((Incremented)update.Action!).By}";
+            var remark = update.Stamp.CompareTo(late) switch
+            {
+                < 0 => "",
+                0 => "   arrived late",
+                > 0 => "   rewound and replayed",
+            };
+            Console.WriteLine($"{step,-30}{state.Value,7}{remark}");
         }
     }
 
-    private static ValueTask<CounterStore> OpenAsync(string name, InMemoryTransport connection, CancellationToken cancellationToken) =>
-        CounterStore.OpenAsync(o => Configure(o, name, connection), cancellationToken);
+    private void PrintCounters(string step) => PrintRow(step, _all.Select(peer => peer.Store.State.Value));
 
-    private static StoreOptions Configure(StoreOptions options, string name, InMemoryTransport connection) =>
-        options.AllowUnsigned().UseTransport(connection) with { PeerName = name };
+    private static void PrintRow<T>(string step, IEnumerable<T> cells) =>
+        Console.WriteLine($"{step,-30}{string.Concat(cells.Select(cell => $"{cell,7}"))}");
+
+    internal sealed record Peer(string Name, CounterStore Store, InMemoryTransport Link) : IAsyncDisposable
+    {
+        public IEnumerable<Stamp> Stamps => Store.History.Select(update => update.Stamp);
+
+        public static async Task<Peer> OpenAsync(string name, InMemoryTransport link, CancellationToken cancellationToken)
+        {
+            // The outage is on purpose, so the stores need not warn of it.
+            var store = await CounterStore.OpenAsync(
+                o => o.AllowUnsigned().UseTransport(link) with { LoggerFactory = NullLoggerFactory.Instance }, cancellationToken);
+            return new Peer(name, store, link);
+        }
+
+        public bool AgreesWith(Peer other) => Store.State == other.Store.State && Stamps.SequenceEqual(other.Stamps);
+
+        public Task WhenAsync(Func<bool> condition, CancellationToken cancellationToken) =>
+            Store.WhenAsync(condition, cancellationToken).WaitAsync(Patience, cancellationToken);
+
+        public ValueTask DisposeAsync() => Store.DisposeAsync();
+    }
 }

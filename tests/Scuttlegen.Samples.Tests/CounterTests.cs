@@ -4,8 +4,8 @@ namespace Scuttlegen.Samples.Tests;
 
 public partial class CounterTests
 {
-    [GeneratedRegex(@"^  (\d+-\S+)  Incremented")]
-    private static partial Regex HistoryLine { get; }
+    [GeneratedRegex(" +")]
+    private static partial Regex Spaces { get; }
 
     [Fact]
     public async Task Three_peers_in_one_process_agree()
@@ -13,17 +13,15 @@ public partial class CounterTests
         await using var sample = SampleProcess.StartCounter();
         Assert.Equal(0, await sample.ExitAsync());
         await sample.SeesAsync("All three agree.");
+        await sample.SeesAsync("  dotnet run --project samples/Counter -- --nats nats://127.0.0.1:4222");
 
-        var histories = sample.Output
-            .Select(line => HistoryLine.Match(line))
-            .Where(match => match.Success)
-            .Select(match => match.Groups[1].Value)
-            .Chunk(12)
-            .ToList();
-        Assert.Equal(3, histories.Count);
-        Assert.All(histories, history => Assert.Equal(histories[0], history));
-        Assert.Equal(3, sample.Output.Count(line => line.EndsWith("counter = 672", StringComparison.Ordinal)));
-        Assert.Equal(3, sample.Output.Count(line => line.Contains("updates rewound", StringComparison.Ordinal)));
+        var lines = sample.Output.Select(line => Spaces.Replace(line, " ").Trim()).ToList();
+        Assert.InRange(lines.Count, 10, 24);
+        Assert.Contains("Bob adds 20 33 33 103", lines);
+        Assert.Contains("Carol is back. 133 133 133", lines);
+        Assert.Contains("Bob adds 20 133 rewound and replayed", lines);
+        var late = Assert.Single(lines, line => line.EndsWith("arrived late", StringComparison.Ordinal));
+        Assert.StartsWith("Carol adds 100", late, StringComparison.Ordinal);
     }
 
     [Fact]

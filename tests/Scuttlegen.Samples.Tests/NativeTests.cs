@@ -32,7 +32,7 @@ public sealed class NativeTests : IDisposable
         await using var sample = SampleProcess.Start(program.FullName);
         Assert.Equal(0, await sample.ExitAsync());
         await sample.SeesAsync("All three agree.");
-        Assert.Equal(3, sample.Output.Count(line => line.EndsWith("counter = 672", StringComparison.Ordinal)));
+        Assert.Contains(sample.Output, line => line.EndsWith("133    133    133", StringComparison.Ordinal));
         Assert.Empty(sample.Errors);
     }
 
