@@ -19,6 +19,7 @@ internal static class RuleIds
     public const string AsyncSubscriber = "SCUT0045";
     public const string RepeatedContext = "SCUT0046";
     public const string ReplacedTransport = "SCUT0048";
+    public const string NewFinding = "SCUT0050";
 
     public const string ClockRead = "SCUT1001";
     public const string Randomness = "SCUT1002";

@@ -30,7 +30,7 @@ public sealed class CrdtValueAnalyzer : DiagnosticAnalyzer
             start.RegisterSymbolAction(type => AnalyzeStore(type, findings), SymbolKind.NamedType);
             start.RegisterCompilationEndAction(end =>
             {
-                foreach (var found in findings.AtEnd()) end.ReportDiagnostic(found);
+                foreach (var found in findings.AtEnd()) end.Report(found);
             });
         });
     }
@@ -39,12 +39,12 @@ public sealed class CrdtValueAnalyzer : DiagnosticAnalyzer
     {
         var file = context.SemanticModel.SyntaxTree;
         if (GossipGenerator.IsGenerated(file)) return;
-        foreach (var found in findings.In(file)) context.ReportDiagnostic(found);
+        foreach (var found in findings.In(file)) context.Report(found);
     }
 
     private static void AnalyzeStore(SymbolAnalysisContext context, ValueFindings findings)
     {
         if (Attributes.Find(context.Symbol, Attributes.Store) is null) return;
-        foreach (var found in findings.OfStore((INamedTypeSymbol)context.Symbol)) context.ReportDiagnostic(found);
+        foreach (var found in findings.OfStore((INamedTypeSymbol)context.Symbol)) context.Report(found);
     }
 }

@@ -38,7 +38,8 @@ public sealed class LateDeclarationAnalyzer : DiagnosticAnalyzer
         // Only a project with findings pays for reading its declarations again.
         var recorded = new GeneratorView(seen, ValidTypes: []);
         if (Find(context, recorded).Count == 0) return;
-        Find(context, recorded.WithUnsavedEdits(context.Compilation, context.CancellationToken)).ForEach(context.ReportDiagnostic);
+        foreach (var found in Find(context, recorded.WithUnsavedEdits(context.Compilation, context.CancellationToken)))
+            context.Report(found);
     }
 
     private static List<Diagnostic> Find(CompilationAnalysisContext context, GeneratorView view)

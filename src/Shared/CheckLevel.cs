@@ -13,6 +13,7 @@ internal static class CheckLevel
         {
             "0.6" => 6,
             "0.7" => 7,
+            "0.8" => 8,
             _ => 0,
         };
     }

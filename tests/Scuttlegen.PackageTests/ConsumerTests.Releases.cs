@@ -41,12 +41,21 @@ public sealed partial class ConsumerTests
 
     [Theory]
     [InlineData("-p:WarningsAsErrors=SCUT1020")]
-    [InlineData("-p:ScuttlegenCheckLevel=0.7")]
+    [InlineData("-p:ScuttlegenCheckLevel=0.8")]
     [InlineData("-p:ScuttlegenCheckLevel=0.7;IsImplicitlyTriggeredBuild=true;TreatWarningsAsErrors=false")]
     public async Task A_project_can_make_an_error_of_a_new_warning(string property)
     {
         var build = await consumers.BuildAsync("NewWarning", property, "-p:MSBuildTreatWarningsAsErrors=false");
         Assert.Contains(": error SCUT1020: ", build.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "error")]
+    [InlineData("SCUT1020", "warning")]
+    public async Task A_configuration_file_can_make_an_error_of_a_new_warning(string ownExemption, string severity)
+    {
+        var build = await consumers.BuildAsync("NewWarning", "-p:HasErrorConfig=true", $"-p:WarningsNotAsErrors={ownExemption}");
+        Assert.Contains($": {severity} SCUT1020: ", build.Output, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -47,7 +47,8 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
             {
                 // Of a set behind an interface, nobody may ever see an order. A list that was made of one shows it.
                 output.Report(
-                    EffectCategory.UnorderedEnumeration, order.Api, order.Site, order.Rest, isDoubtful: !order.IsKept, target: order.Name);
+                    EffectCategory.UnorderedEnumeration, order.Api, order.Site, order.Rest, order.Advice, isDoubtful: !order.IsKept,
+                    target: order.Name);
             }
 
             if (node.Kind != NodeKind.Fresh)

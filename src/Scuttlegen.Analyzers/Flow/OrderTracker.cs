@@ -72,13 +72,13 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
         {
             var given = order.Member is null ? objects.RootOf(root) : objects.RootOf(root).Step(order.Member);
             output.ReportIf(given, EffectCategory.UnorderedEnumeration, api, inner ?? site, rest, isDoubtful: isDoubtful, isAdded: isAdded,
-                isImplicit: isImplicit);
+                isImplicit: isImplicit, advice: order.Advice);
         }
         else if (order.IsKept && inner is null && !isAdded && !isImplicit)
-            output.Report(EffectCategory.UnorderedEnumeration, order.Api, order.Site, order.Rest, isDoubtful: isDoubtful,
+            output.Report(EffectCategory.UnorderedEnumeration, order.Api, order.Site, order.Rest, order.Advice, isDoubtful: isDoubtful,
                 target: order.Name);
         else
-            output.Report(EffectCategory.UnorderedEnumeration, api, site, rest, inner: inner, isDoubtful: isDoubtful, target: order.Name,
+            output.Report(EffectCategory.UnorderedEnumeration, api, site, rest, order.Advice, inner, isDoubtful, target: order.Name,
                 isAdded: isAdded, isImplicit: isImplicit);
     }
 
@@ -138,7 +138,7 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
         if (OrderKeys.IsOrdering(api.Method))
         {
             if (!OrderKeys.IsTotal(api.Method, api.PlaceOf, FlowTypes.ElementTypeOf(returned), statics.InitializerOf))
-                Spread(order, api, result, state);
+                Spread(order with { HasTies = true }, api, result, state);
             return result;
         }
 
@@ -152,7 +152,7 @@ internal sealed partial class OrderTracker(MemberRun run, KnownObjects objects, 
         if (api.Method.Name is "MinBy" or "MaxBy")
         {
             if (!OrderKeys.IsTotal(api.Method, api.PlaceOf, returned, statics.InitializerOf) && !ExtremeKeys.IsOnlyKeyRead(api.Operation))
-                ReportUse(order, api.Member, api.Operation.Syntax);
+                ReportUse(order with { HasTies = true }, api.Member, api.Operation.Syntax);
             return result;
         }
 

@@ -61,12 +61,12 @@ internal sealed class SummaryBuilder(MemberRun run)
 
     public void ReportIf(
         Node root, EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest, bool commutes = false, bool isDoubtful = false,
-        bool isAdded = false, bool isImplicit = false)
+        bool isAdded = false, bool isImplicit = false, string advice = "")
     {
         // Context, update and the like are the runtime's own, and change as it wants.
         if (root.Symbol is IParameterSymbol { Type: { } type } && FlowTypes.IsRuntimeContext(type))
             return;
-        var trace = TraceTo(category, api, site, rest, "", isImplicit: isImplicit).Added(isAdded);
+        var trace = TraceTo(category, api, site, rest, advice, isImplicit: isImplicit).Added(isAdded);
         trace = trace.Doubted(trace.IsDoubtful || isDoubtful);
         var key = (root.Path!, site, category, new Sym(trace.Effect.Group), default(IdentityQuestion));
         if (!_conditions.TryGetValue(key, out var known) || trace.CompareTo(known.Trace) < 0)

@@ -21,6 +21,12 @@ internal sealed record Taint(ISymbol Api, SyntaxNode Site, Trace? Rest, ISymbol?
     /// <summary>The expression that is the collection.</summary>
     public SyntaxNode? Collection { get; init; }
 
+    /// <summary>Set if the elements were sorted by a key that they may share, so that only the order of those is undefined.</summary>
+    public bool HasTies { get; init; }
+
+    /// <summary>The way out; empty for the general advice of the rule.</summary>
+    public string Advice => HasTies ? "break ties by a unique key, as in OrderBy(…).ThenBy(…)" : "";
+
     /// <summary>The collection as a message names it, for example <c>the HashSet 'state.Tags'</c>.</summary>
     public string Name
     {
@@ -44,7 +50,9 @@ internal sealed record Taint(ISymbol Api, SyntaxNode Site, Trace? Rest, ISymbol?
         one is null || (other is { IsEmpty: false } && (one.IsEmpty || (one.Root is not null && other.Root is null))) ? other : one;
 
     /// <summary>The way from <paramref name="member"/>, which is called, to where the order came in.</summary>
-    public Trace From(ISymbol member) => Rest is null ? new Trace(member, new Effect(EffectCategory.UnorderedEnumeration, Api, Api, "", Site)) : new Trace(member, Rest);
+    public Trace From(ISymbol member) => Rest is null
+        ? new Trace(member, new Effect(EffectCategory.UnorderedEnumeration, Api, Api, Advice, Site))
+        : new Trace(member, Rest);
 
     /// <summary>The same for something that is made in that order at <paramref name="site"/>, unless it came in ready-made from elsewhere.</summary>
     public Taint KeptAt(SyntaxNode site) => this with { Site = Root is null && Rest is null && !IsKept ? site : Site, IsKept = true };

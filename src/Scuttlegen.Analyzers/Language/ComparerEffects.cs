@@ -133,7 +133,7 @@ internal static class ComparerEffects
     private static ITypeSymbol? KeyOf(IMethodSymbol method) => SortedKey(method.ReturnType) ?? (method.ReturnType.ContainingType is { } outer ? SortedKey(outer) : method.TypeArguments.FirstOrDefault());
 
     /// <summary>What a sorted collection is sorted by.</summary>
-    private static ITypeSymbol? SortedKey(ITypeSymbol? type) => type is INamedTypeSymbol
+    public static ITypeSymbol? SortedKey(ITypeSymbol? type) => type is INamedTypeSymbol
     {
         Name: "SortedDictionary" or "SortedSet" or "SortedList" or "ImmutableSortedDictionary" or "ImmutableSortedSet",
         TypeArguments: [var key, ..],

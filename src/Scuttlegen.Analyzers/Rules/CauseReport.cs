@@ -78,7 +78,7 @@ internal sealed class CauseReport
                 cause.Links.Where(link => !link.Equals(place)).Take(MaxLinks),
                 [.. same.Skip(1).Select(static other => other.Findings[0].Finding.Effect.Sink.GetLocation())]);
             if (told.Add((cause.Rule, place.SourceTree, place.GetLineSpan().StartLinePosition.Line, diagnostic.GetMessage(null))))
-                context.ReportDiagnostic(AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken));
+                context.Report(AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken));
         }
     }
 

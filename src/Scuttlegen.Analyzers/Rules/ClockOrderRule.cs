@@ -44,7 +44,7 @@ public sealed class ClockOrderRule : DiagnosticAnalyzer
             return;
         var place = store.ApplicationSyntaxReference?.GetSyntax(context.CancellationToken).GetLocation();
         var type = held.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
-        context.ReportDiagnostic(Diagnostic.Create(Descriptor, place, context.Symbol.Name, type));
+        context.Report(Diagnostic.Create(Descriptor, place, context.Symbol.Name, type));
     }
 
     private static bool HasChosenItsOrder(AttributeData store) =>

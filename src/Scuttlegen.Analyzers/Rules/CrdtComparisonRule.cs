@@ -75,7 +75,7 @@ public sealed class CrdtComparisonRule : DiagnosticAnalyzer
         // A CRDT's own code may well ask first whether it is given itself, and a view whether it has to be drawn again.
         if (crdts.IsCrdt(context.ContainingSymbol?.ContainingType) || (isMeant && !(context.ContainingSymbol is IMethodSymbol method && entries.KindOf(method) is not null)))
             return;
-        context.ReportDiagnostic(Diagnostic.Create(Descriptor, context.Node.GetLocation(), one.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)));
+        context.Report(Diagnostic.Create(Descriptor, context.Node.GetLocation(), one.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)));
     }
 
     private static bool IsCast(IOperation operand) => operand is IConversionOperation { IsImplicit: false };

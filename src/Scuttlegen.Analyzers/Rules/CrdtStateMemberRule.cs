@@ -43,7 +43,7 @@ public sealed class CrdtStateMemberRule : DiagnosticAnalyzer
             return;
         if (!crdts.IsCrdt(type) && !IsCrdtState(type))
         {
-            context.ReportDiagnostic(Diagnostic.Create(
+            context.Report(Diagnostic.Create(
                 Descriptor, member.Locations[0], $"{member.ContainingType.Name}.{member.Name}",
                 type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat), CrdtChoice.AdviceFor(type)));
         }

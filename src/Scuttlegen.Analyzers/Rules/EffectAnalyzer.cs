@@ -26,7 +26,9 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
         new(
             DeterminismDescriptors.HashCode, EffectCategory.HashCode,
             "hash the data with a fixed algorithm, such as SHA256.HashData or XxHash64"),
-        new(DeterminismDescriptors.UnorderedEnumeration, EffectCategory.UnorderedEnumeration, "sort it first, or use a sorted collection"),
+        new(
+            DeterminismDescriptors.UnorderedEnumeration, EffectCategory.UnorderedEnumeration,
+            "sort it first, or use a sorted collection, with StringComparer.Ordinal for strings"),
         new(
             DeterminismDescriptors.UnstableSort, EffectCategory.UnstableSort,
             "use OrderBy, which is stable, or compare by a unique key last"),
@@ -122,7 +124,7 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
             }
 
             foreach (var diagnostic in rule.AtEntry(found))
-                context.ReportDiagnostic(AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken));
+                context.Report(AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken));
         }
     }
 }

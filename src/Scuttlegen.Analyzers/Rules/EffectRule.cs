@@ -18,7 +18,8 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     /// <summary>How many of the additional locations, the first ones, are uses to be mended. Without it, one is.</summary>
     private const string SinksProperty = "Sinks";
 
-    private const string RuleProperty = "Rule";
+    /// <summary>The id of the rule that a finding extends, if it is reported under another id.</summary>
+    public const string RuleProperty = "Rule";
 
     public DiagnosticDescriptor SupportedDiagnostic { get; } = descriptor;
 
@@ -33,7 +34,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     /// <summary>Whether the rule is about this entry point.</summary>
     public virtual bool Concerns(ISymbol entry) => true;
 
-    /// <summary>Whether a finding of SCUT1021 extends another rule than this one, so that the fixes of this one do not mend it.</summary>
+    /// <summary>Whether a finding of SCUT1021 or SCUT0050 extends another rule than this one, so that the fixes of this one do not mend it.</summary>
     public static bool ExtendsOtherThan(string id, Diagnostic diagnostic) =>
         diagnostic.Properties.TryGetValue(RuleProperty, out var extended) && extended != id;
 

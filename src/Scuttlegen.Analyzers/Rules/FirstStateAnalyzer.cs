@@ -5,7 +5,10 @@ using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Rules;
 
-/// <summary>SCUT4022 and SCUT4023: a store does not begin with the values that its state declares.</summary>
+/// <summary>
+/// SCUT4022 and SCUT4023: a store does not begin with the values that its state declares. SCUT1006: its generated initial state sorts by
+/// culture.
+/// </summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
 {
@@ -31,8 +34,15 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
         description: "The default of a struct runs no constructor or initializer, and 'new()' ignores optional parameters.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.StructDefaults));
 
+    private static readonly DiagnosticDescriptor SortedByCulture = EffectRule.Variant(
+        DeterminismDescriptors.CultureSensitive,
+        static _ => "'{0}' sorts by the machine's culture, because the generated initial state gives it no comparer; {1} a property "
+            + "'Initial' that passes {2}; if old logs must replay as they did, change the comparer in a reducer with 'Since' instead",
+        DiagnosticSeverity.Warning);
+
     /// <inheritdoc/>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Ignored, Skipped];
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+        [Ignored, Skipped, DeterminismDescriptors.CultureSensitive, NewFindings.Descriptor];
 
     /// <inheritdoc/>
     public override void Initialize(AnalysisContext context)
@@ -51,11 +61,30 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
         if (FirstState.Of((INamedTypeSymbol)context.Symbol, context.Compilation, context.CancellationToken) is not { } first)
             return;
 
+        CheckOrders(first, context);
+
         // The right first value of the root may set its slices too.
         if (Check(first.Root, first, context) || !first.IsComplete)
             return;
         foreach (var slice in first.Slices)
             Check(slice, first, context);
+    }
+
+    private static void CheckOrders(FirstState first, SymbolAnalysisContext context)
+    {
+        if (InitialOrders.SortsByCulture(first.Root))
+            ReportOrder(first.Root, NameOf(first.Root), first.Root, "put it into a record with");
+        foreach (var part in InitialOrders.FindParts(first))
+            ReportOrder(part, $"{first.Root.Name}.{part.Name}", part.Type, $"give '{first.Root.Name}'");
+
+        void ReportOrder(ISymbol cause, string name, ITypeSymbol collection, string advice)
+        {
+            var comparer = InitialOrders.ComparerFor(collection, NameOf);
+            var found = Diagnostic.Create(SortedByCulture, context.Symbol.Locations[0], PlacesOf(cause, context), name, advice, comparer);
+            context.ReportSince(found, release: 8);
+        }
+
+        static string NameOf(ITypeSymbol type) => type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
     }
 
     private static bool Check(INamedTypeSymbol state, FirstState first, SymbolAnalysisContext context)
@@ -82,7 +111,9 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
         SymbolAnalysisContext context, DiagnosticDescriptor rule, ISymbol cause, bool isCertain, params object[] words)
     {
         var severity = RuleDescriptor.SeverityAtLevel07(isCertain, context.Options);
-        var places = cause.Locations.Where(place => place.SourceTree is { } tree && context.Compilation.ContainsSyntaxTree(tree)).Take(1);
-        context.ReportDiagnostic(Diagnostic.Create(rule, context.Symbol.Locations[0], severity, places, properties: null, words));
+        context.Report(Diagnostic.Create(rule, context.Symbol.Locations[0], severity, PlacesOf(cause, context), properties: null, words));
     }
+
+    private static IEnumerable<Location> PlacesOf(ISymbol cause, SymbolAnalysisContext context) =>
+        cause.Locations.Where(place => place.SourceTree is { } tree && context.Compilation.ContainsSyntaxTree(tree)).Take(1);
 }

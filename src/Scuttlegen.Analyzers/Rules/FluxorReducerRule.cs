@@ -51,6 +51,6 @@ public sealed class FluxorReducerRule : DiagnosticAnalyzer
     {
         var method = (IMethodSymbol)context.Symbol;
         if (CanBeConverted(method))
-            context.ReportDiagnostic(Diagnostic.Create(Descriptor, method.Locations[0], $"{method.ContainingType.Name}.{method.Name}"));
+            context.Report(Diagnostic.Create(Descriptor, method.Locations[0], $"{method.ContainingType.Name}.{method.Name}"));
     }
 }

@@ -47,7 +47,7 @@ public sealed class IgnoredInitializerRule : DiagnosticAnalyzer
             return;
 
         var severity = RuleDescriptor.SeverityAtLevel07(first.IsOfStore, context.Options);
-        context.ReportDiagnostic(Diagnostic.Create(
+        context.Report(Diagnostic.Create(
             Descriptor, member.Locations[0], severity, additionalLocations: null, properties: null,
             member.ContainingType.Name, member.Name, first.Empties[0].State.Name));
     }

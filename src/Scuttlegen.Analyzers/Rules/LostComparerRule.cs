@@ -57,7 +57,7 @@ public sealed class LostComparerRule : DiagnosticAnalyzer
             var advice = compared.SpecialType == SpecialType.System_String && argument.Parameter!.Name != "valueComparer"
                 ? "use StringComparer.Ordinal, and bring text into one form before it becomes a key"
                 : "use the default comparer";
-            context.ReportDiagnostic(Diagnostic.Create(
+            context.Report(Diagnostic.Create(
                 Descriptor, argument.Syntax.GetLocation(), $"{member.ContainingType.Name}.{member.Name}", comparer, advice));
             return;
         }

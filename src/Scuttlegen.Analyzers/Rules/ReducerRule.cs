@@ -80,7 +80,7 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
             if (_reported.Add((site, sink)))
             {
                 var places = new[] { at.Syntax, source.Syntax }.Distinct().Select(static node => node.GetLocation());
-                context.ReportDiagnostic(Diagnostic.Create(
+                context.Report(Diagnostic.Create(
                     descriptor, Sites.LocationOf(site), severity, places, properties: null, [entry, sink, frame.PathTo(sink), .. more]));
             }
         }

@@ -16,8 +16,8 @@ internal sealed record CrdtChoice(string Name, ImmutableArray<ITypeSymbol> Argum
     public const string Counter = "PNCounter";
     public const string Flag = "EWFlag";
 
-    /// <summary>Chooses by the shape of a type.</summary>
-    public static CrdtChoice For(ITypeSymbol type)
+    /// <summary>Chooses by the shape of a type. Returns <see langword="null"/> if the reducers need more than another type.</summary>
+    public static CrdtChoice? For(ITypeSymbol type)
     {
         if (type.SpecialType == SpecialType.System_Boolean)
             return new(Flag, []);
@@ -37,7 +37,8 @@ internal sealed record CrdtChoice(string Name, ImmutableArray<ITypeSymbol> Argum
     /// <summary>Says which CRDT to use in place of a type, and how.</summary>
     public static string AdviceFor(ITypeSymbol type)
     {
-        var choice = For(type);
+        if (For(type) is not { } choice)
+            return AdviceForMapOfCrdts(ArgumentsOf(type, "IReadOnlyDictionary", "IDictionary"));
         var use = "use " + choice.Name + choice.FormatArguments(NameOf);
         return choice.Name switch
         {
@@ -50,15 +51,24 @@ internal sealed record CrdtChoice(string Name, ImmutableArray<ITypeSymbol> Argum
             Register when type.IsRecord => $"{use} to replace it as a whole, or mark the type with [CrdtState] to merge its members",
             _ => use,
         };
-
-        static string NameOf(ITypeSymbol named) => named.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
     }
 
     /// <summary>The type arguments in angle brackets; empty if there are none.</summary>
     public string FormatArguments(Func<ITypeSymbol, string> nameOf) =>
         Arguments.IsEmpty ? "" : $"<{string.Join(", ", Arguments.Select(nameOf))}>";
 
-    private static CrdtChoice ForMap(ITypeSymbol key, ITypeSymbol value)
+    private static string NameOf(ITypeSymbol type) => type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
+
+    private static string AdviceForMapOfCrdts(ImmutableArray<ITypeSymbol> arguments)
+    {
+        const string Plain = "keep the dictionary in a record without [CrdtState]";
+        var keyed = arguments[1] is INamedTypeSymbol value && CrdtTypes.IsInLibrary(value)
+            ? KeyedCrdts.For(NameOf(arguments[0]), value, NameOf)
+            : null;
+        return keyed is null ? Plain : $"use {keyed}, or {Plain}";
+    }
+
+    private static CrdtChoice? ForMap(ITypeSymbol key, ITypeSymbol value)
     {
         if (value.AllInterfaces.Any(static contract => contract.Name == "INestedCrdt" && CrdtTypes.IsInLibrary(contract)))
             return new("ORMap", [key, value]);
@@ -66,6 +76,10 @@ internal sealed record CrdtChoice(string Name, ImmutableArray<ITypeSymbol> Argum
             return new("PNCounterMap", [key]);
         if (value is INamedTypeSymbol { Name: Register, TypeArguments: [var held] })
             return new(Map, [key, held]);
+
+        // In the maps below, the last write or the addition would win, whatever the rule of this CRDT is.
+        if (value.AllInterfaces.Any(CrdtTypes.IsInLibrary))
+            return null;
         if (ArgumentsOf(value, "IReadOnlySet", "ISet", "IImmutableSet") is [var element])
             return new("ORMultiMap", [key, element]);
         return new(Map, [key, value]);

@@ -25,6 +25,9 @@ internal sealed class FirstState
 
     public INamedTypeSymbol Root { get; }
 
+    /// <summary>The parameters of the root for which the generator writes a value, because the root has no <c>Initial</c>.</summary>
+    public IReadOnlyList<IParameterSymbol> GeneratedParts { get; private set; } = [];
+
     /// <summary>Whether all code that could make a slice was read.</summary>
     public bool IsComplete => _used.Count < ProjectSearch.MaxPlaces && HasSource(Root);
 
@@ -111,9 +114,11 @@ internal sealed class FirstState
             .FirstOrDefault();
         if (!Root.IsRecord || constructor is null)
             return;
-        var parts = constructor.Parameters.Where(static part => !part.HasExplicitDefaultValue).Select(static part => part.Type).ToList();
+        var needed = constructor.Parameters.Where(static part => !part.HasExplicitDefaultValue).ToList();
+        var parts = needed.ConvertAll(static part => part.Type);
         if (Root.IsValueType && !parts.All(CanBePart))
             return;
+        GeneratedParts = needed;
 
         // A struct's 'new()' never calls a constructor that has optional parameters.
         var hasNoArguments = Root.IsValueType && parts.Count == 0;

@@ -56,7 +56,7 @@ public sealed class DiscardedResultRule : DiagnosticAnalyzer
         // A method of the user may be called for its side effects.
         var isCertain = isOurCall && isDropped;
         var severity = RuleDescriptor.SeverityAtLevel07(isCertain, context.Options);
-        context.ReportDiagnostic(Diagnostic.Create(
+        context.Report(Diagnostic.Create(
             Descriptor, value.Syntax.GetLocation(), severity, additionalLocations: null, properties: null, type.Name));
     }
 

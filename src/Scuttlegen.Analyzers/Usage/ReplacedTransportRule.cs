@@ -57,7 +57,7 @@ public sealed class ReplacedTransportRule : DiagnosticAnalyzer
         if (StepsBefore(call).FirstOrDefault(SetsTransport) is IInvocationOperation earlier)
         {
             var name = called.Name.Identifier.ValueText;
-            context.ReportDiagnostic(Diagnostic.Create(Descriptor, context.Node.GetLocation(), name, earlier.TargetMethod.Name));
+            context.Report(Diagnostic.Create(Descriptor, context.Node.GetLocation(), name, earlier.TargetMethod.Name));
         }
     }
 

@@ -13,7 +13,7 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(CultureFix))]
 [Shared]
-public sealed class CultureFix() : SinkFix(RuleIds.CultureSensitive, RuleIds.ImplicitEffect)
+public sealed class CultureFix() : SinkFix(RuleIds.CultureSensitive, RuleIds.ImplicitEffect, RuleIds.NewFinding)
 {
     private const string Key = "Scuttlegen.UseInvariantCulture";
 
@@ -22,6 +22,8 @@ public sealed class CultureFix() : SinkFix(RuleIds.CultureSensitive, RuleIds.Imp
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
+        if (sink is ParameterSyntax parameter && OrdinalInitial.For(parameter, model, cancellation) is { } initial)
+            yield return initial;
         if (ChangeOf(sink, model, cancellation) is var (title, edits) && edits.Count > 0)
             yield return new Offer(title, Key, [.. edits]);
     }

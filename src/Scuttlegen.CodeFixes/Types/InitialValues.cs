@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -116,10 +117,12 @@ internal static class InitialValues
             return "false";
         if (type.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_Double)
             return "0";
+        if (InitialOrders.SortsByCulture(type) && SortedEmpty.MethodFor((INamedTypeSymbol)type) is { } method)
+            return $"{FullName(type)}.Empty.{method}({ComparerFor(type)})";
         if (type is INamedTypeSymbol named && Started(named) is { } started)
             return started;
         if (type.AllInterfaces.Append(type).Any(static part => part.SpecialType == SpecialType.System_Collections_IEnumerable))
-            return IsDictionary(type) ? type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat) + ".Empty" : "[]";
+            return IsDictionary(type) ? FullName(type) + ".Empty" : "[]";
         return type.IsValueType ? "default" : null;
     }
 
@@ -134,6 +137,11 @@ internal static class InitialValues
             constructor is { Parameters.IsEmpty: true, DeclaredAccessibility: Accessibility.Public });
         return canBeMade && type.TypeKind == TypeKind.Class ? "new()" : null;
     }
+
+    private static string FullName(ITypeSymbol type) => type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat);
+
+    private static string ComparerFor(ITypeSymbol sorted) =>
+        $"global::{(InitialOrders.HasStringKeys(sorted) ? "System" : "Scuttlegen")}.{InitialOrders.ComparerFor(sorted, FullName)}";
 
     private static bool IsDictionary(ITypeSymbol type) => type is INamedTypeSymbol { Arity: 2 };
 }

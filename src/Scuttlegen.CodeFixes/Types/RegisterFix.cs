@@ -35,7 +35,8 @@ public sealed class RegisterFix() : SinkFix(RuleIds.CrdtStateMember)
 
     private static IEnumerable<CrdtChoice> ChoicesFor(ITypeSymbol type)
     {
-        var best = CrdtChoice.For(type);
+        if (CrdtChoice.For(type) is not { } best)
+            yield break;
         if (best.Name != CrdtChoice.Register)
             yield return best;
         if (best.Name == CrdtChoice.Set)

@@ -23,7 +23,7 @@ internal static class AddedFindings
     {
         var rule = found.Descriptor;
         if (!rule.CustomTags.Contains(Tag)) return found;
-        var setting = SettingOf(found, context);
+        var setting = Reporting.SettingOf(found, context.Compilation, context.CancellationToken);
         var severity = setting switch
         {
             ReportDiagnostic.Hidden => DiagnosticSeverity.Hidden,
@@ -34,13 +34,5 @@ internal static class AddedFindings
         return setting == ReportDiagnostic.Suppress ? null : Diagnostic.Create(
             Of(rule, "{0}"), found.Location, severity, found.AdditionalLocations, found.Properties,
             found.GetMessage(CultureInfo.InvariantCulture));
-    }
-
-    private static ReportDiagnostic SettingOf(Diagnostic found, SymbolAnalysisContext context)
-    {
-        if (context.Compilation.Options.SyntaxTreeOptionsProvider is not { } settings) return ReportDiagnostic.Default;
-        if (found.Location.SourceTree is { } file && settings.TryGetDiagnosticValue(file, found.Id, context.CancellationToken, out var own))
-            return own;
-        return settings.TryGetGlobalDiagnosticValue(found.Id, context.CancellationToken, out var all) ? all : ReportDiagnostic.Default;
     }
 }

@@ -34,20 +34,6 @@ internal static class MapValues
         return maps.Count == 0 ? dictionary : $"one map for each member, such as '{maps[0]}', or {dictionary}";
     }
 
-    private static string? MapFor(string key, ITypeSymbol crdt)
-    {
-        if (crdt is not INamedTypeSymbol named || !LibraryCrdts.Declares(crdt)) return null;
-        var arguments = named.TypeArguments.Select(RuntimeTypes.InMessage).ToList();
-        return crdt.Name switch
-        {
-            "GCounter" or "PNCounter" => $"PNCounterMap<{key}>",
-            "LWWRegister" => $"LWWMap<{key}, {arguments[0]}>",
-            "GSet" or "TwoPhaseSet" or "RWSet" or "ORSet" => $"ORMultiMap<{key}, {arguments[0]}>",
-            "DWFlag" or "OneWayFlag" or "EWFlag" => $"ORMap<{key}, EWFlag>",
-            "LWWMap" => $"LWWMap<({key}, {arguments[0]}), {arguments[1]}>",
-            "ORMultiMap" => $"ORMultiMap<({key}, {arguments[0]}), {arguments[1]}>",
-            "PNCounterMap" => $"PNCounterMap<({key}, {arguments[0]})>",
-            _ => null,
-        };
-    }
+    private static string? MapFor(string key, ITypeSymbol crdt) =>
+        crdt is INamedTypeSymbol named && LibraryCrdts.Declares(crdt) ? KeyedCrdts.For(key, named, RuntimeTypes.InMessage) : null;
 }

@@ -36,6 +36,9 @@ internal sealed partial class Application
         foreach (var (name, text) in files) Add(name, text);
     }
 
+    /// <summary>The build properties that the analyzers see.</summary>
+    public AnalyzerOptions? Settings { get; set; }
+
     private Project Project => _solution.GetProject(_id)!;
 
     public void Add(string name, string text) =>
@@ -48,6 +51,10 @@ internal sealed partial class Application
         .WithMetadataReferences(Project.MetadataReferences)
         .AddProjectReference(new ProjectReference(_id))
         .AddDocument("Other.cs", text).Project.Solution;
+
+    /// <summary>Changes the compiler's options, as a build does for presets and for <c>NoWarn</c>.</summary>
+    public void ChangeOptions(Func<CompilationOptions, CompilationOptions> change) =>
+        _solution = _solution.WithProjectCompilationOptions(_id, change(Project.CompilationOptions!));
 
     public void AddAdditionalFile(string name, string text) =>
         _solution = _solution.AddAdditionalDocument(DocumentId.CreateNewId(_id), name, text);
@@ -79,7 +86,7 @@ internal sealed partial class Application
     public async Task<ImmutableArray<Diagnostic>> FindAsync()
     {
         var compilation = (await Project.GetCompilationAsync(Cancel))!;
-        var found = await compilation.WithAnalyzers(Analyzers).GetAnalyzerDiagnosticsAsync(Cancel);
+        var found = await compilation.WithAnalyzers(Analyzers, Settings).GetAnalyzerDiagnosticsAsync(Cancel);
         var all = compilation.GetDiagnostics(Cancel).Concat(found);
         return [.. all.Where(diagnostic => diagnostic.Severity > DiagnosticSeverity.Hidden && !diagnostic.IsSuppressed)];
     }

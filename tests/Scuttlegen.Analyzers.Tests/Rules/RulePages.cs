@@ -11,7 +11,10 @@ namespace Scuttlegen.Analyzers.Tests.Rules;
 public sealed partial class RulePages
 {
     private static readonly DiagnosticDescriptor[] Descriptors =
-        [.. Analysis.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).OrderBy(descriptor => descriptor.Id, StringComparer.Ordinal)];
+    [
+        .. Analysis.Analyzers.SelectMany(analyzer => analyzer.SupportedDiagnostics).Distinct()
+            .OrderBy(descriptor => descriptor.Id, StringComparer.Ordinal),
+    ];
 
     public static TheoryData<string> Ids => [.. Descriptors.Select(descriptor => descriptor.Id)];
 

@@ -90,7 +90,8 @@ public sealed class RuleTable
 
     [Theory]
     [InlineData("_ScuttlegenIds06", "Shipped", "## Release 0.6.0")]
-    [InlineData("_ScuttlegenIds07", "Unshipped", "; Unshipped")]
+    [InlineData("_ScuttlegenIds07", "Shipped", "## Release 0.7.0")]
+    [InlineData("_ScuttlegenIds08", "Unshipped", "; Unshipped")]
     public void The_targets_list_each_id_that_a_release_has_added(string property, string file, string heading)
     {
         var targets = XDocument.Parse(Repository.Read("src/Scuttlegen.Runtime/build/Scuttlegen.Analysis.targets"));
@@ -102,6 +103,15 @@ public sealed class RuleTable
         static IEnumerable<string> IdsIn(string text) =>
             AllRules.Descriptors.Select(static rule => rule.Id).Where(id => text.Contains(id, StringComparison.Ordinal));
     }
+
+    /// <summary>Otherwise an <c>.editorconfig</c> cannot make an error of a new rule. The generator's own report is an error.</summary>
+    [Theory]
+    [InlineData("Analyzers")]
+    [InlineData("Generators")]
+    public void Analyzers_report_through_the_shared_methods(string project) => Assert.DoesNotContain(
+        Directory.EnumerateFiles(Repository.PathOf($"src/Scuttlegen.{project}"), "*.cs", SearchOption.AllDirectories),
+        static file => Path.GetFileName(file) != "ValueOutputs.cs"
+            && File.ReadAllText(file).Contains(".ReportDiagnostic(", StringComparison.Ordinal));
 
     /// <summary>Warnings on code that earlier releases compiled. Only the check level makes errors of them, and no preset does.</summary>
     private static readonly string[] OfLevel06 = ["SCUT3029", RuleIds.DotCollision];
@@ -121,7 +131,7 @@ public sealed class RuleTable
     private static readonly string[] SelfRaising =
     [
         RuleIds.RuntimeVersion, RuleIds.IgnoredInitializer, RuleIds.DiscardedResult, RuleIds.IgnoredInitial, RuleIds.StructDefaults,
-        RuleIds.AccessReplaced,
+        RuleIds.AccessReplaced, RuleIds.NewFinding,
     ];
 
     /// <summary>The store decides how severe these are, so no preset names them.</summary>

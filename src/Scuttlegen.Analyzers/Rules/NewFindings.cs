@@ -1,0 +1,44 @@
+using System.Globalization;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+
+namespace Scuttlegen.Analyzers.Rules;
+
+/// <summary>
+/// SCUT0050: a finding that a release has added to an older rule. Below that release's check level it must fail no build. The compiler
+/// exempts warnings from <c>TreatWarningsAsErrors</c> only by id, so there such findings share this one.
+/// </summary>
+internal static class NewFindings
+{
+    public static readonly DiagnosticDescriptor Descriptor = new(
+        RuleIds.NewFinding,
+        "Older rule has a finding that is newer than the check level",
+        "{0} (from check level 0.{1} on, this is {2})",
+        RuleDescriptor.Usage,
+        DiagnosticSeverity.Warning,
+        isEnabledByDefault: true,
+        description: "An earlier release did not report this code. The finding has an id of its own, so that an upgrade fails no build.",
+        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.NewFinding));
+
+    /// <summary>Reports a finding under the id that it has in this project. Suppressions of its own rule always apply.</summary>
+    /// <param name="context">Where to report.</param>
+    /// <param name="found">The finding, with the id of its rule.</param>
+    /// <param name="release">The first release that reports it: 8 for 0.8.0.</param>
+    public static void ReportSince(this SymbolAnalysisContext context, Diagnostic found, int release)
+    {
+        if (CheckLevel.Of(context.Options.AnalyzerConfigOptionsProvider) >= release)
+        {
+            context.Report(found);
+            return;
+        }
+
+        var properties = found.Properties.SetItem(EffectRule.RuleProperty, found.Id);
+        var message = found.GetMessage(CultureInfo.InvariantCulture);
+        foreach (var shown in ShownSeverities.Of([found], context.Compilation, context.Options, context.CancellationToken).Values)
+        {
+            var severity = shown == DiagnosticSeverity.Error ? DiagnosticSeverity.Warning : shown;
+            context.Report(Diagnostic.Create(
+                Descriptor, found.Location, severity, found.AdditionalLocations, properties, message, release, found.Id));
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using System.Globalization;
+using Scuttlegen.Analyzers.Tests.Testing;
+using Xunit;
+
+namespace Scuttlegen.Analyzers.Tests.Rules;
+
+public sealed class AdviceTests
+{
+    private const string BreakTies = "break ties by a unique key";
+
+    [Theory]
+    [InlineData("[s.Scores.OrderBy(p => p.Value).First().Key]", BreakTies)]
+    [InlineData("[s.Scores.MinBy(p => p.Value).Key]", BreakTies)]
+    [InlineData("s.Scores.OrderBy(p => p.Value).Select(p => p.Key).ToImmutableList()", BreakTies)]
+    [InlineData("[Ranked(s).First().Key]", BreakTies)]
+    [InlineData("[Best(s.Scores)]", BreakTies)]
+    [InlineData("[s.Scores.First().Key]", "sort it first, or use a sorted collection, with StringComparer.Ordinal")]
+    public async Task After_a_sort_the_advice_is_to_break_ties(string value, string advice)
+    {
+        var message = await MessageAsync(RuleIds.UnorderedEnumeration, $$"""
+            using System.Collections.Generic;
+            sealed record Game(ImmutableDictionary<string, int> Scores, ImmutableList<string> Top);
+            [GossipAction] sealed partial record Ended;
+            static class Rules
+            {
+                [Reducer] public static Game On(Game s, Ended a) => s with { Top = {{value}} };
+                static IEnumerable<KeyValuePair<string, int>> Ranked(Game s) => s.Scores.OrderBy(p => p.Value);
+                static string Best(IEnumerable<KeyValuePair<string, int>> all) => all.OrderBy(p => p.Value).First().Key;
+            }
+            """);
+        Assert.Contains(advice, message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("DWFlag", "; use RWSet<string>, or keep the dictionary")]
+    [InlineData("RWSet<int>", "; use RWSet<(string, int)>, or keep the dictionary")]
+    [InlineData("MaxRegister<int>", "; keep the dictionary in a record without [CrdtState]")]
+    public async Task Advice_for_a_dictionary_of_CRDTs_keeps_their_rule_for_conflicts(string value, string advice)
+    {
+        var state = $"[CrdtState] sealed partial record Config(ImmutableDictionary<string, {value}> Switches);";
+        Assert.Contains(advice, await MessageAsync(RuleIds.CrdtStateMember, state), StringComparison.Ordinal);
+        Assert.Empty(await CrdtProgram.Of(state).OffersAsync(RuleIds.CrdtStateMember));
+    }
+
+    [Fact]
+    public async Task In_the_set_that_replaces_a_map_of_flags_switching_off_wins()
+    {
+        var application = CrdtProgram.Of(
+            """
+            [CrdtState] sealed partial record Config(RWSet<string> On);
+            [GossipAction] sealed partial record Enabled(string Name, ObservedDots Seen);
+            [GossipAction] sealed partial record Disabled(string Name);
+            [GossipStore(typeof(Config))] sealed partial class Configs
+            {
+                [Reducer] public static Config On(Config s, Enabled a, ReplayContext c) => s.With(on: s.On.Add(a.Name, Dot.From(c), a.Seen));
+                [Reducer] public static Config Off(Config s, Disabled a, ReplayContext c) => s.With(on: s.On.Remove(a.Name, Dot.From(c)));
+            }
+            """,
+            """
+            var network = new SimulatedNetwork<Configs, Config>(2);
+            network.Disconnect(1);
+            network.Dispatch(0, new Disabled("pay"));
+            network.Dispatch(1, new Enabled("chat", network[1].On.Observe("chat")));
+            network.Dispatch(1, new Enabled("pay", network[1].On.Observe("pay")));
+            network.Connect(1);
+            network.Settle();
+            return await Task.FromResult(string.Join(",", network[1].On));
+            """);
+        await application.AssertCleanAsync();
+        Assert.Equal("chat", await application.RunAsync());
+    }
+
+    private static async Task<string> MessageAsync(string rule, string types) =>
+        Assert.Single(await CrdtProgram.Of(types).FindAsync(), found => found.Id == rule).GetMessage(CultureInfo.InvariantCulture);
+}
