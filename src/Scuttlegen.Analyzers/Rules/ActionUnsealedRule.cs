@@ -13,7 +13,7 @@ public sealed class ActionUnsealedRule : DiagnosticAnalyzer
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ActionUnsealed,
         "Action is not sealed",
-        "The action '{0}' is not sealed: one of a derived type would be encoded as '{0}', so peers would not get what its author reduced; declare it sealed",
+        "The action '{0}' is not sealed, so members of a derived class would not be sent; seal it",
         RuleDescriptor.Wire,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
