@@ -13,7 +13,7 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(DeclareCodecFix))]
 [Shared]
-public sealed class DeclareCodecFix : CodeFixProvider
+public sealed class DeclareCodecFix() : FixProvider("SCUT3001", "SCUT3019", "SCUT4001")
 {
     private const string Title = "Declare a codec that writes the value as text";
     private const string Key = "Scuttlegen.DeclareCodec";
@@ -21,24 +21,14 @@ public sealed class DeclareCodecFix : CodeFixProvider
     // The generator's analyzers name the type by its documentation id.
     private const string TypeProperty = "NeedsCodec";
 
-    /// <inheritdoc/>
-    public override ImmutableArray<string> FixableDiagnosticIds { get; } = ["SCUT3001", "SCUT3019", "SCUT4001"];
+    private protected override FixAllProvider Batch => new AllTypes();
 
-    /// <inheritdoc/>
-    public override FixAllProvider GetFixAllProvider() => new AllTypes();
-
-    /// <inheritdoc/>
-    public override Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal override Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        var project = context.Document.Project;
-        foreach (var diagnostic in context.Diagnostics.Where(static found => found.Properties.ContainsKey(TypeProperty)))
-        {
-            context.RegisterCodeFix(
-                CodeAction.Create(Title, token => DeclareAsync(project, [diagnostic], project.Solution, token), Key),
-                diagnostic);
-        }
-
-        return Task.CompletedTask;
+        // The codec decides for good how the type is stored.
+        var proposal = new Proposal(
+            Title, Key, FixKind.NeedsChoice, token => DeclareAsync(request.Project, [request.Diagnostic], request.Solution, token));
+        return Task.FromResult<ImmutableArray<Proposal>>(request.Diagnostic.Properties.ContainsKey(TypeProperty) ? [proposal] : []);
     }
 
     /// <summary>Declares each type's codec once, in the first file that needs it.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Composition;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -12,34 +11,21 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Marks a renamed reducer or guard with <c>[DrawsAs]</c>, so that it draws what it drew before.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(DrawsAsFix))]
 [Shared]
-public sealed class DrawsAsFix : CodeFixProvider
+public sealed class DrawsAsFix() : FixProvider(RenamedDraws)
 {
     private const string RenamedDraws = "SCUT3022";
     private const string Attribute = "DrawsAs";
 
-    /// <inheritdoc/>
-    public override ImmutableArray<string> FixableDiagnosticIds { get; } = [RenamedDraws];
-
-    /// <inheritdoc/>
-    public override FixAllProvider GetFixAllProvider() => WellKnownFixAllProviders.BatchFixer;
-
-    /// <inheritdoc/>
-    public override async Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal override async Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        var root = await context.Document.GetSyntaxRootAsync(context.CancellationToken).ConfigureAwait(false);
-        foreach (var diagnostic in context.Diagnostics)
-        {
-            // What is reported at a line of the contract names no method.
-            if (!diagnostic.Properties.TryGetValue(Attribute, out var name) || name is null) continue;
-            if (root?.FindNode(diagnostic.Location.SourceSpan).FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method) continue;
-            diagnostic.Properties.TryGetValue("Slice", out var slice);
-            context.RegisterCodeFix(
-                CodeAction.Create(
-                    $"Go on drawing as \"{name}\"",
-                    _ => Task.FromResult(context.Document.WithSyntaxRoot(root.ReplaceNode(method, Mark(method, name, slice)))),
-                    nameof(DrawsAsFix)),
-                diagnostic);
-        }
+        // What is reported at a line of the contract names no method.
+        if (!request.Diagnostic.Properties.TryGetValue(Attribute, out var name) || name is null) return [];
+        var root = await request.Document.GetSyntaxRootAsync(cancellation).ConfigureAwait(false);
+        if (root?.FindNode(request.Span).FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method) return [];
+        request.Diagnostic.Properties.TryGetValue("Slice", out var slice);
+        return [Proposal.Of($"Go on drawing as \"{name}\"", nameof(DrawsAsFix), FixKind.Safe, Apply)];
+
+        Solution Apply() => request.WithRoot(root.ReplaceNode(method, Mark(method, name, slice)));
     }
 
     private static MethodDeclarationSyntax Mark(MethodDeclarationSyntax method, string name, string? slice)

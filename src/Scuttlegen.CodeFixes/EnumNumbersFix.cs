@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Composition;
 using System.Globalization;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -12,39 +11,26 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Gives the values of an enum the numbers with which they were shipped, and new values numbers that are still free.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(EnumNumbersFix))]
 [Shared]
-public sealed class EnumNumbersFix : CodeFixProvider
+public sealed class EnumNumbersFix() : FixProvider(IncompatibleLayout)
 {
     private const string IncompatibleLayout = "SCUT3011";
 
-    /// <inheritdoc/>
-    public override ImmutableArray<string> FixableDiagnosticIds { get; } = [IncompatibleLayout];
-
-    /// <inheritdoc/>
-    public override FixAllProvider GetFixAllProvider() => WellKnownFixAllProviders.BatchFixer;
-
-    /// <inheritdoc/>
-    public override async Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal override async Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        var (solution, cancellation) = (context.Document.Project.Solution, context.CancellationToken);
-        foreach (var diagnostic in context.Diagnostics)
-        {
-            if (!diagnostic.Properties.TryGetValue("Enum", out var name) || name is null) continue;
-            var compilation = await context.Document.Project.GetCompilationAsync(cancellation).ConfigureAwait(false);
+        var (solution, properties) = (request.Solution, request.Diagnostic.Properties);
+        if (!properties.TryGetValue("Enum", out var name) || name is null) return [];
+        var compilation = await request.Project.GetCompilationAsync(cancellation).ConfigureAwait(false);
 
-            // The enum may be declared in another project of the solution. One of a package cannot be changed.
-            if (compilation?.GetTypeByMetadataName(name) is not { DeclaringSyntaxReferences: [var reference] } type
-                || solution.GetDocument(reference.SyntaxTree) is not { } document
-                || await reference.GetSyntaxAsync(cancellation).ConfigureAwait(false) is not EnumDeclarationSyntax declaration
-                || NumbersFor(type, Parse(diagnostic.Properties["Numbers"]!)) is not { } numbers) continue;
-            var root = await reference.SyntaxTree.GetRootAsync(cancellation).ConfigureAwait(false);
-            context.RegisterCodeFix(
-                CodeAction.Create(
-                    $"Give the values of '{type.Name}' their shipped numbers",
-                    _ => Task.FromResult(solution.WithDocumentSyntaxRoot(
-                        document.Id, root.ReplaceNodes(declaration.Members, (member, _) => Pin(member, type, numbers)))),
-                    nameof(EnumNumbersFix)),
-                diagnostic);
-        }
+        // The enum may be declared in another project of the solution. One of a package cannot be changed.
+        if (compilation?.GetTypeByMetadataName(name) is not { DeclaringSyntaxReferences: [var reference] } type
+            || solution.GetDocument(reference.SyntaxTree) is not { } document
+            || await reference.GetSyntaxAsync(cancellation).ConfigureAwait(false) is not EnumDeclarationSyntax declaration
+            || NumbersFor(type, Parse(properties["Numbers"]!)) is not { } numbers) return [];
+        var root = await reference.SyntaxTree.GetRootAsync(cancellation).ConfigureAwait(false);
+        return [Proposal.Of($"Give the values of '{type.Name}' their shipped numbers", nameof(EnumNumbersFix), FixKind.Safe, Apply)];
+
+        Solution Apply() =>
+            solution.WithDocumentSyntaxRoot(document.Id, root.ReplaceNodes(declaration.Members, (member, _) => Pin(member, type, numbers)));
     }
 
     private static Dictionary<string, decimal> Parse(string values)

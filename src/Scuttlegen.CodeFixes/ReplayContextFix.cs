@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Composition;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Scuttlegen.Analyzers;
 
@@ -13,30 +12,23 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(ReplayContextFix))]
 [Shared]
-public sealed class ReplayContextFix : CodeFixProvider
+public sealed class ReplayContextFix() : FixProvider(RuleIds.ClockRead, RuleIds.Randomness)
 {
     private const string Key = "Scuttlegen.UseReplayContext";
 
-    /// <inheritdoc/>
-    public override ImmutableArray<string> FixableDiagnosticIds { get; } = [RuleIds.ClockRead, RuleIds.Randomness];
-
-    /// <inheritdoc/>
-    public override FixAllProvider GetFixAllProvider() =>
+    private protected override FixAllProvider Batch =>
         FixAllProvider.Create(static async (context, document, diagnostics) =>
             await ReducerRewriter.RewriteAsync(document, diagnostics, context.CancellationToken).ConfigureAwait(false));
 
-    /// <inheritdoc/>
-    public override async Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal override async Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        foreach (var diagnostic in context.Diagnostics)
-        {
-            var plan = await ReducerRewriter.PlanAsync(context.Document, [diagnostic], context.CancellationToken).ConfigureAwait(false);
-            if (plan.Replacements is not [var first, ..])
-                continue;
-            var name = plan.Reducers.Values.Single().Name;
-            context.RegisterCodeFix(
-                CodeAction.Create($"Use '{first.Preview(name)}'", token => ReducerRewriter.RewriteAsync(context.Document, [diagnostic], token), Key),
-                diagnostic);
-        }
+        var plan = await ReducerRewriter.PlanAsync(request.Document, [request.Diagnostic], cancellation).ConfigureAwait(false);
+        if (plan.Replacements is not [var first, ..])
+            return [];
+        var name = plan.Reducers.Values.Single().Name;
+        return [new Proposal($"Use '{first.Preview(name)}'", Key, FixKind.NeedsChoice, ApplyAsync)];
+
+        async Task<Solution> ApplyAsync(CancellationToken token) =>
+            (await ReducerRewriter.RewriteAsync(request.Document, [request.Diagnostic], token).ConfigureAwait(false)).Project.Solution;
     }
 }

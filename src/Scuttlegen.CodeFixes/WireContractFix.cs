@@ -14,7 +14,8 @@ namespace Scuttlegen.CodeFixes;
 [ExportCodeFixProvider(
     LanguageNames.CSharp, Name = nameof(WireContractFix), DocumentKinds = [nameof(TextDocumentKind.Document), nameof(TextDocumentKind.AdditionalDocument)])]
 [Shared]
-public sealed class WireContractFix : CodeFixProvider
+public sealed class WireContractFix() : FixProvider(
+    UnrecordedKind, IncompatibleLayout, UndeclaredKind, AppendedWithoutDefault, OutdatedRecord, RenamedDraws, UnreadableSnapshots)
 {
     private const string UnrecordedKind = "SCUT3010";
     private const string IncompatibleLayout = "SCUT3011";
@@ -26,28 +27,20 @@ public sealed class WireContractFix : CodeFixProvider
     internal const string ShippedName = "WireContract.Shipped.txt";
     private const string UnshippedName = "WireContract.Unshipped.txt";
 
-    /// <inheritdoc/>
-    public override ImmutableArray<string> FixableDiagnosticIds { get; } =
-        [UnrecordedKind, IncompatibleLayout, UndeclaredKind, AppendedWithoutDefault, OutdatedRecord, RenamedDraws, UnreadableSnapshots];
+    private protected override FixAllProvider Batch => AllAtOnce.Instance;
 
-    /// <inheritdoc/>
-    public override FixAllProvider GetFixAllProvider() => AllAtOnce.Instance;
-
-    /// <inheritdoc/>
-    public override Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal override Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        var project = context.TextDocument.Project;
-        foreach (var diagnostic in context.Diagnostics)
-        {
-            if (EditsFor(diagnostic) is not [var first, ..] edits) continue;
-            var (title, key) = Offer(diagnostic, first);
-            var file = FileOf(diagnostic);
-            context.RegisterCodeFix(
-                CodeAction.Create(title, cancellation => ApplyAsync(project, file, edits, cancellation), key), diagnostic);
-        }
-
-        return Task.CompletedTask;
+        var diagnostic = request.Diagnostic;
+        if (EditsFor(diagnostic) is not [var first, ..] edits) return Task.FromResult<ImmutableArray<Proposal>>([]);
+        var (title, key) = Offer(diagnostic, first);
+        var proposal = new Proposal(title, key, KindOf(diagnostic), token => ApplyAsync(request.Project, FileOf(diagnostic), edits, token));
+        return Task.FromResult<ImmutableArray<Proposal>>([proposal]);
     }
+
+    // A removal is written into the unshipped file too, but it withdraws a shipped kind.
+    private static FixKind KindOf(Diagnostic diagnostic) =>
+        diagnostic.Id is UnrecordedKind or OutdatedRecord ? FixKind.Safe : FixKind.NeedsChoice;
 
     private static (string Title, string Key) Offer(Diagnostic diagnostic, ContractEdit edit) => diagnostic.Id switch
     {

@@ -13,8 +13,8 @@ internal sealed class ContextRoute(Compilation compilation, CancellationToken ca
     private readonly List<string> _changed = [];
 
     /// <summary>An offer of <paramref name="edits"/>, and of those that bring the context to all places that were asked for.</summary>
-    public Offer OfferOf(string title, string key, IEnumerable<NodeEdit> edits, params string[] mustCompile) =>
-        new(title, key, [.. edits, .. _edits]) { MustCompile = [.. mustCompile, .. _changed] };
+    public Offer OfferOf(string title, string key, FixKind kind, IEnumerable<NodeEdit> edits, params string[] mustCompile) =>
+        new(title, key, kind, [.. edits, .. _edits]) { MustCompile = [.. mustCompile, .. _changed] };
 
     /// <summary>
     /// The name that the context has at a place, after the edits. <see langword="null"/> if other code leads there too: that has no context

@@ -27,7 +27,8 @@ public sealed class CountedIdFix() : SinkFix(RuleIds.CountedId)
         var limit = type.SpecialType == SpecialType.System_Int32 ? "; for more than about 1,000 items, use a Guid" : "";
         var name = DrawName.For(id, model, static _ => false);
         var edit = new NodeEdit(id, old => SyntaxFactory.ParseExpression($"{context}[\"{name}\"].{call}").WithTriviaFrom(old));
-        yield return route.OfferOf($"Use a random id{limit} {ReplayNote.OfReducer}", "Scuttlegen.RandomId", [edit], method.Identifier.Text);
+        yield return route.OfferOf(
+            $"Use a random id{limit} {ReplayNote.OfReducer}", "Scuttlegen.RandomId", FixKind.NeedsChoice, [edit], method.Identifier.Text);
     }
 
     private static string? CallFor(SpecialType type) => type switch

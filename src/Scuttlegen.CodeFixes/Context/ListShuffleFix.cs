@@ -30,7 +30,7 @@ public sealed class ListShuffleFix() : SinkFix(TypeNotInferred, WrongArgument)
 
         var marshal = TypeReference.At(call.SpanStart, "System.Runtime.InteropServices", "CollectionsMarshal", model);
         var edit = NodeEdit.Of(list, old => SyntaxFactory.ParseExpression($"{marshal.Name}.AsSpan({old})").WithTriviaFrom(old));
-        yield return new Offer("Shuffle the list in place", "Scuttlegen.ShuffleList", [edit.With(marshal)]);
+        yield return new Offer("Shuffle the list in place", "Scuttlegen.ShuffleList", FixKind.Safe, [edit.With(marshal)]);
 
         string? TypeOf(ExpressionSyntax value) => model.GetTypeInfo(value, cancellation).Type?.OriginalDefinition.ToDisplayString();
     }

@@ -30,7 +30,7 @@ public sealed class OwnIdFix() : SinkFix(RuleIds.ReplicaIdMixedUp)
 
         var own = type.Name == "Dot" ? $"{type.ToMinimalDisplayString(model, id.SpanStart)}.From({context})" : $"{context}.{type.Name}";
         var edit = NodeEdit.Of(id, old => SyntaxFactory.ParseExpression(own).WithTriviaFrom(old));
-        yield return route.OfferOf($"Use '{own}' {ReplayNote.OfReducer}", "Scuttlegen.UseOwnId", [edit]);
+        yield return route.OfferOf($"Use '{own}' {ReplayNote.OfReducer}", "Scuttlegen.UseOwnId", FixKind.NeedsChoice, [edit]);
     }
 
     // One id cannot replace many, as in an import of counts.

@@ -25,13 +25,16 @@ public sealed class PassContextFix() : SinkFix(RuleIds.ClockRead, RuleIds.Random
         if (DrawnMember.Around(sink, model, cancellation) is { } member)
         {
             if (DrawnMember.SetAtCreations(member, route, model.Compilation, cancellation) is { Count: > 0 } edits)
-                yield return route.OfferOf($"Set '{member.Name}' from the ReplayContext", Key, edits, member.Name);
+                yield return route.OfferOf($"Set '{member.Name}' from the ReplayContext", Key, FixKind.NeedsChoice, edits, member.Name);
         }
         else if (sink is ExpressionSyntax use && Replacement.For(use, model, cancellation) is { } way
             && route.NameAt(use, model) is { } name)
         {
             yield return route.OfferOf(
-                $"Pass the ReplayContext, and use '{way.Preview(name)}'", Key, [NodeEdit.Of(use, current => way.Apply(current, name))]);
+                $"Pass the ReplayContext, and use '{way.Preview(name)}'",
+                Key,
+                FixKind.NeedsChoice,
+                [NodeEdit.Of(use, current => way.Apply(current, name))]);
         }
     }
 }

@@ -25,7 +25,8 @@ public sealed class ChainedChangeFix() : SinkFix(RuleIds.ChainedChange)
 
         var members = call.Arguments.Where(static argument => argument.ArgumentKind == ArgumentKind.Explicit).Select(MemberOf).ToList();
         if (members.Contains(null)) yield break;
-        yield return new Offer(Title, nameof(ChainedChangeFix), [NodeEdit.Of(syntax, current => Rewrite(current, members))]);
+        yield return new Offer(
+            Title, nameof(ChainedChangeFix), FixKind.NeedsChoice, [NodeEdit.Of(syntax, current => Rewrite(current, members))]);
     }
 
     /// <summary>Returns <see langword="null"/> if the argument may be null, or is a value that <c>With</c> merges.</summary>

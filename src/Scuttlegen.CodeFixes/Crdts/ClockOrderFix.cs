@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Composition;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -12,36 +11,26 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Sets <c>OrdersByClock</c>. The first offer is <see langword="false"/> for a store that may be shipped or encrypted.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(ClockOrderFix))]
 [Shared]
-public sealed class ClockOrderFix : CodeFixProvider
+public sealed class ClockOrderFix() : FixProvider(RuleIds.ClockOrder)
 {
     private static readonly string[] EncryptingCalls = ["UseRoomKey", "UseBrowserRoomKeys"];
 
-    /// <inheritdoc/>
-    public override ImmutableArray<string> FixableDiagnosticIds { get; } = [RuleIds.ClockOrder];
-
-    /// <inheritdoc/>
-    public override FixAllProvider GetFixAllProvider() => WellKnownFixAllProviders.BatchFixer;
-
-    /// <inheritdoc/>
-    public override async Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal override async Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        var root = await context.Document.GetSyntaxRootAsync(context.CancellationToken).ConfigureAwait(false);
-        if (root?.FindNode(context.Span).FirstAncestorOrSelf<AttributeSyntax>()?.ArgumentList is not { } arguments)
-            return;
-        var harm = await FindHarmAsync(context.Document.Project, context.CancellationToken).ConfigureAwait(false);
-        if (harm is null)
-            Register("true", "the later write wins; all peers need this build");
-        Register("false", "keeps the present order");
-        if (harm is not null)
-            Register("true", harm);
+        var root = await request.Document.GetSyntaxRootAsync(cancellation).ConfigureAwait(false);
+        if (root?.FindNode(request.Span).FirstAncestorOrSelf<AttributeSyntax>()?.ArgumentList is not { } arguments)
+            return [];
+        var harm = await FindHarmAsync(request.Project, cancellation).ConfigureAwait(false);
+        var byClock = Propose("true", harm ?? "the later write wins; all peers need this build", FixKind.NeedsChoice);
+        var asBefore = Propose("false", "keeps the present order", FixKind.Safe);
+        return harm is null ? [byClock, asBefore] : [asBefore, byClock];
 
         // The title is the key, so "Fix all" from a new store does not switch on a shipped one.
-        void Register(string value, string effect)
+        Proposal Propose(string value, string effect, FixKind kind)
         {
             var title = $"Set OrdersByClock = {value} ({effect})";
             var option = SyntaxFactory.ParseAttributeArgumentList($"(OrdersByClock = {value})")!.Arguments[0];
-            var changed = context.Document.WithSyntaxRoot(root.ReplaceNode(arguments, arguments.AddArguments(option)));
-            context.RegisterCodeFix(CodeAction.Create(title, _ => Task.FromResult(changed), title), context.Diagnostics);
+            return Proposal.Of(title, title, kind, () => request.WithRoot(root.ReplaceNode(arguments, arguments.AddArguments(option))));
         }
     }
 

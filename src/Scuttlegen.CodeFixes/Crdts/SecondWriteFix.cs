@@ -32,7 +32,7 @@ public sealed class SecondWriteFix() : SinkFix(RuleIds.SecondWrite)
             edits.Add(NodeEdit.Of(stamp, old => Replace(old, context)).With(library));
         }
 
-        return [route.OfferOf(Title, "Scuttlegen.WriteWithContext", edits, method.Identifier.ValueText)];
+        return [route.OfferOf(Title, "Scuttlegen.WriteWithContext", FixKind.NeedsChoice, edits, method.Identifier.ValueText)];
     }
 
     /// <summary>The stamp argument of a write, if it is always the stamp of the context.</summary>

@@ -25,7 +25,7 @@ public sealed class CultureFix() : SinkFix(RuleIds.CultureSensitive, RuleIds.Imp
         if (sink is ParameterSyntax parameter && OrdinalInitial.For(parameter, model, cancellation) is { } initial)
             yield return initial;
         if (ChangeOf(sink, model, cancellation) is var (title, edits) && edits.Count > 0)
-            yield return new Offer(title, Key, [.. edits]);
+            yield return new Offer(title, Key, FixKind.NeedsChoice, [.. edits]);
     }
 
     private static (string Title, IReadOnlyList<NodeEdit> Edits)? ChangeOf(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)

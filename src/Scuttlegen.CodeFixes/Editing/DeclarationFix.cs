@@ -8,31 +8,22 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>
 /// A fix that rewrites a declaration and the code that depends on it. Such changes overlap, so "Fix all" makes them one after another.
 /// </summary>
-public abstract class DeclarationFix : CodeFixProvider
+public abstract class DeclarationFix : FixProvider
 {
     private readonly string _key;
 
     private protected DeclarationFix(string key, params string[] ids)
+        : base(ids)
     {
         _key = key;
-        FixableDiagnosticIds = [.. ids];
     }
 
-    /// <inheritdoc/>
-    public sealed override ImmutableArray<string> FixableDiagnosticIds { get; }
+    private protected sealed override FixAllProvider Batch => new InTurn(this);
 
-    /// <inheritdoc/>
-    public sealed override FixAllProvider GetFixAllProvider() => new InTurn(this);
-
-    /// <inheritdoc/>
-    public sealed override async Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal sealed override async Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        var solution = context.Document.Project.Solution;
-        foreach (var diagnostic in context.Diagnostics)
-        {
-            if (await FixOneAsync(solution, diagnostic.Location, context.CancellationToken).ConfigureAwait(false) is { } done)
-                context.RegisterCodeFix(CodeAction.Create(done.Title, _ => Task.FromResult(done.Solution), _key), diagnostic);
-        }
+        var done = await FixOneAsync(request.Solution, request.Diagnostic.Location, cancellation).ConfigureAwait(false);
+        return done is null ? [] : [Proposal.Of(done.Title, _key, done.Kind, () => done.Solution)];
     }
 
     /// <summary>The name of the declaration to fix. Every edit must keep this token.</summary>
@@ -92,7 +83,7 @@ public abstract class DeclarationFix : CodeFixProvider
         ?? solution.Projects.SelectMany(static project => project.Documents)
             .FirstOrDefault(document => (document.FilePath ?? document.Name) == place.SourceTree?.FilePath);
 
-    private protected sealed record Fixed(string Title, Solution Solution);
+    private protected sealed record Fixed(string Title, FixKind Kind, Solution Solution);
 
     private sealed class InTurn(DeclarationFix fix) : FixAllProvider
     {

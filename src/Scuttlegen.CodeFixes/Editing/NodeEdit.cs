@@ -26,8 +26,9 @@ internal sealed record NodeEdit(SyntaxNode Node, Func<SyntaxNode, SyntaxNode> Ch
 /// <summary>One way out of a finding.</summary>
 /// <param name="Title">What the user reads.</param>
 /// <param name="Key">The same for findings that are fixed all at once.</param>
+/// <param name="Kind">Whether a person must choose it.</param>
 /// <param name="Edits">What it changes.</param>
-internal sealed record Offer(string Title, string Key, ImmutableArray<NodeEdit> Edits)
+internal sealed record Offer(string Title, string Key, FixKind Kind, ImmutableArray<NodeEdit> Edits)
 {
     /// <summary>The names of members whose every use must compile afterwards, else the offer is void. Empty if nothing can break.</summary>
     public ImmutableArray<string> MustCompile { get; init; } = [];

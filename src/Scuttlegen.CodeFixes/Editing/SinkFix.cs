@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Analyzers.Rules;
@@ -11,35 +10,21 @@ namespace Scuttlegen.CodeFixes;
 /// A fix that changes the sink of a finding where it stands, be that in the reducer or in a helper in another file. A fix of its own is
 /// the ids and a function from sinks to offers.
 /// </summary>
-public abstract class SinkFix : CodeFixProvider
+public abstract class SinkFix : FixProvider
 {
     private protected SinkFix(params string[] ids)
+        : base(ids)
     {
-        FixableDiagnosticIds = [.. ids];
     }
 
-    /// <inheritdoc/>
-    public sealed override ImmutableArray<string> FixableDiagnosticIds { get; }
+    private protected sealed override FixAllProvider Batch => SinkFixAll.Instance;
 
-    /// <inheritdoc/>
-    public sealed override FixAllProvider GetFixAllProvider() => SinkFixAll.Instance;
-
-    /// <inheritdoc/>
-    public sealed override async Task RegisterCodeFixesAsync(CodeFixContext context)
+    internal sealed override async Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        foreach (var diagnostic in context.Diagnostics)
-        {
-            var offers = new List<Offer>();
-            foreach (var (document, span) in SinksOf(diagnostic, context.Document.Project))
-                offers.AddRange(await OffersAsync(document, span, context.CancellationToken).ConfigureAwait(false));
-            foreach (var way in offers.GroupBy(static offer => offer.Key))
-            {
-                var edits = way.SelectMany(static offer => offer.Edits).ToList();
-                context.RegisterCodeFix(
-                    CodeAction.Create(way.First().Title, _ => Task.FromResult(EditedSolution.Apply(context.Document.Project.Solution, edits)), way.Key),
-                    diagnostic);
-            }
-        }
+        var offers = new List<Offer>();
+        foreach (var (document, span) in SinksOf(request.Diagnostic, request.Project))
+            offers.AddRange(await OffersAsync(document, span, cancellation).ConfigureAwait(false));
+        return [.. offers.GroupBy(static offer => offer.Key).Select(way => Proposal.Join([.. way], request.Solution))];
     }
 
     /// <summary>Whether the fix is for this finding at all.</summary>

@@ -37,7 +37,7 @@ internal sealed class SinkFixAll : FixAllProvider
         {
             foreach (var span in spans.OrderBy(static span => span.Start).ThenBy(static span => span.Length))
             {
-                // `dotnet format` may ask without a key: then the best offer is taken.
+                // Without a key, the best offer is taken.
                 var offers = await fix.OffersAsync(document, span, cancellation).ConfigureAwait(false);
                 if (offers.FirstOrDefault(offer => context.CodeActionEquivalenceKey is not { } key || offer.Key == key) is { } chosen)
                     edits.AddRange(chosen.Edits);

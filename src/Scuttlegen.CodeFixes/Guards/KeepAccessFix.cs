@@ -28,7 +28,8 @@ public sealed class KeepAccessFix() : SinkFix(RuleIds.AccessReplaced)
             ? NodeEdit.Of(value.Parent as WithExpressionSyntax ?? value, old => Parse(With(old, $"{member.Name} = {incoming}"), old))
             : new NodeEdit(value, old => Parse(incoming, old));
         var note = method.Parameters.Length > 1 ? ReplayNote.OfReducer : "(changes the state that old snapshots give)";
-        yield return new Offer($"Keep the roles {note}", "Scuttlegen.KeepAccess", [edit]) { MustCompile = [method.Name] };
+        yield return new Offer(
+            $"Keep the roles {note}", "Scuttlegen.KeepAccess", FixKind.NeedsChoice, [edit]) { MustCompile = [method.Name] };
     }
 
     private static string With(ExpressionSyntax state, string assignment)

@@ -25,7 +25,8 @@ public sealed class PersonFix() : SinkFix(RuleIds.GuardTrustsAction, RuleIds.Gua
         var other = comparison?.Left == value ? comparison.Right : comparison?.Left;
         if (PersonNamedBy(value) is { } left && PersonNamedBy(other) is { } right)
         {
-            yield return new Offer("Compare the ids of the persons", Key, [Replace(value, $"{left}.Id"), Replace(other!, $"{right}.Id")]);
+            yield return new Offer(
+                "Compare the ids of the persons", Key, FixKind.NeedsChoice, [Replace(value, $"{left}.Id"), Replace(other!, $"{right}.Id")]);
             yield break;
         }
 
@@ -52,9 +53,9 @@ public sealed class PersonFix() : SinkFix(RuleIds.GuardTrustsAction, RuleIds.Gua
         };
         var method = model.GetEnclosingSymbol(value.SpanStart, cancellation)!.Name;
         if (edits.Length > 0)
-            yield return route.OfferOf($"Ask '{author}'", Key, edits, method);
+            yield return route.OfferOf($"Ask '{author}'", Key, FixKind.NeedsChoice, edits, method);
         else if (UserRole.Ask(author, trusted) is { } byRole)
-            yield return route.OfferOf(UserRole.Title, UserRole.Key, [byRole], method);
+            yield return route.OfferOf(UserRole.Title, UserRole.Key, FixKind.NeedsChoice, [byRole], method);
 
         ExpressionSyntax? PersonNamedBy(ExpressionSyntax? name) =>
             name is MemberAccessExpressionSyntax { Name.Identifier.Text: "Name", Expression: var person }

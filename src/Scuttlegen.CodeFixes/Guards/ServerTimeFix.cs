@@ -30,7 +30,7 @@ public sealed class ServerTimeFix() : SinkFix(RuleIds.GuardTrustsClock)
             yield break;
 
         var edit = NodeEdit.Of(time, current => SyntaxFactory.ParseExpression($"{context}.{member}").WithTriviaFrom(current));
-        yield return route.OfferOf($"Use '{context}.ServerTime'", "Scuttlegen.UseServerTime", [edit]);
+        yield return route.OfferOf($"Use '{context}.ServerTime'", "Scuttlegen.UseServerTime", FixKind.NeedsChoice, [edit]);
     }
 
     /// <summary>If a reducer shares the helper, another time would change its states.</summary>

@@ -27,7 +27,11 @@ public sealed class ActionIndexFix() : SinkFix(RuleIds.ActionIndex)
         if (IndexedList.Of(value) is not { } list)
             yield break;
 
-        yield return new Offer(Title, "Scuttlegen.IdForIndex", [ChangeAction(index, list, model.Compilation), ChangeReducer(index, list)]);
+        yield return new Offer(
+            Title,
+            "Scuttlegen.IdForIndex",
+            FixKind.NeedsChoice,
+            [ChangeAction(index, list, model.Compilation), ChangeReducer(index, list)]);
     }
 
     // The edit is of all parameters, so that "Fix all" changes the same one of two indexes in the action and in the reducer.

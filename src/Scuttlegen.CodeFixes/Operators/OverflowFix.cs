@@ -24,9 +24,9 @@ public sealed class OverflowFix() : SinkFix(RuleIds.OverflowContext)
             yield break;
         var whole = Whole(operation, model, cancellation);
         if (EditFor(whole, isChecked: false, model, cancellation) is { } wrapping)
-            yield return new Offer("Wrap around on overflow: 'unchecked'", UncheckedKey, [wrapping]);
+            yield return new Offer("Wrap around on overflow: 'unchecked'", UncheckedKey, FixKind.NeedsChoice, [wrapping]);
         if (EditFor(whole, isChecked: true, model, cancellation) is { } throwing)
-            yield return new Offer("Throw on overflow: 'checked'", CheckedKey, [throwing]);
+            yield return new Offer("Throw on overflow: 'checked'", CheckedKey, FixKind.NeedsChoice, [throwing]);
     }
 
     /// <summary>The outermost arithmetic that the operation is part of.</summary>

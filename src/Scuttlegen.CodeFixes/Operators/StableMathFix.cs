@@ -33,7 +33,10 @@ public sealed class StableMathFix() : SinkFix(RuleIds.RuntimeVersion)
             ExpressionSyntax cast = CastExpression((old as CastExpressionSyntax)?.Type ?? ParseTypeName(result.ToDisplayString()), call);
             return (sink.Parent is MemberAccessExpressionSyntax ? ParenthesizedExpression(cast) : cast).WithTriviaFrom(old);
         });
-        yield return new Offer("Use StableMath, which keeps the result of .NET 10", "Scuttlegen.StableMath", [edit.With(type)]);
+
+        // A peer in a browser or on a later .NET has had other results, and would replay its log differently.
+        yield return new Offer(
+            "Use StableMath, which keeps the result of .NET 10", "Scuttlegen.StableMath", FixKind.NeedsChoice, [edit.With(type)]);
     }
 
     private static bool NeedsConstant(SyntaxNode node) =>

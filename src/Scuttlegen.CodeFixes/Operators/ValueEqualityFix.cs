@@ -20,14 +20,18 @@ public sealed class ValueEqualityFix() : SinkFix(RuleIds.ObjectIdentity)
         {
             case InvocationExpressionSyntax { ArgumentList.Arguments: [{ NameColon: null }, { NameColon: null }] } call
                 when model.GetSymbolInfo(call, cancellation).Symbol is IMethodSymbol { Name: "ReferenceEquals", ContainingType.SpecialType: SpecialType.System_Object } && Casing.NameOf(call) is { } name:
-                yield return new Offer("Use 'Equals'", Key, [NodeEdit.Of(name, static old => SyntaxFactory.IdentifierName("Equals").WithTriviaFrom(old))]);
+                yield return new Offer(
+                    "Use 'Equals'",
+                    Key,
+                    FixKind.NeedsChoice,
+                    [NodeEdit.Of(name, static old => SyntaxFactory.IdentifierName("Equals").WithTriviaFrom(old))]);
                 break;
 
             case BinaryExpressionSyntax { RawKind: (int)SyntaxKind.EqualsExpression or (int)SyntaxKind.NotEqualsExpression } binary:
                 if (AreArrays(binary.Left, binary.Right, model, cancellation) is { } needed)
                     yield return Elements(NodeEdit.Of(binary, old => Negated(old, SequenceEqual(old.Left, old.Right))), needed);
                 else if (AreReferences(binary, model, cancellation))
-                    yield return new Offer("Use 'Equals'", Key, [NodeEdit.Of(binary, static old => Negated(
+                    yield return new Offer("Use 'Equals'", Key, FixKind.NeedsChoice, [NodeEdit.Of(binary, static old => Negated(
                         old, SyntaxFactory.ParseTypeName("object").Call("Equals", WithoutCast(old.Left), WithoutCast(old.Right))))]);
                 break;
 
@@ -39,7 +43,8 @@ public sealed class ValueEqualityFix() : SinkFix(RuleIds.ObjectIdentity)
         }
     }
 
-    private static Offer Elements(NodeEdit edit, TypeReference needed) => new("Compare the elements", Key, [edit.With(needed)]);
+    private static Offer Elements(NodeEdit edit, TypeReference needed) =>
+        new("Compare the elements", Key, FixKind.NeedsChoice, [edit.With(needed)]);
 
     private static InvocationExpressionSyntax SequenceEqual(ExpressionSyntax left, ExpressionSyntax right) => left.Operand().Call("AsSpan").Call("SequenceEqual", right.Operand().Call("AsSpan"));
 

@@ -33,13 +33,14 @@ public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration, RuleIds.I
         if (sources.All(source => source.CanBeSequence(model, cancellation)))
         {
             var title = sources[0].Kind == UnorderedKind.Elements ? "Sort it first" : "Sort it by key first";
-            yield return new Offer(title, OrderKey, [.. sources.Select(source => Order(source, model))]);
+            yield return new Offer(title, OrderKey, FixKind.NeedsChoice, [.. sources.Select(source => Order(source, model))]);
         }
 
         if (sources is [var only] && model.GetSymbolInfo(only.Collection, cancellation).Symbol is { } declared
             && CollectionTypeChange.To(CollectionTypes.Sorted, declared, model, cancellation) is { } change)
         {
-            yield return new Offer($"Make '{declared.Name}' {Article(change.TypeName)} '{change.TypeName}'", SortedKey, change.Edits)
+            yield return new Offer(
+                $"Make '{declared.Name}' {Article(change.TypeName)} '{change.TypeName}'", SortedKey, FixKind.NeedsChoice, change.Edits)
                 { MustCompile = [declared.Name] };
         }
     }

@@ -60,7 +60,11 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
         });
         if (isImmutable)
             edit = edit.With(CollectionTypes.ReferenceTo(method.ContainingType.Name, call.SpanStart, model));
-        yield return new Offer("Sort with 'OrderBy', which is stable", "Scuttlegen.SortStably", [by == SortedBy.Comparison ? edit.With(linq).With(comparers) : edit.With(linq)]);
+        yield return new Offer(
+            "Sort with 'OrderBy', which is stable",
+            "Scuttlegen.SortStably",
+            FixKind.NeedsChoice,
+            [by == SortedBy.Comparison ? edit.With(linq).With(comparers) : edit.With(linq)]);
     }
 
     private static bool SortsOwnLocal(

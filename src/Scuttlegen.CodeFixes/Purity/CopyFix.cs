@@ -24,6 +24,8 @@ public sealed class CopyFix() : DeclarationFix("Scuttlegen.MakeCopy", RuleIds.In
         if (!plan.Include(plan.CopyAround(declaration)) || plan.Edits() is not { } edits)
             return null;
         var solution = await EditedSolution.TryApplyAsync(document.Project, edits, [.. plan.Names], cancellation).ConfigureAwait(false);
-        return solution is null ? null : new Fixed("Make a changed copy" + plan.Note, solution);
+
+        // A change in place also reaches all that shares the object, such as earlier states. A copy does not.
+        return solution is null ? null : new Fixed("Make a changed copy" + plan.Note, FixKind.NeedsChoice, solution);
     }
 }

@@ -28,12 +28,18 @@ public sealed class FluxorReducerFix() : SinkFix(FluxorReducer)
             yield break;
         }
 
-        yield return new Offer($"Make '{symbol.Name}' a [Reducer] of Scuttlegen", "Scuttlegen.FromFluxor", [.. edits]);
+        // If a store has the state and the action already, the new reducer would also run for logged updates.
+        var isStored = Declarations.StoresIn(model.Compilation)
+            .Any(store => StoreSymbols.IsPartOf(symbol.ReturnType, StoreSymbols.StateOf(store)!));
+        var isNewAction = symbol.Parameters is [_, var action] && !ActionMark.IsAction(action.Type);
+        var kind = isStored && !isNewAction ? FixKind.NeedsChoice : FixKind.Safe;
+        yield return new Offer($"Make '{symbol.Name}' a [Reducer] of Scuttlegen", "Scuttlegen.FromFluxor", kind, [.. edits]);
 
         // A state can have only one owner, so a feature moves with all its reducers.
         var ofFeature = EditsOfFeatures.GetValue(model.Compilation, key => FindEditsOfFeatures(key, cancellation))[symbol.ReturnType];
+        var featureKind = isStored ? FixKind.NeedsChoice : FixKind.Safe;
         yield return new Offer(
-            $"Move all reducers of '{symbol.ReturnType.Name}' to Scuttlegen", "Scuttlegen.FeatureFromFluxor", [.. ofFeature]);
+            $"Move all reducers of '{symbol.ReturnType.Name}' to Scuttlegen", "Scuttlegen.FeatureFromFluxor", featureKind, [.. ofFeature]);
     }
 
     private static ILookup<ISymbol, NodeEdit> FindEditsOfFeatures(Compilation compilation, CancellationToken cancellation)

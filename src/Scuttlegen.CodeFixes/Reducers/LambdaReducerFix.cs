@@ -30,7 +30,7 @@ public sealed class LambdaReducerFix() : SinkFix(AttributeNotValidHere)
 
         var method = $"{result} {name}({state} {first}, {action} {second})";
         var edit = NodeEdit.Of(member, old => ToMethod(old, method, lambda));
-        yield return new Offer($"Make '{name}' a method", "Scuttlegen.LambdaToMethod", [edit]) { MustCompile = [name] };
+        yield return new Offer($"Make '{name}' a method", "Scuttlegen.LambdaToMethod", FixKind.Safe, [edit]) { MustCompile = [name] };
     }
 
     private static bool IsOneType(TypeSyntax left, TypeSyntax right, SemanticModel model, CancellationToken cancellation) =>

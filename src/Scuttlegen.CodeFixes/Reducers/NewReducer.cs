@@ -41,7 +41,7 @@ internal static class NewReducer
                 continue;
 
             var title = $"Create reducer of '{state.Name}' for '{action.Name}'";
-            yield return new Offer(title, title, [AddTo(home, state, action, there), .. marks]);
+            yield return new Offer(title, title, FixKind.NeedsChoice, [AddTo(home, state, action, there), .. marks]);
         }
     }
 

@@ -26,7 +26,7 @@ internal static class NewStore
         }
     }
 
-    private static Offer OfferOf(string title, NodeEdit edit) => new(title, title, [edit]);
+    private static Offer OfferOf(string title, NodeEdit edit) => new(title, title, FixKind.NeedsChoice, [edit]);
 
     private static IEnumerable<ITypeSymbol> RootsOf(ITypeSymbol reduced, Compilation compilation) => StateTypes
         .TypesIn(compilation.Assembly.GlobalNamespace)

@@ -29,7 +29,7 @@ internal static class ParameterOrder
             .OfType<InvocationExpressionSyntax>()
             .SelectMany(call => call.ArgumentList.Arguments.Zip(declaration.ParameterList.Parameters, Name));
         var names = string.Join(", ", order.Select(static parameter => parameter.Name));
-        return new Offer($"Reorder the parameters to ({names})", "Scuttlegen.ReorderParameters", [reorder, .. calls])
+        return new Offer($"Reorder the parameters to ({names})", "Scuttlegen.ReorderParameters", FixKind.Safe, [reorder, .. calls])
         {
             MustCompile = [method.Name],
         };

@@ -37,9 +37,10 @@ public sealed class ReducerFix() : SinkFix("SCUT0005", "SCUT0017", "SCUT0018", "
             && model.GetDeclaredSymbol(parameter, cancellation) is { Ordinal: 1, Type: var action }
             && !ParameterOrder.IsState(action, symbol, model.Compilation))
         {
+            // The author may have meant a local action, and a gossiped one is stored and sent for good.
             var edits = ActionMark.EditsFor(action, model, cancellation).ToList();
             if (edits.Count > 0)
-                yield return new Offer($"Make '{action.Name}' a gossiped action", "Scuttlegen.MarkAction", [.. edits]);
+                yield return new Offer($"Make '{action.Name}' a gossiped action", "Scuttlegen.MarkAction", FixKind.NeedsChoice, [.. edits]);
         }
     }
 
@@ -52,15 +53,15 @@ public sealed class ReducerFix() : SinkFix("SCUT0005", "SCUT0017", "SCUT0018", "
         var isMigration = symbol.GetAttributes().Any(static data => data.AttributeClass?.Name == "StateMigrationAttribute");
         List<NodeEdit> widened = isMigration ? [] : [.. Visibility.MakeInternal(symbol, cancellation)];
         if (symbol.IsStatic)
-            return widened.Count == 0 ? null : new Offer($"Make '{symbol.Name}' accessible", Key, [.. widened]);
+            return widened.Count == 0 ? null : new Offer($"Make '{symbol.Name}' accessible", Key, FixKind.Safe, [.. widened]);
         if (ReducerForm.UsesInstance(method, model, cancellation))
             return null;
 
         var makeStatic = ReducerForm.MakeStatic(method);
         if (widened.Count == 0)
-            return new Offer($"Make '{symbol.Name}' static", Key, [makeStatic]);
+            return new Offer($"Make '{symbol.Name}' static", Key, FixKind.Safe, [makeStatic]);
 
         var both = NodeEdit.Of(method, old => makeStatic.Change(Visibility.AtLeastInternal(old, symbol)));
-        return new Offer($"Make '{symbol.Name}' static and accessible", Key, [both, .. widened]);
+        return new Offer($"Make '{symbol.Name}' static and accessible", Key, FixKind.Safe, [both, .. widened]);
     }
 }

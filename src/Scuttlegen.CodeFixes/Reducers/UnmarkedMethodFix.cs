@@ -26,6 +26,7 @@ public sealed class UnmarkedMethodFix() : SinkFix(UnmarkedMethod)
         yield return new Offer(
             $"Add [{role}] (changes how old logs replay, unless you set 'Since')",
             "Scuttlegen.MarkMethod",
+            FixKind.NeedsChoice,
             [mark.With(attribute), .. Visibility.MakeInternal(symbol.ContainingType, cancellation)]);
     }
 }

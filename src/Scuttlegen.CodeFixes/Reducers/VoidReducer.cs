@@ -25,7 +25,8 @@ internal static class VoidReducer
             .WithExpressionBody(null)
             .WithSemicolonToken(default)
             .WithBody(BodyOf(method, $"return {CopyScope.NameOf(state)};", model)));
-        return new Offer($"Return the state from '{symbol.Name}'", "Scuttlegen.ReturnState", [edit]) { MustCompile = [symbol.Name] };
+        return new Offer(
+            $"Return the state from '{symbol.Name}'", "Scuttlegen.ReturnState", FixKind.Safe, [edit]) { MustCompile = [symbol.Name] };
     }
 
     private static BlockSyntax BodyOf(MethodDeclarationSyntax method, string exit, SemanticModel model)

@@ -29,7 +29,8 @@ internal sealed class CrdtMemberChange(
             return null;
 
         var key = choice.Name == CrdtChoice.Register ? "Scuttlegen.MakeRegister" : "Scuttlegen.Make" + choice.Name;
-        return _route.OfferOf($"Use {choice.Name} for '{property.Name}'", key, _edits, property.Name, property.ContainingType.Name);
+        return _route.OfferOf(
+            $"Use {choice.Name} for '{property.Name}'", key, FixKind.NeedsChoice, _edits, property.Name, property.ContainingType.Name);
     }
 
     private bool FindUses()

@@ -34,7 +34,10 @@ public sealed class FreezeFix() : SinkFix(MutableEscapes)
             yield break;
 
         var creation = new CollectionCreation(name, type, CollectionTypes.Frozen);
-        yield return new Offer($"Freeze it as an '{name}'", "Scuttlegen.Freeze",
+
+        // A sorted set or dictionary may enumerate in another order than the original.
+        var kind = CollectionTypes.IsSorted(name) ? FixKind.NeedsChoice : FixKind.Safe;
+        yield return new Offer($"Freeze it as an '{name}'", "Scuttlegen.Freeze", kind,
             [creation.EditOf(value, model, cancellation) ?? creation.Frozen(value, model)])
         {
             MustCompile = [value.FirstAncestorOrSelf<BaseTypeDeclarationSyntax>()!.Identifier.ValueText],

@@ -44,7 +44,7 @@ public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial)
         }
 
         if (edits.Count > 0)
-            yield return new Offer(Title, "Scuttlegen.UseInitial", [.. edits]) { MustCompile = [member.Name] };
+            yield return new Offer(Title, "Scuttlegen.UseInitial", FixKind.NeedsChoice, [.. edits]) { MustCompile = [member.Name] };
     }
 
     private static string ValueOf(ISymbol member, FirstStateEdits change)

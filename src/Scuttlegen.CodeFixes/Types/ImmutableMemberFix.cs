@@ -42,7 +42,10 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
         var note = plan.Note;
         if (InitOnly.MayChangeFormat(member) && !note.Contains(ReplayNote.OfField))
             note += " " + ReplayNote.OfField;
-        return frozen is null ? null : frozen with { Title = frozen.Title + note };
+        if (frozen is null)
+            return null;
+        var mayChangeData = copies.Count > 0 || InitOnly.MayChangeFormat(member);
+        return frozen with { Title = frozen.Title + note, Kind = mayChangeData ? FixKind.NeedsChoice : frozen.Kind };
     }
 
     private static async Task<Fixed?> CopyAndFreezeAsync(
@@ -67,6 +70,7 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
         var type = Sharing.TypeOf(member);
         List<NodeEdit> edits = InitOnly.Close(declaration) is { } closing ? [closing] : [];
         var title = $"Make '{member.Name}' init-only";
+        var kind = FixKind.Safe;
 
         // An action may hold a mutable collection, so its setter is mended alone.
         var keepsType = edits.Count > 0 && Marks.Has(member.ContainingType, "GossipActionAttribute");
@@ -82,6 +86,8 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
                 return null;
             if (changesOrder)
                 title += " (it does not keep the order of insertion)";
+            if (!IsPlainList(type) || IsOnlyInitialized(declaration))
+                kind = FixKind.NeedsChoice;
             edits.AddRange(change.Edits);
             if (IsOnlyInitialized(declaration) && InitOnly.Open(declaration) is { } opening)
                 edits.Add(opening);
@@ -94,8 +100,11 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
 
         string[] names = [member.Name, member.ContainingType.Name];
         var solution = await EditedSolution.TryApplyAsync(document.Project, edits, names, cancellation).ConfigureAwait(false);
-        return solution is null ? null : new Fixed(title, solution);
+        return solution is null ? null : new Fixed(title, kind, solution);
     }
+
+    // Other collections get another order, comparer or first value when they become immutable.
+    private static bool IsPlainList(ITypeSymbol type) => type.Name == "List" && !CollectionTypes.Immutable.ChangesArgumentsOf(type);
 
     // A codec could not set such a property.
     private static bool IsOnlyInitialized(SyntaxNode declaration) =>

@@ -18,7 +18,9 @@ public sealed class InitAccessorFix() : SinkFix("SCUT3001")
             yield break;
 
         var name = property.Identifier.ValueText;
-        yield return new Offer($"Give '{name}' an init accessor", "Scuttlegen.InitAccessor", [edit])
+
+        // The member becomes a part of the bytes.
+        yield return new Offer($"Give '{name}' an init accessor", "Scuttlegen.InitAccessor", FixKind.NeedsChoice, [edit])
         {
             MustCompile = [name],
         };

@@ -31,7 +31,7 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
             .ToList();
         if (unusable.Count > 0)
         {
-            yield return new Offer("Make 'Initial' public and static", "Scuttlegen.AddInitial", [.. unusable])
+            yield return new Offer("Make 'Initial' public and static", "Scuttlegen.AddInitial", FixKind.Safe, [.. unusable])
                 { MustCompile = ["Initial"] };
             yield break;
         }
@@ -51,7 +51,8 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
         for (var way = 0; way < edits.Max(static ways => ways.Count); way++)
         {
             var chosen = edits.Select(ways => ways[Math.Min(way, ways.Count - 1)]);
-            yield return new Offer($"Add 'Initial' to {names}", "Scuttlegen.AddInitial", [.. chosen]) { MustCompile = [parts[0].Name] };
+            yield return new Offer(
+                $"Add 'Initial' to {names}", "Scuttlegen.AddInitial", FixKind.Safe, [.. chosen]) { MustCompile = [parts[0].Name] };
         }
     }
 

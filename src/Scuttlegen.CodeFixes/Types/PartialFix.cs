@@ -21,6 +21,10 @@ public sealed class PartialFix() : SinkFix(NotPartial)
             yield break;
         var missing = type.AncestorsAndSelf().OfType<TypeDeclarationSyntax>().Where(static part => !part.Modifiers.Any(SyntaxKind.PartialKeyword)).ToList();
         if (missing.Count > 0)
-            yield return new Offer($"Make '{type.Identifier.ValueText}' partial", "Scuttlegen.MakePartial", [.. missing.Select(static part => Modifiers.Add(part, SyntaxKind.PartialKeyword))]);
+            yield return new Offer(
+                $"Make '{type.Identifier.ValueText}' partial",
+                "Scuttlegen.MakePartial",
+                FixKind.Safe,
+                [.. missing.Select(static part => Modifiers.Add(part, SyntaxKind.PartialKeyword))]);
     }
 }

@@ -23,7 +23,7 @@ public sealed class SealedFix() : SinkFix(NotSealed)
             yield break;
         }
 
-        yield return new Offer($"Seal '{symbol.Name}'", "Scuttlegen.Seal", [Modifiers.Add(type, SyntaxKind.SealedKeyword)])
+        yield return new Offer($"Seal '{symbol.Name}'", "Scuttlegen.Seal", FixKind.Safe, [Modifiers.Add(type, SyntaxKind.SealedKeyword)])
             { MustCompile = [symbol.Name] };
     }
 }

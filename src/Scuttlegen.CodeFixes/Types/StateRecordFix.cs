@@ -29,6 +29,7 @@ public sealed class StateRecordFix() : SinkFix(StateCannotBeCopied)
             .Select(static part => NodeEdit.Of(part, TypeForm.AsRecord))
             .ToList();
         if (edits.Count > 0)
-            yield return new Offer($"Make '{state.Name}' a record", "Scuttlegen.MakeRecord", [.. edits]) { MustCompile = [state.Name] };
+            yield return new Offer(
+                $"Make '{state.Name}' a record", "Scuttlegen.MakeRecord", FixKind.Safe, [.. edits]) { MustCompile = [state.Name] };
     }
 }

@@ -36,7 +36,8 @@ public sealed class StructDefaultsFix() : SinkFix(RuleIds.StructDefaults)
             if (edits.Count == 0 && change.First.Asks(change.State))
                 edits.Add(change.Declare($"new({arguments})"));
             if (edits.Count > 0)
-                yield return new Offer(Title, "Scuttlegen.UseDefaults", [.. edits]) { MustCompile = [change.State.Name] };
+                yield return new Offer(
+                    Title, "Scuttlegen.UseDefaults", FixKind.NeedsChoice, [.. edits]) { MustCompile = [change.State.Name] };
         }
     }
 

@@ -27,7 +27,10 @@ public sealed class UnionFix() : SinkFix("SCUT3001", "SCUT3005", "SCUT4001")
 
         var names = string.Join(", ", unions.Select(static union => $"'{union.Name}'"));
         var title = unlisted.Count > 0 ? $"List the cases of {names} in [GossipUnion]" : $"Seal the cases of {names}";
-        yield return new Offer(title, "Scuttlegen.Union", [.. edits.OfType<NodeEdit>()])
+
+        // The order of the listed cases fixes their bytes.
+        var kind = unlisted.Count > 0 ? FixKind.NeedsChoice : FixKind.Safe;
+        yield return new Offer(title, "Scuttlegen.Union", kind, [.. edits.OfType<NodeEdit>()])
         {
             MustCompile = [.. cases.Select(static type => type.Name)],
         };

@@ -57,7 +57,7 @@ public sealed class AsyncSubscriberFix() : SinkFix(RuleIds.AsyncSubscriber)
         var action = TypeReference.At(sink.SpanStart, "System", "Action", model);
         var task = TypeReference.At(sink.SpanStart, "System.Threading.Tasks", "Task", model);
         edits[0] = edits[0].With(action).With(task);
-        yield return new Offer("Run the calls one at a time", "Scuttlegen.OneAtATime", [.. edits]) { MustCompile = [Name] };
+        yield return new Offer("Run the calls one at a time", "Scuttlegen.OneAtATime", FixKind.Safe, [.. edits]) { MustCompile = [Name] };
     }
 
     /// <summary>The <c>void</c> of an async method that only this subscription uses. Other callers would drop its task.</summary>

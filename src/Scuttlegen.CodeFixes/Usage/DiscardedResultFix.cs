@@ -29,7 +29,10 @@ public sealed class DiscardedResultFix() : SinkFix(RuleIds.DiscardedResult)
         var note = isReplayed ? " " + ReplayNote.OfReducer : "";
         var edit = new NodeEdit(whole, old => SyntaxFactory.ParseExpression($"{name} = {old}").WithTriviaFrom(old));
         var key = isReplayed ? "Scuttlegen.AssignResultInReducer" : "Scuttlegen.AssignResult";
-        yield return new Offer($"Assign the result to '{name}'{note}", key, [edit]) { MustCompile = [value.Type!.Name] };
+
+        // Outside of reducers, the result may be options that set another storage or key.
+        yield return new Offer(
+            $"Assign the result to '{name}'{note}", key, FixKind.NeedsChoice, [edit]) { MustCompile = [value.Type!.Name] };
     }
 
     private static IOperation? OriginalOf(IOperation? value) => value switch

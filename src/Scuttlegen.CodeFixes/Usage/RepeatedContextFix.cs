@@ -44,7 +44,7 @@ public sealed class RepeatedContextFix() : SinkFix(RuleIds.RepeatedContext)
 
         var arguments = SyntaxFactory.ParseArgumentList($"(new() {{ Source = new(default, {number}) }})");
         var edit = new NodeEdit(((InvocationExpressionSyntax)later.Factory.Syntax).ArgumentList, old => arguments.WithTriviaFrom(old));
-        yield return new Offer("Give this peer its own source", "Scuttlegen.OwnSource", [edit]);
+        yield return new Offer("Give this peer its own source", "Scuttlegen.OwnSource", FixKind.Safe, [edit]);
     }
 
     private static IEnumerable<Offer> OfferSequence(
@@ -73,7 +73,8 @@ public sealed class RepeatedContextFix() : SinkFix(RuleIds.RepeatedContext)
         var edits = contexts.Select(context => new NodeEdit(context.Syntax, old => next.WithTriviaFrom(old)))
             .Concat(declarations.Select(MarkUnused))
             .Append(new NodeEdit(body, old => Declare(old, index, $"var {name} = {factory.Name}.CreateSequence();")).With(factory));
-        yield return new Offer("Use 'CreateSequence()'", "Scuttlegen.CreateSequence", [.. edits]) { MustCompile = ["CreateSequence"] };
+        yield return new Offer(
+            "Use 'CreateSequence()'", "Scuttlegen.CreateSequence", FixKind.Safe, [.. edits]) { MustCompile = ["CreateSequence"] };
     }
 
     // A local function among top-level statements has a body of its own.

@@ -30,7 +30,10 @@ public sealed class ReplacedTransportFix() : SinkFix(RuleIds.ReplacedTransport)
             first.WithName(SyntaxFactory.IdentifierName("UseTransports")),
             SyntaxFactory.ParseArgumentList($"({string.Join(", ", lambdas)})"));
         var edit = new NodeEdit(sink, old => joined.WithTriviaFrom(old));
-        yield return new Offer("Use all of these transports", "Scuttlegen.JoinTransports", [edit]) { MustCompile = ["StoreOptions"] };
+
+        // The store would send its log to further peers, which cannot be taken back.
+        yield return new Offer(
+            "Use all of these transports", "Scuttlegen.JoinTransports", FixKind.NeedsChoice, [edit]) { MustCompile = ["StoreOptions"] };
     }
 
     private static IEnumerable<InvocationExpressionSyntax> ChainOf(SyntaxNode node)
