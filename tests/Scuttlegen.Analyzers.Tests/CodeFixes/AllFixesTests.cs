@@ -15,7 +15,7 @@ using Xunit;
 namespace Scuttlegen.Analyzers.Tests.CodeFixes;
 
 /// <summary>
-/// Each fix leaves code that compiles, alone and as the fix-all of <c>dotnet format</c>. The programs are the violations of the rule pages
+/// Each fix leaves code that compiles, alone and as "Fix all" for the project. The programs are the violations of the rule pages
 /// and a share of the corpus. <c>SCUTTLEGEN_FIXED_PROGRAMS=1000</c> takes the whole corpus.
 /// </summary>
 public sealed class AllFixesTests
@@ -120,11 +120,10 @@ public sealed class AllFixesTests
             foreach (var (found, document) in ofRule.Zip(documents))
                 await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found, (action, _) => offered.Add(action), Cancellation));
 
-            // Without an offer for the first finding, dotnet format asks without a key.
             foreach (var key in offered.Select(static action => action.EquivalenceKey).Append(null).Distinct())
             {
                 var context = new FixAllContext(
-                    documents[0], fix, FixAllScope.Solution, key, [ofRule.Key], new Found(ofRule), Cancellation);
+                    documents[0], fix, FixAllScope.Project, key, [ofRule.Key], new Found(ofRule), Cancellation);
                 if (fix.GetFixAllProvider() is { } provider && await provider.GetFixAsync(context) is { } action) actions.Add(action);
             }
 

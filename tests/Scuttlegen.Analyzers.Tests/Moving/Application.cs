@@ -91,7 +91,7 @@ internal sealed partial class Application
         return [.. all.Where(diagnostic => diagnostic.Severity > DiagnosticSeverity.Hidden && !diagnostic.IsSuppressed)];
     }
 
-    /// <summary>"Fix all" in the solution, by the first way that the editor offers.</summary>
+    /// <summary>"Fix all" in the project, by the first way that the editor offers.</summary>
     /// <returns>How many findings of the rule there were.</returns>
     public async Task<int> FixAllAsync(string rule)
     {
@@ -102,7 +102,7 @@ internal sealed partial class Application
         var offers = new List<CodeAction>();
         await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found[0], (action, _) => offers.Add(action), Cancel));
         Assert.NotEmpty(offers);
-        var context = new FixAllContext(document, fix, FixAllScope.Solution, offers[0].EquivalenceKey!, [rule], new Found(found), Cancel);
+        var context = new FixAllContext(document, fix, FixAllScope.Project, offers[0].EquivalenceKey!, [rule], new Found(found), Cancel);
         var all = (await fix.GetFixAllProvider()!.GetFixAsync(context))!;
         _solution = (await all.GetOperationsAsync(Cancel)).OfType<ApplyChangesOperation>().Single().ChangedSolution;
         return found.Length;

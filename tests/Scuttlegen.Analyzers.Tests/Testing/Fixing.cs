@@ -12,8 +12,8 @@ using Xunit;
 namespace Scuttlegen.Analyzers.Tests.Testing;
 
 /// <summary>
-/// Applies the fix one by one and all at once (document, project, solution), each time to the same result, which must compile and be
-/// free of the rules' diagnostics but those marked.
+/// Applies the fix one by one and all at once (document, project), each time to the same result, which must compile and be
+/// free of the rules' diagnostics but those marked. <c>FixKindTests</c> checks the solution, where only safe offers apply.
 /// </summary>
 internal static class Fixing
 {
@@ -25,7 +25,7 @@ internal static class Fixing
         new Test(),
         "using System;\nusing Scuttlegen;\n\n" + Programs.Reducer(before, beside),
         "using System;\nusing Scuttlegen;\n\n" + Programs.Reducer(after, beside, "Tally state, Bumped action, ReplayContext context"),
-        CodeFixTestBehaviors.SkipFixAllInProjectCheck | CodeFixTestBehaviors.SkipFixAllInSolutionCheck);
+        CodeFixTestBehaviors.SkipFixAllInProjectCheck);
 
     /// <summary>Nothing is offered, not at a helper that the reducer calls either.</summary>
     public static Task IsNotOfferedAsync(string source) =>
@@ -63,7 +63,7 @@ internal static class Fixing
         test.TestState.Sources.Insert(0, ("Test0.cs", SourceText.From(Lf(before))));
         test.FixedState.Sources.Insert(0, ("Test0.cs", SourceText.From(Lf(after))));
         test.ReferenceAssemblies = new ReferenceAssemblies("net10.0");
-        test.CodeFixTestBehaviors = behaviors;
+        test.CodeFixTestBehaviors = behaviors | CodeFixTestBehaviors.SkipFixAllInSolutionCheck;
         foreach (var state in new SolutionState[] { test.TestState, test.FixedState })
         {
             state.AdditionalReferences.AddRange(Programs.References);

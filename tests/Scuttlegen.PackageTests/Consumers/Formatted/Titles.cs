@@ -1,6 +1,0 @@
-namespace Formatted;
-
-internal static class Titles
-{
-    public static string Of(int page) => page.ToString("D3");
-}
