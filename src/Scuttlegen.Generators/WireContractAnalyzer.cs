@@ -12,8 +12,8 @@ namespace Scuttlegen.Generators;
 
 /// <summary>
 /// Compares the declared actions, what reducers and guards draw, and the states of stores with the contract files, if the project has any:
-/// the rules SCUT3010 to SCUT3015 and SCUT3022 to SCUT3026. Findings on a declaration are reported during its analysis,
-/// and findings on a line during the analysis of its file.
+/// the rules SCUT3010 to SCUT3015, SCUT3022 to SCUT3026 and SCUT3036. Findings on a declaration are reported during its analysis,
+/// and findings on a line during the analysis of its file. SCUT3036 needs all layouts, so only a build reports it, at its end.
 /// </summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class WireContractAnalyzer : DiagnosticAnalyzer
@@ -29,6 +29,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         ContractDescriptors.MalformedContract,
         ContractDescriptors.RenamedStore,
         ContractDescriptors.SwitchedOff,
+        ContractDescriptors.GrownKey,
         Descriptors.RenamedDraws,
         Descriptors.SharedKind,
         Descriptors.ChangedTableRules,
@@ -49,6 +50,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             var actions = new Lazy<DeclaredActions>(() => DeclaredActions.Of(start.Compilation, start.CancellationToken));
             start.RegisterSymbolAction(symbol => AnalyzeAction(symbol, contract, actions), SymbolKind.NamedType);
             start.RegisterAdditionalFileAction(file => AnalyzeFile(file, contract, actions));
+            if (contract.Shipped is not null) start.RegisterCompilationEndAction(end => GrownKeys.Report(end, contract, actions));
             if (contract.Shipped is { Stores.Count: > 0 } stores)
                 start.RegisterSymbolAction(symbol => AnalyzeSwitches(symbol, stores), SymbolKind.NamedType);
             if (contract.Shipped is { States.Count: > 0 } released)

@@ -10,6 +10,12 @@ internal sealed class CodecParts(GroupNode codec)
 
     public IReadOnlyList<LayoutMember> Arguments => [.. Labelled(null).Skip(1)];
 
+    /// <summary>The short name of a CRDT of the library, also for a type that is nested in it; <see langword="null"/> for others.</summary>
+    public string? Crdt => Type.FirstOrDefault()?.Type.Print().Split('.', '`') is ["Scuttlegen", "Crdt", var name, ..] ? name : null;
+
+    /// <summary>The layouts of the elements or keys, if this is a CRDT that identifies them by their bytes.</summary>
+    public IEnumerable<LayoutNode> Keys => Enumerable.Range(0, Values.LibraryCrdts.CountKeys(Crdt)).Select(ValueAt).OfType<LayoutNode>();
+
     private IEnumerable<LayoutMember> Type => codec.Items.Take(1);
 
     private IEnumerable<EnumNode> Enums => Labelled(LayoutDetails.Holds).Select(static item => item.Type).OfType<EnumNode>();

@@ -22,6 +22,7 @@ internal sealed class LayoutComparison
     };
 
     private readonly List<LayoutChange> _changes = [];
+    private readonly List<(RecordNode Owner, LayoutMember Member)> _appended = [];
     private readonly Dictionary<string, RecordNode> _shipped;
     private readonly Dictionary<string, RecordNode> _declared;
     private readonly HashSet<(RecordNode Shipped, RecordNode Declared)> _compared = [];
@@ -60,6 +61,14 @@ internal sealed class LayoutComparison
         var comparison = new LayoutComparison(LayoutRoot.RecordsOf(shipped), LayoutRoot.RecordsOf(declared), migration);
         comparison.Compare(shipped, declared, "");
         return comparison._changes;
+    }
+
+    /// <summary>The members that a declared layout appends to shipped records, at any depth. Each comes with its declared record.</summary>
+    public static IReadOnlyList<(RecordNode Owner, LayoutMember Member)> FindAppended(LayoutNode shipped, LayoutNode declared)
+    {
+        var comparison = new LayoutComparison(LayoutRoot.RecordsOf(shipped), LayoutRoot.RecordsOf(declared));
+        comparison.Compare(shipped, declared, "");
+        return comparison._appended;
     }
 
     private void Compare(LayoutNode shipped, LayoutNode declared, string path)
@@ -171,6 +180,7 @@ internal sealed class LayoutComparison
     private void Appended(RecordNode shipped, RecordNode declared, int index, string path)
     {
         var member = declared.Members[index];
+        _appended.Add((declared, member));
         if (member is { Default: not null, Doubt: null }) return;
         var change = new LayoutChange(
             Join(path, declared, member), "is appended to what was shipped and " + (member.Doubt ?? "has no default"), Unreadable,

@@ -62,6 +62,14 @@ internal static class LayoutDetails
         _ => WithParts(node, [.. PartsOf(node).Select(part => part with { Type = Rewrite(part.Type, replace) })]),
     });
 
+    /// <summary>Lists each node of a layout and of its details, the outer ones first.</summary>
+    public static IEnumerable<LayoutNode> AllNodes(LayoutNode node) => (node switch
+    {
+        NullableNode nullable => AllNodes(nullable.Inner),
+        DetailedNode detailed => AllNodes(detailed.Detail),
+        _ => PartsOf(node).SelectMany(static part => AllNodes(part.Type)),
+    }).Prepend(node);
+
     private static IReadOnlyList<LayoutMember> PartsOf(LayoutNode node) => node switch
     {
         RecordNode record => record.Members,

@@ -22,7 +22,8 @@ internal static class ContractDescriptors
     public static readonly DiagnosticDescriptor UndeclaredKind = Create(
         RuleIds.UndeclaredKind, DiagnosticSeverity.Error,
         "Shipped kind is no longer declared",
-        "The kind \"{0}\" was shipped, and no action declares it any more, so its updates, old and new, would have no effect here: {1}, or, to do without them, {2}",
+        "The kind \"{0}\" was shipped, and no action declares it any more, so its updates, old and new, would have no effect here: "
+        + "{1}, and keep a reducer or an upcast for it; or, to drop their effects for good in a store without an authority, {2}",
         "Updates of a shipped kind are in logs. Without a declaration they are kept and relayed, but change no state here.");
 
     public static readonly DiagnosticDescriptor AppendedWithoutDefault = Create(
@@ -55,6 +56,14 @@ internal static class ContractDescriptors
         "Released store has a switch turned off",
         "The store \"{0}\" was released with {1}, which cannot be switched off, because {2}: set {1} = true again",
         "HasAuthority and OrdersByClock change what peers write to their logs. A build without the switch cannot go on from such a log.");
+
+    public static readonly DiagnosticDescriptor GrownKey = Create(
+        RuleIds.GrownKey, DiagnosticSeverity.Warning,
+        "Element or key of a CRDT gains a member",
+        "'{0}' is appended to '{1}', which {2} identifies by all its bytes, so stored removals and those of deployed peers miss each "
+        + "element or key in which it is set: leave '{1}' as it was shipped and keep '{0}' in a map beside it, keyed by an id; or, if no "
+        + "such removal can meet another value than its default, suppress this warning at the member",
+        "A stored removal lacks the new member, so it names the value with the default. Removed elements then return at the next replay.");
 
     private static DiagnosticDescriptor Create(string id, DiagnosticSeverity severity, string title, string message, string description) =>
         new(id, title, message, Wire, severity, isEnabledByDefault: true, description,

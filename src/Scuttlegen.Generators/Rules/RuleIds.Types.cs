@@ -16,5 +16,6 @@ internal static partial class RuleIds
     public const string UnsupportedValue = "SCUT3031";
     public const string MutableValue = "SCUT3032";
     public const string SkippedConstructor = "SCUT3035";
+    public const string GrownKey = "SCUT3036";
     public const string InvalidMapValue = "SCUT4021";
 }

@@ -59,6 +59,16 @@ internal static class LibraryCrdts
         return Declares(crdt) && Holders.TryGetValue(crdt.Name, out var count) ? [.. crdt.TypeArguments.Take(count)] : [];
     }
 
+    /// <summary>How many type arguments of a CRDT are elements or keys, which it identifies by their bytes.</summary>
+    public static int CountKeys(string? crdt) => crdt switch
+    {
+        "GSet" or "TwoPhaseSet" or "ORSet" or "RWSet" or "LWWMap" or "ORMap" or "PNCounterMap" => 1,
+
+        // Its values are the elements of a set.
+        "ORMultiMap" => 2,
+        _ => 0,
+    };
+
     public static bool NeedsOrder(INamedTypeSymbol crdt) => crdt.Name is "MaxRegister" or "MinRegister";
 
     public static bool NeedsCodec(ITypeSymbol value) => !IsBuiltIn(value) && RuntimeTypes.IsKnown(value);

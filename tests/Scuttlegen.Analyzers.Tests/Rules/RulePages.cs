@@ -172,6 +172,6 @@ public sealed partial class RulePages
     [GeneratedRegex("^```text\n(.*?)^```", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex TextBlock();
 
-    [GeneratedRegex("^```text\n([^`]*)```\n```csharp\n([^`]*)```", RegexOptions.Multiline)]
+    [GeneratedRegex("^```text\n((?:[^`]|`[0-9])*)```\n```csharp\n([^`]*)```", RegexOptions.Multiline)]
     private static partial Regex ContractAndCode();
 }

@@ -121,7 +121,7 @@ public sealed class RuleTable
     /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
     private static readonly string[] NeverRaised =
     [
-        "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", RuleIds.ChainedChange,
+        "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", "SCUT3036", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
         RuleIds.CountedId, RuleIds.ActionIndex, RuleIds.UnreadMutation, RuleIds.ForeignMutableState,
         RuleIds.ReplacedTransport, RuleIds.ImplicitEffect,

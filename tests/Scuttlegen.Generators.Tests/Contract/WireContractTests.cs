@@ -72,7 +72,8 @@ public sealed class WireContractTests
         var messages = await Tracking.Finds("", shipped: "[|SCUT3012:\"A\" Shop.A [By:int32]|]\n");
         Assert.Equal(
             ["The kind \"A\" was shipped, and no action declares it any more, so its updates, old and new, would have no effect here: declare it again with [GossipAction(\"A\")], "
-                + "or, to do without them, add the line *REMOVED*\"A\" Shop.A [By:int32] to WireContract.Unshipped.txt"],
+                + "and keep a reducer or an upcast for it; or, to drop their effects for good in a store without an authority, "
+                + "add the line *REMOVED*\"A\" Shop.A [By:int32] to WireContract.Unshipped.txt"],
             messages);
         await Tracking.Finds("", shipped: "\"A\" Shop.A [By:int32]\n", unshipped: "*REMOVED*\"A\" Shop.A [By:int32]\n");
         await Tracking.Finds("", shipped: "*REMOVED*\"A\" Shop.A [By:int32]\n");

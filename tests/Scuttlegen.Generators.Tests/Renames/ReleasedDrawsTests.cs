@@ -131,7 +131,10 @@ public sealed class ReleasedDrawsTests
         Assert.Empty(await Find(Types.Replace("int By", "int By, int More = 1", StringComparison.Ordinal) + "[GossipAction] public sealed partial record New(int By);\n" + Store + State + Reducers));
         var removed = Assert.Single(await Find(Types.Replace("Added", "Put", StringComparison.Ordinal) + State + Store + Reducers.Replace("Added", "Put", StringComparison.Ordinal)));
         Assert.Equal("SCUT3012", removed.Id);
-        Assert.Contains("keep the name with [GossipAction(\"Added\")], or, to do without them, write *REMOVED* in front of this line", removed.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+        Assert.Contains(
+            "keep the name with [GossipAction(\"Added\")], and keep a reducer or an upcast for it; "
+                + "or, to drop their effects for good in a store without an authority, write *REMOVED* in front of this line",
+            removed.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 
     [Theory]
