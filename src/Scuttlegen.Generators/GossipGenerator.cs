@@ -70,6 +70,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
                 Add(output, binding.Store.Declaration.HintName + DispatchSuffix, GenericDispatchEmitter.EmitExtensions(binding));
         });
         CheckLevelOutputs.Register(context, shapes);
+        RetiredKindOutputs.Register(context, shapes);
         var rights = declared.SelectMany(static (all, _) => all.LateRights);
         context.RegisterSourceOutput(rights, static (output, right) =>
             Add(output, right.Declaration.HintName + RightSuffix, LateRightEmitter.Emit(right)));

@@ -23,6 +23,10 @@ internal sealed record WireContract(ContractFile? Shipped, ContractFile? Unshipp
 
     public bool HasErrors => Shipped?.Errors.Count > 0 || Unshipped?.Errors.Count > 0;
 
+    /// <summary>The kinds that are recorded as removed.</summary>
+    public IEnumerable<string> RemovedKinds => (Shipped?.Lines ?? []).Select(line => Unshipped?.Find(line.Kind) ?? line)
+        .Where(static line => line.IsRemoved).Select(static line => line.Kind);
+
     /// <summary>The contract, or <see langword="null"/> if the project does not track it.</summary>
     public static WireContract? Of(ImmutableArray<AdditionalText> files, CancellationToken cancellation)
     {

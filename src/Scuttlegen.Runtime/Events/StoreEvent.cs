@@ -391,7 +391,7 @@ public sealed record AdmissionThrew(Stamp Stamp, string Kind, Exception Exceptio
 
 /// <summary>
 /// An update is of a kind that this store does not know. It is stored and relayed, but changes nothing here until the application is
-/// upgraded to a version that knows the kind. Raised once per kind.
+/// upgraded to a version that knows the kind. Raised once per kind, and not for a kind that the wire contract has retired.
 /// </summary>
 /// <param name="Stamp">The stamp of the first such update.</param>
 /// <param name="Kind">The kind.</param>
@@ -402,9 +402,10 @@ public sealed record UnknownKind(Stamp Stamp, string Kind) : StoreEvent
         $"Update {Stamp:S} is of the kind '{Kind}', which this version of the application does not know. "
         + $"The update changes nothing here. {AdviceFor(Kind)}";
 
-    /// <summary>A rename and a rollback leave the same log, so the advice names both.</summary>
+    /// <summary>A rename, a removal and a rollback leave the same log, so the advice names all three.</summary>
     internal static string AdviceFor(string kind) =>
         $"If the action was renamed, keep its old kind with [GossipAction(\"{kind}\")], or the old name in a table's [Row]. "
+        + "If it was removed, declare it again, or retire it as the page of SCUT3012 says. "
         + "If a later version wrote it, also before a rollback, upgrade the application.";
 
     internal static string DescribeWriterOf(string kind) =>

@@ -27,6 +27,12 @@ public abstract class ReplayTable<TState>
     public virtual ImmutableArray<string> LocalKinds => [];
 
     /// <summary>
+    /// The kinds that a wire contract records as removed, and that are not among <see cref="Kinds"/>. Their updates change nothing, and
+    /// need no upgrade. Empty in a store with an authority, where an accepted update must keep its effect.
+    /// </summary>
+    public virtual ImmutableArray<string> RetiredKinds => [];
+
+    /// <summary>
     /// The type of the actions of each of <see cref="Kinds"/>. Empty if an earlier version of the generator wrote this code.
     /// </summary>
     public virtual ImmutableArray<Type> ActionTypes => [];

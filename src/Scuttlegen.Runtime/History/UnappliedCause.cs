@@ -62,6 +62,7 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
     /// <summary>A sentence that describes the cause.</summary>
     public string Message => Reason switch
     {
+        UnappliedReason.UnknownKind when IsRetired => $"The kind '{Kind}' is retired: the wire contract records it as removed.",
         UnappliedReason.UnknownKind when Kind is null => "This version does not know the kind of the update.",
         UnappliedReason.UnknownKind => $"This version does not know the kind '{Kind}'.",
         UnappliedReason.Undecodable when Kind is null => $"The batch cannot be decoded: {Detail}",
@@ -104,6 +105,9 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
     /// <summary>Whether another build, or a peer with more room keys or memory, may be able to read the update.</summary>
     internal bool IsUnreadable =>
         Reason is UnappliedReason.UnknownKind or UnappliedReason.Undecodable or UnappliedReason.MissingRoomKey or UnappliedReason.Halted;
+
+    /// <summary>Whether the application has dropped the update's effect on purpose. Only an earlier build can read it.</summary>
+    internal bool IsRetired { get; init; }
 
     /// <summary>Marks an update in which an authority decides others. It is no part of the history itself.</summary>
     internal static UnappliedCause Confirmation { get; } = new(UnappliedReason.Authority, ConfirmationKind);

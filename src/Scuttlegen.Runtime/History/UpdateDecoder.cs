@@ -23,6 +23,9 @@ internal sealed class UpdateDecoder<TState>
     // The index of each kind that the store knows, by name.
     private readonly Dictionary<string, int> _kinds = new(StringComparer.Ordinal);
 
+    // The cause that all updates of a retired kind share, by its name.
+    private readonly Dictionary<string, UnappliedCause> _retired = new(StringComparer.Ordinal);
+
     // The unknown kinds that were reported.
     private readonly HashSet<string> _unknown = new(StringComparer.Ordinal);
 
@@ -68,6 +71,7 @@ internal sealed class UpdateDecoder<TState>
         _versions = KindVersions.Of(table);
         if (_hooks.Any(static hooks => hooks.HasFlag(KindHooks.FeedPrefix))) _prefixes = new FeedPrefixes();
         for (var i = 0; i < table.Kinds.Length; i++) _kinds.Add(table.Kinds[i], i);
+        foreach (var kind in table.RetiredKinds) _retired[kind] = new(UnappliedReason.UnknownKind, kind) { IsRetired = true };
 
         // Updates with several actions count as a known kind only if the table has ActionTypes. A table without them comes from an earlier
         // version of the generator. It cannot say which of the actions a guard refuses, and the replay needs to know that.
@@ -444,6 +448,9 @@ internal sealed class UpdateDecoder<TState>
                 cause = UnappliedCause.Confirmation;
                 return null;
             }
+
+            // An update of several actions is never retired, because its other actions would lose their effects too.
+            if (_retired.TryGetValue(kindName, out cause)) return null;
 
             ReportUnknown(unknown!, stamp);
             cause = _causes.Of(UnappliedReason.UnknownKind, unknown);

@@ -24,6 +24,8 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override bool OrdersByClock => table.OrdersByClock;
 
+    public override ImmutableArray<string> RetiredKinds => table.RetiredKinds;
+
     public override int CheckLevel => table.CheckLevel;
 
     public override string? BuildError => table.BuildError;

@@ -223,9 +223,12 @@ internal sealed partial class Replica<TState>
     {
         if ((_minimumVersion.Needed ?? Cuts.Unreadable?.Upgrade ?? Order?.Shown.Unreadable) is { } need) return need;
         if (Order is not null || Table.IsKeeper) return null;
-        return _intake.UnknownKinds.FirstOrDefault(used => Table.MayWriteIn(State, used.Source.Peer)).Kind is { } kind
+        return _intake.UnknownKinds.FirstOrDefault(NeedsUpgrade).Kind is { } kind
             ? new UpgradeNeeded(UnknownKind.DescribeWriterOf(kind))
             : null;
+
+        bool NeedsUpgrade((Source Source, string Kind) used) =>
+            !Table.RetiredKinds.Contains(used.Kind) && Table.MayWriteIn(State, used.Source.Peer);
     }
 
     /// <summary>Returns the health with the problems filled in that this peer and its modules know.</summary>

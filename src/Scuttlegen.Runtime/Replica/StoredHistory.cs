@@ -7,7 +7,8 @@ namespace Scuttlegen;
 internal static class StoredHistory
 {
     /// <exception cref="InvalidDataException">An update or the snapshot cannot be read.</exception>
-    public static async Task<History<TState>> ReadAsync<TState>(ReplayTable<TState> table, StoreOptions options, IFeedStorage storage)
+    public static async Task<History<TState>> ReadAsync<TState>(
+        ReplayTable<TState> table, StoreOptions options, IFeedStorage storage, Predicate<string> mayBeUnknown)
     {
         var store = options.Genesis is { } genesis
             ? StoreId.Create(table.StoreName, options.Room, genesis)
@@ -36,7 +37,7 @@ internal static class StoredHistory
 
         if (replica.Completeness.Describe() is { } gap) throw new InvalidDataException($"The state is incomplete: {gap}");
         var history = replica.GetHistory();
-        RequireReadable(history, replica);
+        RequireReadable(history, replica, mayBeUnknown);
         return history;
     }
 
@@ -47,11 +48,14 @@ internal static class StoredHistory
         return CutChain.Read(ref reader).Cut.Signature.Length;
     }
 
-    private static void RequireReadable<TState>(History<TState> history, Replica<TState> replica)
+    private static void RequireReadable<TState>(History<TState> history, Replica<TState> replica, Predicate<string> mayBeUnknown)
     {
         for (var index = 0; index < history.Count; index++)
         {
             if (history.EntryAt(index).Cause is not { IsUnreadable: true } cause) continue;
+
+            // With an authority, the confirmed state ends before an unknown kind. Other stores go on after it.
+            if (replica.Order is null && cause is { Reason: UnappliedReason.UnknownKind, Kind: { } kind } && mayBeUnknown(kind)) continue;
 
             // No build applies an update that the authority has rejected.
             UnappliedCause? rejection = null;

@@ -20,13 +20,26 @@ public abstract class HistoryInspection
     /// <param name="storage">The log. This method opens it, and the caller disposes it.</param>
     /// <returns>The history, and the hash of the cut with which it begins. The hash is 0 if the log was not cut.</returns>
     /// <exception cref="InvalidDataException">An update or the snapshot cannot be read.</exception>
+    public static Task<(HistoryInspection History, ulong CutHash)> ReadAsync<TState>(
+        ReplayTable<TState> table, StoreOptions options, IFeedStorage storage) => ReadAsync(table, options, storage, static _ => false);
+
+    /// <summary>Replays a stored log that may hold unknown or retired kinds. Signatures are not checked.</summary>
+    /// <param name="table">The store's replay table.</param>
+    /// <param name="options">The room, genesis, room keys and limits. Storage, transport and signer are ignored.</param>
+    /// <param name="storage">The log. This method opens it, and the caller disposes it.</param>
+    /// <param name="mayBeUnknown">
+    /// Is called with the kind of each such update, and returns whether to skip it. A store with an authority skips none.
+    /// </param>
+    /// <returns>The history, and the hash of the cut with which it begins. The hash is 0 if the log was not cut.</returns>
+    /// <exception cref="InvalidDataException">The snapshot, or an update that is not skipped, cannot be read.</exception>
     public static async Task<(HistoryInspection History, ulong CutHash)> ReadAsync<TState>(
-        ReplayTable<TState> table, StoreOptions options, IFeedStorage storage)
+        ReplayTable<TState> table, StoreOptions options, IFeedStorage storage, Predicate<string> mayBeUnknown)
     {
         ArgumentNullException.ThrowIfNull(table);
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(storage);
-        var history = await StoredHistory.ReadAsync(table, options, storage).ConfigureAwait(false);
+        ArgumentNullException.ThrowIfNull(mayBeUnknown);
+        var history = await StoredHistory.ReadAsync(table, options, storage, mayBeUnknown).ConfigureAwait(false);
         return (new HistoryInspection<TState>(history), history.Cut?.Hash.Prefix ?? 0);
     }
 

@@ -44,8 +44,8 @@ internal sealed class UnreadData<TState>(
     public static string DescribeSkippedMembers(string kind) =>
         $"an action of the kind '{kind}' has members that this version of the application does not know, and they would be lost.";
 
-    /// <summary>Whether this peer ignores an update that another peer may be able to read.</summary>
-    public static bool IsUnreadable(LogEntry entry) => entry.Cause?.IsUnreadable == true;
+    /// <summary>Whether this peer ignores an update that another peer may be able to read, and whose effect is still wanted.</summary>
+    public static bool IsUnreadable(LogEntry entry) => entry.Cause is { IsUnreadable: true, IsRetired: false };
 
     /// <summary>Lists the updates that this peer has not read in full.</summary>
     private IEnumerable<Unread> ListUnread(ulong time)

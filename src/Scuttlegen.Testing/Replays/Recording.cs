@@ -15,6 +15,9 @@ internal sealed record Recording(
 {
     private const int CurrentFormat = 1;
 
+    /// <summary>The kinds in the log that the recording build did not know, or had retired; <see langword="null"/> if none.</summary>
+    public List<string>? UnknownKinds { get; set; }
+
     public static Recording Begin(int stateVersion, ulong cut) => new(CurrentFormat, stateVersion, cut, [new("State", "", [])], [], []);
 
     public static Recording Read(string path)

@@ -20,8 +20,10 @@ internal sealed class ReplayTest(LogLocation location, StoreOptions options, boo
 
     public void Run<TStore>()
     {
+        var recording = File.Exists(location.Recording) ? Recording.Read(location.Recording) : null;
         var log = typeof(ReplayTest).GetMethod(nameof(Replay), BindingFlags.Instance | BindingFlags.NonPublic)!
-            .MakeGenericMethod(typeof(TStore), Simulate.StateTypeOf<TStore>()).CreateDelegate<Func<ReplayedLog>>(this)();
+            .MakeGenericMethod(typeof(TStore), Simulate.StateTypeOf<TStore>())
+            .CreateDelegate<Func<Recording?, ReplayedLog>>(this)(recording);
         if (log is { Count: 0, Cut: 0 })
         {
             throw new InvalidOperationException(
@@ -29,10 +31,17 @@ internal sealed class ReplayTest(LogLocation location, StoreOptions options, boo
                 + "Copy one that your application has used, with its -wal file. If several stores share it, check the argument 'name'.");
         }
 
-        if (File.Exists(location.Recording))
+        if (recording is not null)
         {
-            Compare(log, Recording.Read(location.Recording));
+            Compare(log, recording);
             return;
+        }
+
+        if (log.Cut == 0 && log.Skipped.Count == log.Count)
+        {
+            throw new InvalidOperationException(
+                $"This build can read no update of the log '{location.File}'. It does not know the kind '{log.Skipped[0]}'. "
+                + "Run the test with the released code, or copy a newer log.");
         }
 
         if (!mayRecord)
@@ -42,25 +51,37 @@ internal sealed class ReplayTest(LogLocation location, StoreOptions options, boo
                 + "Run this test with the released code on your own machine, or without the variable CI, and commit that file.");
         }
 
-        Record(log).Write(location.Recording);
+        recording = Record(log);
+        recording.Write(location.Recording);
         var untested = log.Count == 0 ? " All updates are compacted, so only the snapshot is tested, and no reducer." : "";
+        if (recording.UnknownKinds is { } kinds)
+            untested = $" Updates of these kinds have no effect, because they are retired or unknown: {string.Join(", ", kinds)}.";
         throw new InvalidOperationException(
             $"Recorded the states of {log.Count} updates in '{location.Recording}'.{untested} "
             + "Nothing was compared yet. Run the test again, and commit that file.");
     }
 
-    private ReplayedLog Replay<TStore, TState>()
+    private ReplayedLog Replay<TStore, TState>(Recording? recording)
         where TStore : ITableSource<TState>
     {
         var table = TStore.CreateTable();
-        var (history, cut) = TemporaryLog.Replay(location, table, options);
+        List<string> skipped = [];
+        var (history, cut) = TemporaryLog.Replay(location, table, options, MayBeUnknown);
         var localSlices = table.GetLocalSlices(table.InitialState).Select(static slice => slice.Key);
-        return new ReplayedLog(history, cut, table.StateVersion, [.. localSlices]);
+        return new ReplayedLog(history, cut, table.StateVersion, [.. localSlices]) { Skipped = skipped };
+
+        // An update that was readable at the recording must stay readable.
+        bool MayBeUnknown(string kind)
+        {
+            skipped.Add(kind);
+            return recording is null || recording.UnknownKinds?.Contains(kind) == true;
+        }
     }
 
     private static Recording Record(ReplayedLog log)
     {
         var recording = Recording.Begin(log.StateVersion, log.Cut);
+        if (log.Skipped.Count > 0) recording.UnknownKinds = [.. log.Skipped.Distinct().Order(StringComparer.Ordinal)];
         var hasher = new StateHasher(new PairedLayout(recording, log.LocalSlices));
         var final = hasher.Hash(log.History.StateAfter(log.Count));
         var ranges = (int)Math.Clamp(ValuesToHash / hasher.Values, MinRanges, MaxRanges);

@@ -7,6 +7,9 @@ internal sealed record ReplayedLog(HistoryInspection History, ulong Cut, int Sta
 {
     private const int MaxKindsShown = 5;
 
+    /// <summary>The kind of each update that was skipped, because this build does not know the kind or has retired it.</summary>
+    public IReadOnlyList<string> Skipped { get; init; } = [];
+
     /// <summary>The number of updates, without those that still wait for an authority.</summary>
     public int Count => History.ConfirmedCount ?? History.Count;
 

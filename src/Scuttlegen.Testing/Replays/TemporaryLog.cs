@@ -7,7 +7,7 @@ namespace Scuttlegen.Testing;
 internal static class TemporaryLog
 {
     public static (HistoryInspection History, ulong CutHash) Replay<TState>(
-        LogLocation log, ReplayTable<TState> table, StoreOptions options)
+        LogLocation log, ReplayTable<TState> table, StoreOptions options, Predicate<string> mayBeUnknown)
     {
         if (Type.GetType("Scuttlegen.Sqlite.SqliteFeedStorage, Scuttlegen.Sqlite") is null)
             throw new InvalidOperationException("A replay test reads a SQLite log. Add the package Scuttlegen.Sqlite to the test project.");
@@ -18,7 +18,7 @@ internal static class TemporaryLog
             var original = File.ResolveLinkTarget(log.File, returnFinalTarget: true)?.FullName ?? log.File;
             CopyContent(original, copy);
             if (File.Exists($"{original}-wal")) CopyContent($"{original}-wal", $"{copy}-wal");
-            return ReadAsync(copy, log.Name, table, options).GetAwaiter().GetResult();
+            return ReadAsync(copy, log.Name, table, options, mayBeUnknown).GetAwaiter().GetResult();
         }
         catch (Exception failure) when (failure is IOException or InvalidDataException)
         {
@@ -39,13 +39,13 @@ internal static class TemporaryLog
     }
 
     private static async Task<(HistoryInspection History, ulong CutHash)> ReadAsync<TState>(
-        string copy, string? name, ReplayTable<TState> table, StoreOptions options)
+        string copy, string? name, ReplayTable<TState> table, StoreOptions options, Predicate<string> mayBeUnknown)
     {
         options = name is null ? options.UseSqlite(copy) : options.UseSqlite(copy, name);
         var storage = options.StorageFactory(options);
         await using (storage.ConfigureAwait(false))
         {
-            return await HistoryInspection.ReadAsync(table, options, storage).ConfigureAwait(false);
+            return await HistoryInspection.ReadAsync(table, options, storage, mayBeUnknown).ConfigureAwait(false);
         }
     }
 
@@ -59,6 +59,7 @@ internal static class TemporaryLog
         InvalidDataException =>
             $"{failure.Message}\nIf the log is encrypted, pass its keys: o => o.UseRoomKey(key). "
             + "If an action was renamed, changed or removed, restore its kind and members. "
+            + "If you have retired it on purpose, delete the recording and run the test again. "
             + "If the state of a compacted log has changed, raise StateVersion and add a [StateMigration].",
         _ => $"{failure.Message}\nUse a backup, or copy the log and its -wal file while no store has it open.",
     };

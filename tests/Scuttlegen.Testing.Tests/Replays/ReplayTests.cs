@@ -166,7 +166,7 @@ public sealed class ReplayTests : IDisposable
         await File.WriteAllTextAsync(Log, "", Cancel);
         Refuses<TillStore>("holds no updates");
         await SellAsync(1, 1);
-        Refuses<PaidTillStore>("Update 1 cannot be read. This version does not know the kind 'till.sold'");
+        Refuses<PaidTillStore>("can read no update of the log");
         Assert.False(File.Exists(RecordingFile));
     }
 
