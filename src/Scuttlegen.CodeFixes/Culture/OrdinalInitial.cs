@@ -9,6 +9,10 @@ internal static class OrdinalInitial
 {
     private const string Title = "Add an 'Initial' that sorts ordinally " + ReplayNote.OfInitial;
 
+    private static readonly SymbolDisplayFormat NameOnly = new(
+        parameterOptions: SymbolDisplayParameterOptions.IncludeName,
+        miscellaneousOptions: SymbolDisplayMiscellaneousOptions.EscapeKeywordIdentifiers);
+
     /// <param name="parameter">A parameter of the state that begins with the order of a culture.</param>
     /// <param name="model">The model of its file.</param>
     /// <param name="cancellation">Cancels the search for the store.</param>
@@ -26,14 +30,11 @@ internal static class OrdinalInitial
         var arguments = change.First.GeneratedParts
             .Select(part => $"{line}{part.ToDisplayString(NameOnly)}: {ValueOf(part, sorted.Contains(part), change)}");
         var edit = change.Declare($"new({string.Join(",", arguments)})");
-        var imports = sorted.Select(part => ComparerType(part.Type, model.Compilation.GetSemanticModel(declaration.SyntaxTree), declaration));
-        return new Offer(Title, "Scuttlegen.AddOrdinalInitial", [imports.Aggregate(edit, static (all, type) => all.With(type))])
-            { MustCompile = [change.State.Name] };
+        var there = model.Compilation.GetSemanticModel(declaration.SyntaxTree);
+        foreach (var part in sorted)
+            edit = edit.With(ComparerType(part.Type, there, declaration));
+        return new Offer(Title, "Scuttlegen.AddOrdinalInitial", FixKind.NeedsChoice, [edit]) { MustCompile = [change.State.Name] };
     }
-
-    private static SymbolDisplayFormat NameOnly { get; } = new(
-        parameterOptions: SymbolDisplayParameterOptions.IncludeName,
-        miscellaneousOptions: SymbolDisplayMiscellaneousOptions.EscapeKeywordIdentifiers);
 
     private static TypeReference ComparerType(ITypeSymbol collection, SemanticModel model, SyntaxNode place) =>
         InitialOrders.HasStringKeys(collection)
