@@ -31,8 +31,8 @@ public sealed class RetiredKindTests
     }
 
     private static string Store(string arguments = "") => $$"""
-        public sealed record S(AccessControl Access, int Sum);
-        [GossipStore(typeof(S){{arguments}})]
+        public sealed record S(AccessControl Access, int Sum) { public static S Initial => null!; }
+        [GossipStore(typeof(S), StateVersion = 1{{arguments}})]
         public sealed partial class TheStore { [Reducer] public static S M(S state, Counted action) => state; }
         """;
 
