@@ -25,7 +25,8 @@ public sealed class IgnoredInitializerFix() : SinkFix(RuleIds.IgnoredInitializer
         var edits = empties.SelectMany(empty => change.EditsFor(empty.State, empty.Expression)).ToList();
         if (edits.Count > 0)
             yield return new Offer(
-                Title, "Scuttlegen.RunInitializers", FixKind.NeedsChoice, [.. edits]) { MustCompile = [member.ContainingType.Name] };
+                Title, "Scuttlegen.RunInitializers", FixKind.NeedsChoice, [.. edits])
+            { MustCompile = [member.ContainingType.Name] };
     }
 
     private sealed class Change(Compilation compilation, CancellationToken cancellation)

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>An entry in the menu of a finding. Each <see cref="Offer"/> of syntax edits becomes one, and so does any other change.</summary>
+/// <summary>An entry in the menu of a finding. It is made of an <see cref="Offer"/> of syntax edits, or of any other change.</summary>
 /// <param name="Title">The text that the user reads.</param>
 /// <param name="Key">The same for findings that are fixed all at once.</param>
 /// <param name="Kind">Whether a person must choose it.</param>

@@ -29,7 +29,8 @@ public sealed class KeepAccessFix() : SinkFix(RuleIds.AccessReplaced)
             : new NodeEdit(value, old => Parse(incoming, old));
         var note = method.Parameters.Length > 1 ? ReplayNote.OfReducer : "(changes the state that old snapshots give)";
         yield return new Offer(
-            $"Keep the roles {note}", "Scuttlegen.KeepAccess", FixKind.NeedsChoice, [edit]) { MustCompile = [method.Name] };
+            $"Keep the roles {note}", "Scuttlegen.KeepAccess", FixKind.NeedsChoice, [edit])
+        { MustCompile = [method.Name] };
     }
 
     private static string With(ExpressionSyntax state, string assignment)

@@ -26,7 +26,8 @@ internal static class VoidReducer
             .WithSemicolonToken(default)
             .WithBody(BodyOf(method, $"return {CopyScope.NameOf(state)};", model)));
         return new Offer(
-            $"Return the state from '{symbol.Name}'", "Scuttlegen.ReturnState", FixKind.Safe, [edit]) { MustCompile = [symbol.Name] };
+            $"Return the state from '{symbol.Name}'", "Scuttlegen.ReturnState", FixKind.Safe, [edit])
+        { MustCompile = [symbol.Name] };
     }
 
     private static BlockSyntax BodyOf(MethodDeclarationSyntax method, string exit, SemanticModel model)

@@ -30,6 +30,7 @@ public sealed class StateRecordFix() : SinkFix(StateCannotBeCopied)
             .ToList();
         if (edits.Count > 0)
             yield return new Offer(
-                $"Make '{state.Name}' a record", "Scuttlegen.MakeRecord", FixKind.Safe, [.. edits]) { MustCompile = [state.Name] };
+                $"Make '{state.Name}' a record", "Scuttlegen.MakeRecord", FixKind.Safe, [.. edits])
+            { MustCompile = [state.Name] };
     }
 }

@@ -37,7 +37,8 @@ public sealed class StructDefaultsFix() : SinkFix(RuleIds.StructDefaults)
                 edits.Add(change.Declare($"new({arguments})"));
             if (edits.Count > 0)
                 yield return new Offer(
-                    Title, "Scuttlegen.UseDefaults", FixKind.NeedsChoice, [.. edits]) { MustCompile = [change.State.Name] };
+                    Title, "Scuttlegen.UseDefaults", FixKind.NeedsChoice, [.. edits])
+                { MustCompile = [change.State.Name] };
         }
     }
 

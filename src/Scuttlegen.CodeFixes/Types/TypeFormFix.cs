@@ -50,7 +50,8 @@ public sealed class TypeFormFix() : SinkFix("SCUT0011", "SCUT0032", "SCUT3002", 
         {
             var edits = Declarations.Of(changed, cancellation).OfType<TypeDeclarationSyntax>().Select(part => NodeEdit.Of(part, change));
             return new Offer(
-                $"Make '{changed.Name}' {form}", $"Scuttlegen.Make {form}", FixKind.Safe, [.. edits]) { MustCompile = [changed.Name] };
+                $"Make '{changed.Name}' {form}", $"Scuttlegen.Make {form}", FixKind.Safe, [.. edits])
+            { MustCompile = [changed.Name] };
         }
     }
 

@@ -32,7 +32,8 @@ public sealed class DiscardedResultFix() : SinkFix(RuleIds.DiscardedResult)
 
         // Outside of reducers, the result may be options that set another storage or key.
         yield return new Offer(
-            $"Assign the result to '{name}'{note}", key, FixKind.NeedsChoice, [edit]) { MustCompile = [value.Type!.Name] };
+            $"Assign the result to '{name}'{note}", key, FixKind.NeedsChoice, [edit])
+        { MustCompile = [value.Type!.Name] };
     }
 
     private static IOperation? OriginalOf(IOperation? value) => value switch

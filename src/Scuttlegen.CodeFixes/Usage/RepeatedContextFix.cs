@@ -74,7 +74,8 @@ public sealed class RepeatedContextFix() : SinkFix(RuleIds.RepeatedContext)
             .Concat(declarations.Select(MarkUnused))
             .Append(new NodeEdit(body, old => Declare(old, index, $"var {name} = {factory.Name}.CreateSequence();")).With(factory));
         yield return new Offer(
-            "Use 'CreateSequence()'", "Scuttlegen.CreateSequence", FixKind.Safe, [.. edits]) { MustCompile = ["CreateSequence"] };
+            "Use 'CreateSequence()'", "Scuttlegen.CreateSequence", FixKind.Safe, [.. edits])
+        { MustCompile = ["CreateSequence"] };
     }
 
     // A local function among top-level statements has a body of its own.

@@ -33,7 +33,8 @@ public sealed class ReplacedTransportFix() : SinkFix(RuleIds.ReplacedTransport)
 
         // The store would send its log to further peers, which cannot be taken back.
         yield return new Offer(
-            "Use all of these transports", "Scuttlegen.JoinTransports", FixKind.NeedsChoice, [edit]) { MustCompile = ["StoreOptions"] };
+            "Use all of these transports", "Scuttlegen.JoinTransports", FixKind.NeedsChoice, [edit])
+        { MustCompile = ["StoreOptions"] };
     }
 
     private static IEnumerable<InvocationExpressionSyntax> ChainOf(SyntaxNode node)
