@@ -48,7 +48,7 @@ public sealed class WireContractFix() : FixProvider(
         IncompatibleLayout or AppendedWithoutDefault => (diagnostic.Properties["Title"]!, diagnostic.Properties["Title"]!),
         RenamedDraws => ($"Remove this line from {ShippedName}", "RemoveDrawsFromWireContract"),
         UnreadableSnapshots => ($"Remove {edit.Kind} from {ShippedName}", "RemoveStateFromWireContract"),
-        UndeclaredKind => ($"Record that {edit.Kind} is removed", "RemoveFromWireContract"),
+        UndeclaredKind => ($"Retire {edit.Kind}, and drop the effects of its updates", "RemoveFromWireContract"),
         _ when edit.Line is null => ($"Remove the line of {edit.Kind} from {UnshippedName}", "CleanWireContract"),
         _ => ($"Record {edit.Kind} in {UnshippedName}", "RecordInWireContract"),
     };

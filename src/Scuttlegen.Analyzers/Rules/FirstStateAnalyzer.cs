@@ -37,7 +37,8 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
     private static readonly DiagnosticDescriptor SortedByCulture = EffectRule.Variant(
         DeterminismDescriptors.CultureSensitive,
         static _ => "'{0}' sorts by the machine's culture, because the generated initial state gives it no comparer; {1} a property "
-            + "'Initial' that passes {2}; if old logs must replay as they did, change the comparer in a reducer with 'Since' instead",
+            + "'Initial' that passes {2}; if old logs must replay as they did, change the comparer in a new reducer with 'Since' "
+            + "instead, and suppress this warning",
         DiagnosticSeverity.Warning);
 
     /// <inheritdoc/>

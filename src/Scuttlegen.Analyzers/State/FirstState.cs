@@ -116,9 +116,10 @@ internal sealed class FirstState
             return;
         var needed = constructor.Parameters.Where(static part => !part.HasExplicitDefaultValue).ToList();
         var parts = needed.ConvertAll(static part => part.Type);
-        if (Root.IsValueType && !parts.All(CanBePart))
+        if (parts.All(CanBePart))
+            GeneratedParts = needed;
+        else if (Root.IsValueType)
             return;
-        GeneratedParts = needed;
 
         // A struct's 'new()' never calls a constructor that has optional parameters.
         var hasNoArguments = Root.IsValueType && parts.Count == 0;

@@ -52,7 +52,8 @@ public sealed class AdviceTests
             [GossipAction] sealed partial record Disabled(string Name);
             [GossipStore(typeof(Config))] sealed partial class Configs
             {
-                [Reducer] public static Config On(Config s, Enabled a, ReplayContext c) => s.With(on: s.On.Add(a.Name, Dot.From(c), a.Seen));
+                [Reducer] public static Config On(Config s, Enabled a, ReplayContext c) =>
+                    s.With(on: s.On.Add(a.Name, Dot.From(c), a.Seen));
                 [Reducer] public static Config Off(Config s, Disabled a, ReplayContext c) => s.With(on: s.On.Remove(a.Name, Dot.From(c)));
             }
             """,
