@@ -7,6 +7,8 @@ internal readonly struct ElementOrder<T>(ValueCodec<T> codec) : IKeyHash<T, Elem
 {
     public static ElementOrder<T> Current => new(ValueCodec<T>.Default);
 
+    public static ValueCodec<T>? ByteCodec => ValueCodec<T>.Default is { ComparesBytes: true } chosen ? chosen : null;
+
     /// <summary>References and numbers are small; of other value types one has many bytes.</summary>
     public static int BlockSize => !typeof(T).IsValueType || typeof(T).IsPrimitive || typeof(T).IsEnum ? 32 : 12;
 

@@ -5,7 +5,7 @@ using Their = Akka.DistributedData;
 
 namespace Scuttlegen.Benchmarks.Crdt;
 
-/// <summary>The CRDTs beside those of Akka.DistributedData, and what an update costs as they grow: <c>crdt [speed | bytes | sharing | records]</c>.</summary>
+/// <summary>The CRDTs beside those of Akka.DistributedData, and what an update costs as they grow: <c>crdt [speed | bytes | sharing | records | reads]</c>.</summary>
 internal static class CrdtFigures
 {
     private const int Many = 100_000;
@@ -26,6 +26,7 @@ internal static class CrdtFigures
         if (only is null or "bytes") Sizes(bytes);
         if (only is null or "sharing") Sharing.Run();
         if (only is null or "records") RecordSets.Run();
+        if (only is null or "reads") Reads.Run();
     }
 
     private static void Adds()

@@ -7,17 +7,6 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
     /// <summary>The pairs in no order, for what does not depend on one.</summary>
     public Unordered InNoOrder => new(_root);
 
-    /// <summary>The pairs in the order of their keys. Not to be changed: a single pair is the map's own leaf.</summary>
-    public (TKey Key, TValue Value)[] ToSortedArray()
-    {
-        if (_root is null) return [];
-        if (Count == 1 && _root is Array) return LeafAt(_root);
-        var pairs = new (TKey Key, TValue Value)[Count];
-        CopyTo(pairs, _root);
-        pairs.AsSpan().Sort(new ByKey(TKeys.Current));
-        return pairs;
-    }
-
     private static void CopyTo(Span<(TKey Key, TValue Value)> to, object node)
     {
         var place = 0;

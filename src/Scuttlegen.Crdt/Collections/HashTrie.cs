@@ -11,7 +11,7 @@ namespace Scuttlegen.Crdt.Collections;
 /// the work that a sorted tree takes, which also compares keys all the way down.
 /// </para>
 /// <para>
-/// Nothing that can be seen depends on the hashes: pairs come out in the order of their keys (<see cref="ToSortedArray"/>), for O(n log n), or in no order for what does not depend on one. Where hashes run out, as they do for keys that somebody chose to collide, a
+/// Nothing that can be seen depends on the hashes: pairs come out in the order of their keys (<see cref="ToSortedArray"/>), or in no order for what does not depend on one. Where hashes run out, as they do for keys that somebody chose to collide, a
 /// <see cref="SortedMap{TKey, TValue, TOrder}"/> takes over: no choice of keys makes an update cost more than O(log n).
 /// </para>
 /// <para>
@@ -25,7 +25,14 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
     // A branch, a leaf, or at the bottom the root of a sorted map.
     private readonly object? _root;
 
-    private HashTrie(object? root) => _root = root;
+    // Shared by all maps that were made from one another by changes. Small maps have none.
+    private readonly RecentReads? _recent;
+
+    private HashTrie(object? root, RecentReads? recent)
+    {
+        _root = root;
+        _recent = root is TrieBranch { Count: >= RecentReads.MinCount } ? recent ?? new RecentReads() : null;
+    }
 
     public int Count => CountOf(_root);
 

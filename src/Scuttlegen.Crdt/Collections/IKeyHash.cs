@@ -4,6 +4,9 @@ namespace Scuttlegen.Crdt.Collections;
 internal interface IKeyHash<TKey, TSelf> : IKeyOrder<TKey, TSelf>
     where TSelf : struct, IKeyHash<TKey, TSelf>
 {
+    /// <summary>The codec of the keys, if their order is that of its bytes.</summary>
+    static virtual ValueCodec<TKey>? ByteCodec => null;
+
     ulong Hash(TKey key);
 
     /// <summary>Whether the order finds them equal.</summary>

@@ -62,13 +62,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         get
         {
             if (_count >= 0) return _count;
-            var count = 0;
-            foreach (var entry in _entries.InNoOrder)
-            {
-                if (!entry.Value.IsRemoval) count++;
-            }
-
-            return _count = count;
+            return _count = _entries.CountWhere(static written => !written.IsRemoval);
         }
     }
 
@@ -215,7 +209,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     public override int GetHashCode() => _entries.Count;
 
     /// <summary>
-    /// Enumerates keys and values in the order of the keys' codec, which is the same on every peer. Sorts them first: O(n log n).
+    /// Enumerates keys and values in the order of the keys' codec, which is the same on every peer. Only the first call sorts them all.
     /// </summary>
     public IEnumerator<KeyValuePair<TKey, TValue>> GetEnumerator()
     {

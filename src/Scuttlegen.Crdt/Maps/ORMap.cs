@@ -74,13 +74,7 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
         get
         {
             if (_count >= 0) return _count;
-            var count = 0;
-            foreach (var entry in _entries.InNoOrder)
-            {
-                if (!entry.Value.IsAbsent) count++;
-            }
-
-            return _count = count;
+            return _count = _entries.CountWhere(static store => !store.IsAbsent);
         }
     }
 
@@ -207,7 +201,7 @@ public sealed partial class ORMap<TKey, TValue> : IDeltaCrdt<ORMap<TKey, TValue>
     public override int GetHashCode() => HashCode.Combine(_entries.Count, _context.GetHashCode());
 
     /// <summary>
-    /// Enumerates keys and values in the order of the keys' codec, which is the same on every peer. Sorts them first: O(n log n).
+    /// Enumerates keys and values in the order of the keys' codec, which is the same on every peer. Only the first call sorts them all.
     /// </summary>
     public IEnumerator<KeyValuePair<TKey, TValue>> GetEnumerator()
     {

@@ -9,6 +9,8 @@ internal sealed class CborValueCodec<T> : ValueCodec<T>
     private const int FewBytes = 256;
     private const int StackBytes = 4096;
 
+    internal override bool ComparesBytes => true;
+
     public override int GetMaxSize(T value) => T.GetMaxSize(value);
 
     public override void Write(ref CborWriter writer, T value) => T.Write(ref writer, value);

@@ -25,6 +25,8 @@ public abstract class GeneratedValueCodec<T>(string signature, bool sortsByValue
 
     internal override bool SortsByValue => sortsByValue;
 
+    internal override bool ComparesBytes => true;
+
     /// <summary>Offers this codec as the fallback of <typeparamref name="T"/>. Never throws.</summary>
     public void Register() => CodecChoice<T>.Offer(this);
 

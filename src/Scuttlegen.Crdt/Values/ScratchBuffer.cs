@@ -23,7 +23,7 @@ internal sealed class ScratchBuffer : IDisposable
     }
 
     /// <summary>The writer accepts what a state can hold, such as a string that ends in half of a surrogate pair.</summary>
-    public CborWriter CreateWriter() => new(_buffer, _buffer.Pooled) { IsState = true };
+    public CborWriter CreateWriter(bool isState = true) => new(_buffer, _buffer.Pooled) { IsState = isState };
 
     public void Dispose()
     {

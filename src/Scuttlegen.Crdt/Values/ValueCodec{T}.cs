@@ -36,6 +36,9 @@ public abstract class ValueCodec<T> : IComparer<T>
 
     internal virtual bool SortsByValue => true;
 
+    /// <summary>Whether <see cref="Compare"/> encodes both values, and compares their bytes.</summary>
+    internal virtual bool ComparesBytes => false;
+
     /// <summary>An upper bound, in bytes, of what <see cref="Write"/> writes for <paramref name="value"/>.</summary>
     public abstract int GetMaxSize(T value);
 
