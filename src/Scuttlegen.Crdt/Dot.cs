@@ -17,7 +17,8 @@ namespace Scuttlegen.Crdt;
 /// contexts still stay compact.
 /// </para>
 /// <para>
-/// In a reducer, use <c>Dot.From(context)</c>. If one action changes a set, map or tree several times, pass <c>n</c> = 0, 1, 2, …
+/// In a reducer, pass the context in place of a dot (<see cref="Extensions.CrdtExtensions"/>). If one action changes
+/// a set, map or tree several times, pass <c>n</c> = 0, 1, 2, …
 /// An edit of a text or list uses one number for each character or item, so give each action one edit. Outside a store,
 /// keep a counter for each replica and use it as the sequence.
 /// </para>
@@ -146,6 +147,14 @@ public readonly record struct Dot(Source Source, ulong Sequence, uint N) : IComp
 
     /// <summary>Whether <paramref name="left"/> comes last or is the same.</summary>
     public static bool operator >=(Dot left, Dot right) => left.CompareTo(right) >= 0;
+
+    /// <summary>Checks the number of a change. Callers may pass any type of integer.</summary>
+    internal static uint NumberOf(long n)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(n);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(n, uint.MaxValue);
+        return (uint)n;
+    }
 
     /// <summary>The number within its update of a change that has the number <paramref name="n"/> within its action.</summary>
     internal static uint NumberWithin(int part, uint n) => checked(((uint)part * NumbersPerPart) + n);

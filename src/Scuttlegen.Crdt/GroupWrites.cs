@@ -30,7 +30,7 @@ internal static class GroupWrites
     public static void ReportLostMove(Stamp stamp) => ReplayContexts.ReportLostWrite(
         stamp,
         "One update has placed a tree's node twice with the same number, and the first place has won. "
-        + "Number the moves, as in Move(node, parent, context.Stamp, 1)." + Since);
+        + "Number the moves, as in Move(node, parent, context, 1)." + Since);
 
     private static void ReportLostValue(Stamp stamp) => ReplayContexts.ReportLostWrite(
         stamp,

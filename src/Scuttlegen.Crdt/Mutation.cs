@@ -2,7 +2,7 @@ namespace Scuttlegen.Crdt;
 
 /// <summary>
 /// The result of a CRDT's mutator: the new value and a delta. It converts implicitly to the new value, because reducers need no deltas:
-/// <c>state with { Tags = state.Tags.Add(action.Tag, Dot.From(context)) }</c>.
+/// <c>state with { Tags = state.Tags.Add(action.Tag, context) }</c>.
 /// </summary>
 /// <typeparam name="TValue">The type of the CRDT.</typeparam>
 /// <typeparam name="TDelta">The type of its deltas.</typeparam>

@@ -23,7 +23,7 @@ public sealed class SharedQuill<TState> : SharedEditor<TState>
     [Parameter, EditorRequired]
     public Func<TState, TextMarks?> Marks { get; set; } = null!;
 
-    /// <summary>Puts both edits into an action. Its reducer applies each with <c>Dot.From(context)</c>.</summary>
+    /// <summary>Puts both edits into an action. Its reducer applies each with <c>Apply(edit, context)</c>.</summary>
     [Parameter, EditorRequired]
     public Func<ReplicatedText.Edit, TextMarks.Edit?, IGossipAction> Action { get; set; } = null!;
 

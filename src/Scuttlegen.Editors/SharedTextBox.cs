@@ -11,7 +11,7 @@ namespace Scuttlegen.Editors;
 /// <typeparam name="TState">The state of the store.</typeparam>
 public sealed class SharedTextBox<TState> : SharedEditor<TState>
 {
-    /// <summary>Puts an edit into an action. Its reducer applies the edit with <c>Dot.From(context)</c>.</summary>
+    /// <summary>Puts an edit into an action. Its reducer applies the edit with <c>Apply(edit, context)</c>.</summary>
     [Parameter, EditorRequired]
     public Func<ReplicatedText.Edit, IGossipAction> Action { get; set; } = null!;
 

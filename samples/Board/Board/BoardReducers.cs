@@ -25,7 +25,7 @@ public static class BoardReducers
     public static BoardState Apply(BoardState state, ColumnAdded action, ReplayContext context) => state with
     {
         Columns = state.Columns.SetItem(action.Column, new Column(action.Column, ReplicatedText.Empty.ReplaceAll(action.Title, context))),
-        ColumnOrder = state.ColumnOrder.Apply(action.Place, Dot.From(context), context.Stamp),
+        ColumnOrder = state.ColumnOrder.Apply(action.Place, context),
     };
 
     /// <summary>Also gives a title to a column that is shown only because it has cards (<see cref="BoardState.VisibleColumns"/>).</summary>
@@ -33,12 +33,12 @@ public static class BoardReducers
     public static BoardState Apply(BoardState state, ColumnTitleEdited action, ReplayContext context)
     {
         var column = state.ColumnOf(action.Column);
-        return state.With(column with { Title = column.Title.Apply(action.Edit, Dot.From(context)) });
+        return state.With(column with { Title = column.Title.Apply(action.Edit, context) });
     }
 
     [Reducer]
     public static BoardState Apply(BoardState state, ColumnMoved action, ReplayContext context) =>
-        state with { ColumnOrder = state.ColumnOrder.Apply(action.Place, Dot.From(context), context.Stamp) };
+        state with { ColumnOrder = state.ColumnOrder.Apply(action.Place, context) };
 
     [Reducer]
     public static BoardState Apply(BoardState state, ColumnRemoved action) =>
@@ -54,14 +54,14 @@ public static class BoardReducers
         Cards = state.Cards.SetItem(action.Card, new Card(
             action.Card, action.Column, ReplicatedText.Empty.ReplaceAll(action.Title, context),
             ReplicatedText.Empty, TextMarks.Empty, ORSet<PeerId>.Empty, ORSet<PeerId>.Empty, [])),
-        CardOrder = state.CardOrder.Apply(action.Place, Dot.From(context), context.Stamp),
+        CardOrder = state.CardOrder.Apply(action.Place, context),
     };
 
     [Reducer]
     public static BoardState Apply(BoardState state, CardMoved action, ReplayContext context)
     {
         // The place counts even without the card: later cards may have been put beside it.
-        state = state with { CardOrder = state.CardOrder.Apply(action.Place, Dot.From(context), context.Stamp) };
+        state = state with { CardOrder = state.CardOrder.Apply(action.Place, context) };
         return state.Cards.TryGetValue(action.Card, out var card) ? state.With(card with { Column = action.Column }) : state;
     }
 
@@ -76,7 +76,7 @@ public static class BoardReducers
     [Reducer]
     public static BoardState Apply(BoardState state, CardTitleEdited action, ReplayContext context) =>
         state.Cards.TryGetValue(action.Card, out var card)
-            ? state.With(card with { Title = card.Title.Apply(action.Edit, Dot.From(context)) })
+            ? state.With(card with { Title = card.Title.Apply(action.Edit, context) })
             : state;
 
     [Reducer]
@@ -84,15 +84,15 @@ public static class BoardReducers
         state.Cards.TryGetValue(action.Card, out var card)
             ? state.With(card with
             {
-                Description = card.Description.Apply(action.Edit, Dot.From(context)),
-                Marks = card.Marks.Apply(action.Marks, Dot.From(context), context.Stamp),
+                Description = card.Description.Apply(action.Edit, context),
+                Marks = card.Marks.Apply(action.Marks, context),
             })
             : state;
 
     [Reducer]
     public static BoardState Apply(BoardState state, VoteGiven action, ReplayContext context) =>
         state.Cards.TryGetValue(action.Card, out var card)
-            ? state.With(card with { Votes = card.Votes.Add(context.Source.Peer, Dot.From(context)) })
+            ? state.With(card with { Votes = card.Votes.Add(context.Source.Peer, context) })
             : state;
 
     /// <summary>People withdraw only votes of their own.</summary>
@@ -106,7 +106,7 @@ public static class BoardReducers
     [Reducer]
     public static BoardState Apply(BoardState state, Assigned action, ReplayContext context) =>
         state.Cards.TryGetValue(action.Card, out var card)
-            ? state.With(card with { Assignees = card.Assignees.Add(action.Person, Dot.From(context)) })
+            ? state.With(card with { Assignees = card.Assignees.Add(action.Person, context) })
             : state;
 
     [Reducer]
@@ -148,5 +148,5 @@ public static class BoardReducers
         state with { Columns = state.Columns.SetItem(column.Id, column) };
 
     private static ReplicatedText ReplaceAll(this ReplicatedText text, string replacement, ReplayContext context) =>
-        text.Replace(0, text.Length, replacement, Dot.From(context));
+        text.Replace(0, text.Length, replacement, context);
 }

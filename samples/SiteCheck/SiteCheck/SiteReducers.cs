@@ -29,7 +29,7 @@ public static class SiteReducers
 
     [Reducer]
     public static Site Apply(Site site, NotesEdited action, ReplayContext context) =>
-        site.Change(action, finding => finding with { Notes = finding.Notes.Apply(action.Edit, Dot.From(context)) });
+        site.Change(action, finding => finding with { Notes = finding.Notes.Apply(action.Edit, context) });
 
     [Reducer]
     public static Site Apply(Site site, PhotoAttached action) =>

@@ -33,7 +33,7 @@ internal static class StockRules
 {
     [Reducer]
     public static Stock Ship(Stock stock, ParcelsShipped action, ReplayContext context) =>
-        stock with { Shipped = stock.Shipped.Increment(context.Source, action.Count) };
+        stock with { Shipped = stock.Shipped.Increment(context, action.Count) };
 
     [Reducer]
     public static Stock Choose(Stock stock, CarrierChosen action, ReplayContext context) =>
@@ -41,7 +41,7 @@ internal static class StockRules
 
     [Reducer]
     public static Stock Hold(Stock stock, LotHeld action, ReplayContext context) =>
-        stock with { OnHold = stock.OnHold.Add(action.Lot, Dot.From(context)) };
+        stock with { OnHold = stock.OnHold.Add(action.Lot, context) };
 
     [Reducer]
     public static Stock Release(Stock stock, LotReleased action) =>

@@ -68,7 +68,7 @@ internal sealed partial class BodyReader
         {
             if (Crdts.Is(method.ContainingType) && instance is not null)
                 return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
-            if (CrdtTypes.IsContextWrite(method))
+            if (CrdtTypes.IsExtension(method))
                 return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
             if (Dictionaries.Is(holder?.Type) && CallOnDictionary(call, method, subject, rest, scope) is { } entry)
                 return entry;
@@ -95,6 +95,7 @@ internal sealed partial class BodyReader
     /// <summary>A call of which nothing is known but whether it throws: its result depends on whatever it is given.</summary>
     private Value CallUnknown(IInvocationOperation call, IMethodSymbol method, Value? instance, List<Value> arguments)
     {
+        method = ContextForms.Resolve(method);
         var isOurs = method.ContainingType is { } type && bodies.IsOurs(type);
         if (!isOurs && Throwing.MayThrow(method) && !Throwing.IsHarmless(call))
             MayThrow(call.Syntax, "it is not known not to");

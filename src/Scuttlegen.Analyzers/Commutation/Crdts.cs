@@ -45,6 +45,7 @@ internal static class Crdts
         // These differ from the writes with a stamp only within one update, whose own order never changes.
         if (CrdtTypes.IsContextWrite(method) && method.ReturnType is INamedTypeSymbol { TypeArguments: [var written, _] })
             return OperationsOf(written);
+        method = ContextForms.Resolve(method);
         var type = method.ContainingType;
         var name = $"{type.Name}.{method.Name}/{method.Parameters.Length}";
         if (Counts.Contains(name) || nested == Join.Counting)

@@ -11,7 +11,10 @@ internal sealed record DotUse(IMethodSymbol Method, Term[] Arguments, string Sig
 
     public string Advice => IsSequence
         ? "an edit uses one dot for each character, item or mark, so give each action one edit and dispatch the actions as a group"
-        : "give the changes ascending numbers with 'Dot.From(context, n)'";
+        : "give the changes ascending numbers, as in 'Add(element, context, n)', or add several elements with 'AddRange'";
+
+    /// <summary>Whether the call adds many elements, with one dot for each.</summary>
+    public bool IsRange { get; init; }
 
     private string Type => Method.ContainingType.Name;
 
@@ -24,7 +27,7 @@ internal sealed record DotUse(IMethodSymbol Method, Term[] Arguments, string Sig
         ("ReplicatedText", "Insert" or "Replace") =>
             Arguments[Arguments.Length - 2].Id is string text ? text.Count(static unit => !char.IsLowSurrogate(unit)) : AssumedLength,
         (_, "Apply" or "Reject") => AssumedLength,
-        _ => 1,
+        _ => IsRange ? AssumedLength : 1,
     };
 
     public static bool IsDot(ITypeSymbol? type) => type is { Name: "Dot" } && CrdtTypes.IsInLibrary(type);
@@ -47,6 +50,7 @@ internal sealed record DotUse(IMethodSymbol Method, Term[] Arguments, string Sig
             return First.Equals(earlier.First);
 
         // A causal context counts all numbers up to the last one as seen.
-        return IsSequence || Type == "ReplicatedTree" ? first < other + earlier.Length && other < first + Length : first <= other;
+        var isBelowEnd = first < other + earlier.Length;
+        return IsSequence || Type == "ReplicatedTree" ? isBelowEnd && other < first + Length : isBelowEnd;
     }
 }

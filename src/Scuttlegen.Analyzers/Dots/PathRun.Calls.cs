@@ -19,6 +19,7 @@ internal sealed partial class PathRun
         var declared = method.OriginalDefinition;
         var local = method.MethodKind == MethodKind.LocalFunction ? FindLocalFunction(scope.Graph, declared) : null;
         var result = CrdtTypes.IsInLibrary(method.ContainingType) ? InvokeLibrary(call, self, arguments, scope)
+            : ContextForms.Includes(method) ? InvokeLibrary(call, arguments[0], Forwarded(method, arguments), scope)
             : local is not null ? Run(new Scope(scope.Frame, scope.Self, local), declared, arguments)
             : callee is not null ? Run(callee, self, arguments)
             : InvokeOther(call, call.Instance is null ? arguments : [self, .. arguments], scope);
@@ -37,9 +38,21 @@ internal sealed partial class PathRun
         : graph.LocalFunctions.Contains(function, SymbolEqualityComparer.Default) ? graph.GetLocalFunctionControlFlowGraph(function)
         : FindLocalFunction(graph.Parent, function);
 
+    /// <summary>The arguments that a write with the context passes to the CRDT's own method.</summary>
+    private Term[] Forwarded(IMethodSymbol write, Term[] arguments)
+    {
+        var byName = write.Parameters.ToDictionary(ContextForms.NameOf, parameter => arguments[parameter.Ordinal]);
+        return [.. ContextForms.Resolve(write).Parameters.Select(parameter => parameter.Name switch
+        {
+            "dot" => AsDot(byName[ContextForms.Number]),
+            "stamp" => Member(byName["context"], "Stamp"),
+            _ => byName.TryGetValue(parameter.Name, out var given) ? given : Member(byName["context"], "Source"),
+        })];
+    }
+
     private Term InvokeLibrary(IInvocationOperation call, Term self, Term[] arguments, Scope scope)
     {
-        var method = call.TargetMethod;
+        var method = ContextForms.Resolve(call.TargetMethod);
         if (sought == Collision.OfStamps && InvokeWrite(call, self, arguments, scope) is { } written)
             return written;
         if (method.Name == "From" && arguments is [_, var number])
@@ -52,9 +65,10 @@ internal sealed partial class PathRun
             return change([self with { Place = self.Place + KeyOf(key) }]) with { Place = self.Place };
         if (DotUse.ParameterOf(method) is null)
             return CrdtTypes.IsMutation(call.Type) ? self with { Id = new() } : Opaque(call, [self, .. arguments]);
-        var use = new DotUse(method, arguments, self.Place + string.Concat(arguments.Select(KeyOf)));
+        var use = new DotUse(method, arguments, self.Place + string.Concat(arguments.Select(KeyOf)))
+            { IsRange = ContextForms.IsRange(call.TargetMethod) };
         if (sought == Collision.OfDots && _stepsLeft > 0 && self.Uses.Exists(use.CollidesWith))
-            reading.Report(call, scope.Frame, method, use.Advice);
+            reading.Report(call, scope.Frame, call.TargetMethod, use.Advice);
         return self with { Id = new(), Uses = self.Uses.Add(use) };
     }
 

@@ -169,6 +169,10 @@ internal sealed class IdentityChecker(MemberRun run, SummaryBuilder output)
             return;
         }
 
+        // CRDTs compare the bytes of their elements.
+        if (State.CrdtTypes.IsInLibrary(method.ContainingType) || State.ContextForms.Includes(method))
+            return;
+
         // A node of a linked list is a place in it.
         if (method.Parameters is [{ Type.Name: "LinkedListNode" }, ..])
             return;

@@ -24,10 +24,11 @@ internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: 
         if (operation is not IInvocationOperation { TargetMethod: var method } call || Marks.IsForOldLogs(frame.Method))
             return;
         var isWith = method.Name == "With" && CrdtTypes.IsState(method.ContainingType);
-        var isUpdate = method.Name == "Update" && CrdtTypes.IsInLibrary(method.ContainingType);
+        var isUpdate = method.Name == "Update" && CrdtTypes.IsInLibrary(ContextForms.Resolve(method).ContainingType);
         if (!isWith && !isUpdate)
             return;
-        if (call.Arguments.SelectMany(static argument => ValuesOf(argument.Value)).Any(IsChain))
+        var changes = call.Arguments.Where(argument => isWith || argument.Parameter?.Name == "change");
+        if (changes.SelectMany(static argument => ValuesOf(argument.Value)).Any(IsChain))
             reading.Report(call, frame, method, isWith ? "use a 'with' expression" : "call 'Update' once for each change");
     }
 

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Dots;
 using Scuttlegen.Analyzers.Entries;
+using Scuttlegen.Analyzers.State;
 using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Rules;
@@ -30,6 +31,6 @@ internal sealed class DotCollisionRule() : ReducerRule(Descriptor, needsCrdts: t
 
     private static bool UsesDots(Frame frame, HashSet<IMethodSymbol> seen, Reading reading) =>
         seen.Add(frame.Method) && frame.Body.Steps.OfType<IInvocationOperation>().Any(call =>
-            DotUse.ParameterOf(call.TargetMethod) is not null
+            DotUse.ParameterOf(ContextForms.Resolve(call.TargetMethod)) is not null
             || (reading.Values.Enter(call, frame, reading.Cancellation) is { } callee && UsesDots(callee, seen, reading)));
 }

@@ -31,7 +31,7 @@ internal sealed class DroppedResultRule() : ReducerRule(Descriptor, needsCrdts: 
         var result = method.ReturnType;
         if (method.ReturnsVoid || type is null || method.Parameters.Any(parameter => parameter.RefKind is RefKind.Ref or RefKind.Out))
             return false;
-        if (CrdtTypes.IsContextWrite(method))
+        if (CrdtTypes.IsExtension(method))
             return true;
         if (reading.Crdts is { } crdts && call.Instance is not null && crdts.IsCrdt(type) && (CrdtTypes.IsMutation(result) || crdts.IsCrdt(result)))
             return true;

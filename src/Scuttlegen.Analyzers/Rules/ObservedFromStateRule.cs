@@ -9,14 +9,13 @@ namespace Scuttlegen.Analyzers.Rules;
 /// <summary>SCUT4010: a reducer takes what an operation observed from the state at the replay position.</summary>
 internal sealed class ObservedFromStateRule() : ReducerRule(Descriptor, needsCrdts: true)
 {
-    private const string Preparation = "Prepare";
     private const Roots Harmless = Roots.Action | Roots.Context | Roots.Static | Roots.Fresh;
 
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ObservedFromState,
         "Observation is taken from the state instead of the action",
         "{0} observes the state while it runs '{1}' ({2}), which then overwrites changes that the author had not seen; "
-            + "observe before you dispatch: Dispatch(state => …) an action with the result of Observe(…) or Prepare…(…), and pass that",
+            + "give the action a member of type '{3}', fill it with '{4}' in 'Dispatch(state => …)', and pass it to '{5}'",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
@@ -27,32 +26,35 @@ internal sealed class ObservedFromStateRule() : ReducerRule(Descriptor, needsCrd
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {
-        if (operation is not IInvocationOperation { Instance: { } receiver, TargetMethod: var method } call || !CrdtTypes.IsInLibrary(method.ContainingType) || !CrdtTypes.IsMutation(method.ReturnType))
+        if (operation is not IInvocationOperation call || !CrdtTypes.IsMutation(call.Type))
             return;
-        var given = call.Arguments.FirstOrDefault(argument => CrdtTypes.IsObservation(argument.Parameter?.OriginalDefinition.Type));
-        if (given is null)
-        {
-            // It observes by itself: on what the reducer made it may.
-            if ((HasObservingOverload(method) || HasPreparation(method)) && IsOfState(receiver, frame, reading))
-                reading.Report(call, frame, method);
-        }
-        else if (reading.SourcesOf(given.Value, frame).Exists(source =>
-            source.Operation is IInvocationOperation { TargetMethod: var observe, Instance: { } observed }
-            && IsObserving(observe) && IsOfState(observed, source.Frame, reading)))
-        {
-            reading.Report(call, frame, method);
-        }
+        var write = ContextForms.Resolve(call.TargetMethod);
+        if (write.IsStatic || !CrdtTypes.IsInLibrary(write.ContainingType) || CrdtTypes.ReceiverOf(call) is not { } receiver)
+            return;
+
+        // On a CRDT that the reducer has made, a write may observe by itself.
+        if (Observation.For(write) is { } steps && IsOfState(receiver, frame, reading))
+            Report(steps.Observe, steps.Apply);
+        else if (FindObservingOfState(call, frame, reading) is { } observe)
+            Report(observe, write);
+
+        void Report(IMethodSymbol observe, IMethodSymbol apply) => reading.Report(
+            call, frame, call.TargetMethod, observe.ReturnType.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat).TrimEnd('?'),
+            $"{observe.Name}({string.Join(", ", observe.Parameters.Select(static parameter => parameter.Name))})", apply.Name);
     }
 
-    private static bool IsObserving(IMethodSymbol method) =>
-        CrdtTypes.IsInLibrary(method.ContainingType) && (method.Name == "Observe" || method.Name.StartsWith(Preparation, StringComparison.Ordinal));
+    private static IMethodSymbol? FindObservingOfState(IInvocationOperation call, Frame frame, Reading reading)
+    {
+        var given = call.Arguments.FirstOrDefault(static argument => CrdtTypes.IsObservation(argument.Parameter?.OriginalDefinition.Type));
+        foreach (var (source, inner) in given is null ? [] : reading.SourcesOf(given.Value, frame))
+        {
+            if (source is IInvocationOperation { TargetMethod: var observe, Instance: { } observed }
+                && Observation.IsObserving(observe) && IsOfState(observed, inner, reading))
+                return observe;
+        }
 
-    /// <summary>Whether there is one that prepares the same for an action.</summary>
-    private static bool HasPreparation(IMethodSymbol method) => !method.ContainingType.GetMembers(Preparation + method.Name).IsEmpty;
-
-    private static bool HasObservingOverload(IMethodSymbol method) =>
-        method.ContainingType.OriginalDefinition.GetMembers(method.Name).Any(other =>
-            other is IMethodSymbol { IsStatic: false } overload && overload.Parameters.Any(parameter => CrdtTypes.IsObservation(parameter.Type)));
+        return null;
+    }
 
     private static bool IsOfState(IOperation value, Frame frame, Reading reading) => (reading.RootsOf(value, frame) & ~Harmless) != 0;
 }

@@ -13,7 +13,7 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
         RuleIds.RejectedPlaceLost,
         "Text beside a rejected edit would stay hidden",
         "{0} applies an edit with '{1}' ({2}), but {3}, so later insertions beside it stay hidden if the authority rejects the action; "
-            + "give each action one edit and apply it with 'Dot.From(context)', or decide in the reducer and call 'Reject'",
+            + "give each action one edit and apply it with 'Apply(edit, context)', or decide in the reducer and call 'Reject'",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
@@ -38,19 +38,18 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
     {
         if (frame.Entry.Method.Parameters is [_, var action, ..] && HeldEdits.MayBeSeveralIn(action.Type))
             return $"'{action.Type.Name}' can hold several edits";
-        if (ArgumentOf(call, 0) is { } edit && reading.RootsOf(edit, frame) == Roots.State)
+        if (ContextForms.ArgumentOf(call, "edit") is { } edit && reading.RootsOf(edit, frame) == Roots.State)
             return "the edit comes from the state, and not from the action";
-        var dots = ArgumentOf(call, 1) is { } given ? reading.SourcesOf(given, frame) : [];
+        if (HasOtherNumber(call, frame, reading))
+            return "its number is not 0";
+        var dots = ContextForms.ArgumentOf(call, "dot") is { } given ? reading.SourcesOf(given, frame) : [];
         return dots.Exists(dot => IsOtherDot(dot.Operation, dot.Frame, reading)) ? "its dot is not 'Dot.From(context)'" : null;
     }
 
     private static bool IsOtherDot(IOperation dot, Frame frame, Reading reading)
     {
         if (dot is IInvocationOperation { TargetMethod: { Name: "From", ContainingType: var type } } call && CrdtTypes.IsInLibrary(type))
-        {
-            return ArgumentOf(call, 1) is { } number
-                && reading.SourcesOf(number, frame).Exists(static source => source.Operation.ConstantValue.Value is not (0u or 0));
-        }
+            return HasOtherNumber(call, frame, reading);
 
         // Nothing is known of a lambda's parameter, or of the result of a method that could not be followed.
         return dot is not IInvocationOperation && (reading.RootsOf(dot, frame) & Roots.Other) == 0;
@@ -62,6 +61,7 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
             HeldEdits.IsPassedTo(call, "Reject")
             || (reading.Values.Enter(call, frame, reading.Cancellation) is { } callee && CallsReject(callee, seen, reading)));
 
-    private static IOperation? ArgumentOf(IInvocationOperation call, int ordinal) =>
-        call.Arguments.FirstOrDefault(argument => argument.Parameter?.Ordinal == ordinal)?.Value;
+    private static bool HasOtherNumber(IInvocationOperation call, Frame frame, Reading reading) =>
+        ContextForms.ArgumentOf(call, ContextForms.Number) is { } number
+        && reading.SourcesOf(number, frame).Exists(static source => source.Operation.ConstantValue.Value is not (0u or 0 or 0L));
 }

@@ -42,7 +42,7 @@ internal sealed record CrdtChoice(string Name, ImmutableArray<ITypeSymbol> Argum
         var use = "use " + choice.Name + choice.FormatArguments(NameOf);
         return choice.Name switch
         {
-            Set => $"{use}: add with Add(element, Dot.From(context)), and remove with an action that carries Observe(element)",
+            Set => $"{use}: add with Add(element, context), and remove with an action that carries Observe(element)",
             Map => $"{use}, with Set(key, value, context) and Remove(key, context)",
             List => $"{use}, with actions that carry the result of PrepareInsert, PrepareRemove or PrepareMove",
             Counter => $"{use} if reducers add to it, or {Register}<{NameOf(type)}> if they set it",

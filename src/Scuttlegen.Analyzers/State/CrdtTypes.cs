@@ -47,21 +47,24 @@ internal sealed class CrdtTypes
     /// <summary>What an operation is told that its author had seen.</summary>
     public static bool IsObservation(ITypeSymbol? type) => type is { Name: "ObservedDots" or "Removal" or "Observation" or "Edit" } && IsInLibrary(type);
 
-    /// <summary>Whether a method is one of the library's extension methods, such as <c>Set(value, context)</c>.</summary>
+    /// <summary>Whether a method is one of the library's extension methods that write to a CRDT.</summary>
+    public static bool IsExtension(IMethodSymbol method) => IsContextWrite(method) || ContextForms.Includes(method);
+
+    /// <summary>Whether a method writes to a last-writer-wins type with the context, as <c>Set(value, context)</c> does.</summary>
     public static bool IsContextWrite(IMethodSymbol method) =>
         method.ContainingType is { Name: "ContextWriteExtensions" } type && IsInLibrary(type);
 
     /// <summary>The instance of a call. For the library's extension methods, that is the CRDT in the first argument.</summary>
     public static IOperation? ReceiverOf(IInvocationOperation call)
     {
-        if (!IsContextWrite(call.TargetMethod))
+        if (!IsExtension(call.TargetMethod))
             return call.Instance;
         var first = call.Arguments.FirstOrDefault(static argument => argument.Parameter?.Ordinal == 0)?.Value;
         return first is IConversionOperation { IsImplicit: true } conversion ? conversion.Operand : first;
     }
 
     /// <summary>Whether a method belongs to a CRDT, as a member or as one of the library's extension methods.</summary>
-    public bool IsOperation(IMethodSymbol method) => IsCrdt(method.ContainingType) || IsContextWrite(method);
+    public bool IsOperation(IMethodSymbol method) => IsCrdt(method.ContainingType) || IsExtension(method);
 
     private bool IsInterface(ITypeSymbol type)
     {

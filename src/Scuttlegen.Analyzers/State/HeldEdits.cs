@@ -19,7 +19,7 @@ internal sealed class HeldEdits
 
     /// <summary>Whether the call passes an edit to the method of a text or list that has this name.</summary>
     public static bool IsPassedTo(IInvocationOperation call, string name) =>
-        call.TargetMethod is { Parameters: [var edit, _, ..] } method && method.Name == name
+        call.TargetMethod.Name == name && ContextForms.Resolve(call.TargetMethod) is { Parameters: [var edit, _, ..] } method
         && CrdtTypes.IsInLibrary(method.ContainingType) && IsEdit(edit.Type);
 
     public static bool MayBeSeveralIn(ITypeSymbol type) => new HeldEdits().Count(type) >= Several;

@@ -37,7 +37,7 @@ public sealed class ChainedChangeFix() : SinkFix(RuleIds.ChainedChange)
             .FirstOrDefault(name => string.Equals(name, parameter.Name, StringComparison.OrdinalIgnoreCase));
     }
 
-    private static ExpressionSyntax Rewrite(InvocationExpressionSyntax call, List<string?> members)
+    internal static ExpressionSyntax Rewrite(InvocationExpressionSyntax call, List<string?> members)
     {
         var state = ((MemberAccessExpressionSyntax)call.Expression).Expression;
         var assignments = members.Zip(call.ArgumentList.Arguments, static (member, argument) => $"{member} = {argument.Expression}");

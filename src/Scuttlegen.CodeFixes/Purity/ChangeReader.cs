@@ -141,7 +141,7 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
         if (CrdtTypes.IsMutation(result))
             return true;
         var isImmutable = CollectionCalls.IsImmutable(type) || Sharing.IsScalar(type) || CrdtTypes.IsInLibrary(type);
-        return (isImmutable || CrdtTypes.IsContextWrite(call.TargetMethod))
+        return (isImmutable || CrdtTypes.IsExtension(call.TargetMethod))
             && Sharing.Same(type, result)
             && call.Arguments.All(static argument => argument.Parameter?.RefKind is not (RefKind.Out or RefKind.Ref));
     }

@@ -169,16 +169,17 @@ internal sealed class CrdtMemberChange(
         if (context is null)
             return false;
 
-        // The namespace of Dot also has the extension methods.
-        var dot = TypeReference.At(value.SpanStart, "Scuttlegen.Crdt", "Dot", model);
-        var write = new CrdtWrite(choice, $"{before}.{assignment.Left}", context, $"{dot.Name}.From({context})");
+        var extensions = choice.Name is CrdtChoice.Register or CrdtChoice.Map or CrdtChoice.GrowingSet
+            ? TypeReference.At(value.SpanStart, "Scuttlegen.Crdt", "ContextWriteExtensions", model)
+            : TypeReference.CrdtExtensions(value.SpanStart, model);
+        var write = new CrdtWrite(choice, $"{before}.{assignment.Left}", context);
         if (write.Translate(value) is null)
             return false;
 
         // In 'state.Count + 1', the member becomes the receiver of the operation.
         if (choice.Name != CrdtChoice.Register)
             _reads.RemoveAll(read => read.SpanStart == value.SpanStart && value.Contains(read));
-        Rewrite(value, write.Translate, dot);
+        Rewrite(value, write.Translate, extensions);
         return true;
     }
 

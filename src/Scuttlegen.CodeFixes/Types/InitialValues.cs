@@ -119,6 +119,8 @@ internal static class InitialValues
             return "0";
         if (InitialOrders.SortsByCulture(type) && SortedEmpty.MethodFor((INamedTypeSymbol)type) is { } method)
             return $"{FullName(type)}.Empty.{method}({ComparerFor(type)})";
+        if (CrdtTypes.IsInLibrary(type) && !type.GetMembers("Empty").IsEmpty)
+            return type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat) + ".Empty";
         if (type is INamedTypeSymbol named && Started(named) is { } started)
             return started;
         if (type.AllInterfaces.Append(type).Any(static part => part.SpecialType == SpecialType.System_Collections_IEnumerable))

@@ -27,6 +27,7 @@ public sealed class RegisterFix() : SinkFix(RuleIds.CrdtStateMember)
             return [];
         return ChoicesFor(property.Type)
             .Select(choice => new CrdtMemberChange(choice, property, sink, model, cancellation).Offer())
+            .Append(PlainRecord.OfferFor(property.ContainingType, model.Compilation, cancellation))
             .OfType<Offer>();
     }
 

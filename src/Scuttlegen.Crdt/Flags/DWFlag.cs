@@ -21,7 +21,7 @@ namespace Scuttlegen.Crdt;
 /// <para>
 /// <b>In reducers, take the observed disables from the action.</b> A reducer runs at its update's position in the total order. There the
 /// flag may hold disables that the author had not seen. Those must win. Call <c>Observe</c> when you dispatch:
-/// <c>new Reopened(state.Open.Observe())</c>. Pass its result in the reducer: <c>state.Open.Enable(Dot.From(context), action.Observed)</c>.
+/// <c>new Reopened(state.Open.Observe())</c>. Pass its result in the reducer: <c>state.Open.Enable(action.Observed, context)</c>.
 /// A disable needs no observation.
 /// </para>
 /// <para>

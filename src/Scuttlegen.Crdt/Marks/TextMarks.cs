@@ -27,7 +27,7 @@ namespace Scuttlegen.Crdt;
 /// <para>
 /// <b>Put both edits into one action,</b> and apply them with the same dot:
 /// <code>
-/// new Note(note.Text.Apply(action.Edit, Dot.From(context)), note.Marks.Apply(action.Marks, Dot.From(context), context.Stamp))
+/// new Note(note.Text.Apply(action.Edit, context), note.Marks.Apply(action.Marks, context))
 /// </code>
 /// </para>
 /// <para>

@@ -29,7 +29,7 @@ namespace Scuttlegen.Crdt;
 /// <code>
 /// store.Dispatch(state => new Renamed(name, state.Name.Observe()));
 /// …
-/// state with { Name = state.Name.Set(action.Name, Dot.From(context), action.Observed) }
+/// state with { Name = state.Name.Set(action.Name, action.Observed, context) }
 /// </code>
 /// </para>
 /// <para>

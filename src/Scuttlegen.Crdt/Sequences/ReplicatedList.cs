@@ -34,7 +34,7 @@ namespace Scuttlegen.Crdt;
 /// <code>
 /// store.Dispatch(state => new Reordered(state.Tasks.PrepareMove(from, to)));
 /// …
-/// state with { Tasks = state.Tasks.Apply(action.Edit, Dot.From(context), context.Stamp) }
+/// state with { Tasks = state.Tasks.Apply(action.Edit, context) }
 /// </code>
 /// </para>
 /// <para>

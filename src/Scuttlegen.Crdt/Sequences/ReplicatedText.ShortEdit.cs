@@ -14,7 +14,7 @@ public sealed partial class ReplicatedText
     /// <code>
     /// store.Dispatch(state => new Edited(state.Text.PrepareInsert(index, "word").ShortFor(store.Source)));
     /// …
-    /// state with { Text = state.Text.Apply(action.Edit.By(context.Source), Dot.From(context)) }
+    /// state with { Text = state.Text.Apply(action.Edit, context) }
     /// </code>
     /// </summary>
     /// <remarks>

@@ -32,7 +32,7 @@ namespace Scuttlegen.Crdt;
 /// <code>
 /// store.Dispatch(state => new Edited(state.Text.PrepareInsert(index, "word")));
 /// …
-/// state with { Text = state.Text.Apply(action.Edit, Dot.From(context)) }
+/// state with { Text = state.Text.Apply(action.Edit, context) }
 /// </code>
 /// </para>
 /// <para>

@@ -93,7 +93,7 @@ public sealed partial class GSet<T> : IDeltaCrdt<GSet<T>, GSet<T>>, ICborCodec<G
     public override int GetHashCode() => Count;
 
     /// <summary>
-    /// Enumerates the elements in the order of their codec, which is the same on every peer. Sorts them first: O(n log n).
+    /// Enumerates the elements in the order of their codec, which is the same on every peer. Only the first call sorts them all.
     /// </summary>
     public IEnumerator<T> GetEnumerator()
     {

@@ -194,7 +194,7 @@ public sealed partial class ORSet<T> : IDeltaCrdt<ORSet<T>, ORSet<T>.Delta>, ICb
     public override int GetHashCode() => HashCode.Combine(Count, _context.GetHashCode());
 
     /// <summary>
-    /// Enumerates the elements in the order of their codec, which is the same on every peer. Sorts them first: O(n log n).
+    /// Enumerates the elements in the order of their codec, which is the same on every peer. Only the first call sorts them all.
     /// </summary>
     public Enumerator GetEnumerator() => new(_elements.ToSortedArray());
 

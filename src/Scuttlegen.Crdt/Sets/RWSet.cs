@@ -25,7 +25,7 @@ namespace Scuttlegen.Crdt;
 /// <code>
 /// store.Dispatch(state => new Admitted(name, state.Members.Observe(name)));
 /// …
-/// state with { Members = state.Members.Add(action.Name, Dot.From(context), action.Observed) }
+/// state with { Members = state.Members.Add(action.Name, action.Observed, context) }
 /// </code>
 /// A removal needs no observation, and may come before the add.
 /// </para>
@@ -191,7 +191,7 @@ public sealed partial class RWSet<T> : IDeltaCrdt<RWSet<T>, RWSet<T>.Delta>, ICb
     public override int GetHashCode() => HashCode.Combine(_adds, _removals);
 
     /// <summary>
-    /// Enumerates the elements in the order of their codec, which is the same on every peer. Sorts them first: O(n log n).
+    /// Enumerates the elements in the order of their codec, which is the same on every peer. Only the first call sorts them all.
     /// </summary>
     public IEnumerator<T> GetEnumerator()
     {

@@ -113,7 +113,7 @@ public sealed partial class TwoPhaseSet<T> : IDeltaCrdt<TwoPhaseSet<T>, TwoPhase
     public override int GetHashCode() => HashCode.Combine(_elements, _removed);
 
     /// <summary>
-    /// Enumerates the elements in the order of their codec, which is the same on every peer. Sorts them first: O(n log n).
+    /// Enumerates the elements in the order of their codec, which is the same on every peer. Only the first call sorts them all.
     /// </summary>
     public IEnumerator<T> GetEnumerator() => _elements.GetEnumerator();
 

@@ -13,7 +13,7 @@ public static class RejectedTextExtensions
     /// </summary>
     /// <param name="rejected">The updates, such as <see cref="SyncStatus.Rejected"/>. Those of other types are skipped.</param>
     /// <param name="editOf">Returns the edit of an action; <see langword="null"/> to skip the action.</param>
-    /// <typeparam name="TAction">The action that holds edits. Its reducer applies them with <c>Dot.From(context)</c>.</typeparam>
+    /// <typeparam name="TAction">The action that holds edits. Its reducer applies them with <c>Apply(edit, context)</c>.</typeparam>
     /// <returns>The passages, in the order in which they were begun. None is empty.</returns>
     /// <exception cref="ArgumentNullException">An argument is <see langword="null"/>.</exception>
     public static IReadOnlyList<string> JoinText<TAction>(

@@ -40,8 +40,8 @@ namespace Scuttlegen.Crdt;
 /// <b>No observation is needed,</b> so an action only carries node ids. Reducers run in the order of stamps. So in a reducer, each move is
 /// checked against the current state, and applied only once:
 /// <code>
-/// state with { Tree = state.Tree.Create(action.Parent, action.Title, Dot.From(context), context.Stamp) }
-/// state with { Tree = state.Tree.Move(action.Node, action.Parent, context.Stamp) }
+/// state with { Tree = state.Tree.Create(action.Parent, action.Title, context) }
+/// state with { Tree = state.Tree.Move(action.Node, action.Parent, context) }
 /// </code>
 /// </para>
 /// <para>

@@ -54,6 +54,11 @@ public readonly record struct TreeNodeId : IComparable<TreeNodeId>, ISpanParsabl
 
     internal static TreeNodeId FromRaw(Dot dot) => new() { Raw = dot };
 
+    /// <summary>The id of the node that <c>Create(parent, value, context, n)</c> creates.</summary>
+    /// <exception cref="ArgumentNullException"><paramref name="context"/> is <see langword="null"/>.</exception>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="n"/> is negative or too large.</exception>
+    public static TreeNodeId From(ReplayContext context, long n = 0) => new(Dot.From(context, Dot.NumberOf(n)));
+
     /// <inheritdoc/>
     public static int GetMaxSize(TreeNodeId value) => Dot.GetMaxSize(value.Raw);
 

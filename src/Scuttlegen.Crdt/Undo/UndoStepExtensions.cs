@@ -26,7 +26,7 @@ public static class UndoStepExtensions
     /// </summary>
     /// <param name="step">The step.</param>
     /// <param name="select">Reads the text.</param>
-    /// <param name="edit">The action's edit. The reducer must apply it, and its inverse, with <c>Dot.From(context)</c>.</param>
+    /// <param name="edit">The action's edit. The reducer must apply it, and its inverse, with <c>Apply(edit, context)</c>.</param>
     /// <returns>An edit of at most 16 KiB; <see langword="null"/> if nothing is left to undo.</returns>
     /// <exception cref="ArgumentNullException">An argument is <see langword="null"/>.</exception>
     public static ReplicatedText.Edit? Invert<TState>(
@@ -51,7 +51,7 @@ public static class UndoStepExtensions
     /// <param name="selectText">Reads the text.</param>
     /// <param name="selectMarks">Reads the marks. <see langword="null"/> counts as none.</param>
     /// <param name="edit">
-    /// The action's text edit. The reducer must apply both edits and their inverses with <c>Dot.From(context)</c>.
+    /// The action's text edit. The reducer must apply both edits and their inverses with <c>Apply(edit, context)</c>.
     /// </param>
     /// <param name="marks">The action's edit of marks.</param>
     /// <returns>A pair as from <see cref="TextMarks.PrepareEdits"/>; <see langword="null"/> if nothing is left to undo.</returns>
@@ -79,7 +79,7 @@ public static class UndoStepExtensions
     /// </summary>
     /// <param name="step">The step.</param>
     /// <param name="select">Reads the list.</param>
-    /// <param name="edit">The action's edit. The reducer must apply it, and its inverse, with <c>Dot.From(context)</c>.</param>
+    /// <param name="edit">The action's edit. The reducer must apply it, and its inverse, with <c>Apply(edit, context)</c>.</param>
     /// <returns>The edit; <see langword="null"/> if nothing is left to undo.</returns>
     /// <exception cref="ArgumentNullException">An argument is <see langword="null"/>.</exception>
     public static ReplicatedList<T>.Edit? Invert<TState, T>(

@@ -62,6 +62,19 @@ internal static class FixExamples
     public static readonly FixExample[] NeedChoice =
     [
         new(nameof(ActionIndexFix), "SCUT4026"),
+        new(nameof(AddRangeFix), "SCUT4015", """
+            using Scuttlegen.Crdt;
+            [GossipAction] public sealed partial record A(System.Collections.Immutable.ImmutableArray<int> Ids);
+            public static class R
+            {
+                [Reducer]
+                public static ORSet<int> On(ORSet<int> s, A a, ReplayContext c)
+                {
+                    foreach (var id in a.Ids) s = s.Add(id, Dot.From(c));
+                    return s;
+                }
+            }
+            """),
         new(nameof(ChainedChangeFix), "SCUT4027", "using Scuttlegen.Crdt; " + Done + """
             [CrdtState] public sealed partial record S(GSet<int> Seen)
             {
@@ -92,6 +105,7 @@ internal static class FixExamples
             """),
         new(nameof(InitAccessorFix), "SCUT3001", "[GossipAction] public sealed partial record A(int N) { public int M { get; } = 2 * N; }"),
         new(nameof(KeepAccessFix), "SCUT4024"),
+        new(nameof(ObservationFix), "SCUT4010"),
         new(nameof(OrderFix), "SCUT1008", Done + """
             public sealed record S(IReadOnlySet<int> Seen, int V)
             {

@@ -56,6 +56,9 @@ internal sealed partial class Application
     public void ChangeOptions(Func<CompilationOptions, CompilationOptions> change) =>
         _solution = _solution.WithProjectCompilationOptions(_id, change(Project.CompilationOptions!));
 
+    public async Task<string> ReadDependentAsync() =>
+        (await _solution.Projects.Single(project => project.Id != _id).Documents.Single().GetTextAsync(Cancel)).ToString();
+
     public void AddAdditionalFile(string name, string text) =>
         _solution = _solution.AddAdditionalDocument(DocumentId.CreateNewId(_id), name, text);
 

@@ -39,7 +39,8 @@ public sealed class AdviceTests
     {
         var state = $"[CrdtState] sealed partial record Config(ImmutableDictionary<string, {value}> Switches);";
         Assert.Contains(advice, await MessageAsync(RuleIds.CrdtStateMember, state), StringComparison.Ordinal);
-        Assert.Empty(await CrdtProgram.Of(state).OffersAsync(RuleIds.CrdtStateMember));
+        var offers = await CrdtProgram.Of(state).OffersAsync(RuleIds.CrdtStateMember);
+        Assert.All(offers, static offer => Assert.StartsWith("Remove [CrdtState]", offer.Title, StringComparison.Ordinal));
     }
 
     [Fact]

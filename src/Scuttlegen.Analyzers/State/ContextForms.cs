@@ -1,0 +1,56 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace Scuttlegen.Analyzers.State;
+
+/// <summary>
+/// The extension methods that forward a write to a CRDT's own method, such as <c>Add(tag, context)</c>. Rules judge the method that is
+/// forwarded to, so both forms get the same verdict.
+/// </summary>
+internal static class ContextForms
+{
+    public const string Namespace = "Scuttlegen.Extensions";
+    public const string Class = "CrdtExtensions";
+
+    /// <summary>The parameter that numbers the changes of one action.</summary>
+    public const string Number = "n";
+
+    public static bool Includes(IMethodSymbol method) =>
+        method.ContainingType is { Name: Class } type
+        && type.ContainingNamespace.ToDisplayString() == Namespace
+        && method.Parameters.Any(IsContext);
+
+    /// <summary>The CRDT's own method: the one that <paramref name="method"/> forwards to, or else that method itself.</summary>
+    public static IMethodSymbol Resolve(IMethodSymbol method)
+    {
+        if (!Includes(method) || method.Parameters[0].Type is not INamedTypeSymbol { TypeArguments: [var crdt] })
+            return method;
+        var name = IsRange(method) ? "Add" : method.Name;
+        var given = GivenTo(method).Select(NameOf).ToList();
+        return crdt.GetMembers(name).OfType<IMethodSymbol>().FirstOrDefault(own => GivenTo(own).Select(NameOf).SequenceEqual(given)) ?? method;
+    }
+
+    /// <summary>Whether the method adds many elements, with one number for each.</summary>
+    public static bool IsRange(IMethodSymbol method) => method.Name == "AddRange" && Includes(method);
+
+    /// <summary>The parameters of a write for which the author has a choice. Both forms have the same.</summary>
+    public static IEnumerable<IParameterSymbol> GivenTo(IMethodSymbol write) =>
+        write.Parameters.Skip(write.IsExtensionMethod ? 1 : 0).Where(static parameter => !IdentifiesChange(parameter));
+
+    /// <summary>Whether the parameter says which update, or which of its changes, a write belongs to.</summary>
+    public static bool IdentifiesChange(IParameterSymbol parameter) => IsContext(parameter)
+        || (parameter.Name, parameter.OriginalDefinition.Type.Name) is (Number, _) or ("dot", _) or ("stamp", _) or (not "to", "Source");
+
+    public static bool IsContext(IParameterSymbol parameter) => parameter.OriginalDefinition.Type.Name == "ReplayContext";
+
+    /// <summary>The name that the CRDT's own method has for a parameter.</summary>
+    public static string NameOf(IParameterSymbol parameter) => parameter.Name switch
+    {
+        "elements" => "element",
+        "values" => "value",
+        var name => name,
+    };
+
+    public static IOperation? ArgumentOf(IInvocationOperation call, string parameter) =>
+        call.Arguments.FirstOrDefault(argument => argument.Parameter?.Name == parameter)?.Value;
+}
