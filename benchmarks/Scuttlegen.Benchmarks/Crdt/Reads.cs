@@ -42,14 +42,16 @@ internal static class Reads
         Table<LWWMap<Card, int>, KeyValuePair<Card, int>>(
             (map, i) => map.Set(cards[i], i, StampOf(i)), ("[key]", map => map[one]), ("LatestStamp", static map => map.LatestStamp));
         Table<ORMap<Card, EWFlag>, KeyValuePair<Card, EWFlag>>(
-            (map, i) => map.Update(cards[i], flag => flag.Enable(DotOf(i))), ("[key]", map => map[one]), ("Observe", map => map.Observe(one)));
+            (map, i) => map.Update(cards[i], flag => flag.Enable(DotOf(i))),
+            ("[key]", map => map[one]), ("Observe", map => map.Observe(one)));
         Table<ORMultiMap<Card, int>, KeyValuePair<Card, ORSet<int>>>(
             (map, i) => map.Add(cards[i], i, DotOf(i)), ("[key]", map => map[one]), ("Observe", map => map.Observe(one)));
         Table<PNCounterMap<Card>, KeyValuePair<Card, Int128>>(
             (map, i) => map.Increment(cards[i], Me), ("[key]", map => map[one]), ("Observe", map => map.Observe(one)));
         Table<ReplicatedList<Card>, Card>(
             (list, i) => list.Insert(i / 2, cards[i], DotOf(i)), ("[index]", list => list[count / 2]),
-            ("AnchorAt, IndexOf", list => list.IndexOf(list.AnchorAt(count / 2))), ("PrepareRemove", list => list.PrepareRemove(count / 2)));
+            ("AnchorAt, IndexOf", list => list.IndexOf(list.AnchorAt(count / 2))),
+            ("PrepareRemove", list => list.PrepareRemove(count / 2)));
         Table<ReplicatedTree<Card>, TreeNode<Card>>(
             (tree, i) => tree.Create(i < 10 ? TreeNodeId.Root : new(DotOf(i / 10)), cards[i], DotOf(i), StampOf(i)),
             ("[node]", tree => tree[node]), ("ChildrenOf", static tree => tree.ChildrenOf(TreeNodeId.Root).Count),
@@ -61,7 +63,8 @@ internal static class Reads
             var filled = Enumerable.Range(0, count).Aggregate(TCrdt.Empty, change);
             (string Name, Func<TCrdt, object> Read)[] reads =
             [
-                ("foreach", static crdt => crdt.Sum(static _ => 1)), ("Count", static crdt => crdt.Count), ("Any", static crdt => crdt.Any()),
+                ("foreach", static crdt => crdt.Sum(static _ => 1)), ("Count", static crdt => crdt.Count),
+                ("Any", static crdt => crdt.Any()),
                 ("ToString", static crdt => crdt.ToString()!), ("to bytes", static crdt => Bytes.Ours(crdt)), .. own,
             ];
             foreach (var (name, read) in reads)
@@ -71,7 +74,8 @@ internal static class Reads
                 var later = Enumerable.Range(count, Changes).Select(i => crdt = change(crdt, i)).Select(now => Time(() => read(now)));
                 var median = later.Order().ElementAt(Changes / 2);
                 var type = typeof(TCrdt).Name.Split('`')[0];
-                output.WriteLine(FormattableString.Invariant($"| {type} | {count:N0} | {name} | {Contest.Time(first)} | {Contest.Time(median)} |"));
+                var times = $"{Contest.Time(first)} | {Contest.Time(median)}";
+                output.WriteLine(FormattableString.Invariant($"| {type} | {count:N0} | {name} | {times} |"));
             }
         }
     }

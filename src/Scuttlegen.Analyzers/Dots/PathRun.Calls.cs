@@ -66,7 +66,7 @@ internal sealed partial class PathRun
         if (DotUse.ParameterOf(method) is null)
             return CrdtTypes.IsMutation(call.Type) ? self with { Id = new() } : Opaque(call, [self, .. arguments]);
         var use = new DotUse(method, arguments, self.Place + string.Concat(arguments.Select(KeyOf)))
-            { IsRange = ContextForms.IsRange(call.TargetMethod) };
+        { IsRange = ContextForms.IsRange(call.TargetMethod) };
         if (sought == Collision.OfDots && _stepsLeft > 0 && self.Uses.Exists(use.CollidesWith))
             reading.Report(call, scope.Frame, call.TargetMethod, use.Advice);
         return self with { Id = new(), Uses = self.Uses.Add(use) };

@@ -27,7 +27,8 @@ internal static class ContextForms
             return method;
         var name = IsRange(method) ? "Add" : method.Name;
         var given = GivenTo(method).Select(NameOf).ToList();
-        return crdt.GetMembers(name).OfType<IMethodSymbol>().FirstOrDefault(own => GivenTo(own).Select(NameOf).SequenceEqual(given)) ?? method;
+        var overloads = crdt.GetMembers(name).OfType<IMethodSymbol>();
+        return overloads.FirstOrDefault(own => GivenTo(own).Select(NameOf).SequenceEqual(given)) ?? method;
     }
 
     /// <summary>Whether the method adds many elements, with one number for each.</summary>

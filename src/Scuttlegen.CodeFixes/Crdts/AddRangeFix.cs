@@ -45,19 +45,20 @@ public sealed class AddRangeFix() : SinkFix(RuleIds.DotCollision)
     {
         if (statement.Expression is not AssignmentExpressionSyntax { Left: IdentifierNameSyntax target } assignment)
             return false;
-        var changes = model.GetOperation(assignment.Right)!.DescendantsAndSelf().Where(part => !element.Contains(part.Syntax)).Sum(ChangesOf);
+        var around = model.GetOperation(assignment.Right)!.DescendantsAndSelf().Where(part => !element.Contains(part.Syntax));
         var usesItemElsewhere = UsesOf(loop.Identifier, statement).Any(use => !element.Contains(use));
-        return changes <= 0 && !usesItemElsewhere && !UsesOf(target.Identifier, element).Any();
+        return !around.Any(DoesMore) && !usesItemElsewhere && !UsesOf(target.Identifier, element).Any();
     }
 
-    /// <summary>Counts the members that a copy changes beyond its first.</summary>
-    private static int ChangesOf(IOperation part) => part switch
+    private static bool DoesMore(IOperation part) => part switch
     {
-        IWithOperation copy => copy.Initializer.Initializers.Length - 1,
+        IWithOperation copy => copy.Initializer.Initializers.Length > 1,
         IInvocationOperation { TargetMethod.Name: "With" } copy =>
-            copy.Arguments.Count(static argument => argument.ArgumentKind == ArgumentKind.Explicit) - 1,
-        IObjectCreationOperation creation => creation.Arguments.Count(static argument => argument.Value is not IMemberReferenceOperation) - 1,
-        _ => 0,
+            copy.Arguments.Count(static argument => argument.ArgumentKind == ArgumentKind.Explicit) > 1,
+        IInvocationOperation call => call.TargetMethod.Name is not ("Add" or "Update" or "From"),
+        IObjectCreationOperation creation => creation.Arguments.Count(static given => given.Value is not IMemberReferenceOperation) > 1,
+        IConditionalOperation or ISwitchExpressionOperation => true,
+        _ => false,
     };
 
     private static IEnumerable<IdentifierNameSyntax> UsesOf(SyntaxToken variable, SyntaxNode code) =>

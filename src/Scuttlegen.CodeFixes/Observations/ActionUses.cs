@@ -98,7 +98,8 @@ internal sealed class ActionUses
             return;
 
         var user = name.Ancestors().First(static node => node is not QualifiedNameSyntax);
-        if (user is ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method } && IsHandler(model.GetDeclaredSymbol(method, cancellation)))
+        if (user is ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method }
+            && IsHandler(model.GetDeclaredSymbol(method, cancellation)))
             Handlers.Add((method, model));
         else if (user is not ObjectCreationExpressionSyntax)
             HasOtherUses = true;

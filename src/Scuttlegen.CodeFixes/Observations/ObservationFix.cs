@@ -41,7 +41,8 @@ public sealed class ObservationFix() : FixProvider(RuleIds.ObservedFromState)
         return [.. proposals.OfType<Proposal>()];
 
         async Task<Proposal?> CheckAsync(string title, string key, List<NodeEdit>? edits) =>
-            edits is not null && await EditedSolution.StillCompilesAsync(request.Project, edits, uses.Words, cancellation).ConfigureAwait(false)
+            edits is not null
+            && await EditedSolution.StillCompilesAsync(request.Project, edits, uses.Words, cancellation).ConfigureAwait(false)
                 ? Proposal.Of(title, key, FixKind.NeedsChoice, () => EditedSolution.Apply(request.Solution, edits))
                 : null;
     }

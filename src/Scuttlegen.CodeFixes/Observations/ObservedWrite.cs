@@ -24,7 +24,7 @@ internal sealed record ObservedWrite(
 
     public bool NeedsContext => Write.Context is not null || Steps.Apply.Parameters.Any(ContextForms.IdentifiesChange);
 
-    /// <summary>Returns <see langword="null"/> if the call observes nothing, or if its observation depends on more than state and action.</summary>
+    /// <summary>Returns <see langword="null"/> if the call observes nothing, or needs more than the state and the action.</summary>
     public static ObservedWrite? Of(IInvocationOperation call, IMethodSymbol reducer, SemanticModel model)
     {
         if (CrdtWriteCall.Of(call) is not { } write || ContextForms.IsRange(call.TargetMethod))
@@ -32,7 +32,7 @@ internal sealed record ObservedWrite(
         var found = Observation.For(write.Method) is { } steps
             ? new(write, steps, write.Receiver, [.. write.Arguments.Take(steps.Observe.Parameters.Length)], reducer, model)
             : OfInnerObservation(write, reducer, model);
-        return found?.Observe(AnyState, static member => member)?.Contains(AnyState) == true ? found : null;
+        return found?.Observe(AnyState, static _ => "default")?.Contains(AnyState) == true ? found : null;
     }
 
     /// <summary>The code with which the author observes; <see langword="null"/> if it needs a value that only the reducer has.</summary>
@@ -58,7 +58,7 @@ internal sealed record ObservedWrite(
     /// <summary>Reads <c>set.Remove(set.Observe(…))</c>.</summary>
     private static ObservedWrite? OfInnerObservation(CrdtWriteCall write, IMethodSymbol reducer, SemanticModel model)
     {
-        if (write.Arguments.LastOrDefault() is not InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } inner
+        if (write.Arguments is not [.., InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } inner]
             || model.GetSymbolInfo(inner).Symbol is not IMethodSymbol observe || !Observation.IsObserving(observe))
             return null;
         var arguments = inner.ArgumentList.Arguments.Select(static argument => argument.Expression);
@@ -80,10 +80,14 @@ internal sealed record ObservedWrite(
                 replacements[name] = IsParameter(variable, 0) ? state : MoveEntry(variable, state, valueOf);
         }
 
-        return replacements.ContainsValue(null) ? null : code
+        return replacements.Values.Any(value => value is null || IsCaptured(value, code)) ? null : code
             .ReplaceNodes(replacements.Keys, (old, _) => InPlaceOf(old, replacements[old]!).WithTriviaFrom(old))
             .ToString();
     }
+
+    /// <summary>Whether a lambda in the reducer's code would hide a variable of the value that is put into it.</summary>
+    private static bool IsCaptured(string value, ExpressionSyntax code) => code.DescendantNodes().OfType<ParameterSyntax>()
+        .Any(parameter => SyntaxFactory.ParseTokens(value).Any(token => token.ValueText == parameter.Identifier.ValueText));
 
     private static ExpressionSyntax InPlaceOf(SyntaxNode old, string code)
     {

@@ -121,7 +121,8 @@ internal sealed class ObservingAction
 
         var attribute = TypeReference.At(old.SpanStart, CodeAnalysis, "SuppressMessageAttribute", handler.Model);
         var arguments = $"(\"Scuttlegen\", \"{RuleIds.ObservedFromState}\", Justification = \"Stored updates must replay as they did.\")";
-        var suppression = AttributeList([Attribute(ParseName(attribute.Name.Replace("Attribute", "")), ParseAttributeArgumentList(arguments))])
+        var name = ParseName(attribute.Name.Replace("Attribute", ""));
+        var suppression = AttributeList([Attribute(name, ParseAttributeArgumentList(arguments))])
             .WithLeadingTrivia(old.GetLeadingTrivia())
             .WithTrailingTrivia(Layout.NewLineOf(old.SyntaxTree.GetRoot()));
         var moved = old.WithLeadingTrivia(Layout.IndentationOf(old));
@@ -154,7 +155,8 @@ internal sealed class ObservingAction
             ? edit.With(TypeReference.CrdtExtensions(handler.Method.SpanStart, handler.Model))
             : edit;
 
-    private IEnumerable<ObservedWrite> WritesOf(MethodDeclarationSyntax method) => _writes.Where(write => method.Contains(write.Write.Syntax));
+    private IEnumerable<ObservedWrite> WritesOf(MethodDeclarationSyntax method) =>
+        _writes.Where(write => method.Contains(write.Write.Syntax));
 
     private NodeEdit? Create(IObjectCreationOperation creation, string action)
     {

@@ -23,7 +23,8 @@ internal sealed class ObservingMembers
     }
 
     /// <summary>The new members stand before the optional ones.</summary>
-    private int Place => _kept.TakeWhile(static member => member.Default is null && !member.Modifiers.Any(SyntaxKind.ParamsKeyword)).Count();
+    private int Place =>
+        _kept.TakeWhile(static member => member.Default is null && !member.Modifiers.Any(SyntaxKind.ParamsKeyword)).Count();
 
     public string NameOf(ObservedWrite write) => _added.First(added => ReferenceEquals(added.Write, write)).Name;
 
@@ -51,7 +52,8 @@ internal sealed class ObservingMembers
             ? null
             : string.Join(", ", arguments.Select(argument => hasNames ? $"{argument.Name}: {argument.Value}" : argument.Value));
 
-        string? Observe(ObservedWrite write) => site.PathTo(write.Reducer.Parameters[0].Type) is { } state ? write.Observe(state, ValueOf) : null;
+        string? Observe(ObservedWrite write) =>
+            site.PathTo(write.Reducer.Parameters[0].Type) is { } state ? write.Observe(state, ValueOf) : null;
 
         string? ValueOf(string member)
         {

@@ -12,7 +12,7 @@ internal static class PlainRecord
     public static Offer? OfferFor(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
     {
         var mark = state.GetAttributes().FirstOrDefault(static data => CrdtTypes.IsInLibrary(data.AttributeClass));
-        if (mark?.ApplicationSyntaxReference?.GetSyntax(cancellation) is not AttributeSyntax { Parent.Parent: TypeDeclarationSyntax declaration })
+        if (mark?.ApplicationSyntaxReference?.GetSyntax(cancellation).Parent?.Parent is not TypeDeclarationSyntax declaration)
             return null;
 
         // The generated Empty was the initial state.
@@ -26,15 +26,15 @@ internal static class PlainRecord
         var mark = type.AttributeLists.SelectMany(static list => list.Attributes).First(IsMark);
         var removed = mark.Parent is AttributeListSyntax { Attributes.Count: 1 } list ? list : (SyntaxNode)mark;
         var plain = type.RemoveNode(removed, SyntaxRemoveOptions.KeepNoTrivia)!.WithLeadingTrivia(type.GetLeadingTrivia());
-        return initial is null
-            ? plain
-            : InitialStateFix.WithFirstMember(plain, $"public static {type.Identifier}{type.TypeParameterList} Initial {{ get; }} = {initial};");
+        var property = $"public static {type.Identifier}{type.TypeParameterList} Initial {{ get; }} = {initial};";
+        return initial is null ? plain : InitialStateFix.WithFirstMember(plain, property);
     }
 
     private static bool IsMark(AttributeSyntax attribute) => attribute.Name.GetLastToken().ValueText is "CrdtState" or "CrdtStateAttribute";
 
     /// <summary>A call that is left as it is no longer compiles, which withdraws the offer.</summary>
-    private static IEnumerable<NodeEdit> ReplaceWithCalls(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation) =>
+    private static IEnumerable<NodeEdit> ReplaceWithCalls(
+        INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation) =>
         from model in References.FilesWith(compilation, cancellation, "With")
         from call in model.SyntaxTree.GetRoot(cancellation).DescendantNodes().OfType<InvocationExpressionSyntax>()
         where call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "With" } access

@@ -6,7 +6,7 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
     /// Merges <paramref name="other"/> into this map under <paramref name="rule"/>, sharing this map's subtrees wherever they stay: the result is this map itself if no pair of it changes and none comes from the other.
     /// </summary>
     public HashTrie<TKey, TValue, TKeys> Merge<TRule>(HashTrie<TKey, TValue, TKeys> other, TRule rule)
-        where TRule : struct, IMergeRule<TKey, TValue> => new(Merge(_root, other._root, depth: 0, TKeys.Current, ref rule), _recent);
+        where TRule : struct, IMergeRule<TKey, TValue> => new(Merge(_root, other._root, depth: 0, TKeys.Current, ref rule));
 
     private static object? Merge<TRule>(object? left, object? right, int depth, TKeys keys, ref TRule rule)
         where TRule : struct, IMergeRule<TKey, TValue>

@@ -14,21 +14,23 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
     {
         if (_root is null) return [];
         if (Count == 1 && _root is Array) return LeafAt(_root);
-        var last = _recent?.Order;
+        var recent = Recent();
+        var last = recent?.Order;
         if (last is not null && Sharing.AreOne(last.Root, _root)) return last.Result;
 
         var pairs = (last is null ? null : TryUpdate(last)) ?? SortAll();
-        _recent?.Order = new(_root, pairs);
+        recent?.Order = new(_root, pairs);
         return pairs;
     }
 
     /// <summary>Counts the values that match. All maps that were made from one another must pass the same condition.</summary>
     public int CountWhere(Func<TValue, bool> matches)
     {
-        var last = _recent?.Count;
+        var recent = Recent();
+        var last = recent?.Count;
         var count = last?.Result ?? 0;
         Compare(last?.Root, _root, (value, sign) => count += matches(value.Value) ? sign : 0);
-        _recent?.Count = new(_root!, count);
+        recent?.Count = new(_root!, count);
         return count;
     }
 
@@ -89,6 +91,10 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
 
     private static int Search((TKey Key, TValue Value)[] sorted, (TKey Key, TValue Value) pair) =>
         sorted.AsSpan().BinarySearch(pair, new ByKey(TKeys.Current));
+
+    /// <summary>Small maps remember nothing.</summary>
+    private RecentReads? Recent() =>
+        _root is TrieBranch { Count: >= RecentReads.MinCount } root ? (RecentReads)(root.RecentReads ??= new RecentReads()) : null;
 
     private (TKey Key, TValue Value)[] SortAll()
     {

@@ -3,7 +3,7 @@ namespace Scuttlegen.Crdt.Collections;
 internal readonly partial struct HashTrie<TKey, TValue, TKeys>
 {
     /// <summary>Builds the map of keys that differ.</summary>
-    public static HashTrie<TKey, TValue, TKeys> FromDistinct(ReadOnlySpan<(TKey Key, TValue Value)> pairs) => new(Build(pairs, depth: 0), null);
+    public static HashTrie<TKey, TValue, TKeys> FromDistinct(ReadOnlySpan<(TKey Key, TValue Value)> pairs) => new(Build(pairs, depth: 0));
 
     public HashTrie<TKey, TValue, TKeys> Set(TKey key, TValue value)
     {
@@ -23,7 +23,7 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
     {
         var keys = TKeys.Current;
         if (_root is null) TKeys.CheckFirst(key);
-        return new(Change(_root, key, HashFor(key, keys), depth: 0, keys, ref change), _recent);
+        return new(Change(_root, key, HashFor(key, keys), depth: 0, keys, ref change));
     }
 
     private static object? Change<TChange>(object? node, TKey key, ulong hash, int depth, TKeys keys, ref TChange change)

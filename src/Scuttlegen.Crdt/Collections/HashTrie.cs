@@ -25,14 +25,7 @@ internal readonly partial struct HashTrie<TKey, TValue, TKeys>
     // A branch, a leaf, or at the bottom the root of a sorted map.
     private readonly object? _root;
 
-    // Shared by all maps that were made from one another by changes. Small maps have none.
-    private readonly RecentReads? _recent;
-
-    private HashTrie(object? root, RecentReads? recent)
-    {
-        _root = root;
-        _recent = root is TrieBranch { Count: >= RecentReads.MinCount } ? recent ?? new RecentReads() : null;
-    }
+    private HashTrie(object? root) => _root = root;
 
     public int Count => CountOf(_root);
 

@@ -14,7 +14,14 @@ internal sealed class TrieBranch(int count)
     private Children _children;
 
     private TrieBranch(TrieBranch other)
-        : this(other.Count) => _children = other._children;
+        : this(other.Count)
+    {
+        _children = other._children;
+        RecentReads = other.RecentReads;
+    }
+
+    /// <summary>What was last read from this root, or from another version of it. Reads set it at any time, and copies share it.</summary>
+    public object? RecentReads { get; set; }
 
     /// <summary>How many pairs are below.</summary>
     public int Count { get; private set; } = count;

@@ -63,6 +63,11 @@ public static partial class CrdtExtensions
         where TValue : notnull =>
         Of(map).TryGetValue(key, out var value) ? value : defaultValue;
 
+    /// <summary>Adds up counts, as in <c>stock.Values.Sum()</c>. LINQ has no sum of 128-bit integers.</summary>
+    /// <exception cref="OverflowException">The sum does not fit.</exception>
+    public static Int128 Sum(this IReadOnlyCollection<Int128> counts) =>
+        counts.Aggregate(Int128.Zero, static (sum, count) => checked(sum + count));
+
     private static MapPart<TKey, TValue, TKey> KeysOf<TKey, TValue>(IReadOnlyCollection<KeyValuePair<TKey, TValue>> map) =>
         new(map, static entry => entry.Key);
 

@@ -45,5 +45,6 @@ public sealed class EverydayCrdtFixTests
             [Reducer] public static Photo On(Photo s, Tagged a, ReplayContext c) { foreach (var tag in a.Tags) {{body}} return s; }
         }
         """,
-        "await using var store = await Photos.OpenAsync(); store.Dispatch(new Tagged([\"sea\", \"cat\"])); return $\"{store.State.Tags}\";");
+        "await using var store = await Photos.OpenAsync(); store.Dispatch(new Tagged([\"sea\", \"cat\"])); "
+            + "return $\"{store.State.Tags}\";");
 }

@@ -44,8 +44,10 @@ public sealed class ObservationFixTests
     [InlineData("DWFlag", "Disable(c)", "Enable(c)", "IsEnabled", "False")]
     [InlineData("ResettableCounter", "Increment(c)", "Reset(c)", "Value", "1")]
     [InlineData("MVRegister<string>", "Set(a.Text, MVRegister<string>.Empty.Observe(), c)", "Set(\"b\", c)", "Count", "2")]
-    [InlineData("ReplicatedList<string>", "Apply(ReplicatedList<string>.Empty.PrepareInsert(0, a.Text), c)", "Remove(0, s.M.Count)", "Count", "1")]
-    [InlineData("ReplicatedText", "Apply(ReplicatedText.Empty.PrepareInsert(0, a.Text), c)", "Replace(0, s.M.Length, \"b\", c)", "Length", "2")]
+    [InlineData("ReplicatedList<string>", "Apply(ReplicatedList<string>.Empty.PrepareInsert(0, a.Text), c)",
+        "Remove(0, s.M.Count)", "Count", "1")]
+    [InlineData("ReplicatedText", "Apply(ReplicatedText.Empty.PrepareInsert(0, a.Text), c)",
+        "Replace(0, s.M.Length, \"b\", c)", "Length", "2")]
     public async Task After_either_offer_an_unseen_write_survives(string type, string write, string takeBack, string read, string right)
     {
         var context = takeBack.Contains("c)", StringComparison.Ordinal) ? ", ReplayContext c" : "";
@@ -166,6 +168,17 @@ public sealed class ObservationFixTests
         var found = await application.OffersAsync(Rule);
         Assert.Equal(offers, found.Count);
         Assert.DoesNotContain(found, static offer => offer.Title.Contains("RemovedV2", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("id", 2)]
+    [InlineData("item", 0)]
+    public async Task A_lambda_of_the_reducer_captures_no_variable_of_the_caller(string variable, int offers)
+    {
+        var application = CrdtProgram.Of(
+            Shop.Replace("Remove(action.Item)", "Remove(cart.Items.First(item => item == action.Item))", StringComparison.Ordinal)
+            + $"static class Uses {{ static void Go(Shops store, string {variable}) => store.Dispatch(new Removed({variable})); }}");
+        Assert.Equal(offers, (await application.OffersAsync(Rule)).Count);
     }
 
     [Fact]

@@ -32,9 +32,12 @@ public sealed class ContextFormTests
     [InlineData("", "{ s.M.WRITE; return s; }", RuleIds.DroppedResult)]
     [InlineData("", "=> s with { M = s.Other.WRITE };", RuleIds.CrdtReplaced)]
     [InlineData("", "=> s with { M = s.M.WRITE, Other = s.Other.WRITE };", RuleIds.ObservedFromState)]
-    [InlineData("", "{ foreach (var t in a.Many) { a = a with { Text = t }; s = s with { M = s.M.WRITE }; } return s; }", RuleIds.DotCollision)]
-    [InlineData("", "{ s = s with { M = s.M.SECOND }; a = a with { Text = \"x\" }; return s with { M = s.M.WRITE }; }", RuleIds.DotCollision)]
-    [InlineData("", "{ s = s with { M = s.M.WRITE }; a = a with { Text = \"x\" }; return s with { M = s.M.SECOND }; }", RuleIds.DotCollision)]
+    [InlineData("", "{ foreach (var t in a.Many) { a = a with { Text = t }; s = s with { M = s.M.WRITE }; } return s; }",
+        RuleIds.DotCollision)]
+    [InlineData("", "{ s = s with { M = s.M.SECOND }; a = a with { Text = \"x\" }; return s with { M = s.M.WRITE }; }",
+        RuleIds.DotCollision)]
+    [InlineData("", "{ s = s with { M = s.M.WRITE }; a = a with { Text = \"x\" }; return s with { M = s.M.SECOND }; }",
+        RuleIds.DotCollision)]
     [InlineData("", "{ var m = s.M; foreach (var t in a.Set) m = m.WRITE; return s with { M = m }; }", RuleIds.UnorderedEnumeration)]
     public async Task Both_forms_get_the_same_verdicts(string settings, string body, string expected)
     {
@@ -86,8 +89,8 @@ public sealed class ContextFormTests
             T Held<T>() where T : ICrdt<T> => held.OfType<T>().DefaultIfEmpty(T.Empty).First();
             var edit = text.PrepareInsert(1, "z");
             var a = new Acted(
-                "a", -3, new Source(PeerId.NewRandom(), 1), Held<EWFlag>().Observe(), counter.Observe(), set.Observe("a"), sets.Observe("a"),
-                counts.Observe("a"), edit, edit.ShortFor(c.Source), null, list.PrepareMove(0, 1), node);
+                "a", -3, new Source(PeerId.NewRandom(), 1), Held<EWFlag>().Observe(), counter.Observe(), set.Observe("a"),
+                sets.Observe("a"), counts.Observe("a"), edit, edit.ShortFor(c.Source), null, list.PrepareMove(0, 1), node);
             var wrong = "";
             {{string.Join('\n', checks)}}
             return await Task.FromResult(wrong);

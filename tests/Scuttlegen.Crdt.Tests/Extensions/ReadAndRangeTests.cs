@@ -46,7 +46,7 @@ public sealed class ReadAndRangeTests
         Assert.Equal(["a", "b"], map.Keys);
         Assert.Equal([2, 1], map.Values);
         Assert.Equal((2, 2, 0, 7), (map.Keys.Count, map.GetValueOrDefault("a"), map.GetValueOrDefault("c"), map.GetValueOrDefault("c", 7)));
-        Assert.Equal([Int128.One], PNCounterMap<string>.Empty.Increment("a", _next()).Value.Values);
+        Assert.Equal(-2, PNCounterMap<string>.Empty.Increment("a", _next()).Value.Add("b", -3, _next()).Value.Values.Sum());
         Assert.Equal([4], ORMultiMap<int, int>.Empty.Add(4, 5, _next()).Value.Keys);
         Assert.Equal([4], ORMap<int, EWFlag>.Empty.Update(4, flag => flag.Enable(_next())).Value.Keys);
     }
@@ -56,11 +56,10 @@ public sealed class ReadAndRangeTests
     {
         const int Count = 5_000;
         var set = ORSet<Card>.Empty.AddRange(Enumerable.Range(0, Count).Select(CardOf), _next()).Value;
-        var changed = set.Add(CardOf(Count), _next()).Value;
 
         Assert.Equal(Count, WritesOf(set));
         Assert.Equal(0, WritesOf(set));
-        Assert.InRange(WritesOf(changed), 1, Count / 5);
+        Assert.InRange(WritesOf(set.Add(CardOf(Count), _next())), 1, Count / 5);
     }
 
     /// <summary>Reads jump between versions, as replays and views do, so each begins with the result for another version.</summary>
