@@ -106,7 +106,9 @@ public sealed class ReadAndRangeTests
 
         public static void Write(ref CborWriter writer, Card value)
         {
+#pragma warning disable SCUT1016, SCUT2003 // The test counts the calls of this codec.
             _writes++;
+#pragma warning restore SCUT1016, SCUT2003
             writer.WriteString(value.Title);
         }
 
