@@ -13,6 +13,9 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
 {
     private static readonly string[] StateNames = ["state", "current", "latest", "seen"];
 
+    /// <summary>Whether the dispatcher is a simulated network, which takes a lambda through an extension method.</summary>
+    public bool IsSimulated { get; private init; }
+
     /// <summary>Returns <see langword="null"/> if the state is unknown there, or if earlier actions of a group would change it.</summary>
     public static DispatchSite? Of(IObjectCreationOperation creation)
     {
@@ -30,7 +33,8 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
         if (call.TargetMethod.Name == "CanDispatch")
             return new(store.IsImplicit && store is IInstanceReferenceOperation ? "State" : $"{store.Syntax}.State", root);
         var free = StateNames.FirstOrDefault(name => creation.SemanticModel!.LookupSymbols(creation.Syntax.SpanStart, name: name).IsEmpty);
-        return IsDispatch(call) && free is not null ? new(free, root, NeedsLambda: true) : null;
+        var isSimulated = store.Type!.Name == "SimulatedNetwork";
+        return IsDispatch(call) && free is not null ? new(free, root, NeedsLambda: true) { IsSimulated = isSimulated } : null;
     }
 
     /// <summary>The code for the state that a reducer takes: the whole state, or its only slice of that type.</summary>

@@ -166,6 +166,7 @@ internal sealed class ObservingAction
         var type = (creation.Syntax as ObjectCreationExpressionSyntax)?.Type.ToString() ?? old;
         var created = $"new {type.Substring(0, type.Length - _uses.Action.Name.Length)}{action}({arguments})";
         var code = site.NeedsLambda ? $"{site.State} => {created}" : created;
-        return new NodeEdit(creation.Syntax, current => ParseExpression(code).WithTriviaFrom(current));
+        var edit = new NodeEdit(creation.Syntax, current => ParseExpression(code).WithTriviaFrom(current));
+        return site.IsSimulated ? edit.With(TypeReference.CrdtExtensions(creation.Syntax.SpanStart, creation.SemanticModel!)) : edit;
     }
 }
