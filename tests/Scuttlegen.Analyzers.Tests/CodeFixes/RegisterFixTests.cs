@@ -53,5 +53,6 @@ public sealed class RegisterFixTests
     public Task Nothing_where_a_register_would_behave_differently(string type, string body) => Fixing.IsNotOfferedAsync(
         new RegisterFix(),
         Usings + $"[CrdtState] public sealed partial record Note({type} {{|SCUT4005:Value|}});\n"
-        + $"public static class R {{ [Reducer] public static Note Apply(Note s, Bumped a) {body} }}");
+        + $"public static class R {{ [Reducer] public static Note Apply(Note s, Bumped a) {body} }}",
+        key: "Scuttlegen.MakeRegister");
 }

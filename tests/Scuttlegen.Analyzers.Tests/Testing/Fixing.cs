@@ -63,6 +63,8 @@ internal static class Fixing
         test.TestState.Sources.Insert(0, ("Test0.cs", SourceText.From(Lf(before))));
         test.FixedState.Sources.Insert(0, ("Test0.cs", SourceText.From(Lf(after))));
         test.ReferenceAssemblies = new ReferenceAssemblies("net10.0");
+        // Several analyzers report one rule.
+        test.MarkupOptions = MarkupOptions.UseFirstDescriptor;
         test.CodeFixTestBehaviors = behaviors | CodeFixTestBehaviors.SkipFixAllInSolutionCheck;
         foreach (var state in new SolutionState[] { test.TestState, test.FixedState })
         {
