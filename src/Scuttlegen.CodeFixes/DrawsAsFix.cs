@@ -18,7 +18,7 @@ public sealed class DrawsAsFix() : FixProvider(RenamedDraws)
 
     internal override async Task<ImmutableArray<Proposal>> ProposeAsync(FixRequest request, CancellationToken cancellation)
     {
-        // What is reported at a line of the contract names no method.
+        // A finding in the contract file has no method to change.
         if (!request.Diagnostic.Properties.TryGetValue(Attribute, out var name) || name is null) return [];
         var root = await request.Document.GetSyntaxRootAsync(cancellation).ConfigureAwait(false);
         if (root?.FindNode(request.Span).FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method) return [];

@@ -20,7 +20,7 @@ internal sealed class TrieBranch(int count)
         RecentReads = other.RecentReads;
     }
 
-    /// <summary>What was last read from this root, or from another version of it. Reads set it at any time, and copies share it.</summary>
+    /// <summary>A cache of the last reads. Any read may set it, and all versions of this root share it.</summary>
     public object? RecentReads { get; set; }
 
     /// <summary>How many pairs are below.</summary>

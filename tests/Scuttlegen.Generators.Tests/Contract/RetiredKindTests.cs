@@ -4,7 +4,7 @@ using Scuttlegen.Generators.Tests.Support;
 
 namespace Scuttlegen.Generators.Tests.Contract;
 
-/// <summary>What a store learns from the contract files of its project and of libraries.</summary>
+/// <summary>A store finds its retired actions in the contract files of its project and of libraries.</summary>
 public sealed class RetiredKindTests
 {
     private const string Line = "\"Pinged\" Shop.Pinged []\n";
