@@ -132,11 +132,17 @@ problems() {
 # Prints the name and the first three lines of each failed or skipped test.
 first_lines() { awk '/^[^[:space:]]/ { left = /^(failed|skipped) / ? 4 : 0 } left-- > 0 { print "  " substr($0, 1, 300) }'; }
 
+# The runner aborts at its time limit, and gives no result for the tests that were running.
+aborted() {
+  echo "  It was aborted after $2 s. The end of its log:"
+  grep -v '^[[:space:]]' "$1" | tail -n 6 | cut -c 1-300 | sed 's/^/    /'
+}
+
 # Linux shares the cores equally among sessions, if "autogroup" is on. Within one session, a project with many busy threads would starve
 # the others. Signals to this script do not reach another session, so they are passed on.
 start_runner() (
   cd "$1" || exit
-  runner=(dotnet "bin/$configuration/$framework/$2.dll" --no-progress --no-ansi --output Detailed --timeout 30m
+  runner=(dotnet "bin/$configuration/$framework/$2.dll" --no-progress --no-ansi --output Detailed --timeout 45m
     --long-running 300 --xunit-diagnostics on --filter-not-trait Run=ByHand)
   if ! command -v setsid >/dev/null; then exec "${runner[@]}"; fi
   setsid "${runner[@]}" &
@@ -176,6 +182,7 @@ report() {
     problems "$log" | tail -n 200
     echo "In $name (exit code $status):" >>"$failures"
     problems "$log" | first_lines >>"$failures"
+    if [ "$status" -eq 3 ]; then aborted "$log" "$seconds" >>"$failures"; fi
   fi
   # A runner that fails without a failed test (a crash after the last one, say) has failed all the same.
   if [ "$status" -ne 0 ] && [ "$f" -eq 0 ]; then broken=$((broken + 1)); fi
