@@ -99,6 +99,15 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
             return true;
         }
 
+        if (initials.FindInFeature() is { } start)
+        {
+            var name = start.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat);
+            var found = Diagnostic.Create(
+                Ignored, context.Symbol.Locations[0], PlacesOf(start, context), name, "only Fluxor calls it", state.Name, use);
+            context.ReportSince(found, release: 8);
+            return true;
+        }
+
         if (StructDefaults.FindSkipped(state, first) is not { } constructor)
             return false;
         var isCertain = first.Asks(state) && constructor.Parameters.All(static parameter => parameter.IsOptional);

@@ -28,6 +28,9 @@ internal sealed class FirstState
     /// <summary>The parameters of the root for which the generator writes a value, because the root has no <c>Initial</c>.</summary>
     public IReadOnlyList<IParameterSymbol> GeneratedParts { get; private set; } = [];
 
+    /// <summary>Whether the generator finds a first value. Otherwise it reports SCUT0009.</summary>
+    public bool Exists { get; private set; }
+
     /// <summary>Whether all code that could make a slice was read.</summary>
     public bool IsComplete => _used.Count < ProjectSearch.MaxPlaces && HasSource(Root);
 
@@ -44,8 +47,7 @@ internal sealed class FirstState
         if (mark is null || AuthorityStores.StatesOf(mark).FirstOrDefault() is not INamedTypeSymbol root)
             return null;
         var first = new FirstState(store, root, compilation, cancellation);
-        if (!first.Begin(root))
-            first.Compose();
+        first.Exists = first.Begin(root) || first.Compose() || root.IsValueType;
         for (var index = 0; index < first._code.Count && first._used.Count < ProjectSearch.MaxPlaces; index++)
             first.Use(MemberOf(first._code[index]));
         return first;
@@ -71,6 +73,8 @@ internal sealed class FirstState
     /// <summary>Whether a value is a <c>new()</c> without arguments and assignments.</summary>
     public static bool IsBlank(IOperation value) => value is IObjectCreationOperation { Initializer: null } creation
         && creation.Arguments.All(static argument => argument.ArgumentKind != ArgumentKind.Explicit);
+
+    public IMethodSymbol? StartOfFeature(INamedTypeSymbol state) => FluxorFeatures.StartOf(state, _compilation, _cancellation);
 
     public bool Uses(ISymbol member) => _used.Contains(member.OriginalDefinition);
 
@@ -105,7 +109,8 @@ internal sealed class FirstState
     private ISymbol? StartOf(ITypeSymbol type) => StaticOf(type) ?? type.GetMembers(WellKnownMemberNames.InstanceConstructorName)
         .FirstOrDefault(made => type.IsReferenceType && made is IMethodSymbol { Parameters.IsEmpty: true } && CanRead(made));
 
-    private void Compose()
+    /// <returns>Whether each part of the root has a first value.</returns>
+    private bool Compose()
     {
         var constructor = Root.InstanceConstructors
             .Where(made => !made.Parameters.IsEmpty && !Bodies.IsCopyConstructor(made) && CanRead(made))
@@ -113,19 +118,21 @@ internal sealed class FirstState
             .ThenByDescending(static made => made.Parameters.Length)
             .FirstOrDefault();
         if (!Root.IsRecord || constructor is null)
-            return;
+            return false;
         var needed = constructor.Parameters.Where(static part => !part.HasExplicitDefaultValue).ToList();
         var parts = needed.ConvertAll(static part => part.Type);
         if (parts.All(CanBePart))
             GeneratedParts = needed;
         else if (Root.IsValueType)
-            return;
+            return false;
 
         // A struct's 'new()' never calls a constructor that has optional parameters.
         var hasNoArguments = Root.IsValueType && parts.Count == 0;
         Use(hasNoArguments ? Root.InstanceConstructors.FirstOrDefault(StructDefaults.IsWrittenWithoutParameters) : constructor);
+        var exists = GeneratedParts.Count == needed.Count;
         foreach (var part in parts.Where(static part => part.NullableAnnotation != NullableAnnotation.Annotated))
-            Begin(part);
+            exists &= Begin(part) || part.IsValueType;
+        return exists;
     }
 
     private bool CanBePart(ITypeSymbol type) => (type.SpecialType == SpecialType.None && StartOf(type) is not null)

@@ -28,6 +28,14 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
             .FirstOrDefault(MayDiffer);
     }
 
+    /// <summary>The code with which Fluxor begins this state, if the store begins with another value.</summary>
+    public IMethodSymbol? FindInFeature()
+    {
+        if (!first.Exists || IsChosenByRoot() || first.StaticOf(state) is { Name: "Initial" })
+            return null;
+        return first.StartOfFeature(state) is { } start && !first.Uses(start) && MayDiffer(start) ? start : null;
+    }
+
     /// <summary>Whether the member can only be meant as the store's first state.</summary>
     public bool IsCertain(ISymbol member) =>
         IsRoot

@@ -10,7 +10,7 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Turns an ignored first value into the <c>Initial</c> with which the store begins.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(IgnoredInitialFix))]
 [Shared]
-public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial)
+public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial, RuleIds.NewFinding)
 {
     private const string Title = "Begin with this value " + ReplayNote.OfInitial;
 
@@ -18,8 +18,7 @@ public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial)
     {
         if (model.GetDeclaredSymbol(sink, cancellation) is not { } member)
             yield break;
-        var change = FirstStateEdits.AllIn(model.Compilation, cancellation)
-            .FirstOrDefault(each => SymbolEqualityComparer.Default.Equals(new IgnoredInitials(each.State, each.First).Find(), member));
+        var change = FirstStateEdits.AllIn(model.Compilation, cancellation).FirstOrDefault(each => Ignores(each, member));
         if (change is null)
             yield break;
         var isAsked = change.First.Asks(change.State);
@@ -30,7 +29,9 @@ public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial)
         var initials = change.State.GetMembers("Initial");
         if (initials.IsEmpty)
         {
-            edits.Add(change.Declare(ValueOf(member, change)));
+            if (ValueOf(member, change, model.Compilation, cancellation) is not { } value)
+                yield break;
+            edits.Add(change.Declare(value));
         }
         else if (initials.Contains(member, SymbolEqualityComparer.Default) && BodyOf(sink) is { } body)
         {
@@ -43,12 +44,23 @@ public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial)
                 .Select(static call => NodeEdit.Of(call, static old => old.Expression.WithTriviaFrom(old))));
         }
 
-        if (edits.Count > 0)
-            yield return new Offer(Title, "Scuttlegen.UseInitial", FixKind.NeedsChoice, [.. edits]) { MustCompile = [member.Name] };
+        if (edits.Count == 0)
+            yield break;
+        yield return new Offer(Title, "Scuttlegen.UseInitial", FixKind.NeedsChoice, [.. edits])
+            { MustCompile = [member.Name, change.State.Name] };
     }
 
-    private static string ValueOf(ISymbol member, FirstStateEdits change)
+    private static bool Ignores(FirstStateEdits change, ISymbol member)
     {
+        var initials = new IgnoredInitials(change.State, change.First);
+        return SymbolEqualityComparer.Default.Equals(initials.Find() ?? initials.FindInFeature(), member);
+    }
+
+    private static string? ValueOf(ISymbol member, FirstStateEdits change, Compilation compilation, CancellationToken cancellation)
+    {
+        if (change.First.StartOfFeature(change.State) is { } start && SymbolEqualityComparer.Default.Equals(start, member))
+            return InitialValues.OfFeature(start, change.State, compilation, cancellation);
+
         var value = member is IMethodSymbol ? member.Name + "()" : member.Name;
         var isOwn = SymbolEqualityComparer.Default.Equals(member.ContainingType, change.State);
         return isOwn ? value : $"{change.NameInState(member.ContainingType)}.{value}";

@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -38,7 +39,7 @@ public sealed class InitialStateFix() : SinkFix(MissingInitialState)
 
         // A state that is made of others begins as they do.
         var parts = PartsOf(state).Where(part => IsWithoutInitial(part) && IsOwn(part, model)).ToList();
-        if (IsOwn(state, model) && (parts.Count == 0 || InitialValues.OfFeature(state, model.Compilation, cancellation) is not null))
+        if (IsOwn(state, model) && (parts.Count == 0 || FluxorFeatures.StartOf(state, model.Compilation, cancellation) is not null))
             parts = [state];
 
         // A part that needs its author must not hold up the others.

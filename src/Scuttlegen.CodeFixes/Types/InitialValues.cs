@@ -11,11 +11,16 @@ internal static class InitialValues
 {
     private static readonly string[] FirstValues = ["Initial", "Empty"];
 
-    /// <summary>The best first: what a Fluxor feature begins with, a constructor without parameters, one with empty values.</summary>
+    /// <summary>The value of the state's Fluxor feature. Without a feature: <c>new()</c>, then constructors with empty values.</summary>
     public static IEnumerable<string> Of(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
     {
-        if (OfFeature(state, compilation, cancellation) is { } feature)
-            yield return feature;
+        if (FluxorFeatures.StartOf(state, compilation, cancellation) is { } start)
+        {
+            if (OfFeature(start, state, compilation, cancellation) is { } value)
+                yield return value;
+            yield break;
+        }
+
         var constructors = state.InstanceConstructors
             .Where(constructor => constructor.Parameters is not [{ Type: var only }] || !SymbolEqualityComparer.Default.Equals(only, state))
             .OrderByDescending(static constructor => constructor.Parameters.Length)
@@ -31,28 +36,17 @@ internal static class InitialValues
         }
     }
 
-    /// <summary>The value that <c>Feature&lt;TState&gt;.GetInitialState</c> returns, if it is one expression.</summary>
-    public static string? OfFeature(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
+    /// <summary>The value that a Fluxor feature begins with, or <see langword="null"/> if its code cannot be moved.</summary>
+    public static string? OfFeature(IMethodSymbol start, INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
     {
-        if (compilation.GetTypeByMetadataName("Fluxor.Feature`1") is not { } feature)
-            return null;
-        foreach (var symbol in compilation.GetSymbolsWithName("GetInitialState", SymbolFilter.Member, cancellation))
-        {
-            if (symbol.ContainingType.BaseType is not { } parent
-                || !SymbolEqualityComparer.Default.Equals(parent.OriginalDefinition, feature)
-                || !SymbolEqualityComparer.Default.Equals(parent.TypeArguments[0], state)
-                || symbol.DeclaringSyntaxReferences[0].GetSyntax(cancellation) is not MethodDeclarationSyntax method)
-            {
-                continue;
-            }
+        if (start.MethodKind == MethodKind.Constructor)
+            return "new()";
+        if (start.IsStatic)
+            return start.Name + "()";
 
-            var value = method.ExpressionBody?.Expression
-                ?? (method.Body?.Statements is [ReturnStatementSyntax only] ? only.Expression : null);
-            if (value is BaseObjectCreationExpressionSyntax)
-                return MovedInto(state, value, compilation, cancellation);
-        }
-
-        return null;
+        var method = (MethodDeclarationSyntax)start.DeclaringSyntaxReferences[0].GetSyntax(cancellation);
+        var value = method.ExpressionBody?.Expression ?? (method.Body?.Statements is [ReturnStatementSyntax only] ? only.Expression : null);
+        return value is null ? null : MovedInto(state, value, compilation, cancellation);
     }
 
     /// <summary>
@@ -66,7 +60,7 @@ internal static class InitialValues
         var target = state.DeclaringSyntaxReferences[0];
         var there = compilation.GetSemanticModel(target.SyntaxTree);
         var changes = new Dictionary<SyntaxNode, string>();
-        foreach (var name in value.DescendantNodes().OfType<SimpleNameSyntax>().Where(IsUnqualified))
+        foreach (var name in value.DescendantNodesAndSelf().OfType<SimpleNameSyntax>().Where(IsUnqualified))
         {
             switch (model.GetSymbolInfo(name, cancellation).Symbol)
             {

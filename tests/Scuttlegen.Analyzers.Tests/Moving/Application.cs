@@ -100,7 +100,8 @@ internal sealed partial class Application
     {
         var found = (await FindAsync()).Where(diagnostic => diagnostic.Id == rule).ToImmutableArray();
         if (found.IsEmpty) return 0;
-        var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule));
+        var original = found[0].Properties.GetValueOrDefault(Scuttlegen.Analyzers.Rules.EffectRule.RuleProperty) ?? rule;
+        var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule) && fix.FixableDiagnosticIds.Contains(original));
         var document = _solution.GetDocument(found[0].Location.SourceTree)!;
         var offers = new List<CodeAction>();
         await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found[0], (action, _) => offers.Add(action), Cancel));
