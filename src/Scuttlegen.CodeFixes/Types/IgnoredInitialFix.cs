@@ -47,7 +47,9 @@ public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial, RuleId
         if (edits.Count == 0)
             yield break;
         yield return new Offer(Title, "Scuttlegen.UseInitial", FixKind.NeedsChoice, [.. edits])
-            { MustCompile = [member.Name, change.State.Name] };
+        {
+            MustCompile = [member.Name, change.State.Name],
+        };
     }
 
     private static bool Ignores(FirstStateEdits change, ISymbol member)

@@ -23,7 +23,7 @@ public sealed class FeatureValueTests
 
     [Theory]
     [InlineData(Plain + Feature + """ => new(["bread"]); }""")]
-    [InlineData(Plain + Feature + """ { return Baskets.Usual; } } static class Baskets { public static Basket Usual => new(["bread"]); }""")]
+    [InlineData(Plain + Feature + """ { return Fill.Usual; } } static class Fill { public static Basket Usual => new(["bread"]); }""")]
     [InlineData("""[FeatureState] record Basket(ImmutableList<string> Items) { private Basket() : this(["bread"]) { } }""")]
     [InlineData(Factory + """record Basket(ImmutableList<string> Items) { private static Basket Make() => new(["bread"]); }""")]
     [InlineData(Factory + """record Basket { public ImmutableList<string> Items { get; init; } = []; """
